@@ -310,7 +310,8 @@ struct vt_ad_audit {
  *             reports a deposit for each slot. Returns VT_OK. Thread: pool.
  * unspent     passes each coin that the vault's slots hold to `put`, as a
  *             deposit with its height. It may take minutes. NULL with accounts.
- *             Returns VT_OK, or the first failure of put. Thread: pool.
+ *             Returns VT_OK; VT_E_STATE while the outside node is busy with
+ *             another listing; or the first failure of put. Thread: pool.
  */
 struct vt_adapter {
     uint32_t size;

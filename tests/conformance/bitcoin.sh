@@ -26,5 +26,5 @@ expect 0 litecoin-cli -datadir=litecoin -generate 110
 
 conforms bitcoin litecoin.sh "url = http://127.0.0.1:$port
     cookie_file = $work/litecoin/regtest/.cookie; ledger.hosts = 127.0.0.1:$port
-    ledger.network = bip122:530827f38f93b43ed12af0b3ad25a288; ledger.coins = yes"
+    ledger.network = bip122:530827f38f93b43ed12af0b3ad25a288; ledger.coins = yes" collect
 finish

@@ -52,7 +52,8 @@ results()
 
 build ''
 expect 0 vtchain plugin check --conformance toy.so --options "$options" --json
-same "$(results skip)" "" "skipped tests with a ledger"
+same "$(results skip)" "reports_a_stray pays_a_batch replaces_a_batch_after_a_raise \
+shows_what_is_in_no_block collects_a_plain_transfer" "skipped tests with a ledger"
 expect 0 vtchain plugin check --conformance toy.so --json
 has "$(results pass)" believes_no_garbage_from_the_node a_proof_is_of_one_block
 has "$(results skip)" pays_a_payout_once

@@ -14,5 +14,5 @@ await_ledger cast block-number
 
 conforms ethereum anvil.sh "url = $ETH_RPC_URL; ledger.hosts = 127.0.0.1:$port
     ledger.network = eip155:31337; ledger.decimals = 18
-    ledger.locator = 1111111111111111111111111111111111111111"
+    ledger.locator = 1111111111111111111111111111111111111111" batches
 finish

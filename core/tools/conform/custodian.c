@@ -97,9 +97,10 @@ static vt_status ask(void *ctx, const struct vt_net_request *request,
 
 const char *vt_custody_call_name(enum vt_custody_call call)
 {
-    static const char *const names[] = {"tip",   "address", "scan",
-                                        "quote", "sign",    "audit",
-                                        "send",  "deploy",  "public_key"};
+    static const char *const names[] = {
+        "tip",   "address",      "scan",   "quote",     "sign",
+        "audit", "final_height", "costs",  "pending",   "unspent",
+        "send",  "collect",      "deploy", "public_key"};
 
     return names[call];
 }
@@ -133,20 +134,57 @@ static void copy_text(char out[VT_AD_TEXT_SIZE], const char *text)
     (void)snprintf(out, VT_AD_TEXT_SIZE, "%.127s", text == NULL ? "" : text);
 }
 
+static uint32_t copy_coins(struct vt_custodian *c, struct vt_tab coins,
+                           struct vt_seen_coin out[VT_AD_CHANGE_MAX])
+{
+    VT_EXPECT(c->t, coins.count <= VT_AD_CHANGE_MAX,
+              "an event has more coins than its transaction");
+    for (uint32_t i = 0; i < coins.count; i++) {
+        const struct vt_ad_coin *coin = VT_AT(struct vt_ad_coin, coins, i);
+
+        VT_EXPECT(c->t, coin->id.len > 0 && coin->id.len <= sizeof out->id,
+                  "a coin has an id of %zu bytes", coin->id.len);
+        memcpy(out[i].amount_be, coin->amount_be, sizeof out->amount_be);
+        memcpy(out[i].id, coin->id.ptr, coin->id.len);
+        out[i].id_len = (uint32_t)coin->id.len;
+        out[i].slot = coin->slot;
+    }
+    return coins.count;
+}
+
+static void copy_later_members(struct vt_custodian *c,
+                               const struct vt_ad_event *event,
+                               struct vt_seen_event *seen)
+{
+    seen->height =
+        VT_HAS(struct vt_ad_event, event, height) ? event->height : 0;
+    seen->wait = VT_HAS(struct vt_ad_event, event, wait) ? event->wait : 0;
+    if (VT_HAS(struct vt_ad_event, event, outputs)) {
+        seen->change_count = copy_coins(c, event->change, seen->change);
+        seen->spent_count = copy_coins(c, event->spent, seen->spent);
+        seen->output_count = event->outputs.count;
+    }
+    if (seen->output_count > 0) {
+        copy_text(seen->recipient,
+                  VT_AT(struct vt_ad_output, event->outputs, 0)->address);
+    }
+}
+
 static vt_status take_event(void *ctx, const struct vt_ad_event *event)
 {
     struct vt_custodian *c = ctx;
     struct vt_seen_event *seen = &c->result.events[c->result.event_count];
 
-    if (event->kind > VT_AD_FAILED) {
+    if (event->kind > VT_AD_SPENT) {
         return VT_OK;
     }
     VT_EXPECT(c->t,
               c->result.event_count++ < VT_CUSTODIAN_EVENTS_MAX &&
                   event->id.len <= sizeof seen->id,
-              "scan reports more events than there were, or too long an id");
+              "%s reports more events than there were, or too long an id",
+              c->t->page->note);
     seen->kind = event->kind;
-    if (event->kind == VT_AD_DEPOSIT) {
+    if (event->kind != VT_AD_PAID && event->kind != VT_AD_FAILED) {
         seen->slot = event->slot;
         copy_text(seen->token, event->token);
     } else {
@@ -158,6 +196,7 @@ static vt_status take_event(void *ctx, const struct vt_ad_event *event)
     if (event->id.len > 0) {
         memcpy(seen->id, event->id.ptr, event->id.len);
     }
+    copy_later_members(c, event, seen);
     return c->put_status;
 }
 
@@ -188,12 +227,13 @@ static vt_status scan_all(struct vt_custodian *c, struct vt_ad *ad)
 
 static vt_status call_address(struct vt_custodian *c, struct vt_ad *ad)
 {
-    struct vt_ad_address out = {.size = VT_UPTO(struct vt_ad_address, memo)};
+    struct vt_ad_address out = {.size = VT_UPTO(struct vt_ad_address, plain)};
     const vt_status status =
         c->t->module->adapter->address(ad, c->vault, c->slot, &out, &c->err);
 
     copy_text(c->result.address, out.address);
     copy_text(c->result.memo, out.memo);
+    copy_text(c->result.plain, out.plain);
     return status;
 }
 
@@ -208,6 +248,36 @@ static vt_status call_audit(struct vt_custodian *c, struct vt_ad *ad)
 
     return c->t->module->adapter->audit(ad, &audit, c->result.found_be,
                                         &c->err);
+}
+
+static vt_status call_optional(struct vt_custodian *c, struct vt_ad *ad,
+                               enum vt_custody_call call)
+{
+    const struct vt_adapter *table = c->t->module->adapter;
+    const struct vt_ad_collection collection = {
+        .size = VT_UPTO(struct vt_ad_collection, slots),
+        .token = c->payout.token,
+        .vault = c->vault,
+        .slots = {&c->slot, 1, sizeof c->slot}};
+
+    if (call == VT_CALL_FINAL_HEIGHT && table->final_height != NULL) {
+        return table->final_height(ad, &c->result.number, &c->err);
+    }
+    if (call == VT_CALL_COSTS && table->costs != NULL) {
+        c->result.costs.size = VT_UPTO(struct vt_ad_costs, output);
+        return table->costs(ad, c->vault, &c->result.costs, &c->err);
+    }
+    if (call == VT_CALL_PENDING && table->pending != NULL) {
+        return table->pending(ad, &c->scan, take_event, c, &c->err);
+    }
+    if (call == VT_CALL_UNSPENT && table->unspent != NULL) {
+        return table->unspent(ad, c->vault, take_event, c, &c->err);
+    }
+    if (call == VT_CALL_COLLECT && table->collect != NULL) {
+        return table->collect(ad, &collection, &c->err);
+    }
+    return vt_err_set(&c->err, VT_E_INVALID, "it has no %s",
+                      vt_custody_call_name(call));
 }
 
 vt_status vt_custodian_call(struct vt_custodian *c, uint32_t who,
@@ -241,8 +311,10 @@ vt_status vt_custodian_call(struct vt_custodian *c, uint32_t who,
         return table->deploy == NULL
                    ? vt_err_set(&c->err, VT_E_INVALID, "it has no deploy")
                    : table->deploy(ad, c->vault, &sink, &c->err);
-    default:
+    case VT_CALL_PUBLIC_KEY:
         return table->public_key(ad, &sink, &c->err);
+    default:
+        return call_optional(c, ad, call);
     }
 }
 

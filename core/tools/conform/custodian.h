@@ -33,9 +33,19 @@ enum vt_custody_call {
     VT_CALL_QUOTE,
     VT_CALL_SIGN,
     VT_CALL_AUDIT,
+    VT_CALL_FINAL_HEIGHT, /* a call that the adapter lacks is VT_E_INVALID */
+    VT_CALL_COSTS,
+    VT_CALL_PENDING,
+    VT_CALL_UNSPENT,
     VT_CALL_SEND, /* from here on, they change the ledger */
+    VT_CALL_COLLECT,
     VT_CALL_DEPLOY,
     VT_CALL_PUBLIC_KEY
+};
+
+struct vt_seen_coin {
+    uint8_t amount_be[32], id[VT_AD_ID_MAX];
+    uint32_t id_len, slot;
 };
 
 struct vt_seen_event {
@@ -45,6 +55,11 @@ struct vt_seen_event {
     char token[VT_AD_TEXT_SIZE], reference[VT_AD_TEXT_SIZE];
     uint8_t id[VT_AD_ID_MAX];
     uint64_t id_len;
+    /* Zero if the adapter's events lack them. */
+    uint64_t height;
+    uint32_t wait, change_count, spent_count, output_count;
+    struct vt_seen_coin change[VT_AD_CHANGE_MAX], spent[VT_AD_CHANGE_MAX];
+    char recipient[VT_AD_TEXT_SIZE]; /* of the first output */
 };
 
 struct vt_custody_result {
@@ -52,6 +67,8 @@ struct vt_custody_result {
     uint64_t is_reorganised;
     uint8_t block[32], found_be[32];
     char address[VT_AD_TEXT_SIZE], memo[VT_AD_TEXT_SIZE];
+    char plain[VT_AD_TEXT_SIZE];
+    struct vt_ad_costs costs;
     uint8_t bytes[VT_AD_SIGNATURE_MAX]; /* a key, locator or signature */
     uint64_t len;
     struct vt_seen_event events[VT_CUSTODIAN_EVENTS_MAX];
@@ -81,8 +98,8 @@ struct vt_custodian {
     struct vt_ad_vault vaults[2];
 
     /* The arguments of the calls, and the last result. */
-    const struct vt_ad_vault *vault; /* of address, audit and deploy */
-    uint32_t slot;
+    const struct vt_ad_vault *vault; /* of the calls that take one */
+    uint32_t slot;                   /* of address and collect */
     struct vt_ad_scan scan;
     struct vt_ad_payout payout;
     struct vt_ad_coin coins[VT_AD_COINS_MAX]; /* of payout and audit */

@@ -59,8 +59,9 @@ static void derives_its_key_from_the_secret(struct vt_trial *t)
 /* Only the outside ledger knows the answer to these. */
 static int needs_the_ledger(enum vt_custody_call call)
 {
-    return call != VT_CALL_ADDRESS && call != VT_CALL_QUOTE &&
-           call != VT_CALL_SIGN;
+    return call == VT_CALL_TIP || call == VT_CALL_SCAN ||
+           call == VT_CALL_AUDIT || call == VT_CALL_UNSPENT ||
+           call == VT_CALL_SEND || call == VT_CALL_DEPLOY;
 }
 
 static void call_in_vain(struct vt_custodian *c, enum vt_custody_call call)
@@ -69,7 +70,7 @@ static void call_in_vain(struct vt_custodian *c, enum vt_custody_call call)
     const vt_status status = vt_custodian_call(c, 0, call);
 
     VT_EXPECT(c->t, c->result.event_count == 0,
-              "scan reports an event that no ledger has");
+              "%s reports an event that no ledger has", name);
     VT_EXPECT(c->t, status != VT_OK || !needs_the_ledger(call),
               "%s succeeds, although no ledger has answered", name);
     VT_EXPECT(c->t,
@@ -160,6 +161,7 @@ struct noise {
     uint8_t keys[VT_AD_KEYS_MAX][VT_AD_KEY_MAX];
     uint8_t signatures[VT_AD_KEYS_MAX][VT_AD_SIGNATURE_MAX];
     char text[VT_AD_TEXT_SIZE];
+    struct vt_ad_output outputs[VT_AD_OUTPUTS_MAX];
 };
 
 /* From 1 to max, and often max. */
@@ -201,13 +203,31 @@ static void spoil_keys(struct vt_custodian *c, struct noise *noise)
     c->vaults[0].threshold = some_size(&c->rng, count);
 }
 
+static void spoil_outputs(struct vt_custodian *c, struct noise *noise)
+{
+    const uint32_t count = some_size(&c->rng, VT_AD_OUTPUTS_MAX);
+
+    for (uint32_t i = 0; i < count; i++) {
+        noise->outputs[i].size = VT_UPTO(struct vt_ad_output, address);
+        noise->outputs[i].address = some_text(&c->rng, noise->text);
+        vt_custodian_put_amount(noise->outputs[i].amount_be,
+                                vt_rng_u64(&c->rng));
+    }
+    c->payout.size = VT_UPTO(struct vt_ad_payout, change_count);
+    c->payout.to_vault = NULL;
+    c->payout.outputs =
+        (struct vt_tab){noise->outputs, count, sizeof *noise->outputs};
+    c->payout.change_count = some_size(&c->rng, VT_AD_CHANGE_MAX);
+}
+
 /* Changes one argument, so that the others get the call past its checks. */
 static void spoil_one(struct vt_custodian *c, struct noise *noise)
 {
     struct vt_rng *rng = &c->rng;
+    const int has_batches = (c->t->module->adapter->flags & VT_ADF_BATCH) != 0;
     uint8_t id[VT_AD_ID_MAX];
 
-    switch (vt_rng_below(rng, 8)) {
+    switch (vt_rng_below(rng, has_batches ? 9 : 8)) {
     case 0:
         spoil_keys(c, noise);
         break;
@@ -233,6 +253,9 @@ static void spoil_one(struct vt_custodian *c, struct noise *noise)
             vt_custodian_add_coin(c, 1, vt_rng_u64(rng),
                                   some_bytes(rng, id, sizeof id));
         }
+        break;
+    case 8:
+        spoil_outputs(c, noise);
         break;
     default:
         for (uint32_t i = 0; i < VT_CUSTODIAN_OPERATORS; i++) {

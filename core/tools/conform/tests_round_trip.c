@@ -4,7 +4,7 @@
  * adapter's author supplies. Nearly every step uses a fresh instance, because
  * an operator may crash at any point.
  */
-#include "conform/custodian.h"
+#include "conform/trip.h"
 
 #include "base/bytes.h"
 #include "base/status.h"
@@ -15,24 +15,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define DEPOSITS 2u /* of one unit each, into slots 1 and 2 */
-#define ALL ((1u << VT_CUSTODIAN_OPERATORS) - 1)
-
-struct trip {
-    struct vt_trial *t;
-    struct vt_custodian *c;
-    uint64_t unit;
-    struct vt_custody_result deposits;
-    char recipient[VT_AD_TEXT_SIZE];
-};
-
-/* One version of the payout, with every operator's signature. */
-struct version {
-    uint64_t number, rate;
-    struct vt_custody_result signatures[VT_CUSTODIAN_OPERATORS];
-};
-
-static uint64_t amount_of(struct trip *p, const uint8_t amount_be[32])
+uint64_t vt_trip_amount_of(struct trip *p, const uint8_t amount_be[32])
 {
     static const uint8_t zeros[24];
 
@@ -41,24 +24,20 @@ static uint64_t amount_of(struct trip *p, const uint8_t amount_be[32])
     return vt_get_u64be(amount_be + 24);
 }
 
-/* Replaces the instance and starts a round, as after a crash. Returns the tip.
- */
-static uint64_t restart(struct trip *p, uint32_t who)
+uint64_t vt_trip_restart(struct trip *p, uint32_t who)
 {
     VT_EXPECT(p->t, vt_custodian_open(p->c, who) == VT_OK, "open: %s",
               p->c->err.text);
     return vt_custodian_must(p->c, who, VT_CALL_TIP)->number;
 }
 
-/* The result of an instance that has run for a while, which a fresh one of
- * another operator must repeat. */
-static const struct vt_custody_result *agreed(struct trip *p,
-                                              enum vt_custody_call call)
+const struct vt_custody_result *vt_trip_agreed(struct trip *p,
+                                               enum vt_custody_call call)
 {
     static struct vt_custody_result first;
 
     first = *vt_custodian_must(p->c, 0, call);
-    (void)restart(p, 1);
+    (void)vt_trip_restart(p, 1);
     VT_EXPECT(p->t,
               memcmp(&first, vt_custodian_must(p->c, 1, call), sizeof first) ==
                   0,
@@ -67,8 +46,7 @@ static const struct vt_custody_result *agreed(struct trip *p,
     return &first;
 }
 
-/* Mines a block. Returns all events since the scan's height. */
-static const struct vt_custody_result *mine(struct trip *p)
+const struct vt_custody_result *vt_trip_mine(struct trip *p)
 {
     const struct vt_custody_result *r;
 
@@ -76,25 +54,24 @@ static const struct vt_custody_result *mine(struct trip *p)
     p->c->scan.until = vt_custodian_must(p->c, 0, VT_CALL_TIP)->number;
     VT_EXPECT(p->t, p->c->scan.until > p->c->scan.height,
               "tip has not grown after `ledger.command mine`");
-    r = agreed(p, VT_CALL_SCAN);
+    r = vt_trip_agreed(p, VT_CALL_SCAN);
     VT_EXPECT(p->t, r->is_reorganised == 0,
               "scan reports a reorganisation, but there was none");
     return r;
 }
 
-/* Later scans start after the last block of this result. */
-static void scan_after(struct trip *p, const struct vt_custody_result *r)
+void vt_trip_scan_after(struct trip *p, const struct vt_custody_result *r)
 {
     p->c->scan.height = r->number;
     memcpy(p->c->scan.block, r->block, sizeof r->block);
 }
 
-static void expect_reserve(struct trip *p, uint32_t vault, uint64_t amount)
+void vt_trip_expect_reserve(struct trip *p, uint32_t vault, uint64_t amount)
 {
     uint64_t found;
 
     p->c->vault = &p->c->vaults[vault];
-    found = amount_of(p, agreed(p, VT_CALL_AUDIT)->found_be);
+    found = vt_trip_amount_of(p, vt_trip_agreed(p, VT_CALL_AUDIT)->found_be);
     VT_EXPECT(p->t, found == amount, "audit finds %" PRIu64 ", not %" PRIu64,
               found, amount);
 }
@@ -110,7 +87,7 @@ static void make_vaults(struct trip *p)
         vt_hex_encode(c->keys[i], c->key_views[0][i].len, hex);
         (void)vt_driver_run(p->t, "fund", hex, NULL, NULL);
     }
-    (void)restart(p, 0);
+    (void)vt_trip_restart(p, 0);
     for (uint32_t i = 0; i < 2; i++) {
         c->vault = &c->vaults[i];
         c->vaults[i].locator.len = 0;
@@ -123,22 +100,22 @@ static void make_vaults(struct trip *p)
         }
     }
     c->vault = &c->vaults[0];
-    c->scan.height = restart(p, 0);
-    scan_after(p, mine(p));
+    c->scan.height = vt_trip_restart(p, 0);
+    vt_trip_scan_after(p, vt_trip_mine(p));
 }
 
-static void pay_in(struct trip *p, uint32_t slot)
+void vt_trip_pay_in(struct trip *p, uint32_t slot)
 {
     const struct vt_custody_result *r;
     char amount[24];
 
     p->c->slot = slot;
-    r = agreed(p, VT_CALL_ADDRESS);
+    r = vt_trip_agreed(p, VT_CALL_ADDRESS);
     (void)snprintf(amount, sizeof amount, "%" PRIu64, p->unit);
     (void)vt_driver_run(p->t, "deposit", r->address, r->memo, amount);
 }
 
-static struct vt_view id_of(const struct vt_seen_event *event)
+struct vt_view vt_trip_id_of(const struct vt_seen_event *event)
 {
     return vt_view_of(event->id, (size_t)event->id_len);
 }
@@ -153,7 +130,7 @@ static void expect_deposits(struct trip *p, const struct vt_custody_result *r)
     for (uint32_t i = 0; i < DEPOSITS; i++) {
         VT_EXPECT(p->t,
                   e[i].kind == VT_AD_DEPOSIT &&
-                      amount_of(p, e[i].amount_be) == p->unit &&
+                      vt_trip_amount_of(p, e[i].amount_be) == p->unit &&
                       strcmp(e[i].token, p->c->payout.token) == 0,
                   "a deposit is reported with another kind, amount or token");
     }
@@ -161,11 +138,11 @@ static void expect_deposits(struct trip *p, const struct vt_custody_result *r)
               "deposits into slots 1 and 2 are reported for %" PRIu32
               " and %" PRIu32,
               e[0].slot, e[1].slot);
-    VT_EXPECT(p->t, !vt_view_eq(id_of(&e[0]), id_of(&e[1])),
+    VT_EXPECT(p->t, !vt_view_eq(vt_trip_id_of(&e[0]), vt_trip_id_of(&e[1])),
               "two deposits have the same id");
 }
 
-static void begin(struct trip *p, struct vt_trial *t)
+void vt_trip_begin(struct trip *p, struct vt_trial *t)
 {
     struct vt_custodian *c = vt_custodian_begin(t);
     uint64_t height;
@@ -179,18 +156,18 @@ static void begin(struct trip *p, struct vt_trial *t)
     p->unit = vt_custodian_unit(c);
     c->node = VT_NODE_REAL;
     /* Every test mines, so the height gives it vaults that nobody has used. */
-    height = restart(p, 0);
+    height = vt_trip_restart(p, 0);
     vt_custodian_new_keys(c, height);
     make_vaults(p);
-    pay_in(p, 1);
-    pay_in(p, 2);
-    p->deposits = *mine(p);
+    vt_trip_pay_in(p, 1);
+    vt_trip_pay_in(p, 2);
+    p->deposits = *vt_trip_mine(p);
     expect_deposits(p, &p->deposits);
     c->payout.coins.count = 0;
     for (uint32_t i = 0; i < DEPOSITS; i++) {
         const struct vt_seen_event *event = &p->deposits.events[i];
 
-        vt_custodian_add_coin(c, event->slot, p->unit, id_of(event));
+        vt_custodian_add_coin(c, event->slot, p->unit, vt_trip_id_of(event));
     }
 }
 
@@ -200,18 +177,30 @@ static void operators_agree_on_deposits(struct vt_trial *t)
 {
     struct trip p;
 
-    begin(&p, t);
-    expect_reserve(&p, 0, DEPOSITS * p.unit);
+    vt_trip_begin(&p, t);
+    vt_trip_expect_reserve(&p, 0, DEPOSITS * p.unit);
     VT_EXPECT(t,
-              memcmp(mine(&p)->events, p.deposits.events,
+              memcmp(vt_trip_mine(&p)->events, p.deposits.events,
                      sizeof p.deposits.events) == 0,
               "a second scan of the same blocks reports other events");
+    VT_EXPECT(t,
+              p.deposits.events[0].height == 0 ||
+                  (p.deposits.events[0].height > p.c->scan.height &&
+                   p.deposits.events[0].height <= p.deposits.number),
+              "a deposit has the height of another block");
+    if (t->module->adapter->final_height != NULL) {
+        const uint64_t height =
+            vt_trip_agreed(&p, VT_CALL_FINAL_HEIGHT)->number;
+
+        VT_EXPECT(t, height <= p.c->scan.until || height == UINT64_MAX,
+                  "final_height is above the tip");
+    }
     p.c->put_status = VT_E_LIMIT;
     VT_EXPECT(t, vt_custodian_call(p.c, 0, VT_CALL_SCAN) == VT_E_LIMIT,
               "scan does not return the failure of put");
     p.c->put_status = VT_OK;
-    scan_after(&p, &p.deposits);
-    VT_EXPECT(t, mine(&p)->event_count == 0,
+    vt_trip_scan_after(&p, &p.deposits);
+    VT_EXPECT(t, vt_trip_mine(&p)->event_count == 0,
               "scan reports events of blocks that were not asked for");
     vt_custodian_end(p.c);
 }
@@ -233,13 +222,13 @@ static void ties_an_address_to_its_vault(struct vt_trial *t)
     struct vt_custody_result own;
     struct trip p;
 
-    begin(&p, t);
-    own = *agreed(&p, VT_CALL_ADDRESS);
+    vt_trip_begin(&p, t);
+    own = *vt_trip_agreed(&p, VT_CALL_ADDRESS);
     p.c->vaults[0].threshold++;
     expect_another_address(&p, own.address, "threshold");
     p.c->vaults[0].threshold--;
     p.c->secrets[2][0] ^= 1;
-    (void)restart(&p, 2);
+    (void)vt_trip_restart(&p, 2);
     memcpy(p.c->keys[2], vt_custodian_must(p.c, 2, VT_CALL_PUBLIC_KEY)->bytes,
            VT_AD_KEY_MAX);
     p.c->key_views[0][2].len = (size_t)p.c->result.len;
@@ -254,23 +243,24 @@ static void notices_a_reorganisation(struct vt_trial *t)
     char height[24];
     struct trip p;
 
-    begin(&p, t);
+    vt_trip_begin(&p, t);
     before = p.c->scan;
     (void)snprintf(height, sizeof height, "%" PRIu64, before.height);
     (void)vt_driver_run(t, "reorganise", height, NULL, NULL);
     do {
-        r = mine(&p);
+        r = vt_trip_mine(&p);
     } while (r->number <= p.deposits.number);
     expect_deposits(&p, r);
     for (uint32_t i = 0; i < DEPOSITS; i++) {
         const struct vt_seen_event *old = p.deposits.events;
 
         old += old->slot != r->events[i].slot;
-        VT_EXPECT(t, vt_view_eq(id_of(old), id_of(&r->events[i])),
+        VT_EXPECT(t,
+                  vt_view_eq(vt_trip_id_of(old), vt_trip_id_of(&r->events[i])),
                   "a deposit has another id after it was mined again");
     }
-    scan_after(&p, &p.deposits);
-    VT_EXPECT(t, agreed(&p, VT_CALL_SCAN)->is_reorganised == 1,
+    vt_trip_scan_after(&p, &p.deposits);
+    VT_EXPECT(t, vt_trip_agreed(&p, VT_CALL_SCAN)->is_reorganised == 1,
               "scan goes on from a block that a reorganisation has replaced");
     vt_custodian_end(p.c);
 }
@@ -284,8 +274,7 @@ static void start_payout(struct trip *p)
     p->c->scan.payouts.count = 1;
 }
 
-/* The vault could pay it several times. */
-static void start_withdrawal(struct trip *p)
+void vt_trip_start_withdrawal(struct trip *p)
 {
     (void)snprintf(p->recipient, sizeof p->recipient, "%s",
                    vt_driver_run(p->t, "address", NULL, NULL, NULL));
@@ -295,12 +284,12 @@ static void start_withdrawal(struct trip *p)
     start_payout(p);
 }
 
-static void sign(struct trip *p, struct version *out)
+void vt_trip_sign(struct trip *p, struct version *out)
 {
     out->number = p->c->payout.number;
     out->rate = p->c->payout.rate;
     for (uint32_t i = 0; i < VT_CUSTODIAN_OPERATORS; i++) {
-        (void)restart(p, i);
+        (void)vt_trip_restart(p, i);
         out->signatures[i] = *vt_custodian_must(p->c, i, VT_CALL_SIGN);
     }
 }
@@ -310,8 +299,7 @@ static struct vt_view signature_of(const struct version *v, uint32_t who)
     return vt_view_of(v->signatures[who].bytes, (size_t)v->signatures[who].len);
 }
 
-/* Makes this version the payout, with the signatures of a set of operators. */
-static void choose(struct trip *p, const struct version *v, uint32_t signers)
+void vt_trip_choose(struct trip *p, const struct version *v, uint32_t signers)
 {
     p->c->payout.number = v->number;
     p->c->payout.rate = v->rate;
@@ -321,13 +309,13 @@ static void choose(struct trip *p, const struct version *v, uint32_t signers)
     }
 }
 
-static void send_anew(struct trip *p, uint32_t who)
+void vt_trip_send_anew(struct trip *p, uint32_t who)
 {
-    (void)restart(p, who);
+    (void)vt_trip_restart(p, who);
     (void)vt_custodian_must(p->c, who, VT_CALL_SEND);
 }
 
-static void expect_received(struct trip *p, uint64_t amount)
+void vt_trip_expect_received(struct trip *p, uint64_t amount)
 {
     const char *got = vt_driver_run(p->t, "balance", p->recipient, NULL, NULL);
     char text[24];
@@ -342,9 +330,9 @@ static void expect_received(struct trip *p, uint64_t amount)
 static void expect_paid(struct trip *p, uint32_t vault, uint64_t withdrawn)
 {
     struct vt_custodian *c = p->c;
-    const struct vt_custody_result *r = mine(p);
+    const struct vt_custody_result *r = vt_trip_mine(p);
     const struct vt_seen_event paid = r->events[0];
-    const uint64_t fee = amount_of(p, paid.amount_be);
+    const uint64_t fee = vt_trip_amount_of(p, paid.amount_be);
     const uint64_t rest = DEPOSITS * p->unit - withdrawn - fee;
 
     VT_EXPECT(p->t,
@@ -353,14 +341,15 @@ static void expect_paid(struct trip *p, uint32_t vault, uint64_t withdrawn)
               "scan reports %" PRIu64 " events, not just that the payout was "
               "paid",
               r->event_count);
-    VT_EXPECT(p->t, fee <= amount_of(p, c->payout.fee_max_be),
+    VT_EXPECT(p->t, fee <= vt_trip_amount_of(p, c->payout.fee_max_be),
               "the fee of %" PRIu64 " is above fee_max", fee);
     if (c->payout.coins.count > 0) {
-        expect_reserve(p, 0, 0);
+        vt_trip_expect_reserve(p, 0, 0);
     }
     c->payout.coins.count = 0;
-    vt_custodian_add_coin(c, c->vaults[vault].first_slot, rest, id_of(&paid));
-    expect_reserve(p, vault, rest);
+    vt_custodian_add_coin(c, c->vaults[vault].first_slot, rest,
+                          vt_trip_id_of(&paid));
+    vt_trip_expect_reserve(p, vault, rest);
 }
 
 static void expect_too_few(struct trip *p, struct vt_view second,
@@ -382,29 +371,29 @@ static void pays_only_with_enough_signatures(struct vt_trial *t)
     struct vt_view noise;
     struct trip p;
 
-    begin(&p, t);
-    scan_after(&p, &p.deposits);
-    start_withdrawal(&p);
+    vt_trip_begin(&p, t);
+    vt_trip_scan_after(&p, &p.deposits);
+    vt_trip_start_withdrawal(&p);
     vt_custodian_put_amount(p.c->payout.amount_be, p.unit / 2);
-    sign(&p, &other);
+    vt_trip_sign(&p, &other);
     vt_custodian_put_amount(p.c->payout.amount_be, p.unit / 4);
-    sign(&p, &good);
-    choose(&p, &good, 1);
+    vt_trip_sign(&p, &good);
+    vt_trip_choose(&p, &good, 1);
     expect_too_few(&p, vt_view_of(NULL, 0), "no other");
     expect_too_few(&p, signature_of(&good, 0), "a copy of it");
     expect_too_few(&p, signature_of(&other, 1), "one for another amount");
     noise = signature_of(&other, 1);
     vt_rng_fill(&p.c->rng, other.signatures[1].bytes, noise.len);
     expect_too_few(&p, noise, "a false one");
-    VT_EXPECT(t, mine(&p)->event_count == 0,
+    VT_EXPECT(t, vt_trip_mine(&p)->event_count == 0,
               "a payout with too few signatures has an event");
-    expect_received(&p, 0);
+    vt_trip_expect_received(&p, 0);
     /* One lying operator must not hold up the others. */
-    choose(&p, &good, ALL);
+    vt_trip_choose(&p, &good, ALL);
     p.c->signatures[0] = noise;
-    send_anew(&p, 0);
+    vt_trip_send_anew(&p, 0);
     expect_paid(&p, 0, p.unit / 4);
-    expect_received(&p, p.unit / 4);
+    vt_trip_expect_received(&p, p.unit / 4);
     vt_custodian_end(p.c);
 }
 
@@ -413,25 +402,25 @@ static void pays_a_payout_once(struct vt_trial *t)
     static struct version first, second;
     struct trip p;
 
-    begin(&p, t);
-    scan_after(&p, &p.deposits);
-    start_withdrawal(&p);
-    sign(&p, &first);
+    vt_trip_begin(&p, t);
+    vt_trip_scan_after(&p, &p.deposits);
+    vt_trip_start_withdrawal(&p);
+    vt_trip_sign(&p, &first);
     p.c->payout.rate *= 2;
-    sign(&p, &second);
-    choose(&p, &first, ALL);
-    send_anew(&p, 0);
-    send_anew(&p, 0);
+    vt_trip_sign(&p, &second);
+    vt_trip_choose(&p, &first, ALL);
+    vt_trip_send_anew(&p, 0);
+    vt_trip_send_anew(&p, 0);
     /* The ledger may refuse a rival, and whatever comes after the payment. */
     for (uint32_t round = 0; round < 2; round++) {
-        choose(&p, &second, ALL & ~1u);
+        vt_trip_choose(&p, &second, ALL & ~1u);
         (void)vt_custodian_call(p.c, 1, VT_CALL_SEND);
-        choose(&p, &first, ALL & ~2u);
+        vt_trip_choose(&p, &first, ALL & ~2u);
         (void)vt_custodian_call(p.c, 2, VT_CALL_SEND);
-        (void)mine(&p);
+        (void)vt_trip_mine(&p);
     }
-    choose(&p, &second, ALL);
-    expect_received(&p, p.unit / 4);
+    vt_trip_choose(&p, &second, ALL);
+    vt_trip_expect_received(&p, p.unit / 4);
     expect_paid(&p, 0, p.unit / 4);
     vt_custodian_end(p.c);
 }
@@ -441,13 +430,13 @@ static void sweeps_into_another_vault(struct vt_trial *t)
     static struct version sweep;
     struct trip p;
 
-    begin(&p, t);
-    scan_after(&p, &p.deposits);
+    vt_trip_begin(&p, t);
+    vt_trip_scan_after(&p, &p.deposits);
     vt_custodian_put_amount(p.c->payout.amount_be, DEPOSITS * p.unit);
     start_payout(&p);
-    sign(&p, &sweep);
-    choose(&p, &sweep, ALL & ~4u);
-    send_anew(&p, 2);
+    vt_trip_sign(&p, &sweep);
+    vt_trip_choose(&p, &sweep, ALL & ~4u);
+    vt_trip_send_anew(&p, 2);
     expect_paid(&p, 1, 0);
     vt_custodian_end(p.c);
 }
@@ -467,7 +456,7 @@ static int call_with_fault(struct trip *p, enum vt_custody_call call,
     int64_t blocks;
     int has_failed;
 
-    (void)restart(p, 0);
+    (void)vt_trip_restart(p, 0);
     blocks = vt_hooks_blocks();
     c->requests = 0;
     c->fault = (enum vt_node_mode)fault;
@@ -486,7 +475,7 @@ static int call_with_fault(struct trip *p, enum vt_custody_call call,
               "%s gives a wrong result after its %s %" PRIu32 " has failed",
               vt_custody_call_name(call),
               fault == FAULT_MEMORY ? "allocation" : "request", n);
-    (void)restart(p, 0);
+    (void)vt_trip_restart(p, 0);
     VT_EXPECT(p->t, vt_hooks_blocks() <= blocks, "R29: %s leaks memory",
               vt_custody_call_name(call));
     return has_failed;
@@ -502,8 +491,8 @@ static void fails_cleanly_in_the_middle_of_a_call(struct vt_trial *t)
     struct trip p;
 
     vt_hooks_install(t);
-    begin(&p, t);
-    start_withdrawal(&p);
+    vt_trip_begin(&p, t);
+    vt_trip_start_withdrawal(&p);
     for (size_t i = 0; i < sizeof calls / sizeof calls[0]; i++) {
         right = *vt_custodian_must(p.c, 0, calls[i]);
         for (size_t k = 0; k < sizeof faults / sizeof faults[0]; k++) {

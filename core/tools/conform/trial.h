@@ -93,6 +93,7 @@ extern const struct vt_conform_test vt_tests_loops[];
 extern const struct vt_conform_test vt_tests_settlement[];
 extern const struct vt_conform_test vt_tests_custody[];
 extern const struct vt_conform_test vt_tests_round_trip[];
+extern const struct vt_conform_test vt_tests_optional[];
 extern const struct vt_conform_test vt_tests_service[];
 extern const struct vt_conform_test vt_tests_signer[];
 extern const struct vt_tab vt_signer_test_keys;

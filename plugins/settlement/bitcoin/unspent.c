@@ -60,7 +60,7 @@ static vt_status ask(const struct btc_scan *scan, json_t *list, json_t **answer)
         }
         (void)nanosleep(&(struct timespec){0, PAUSE_NS}, NULL);
     }
-    return outside_fail(scan->err, VT_E_IO,
+    return outside_fail(scan->err, VT_E_STATE,
                         "the outside node is busy with another " METHOD
                         "; the vault's coins are listed later");
 }

@@ -25,7 +25,7 @@ reorganise()
 
 case $1 in
 fund) cast rpc anvil_setBalance "0x$2" 0x8ac7230489e80000 ;;
-deposit) cast send --async --unlocked --from $payer --value "$4" "$2" 'deposit(uint32)' "$3" ;;
+deposit) cast send --async --unlocked --from $payer --value "$4" "$2" ${3:+'deposit(uint32)' "$3"} ;;
 mine) cast rpc evm_mine ;;
 reorganise) reorganise "$2" ;;
 address) cast wallet new --json | jq -r '.[0].address' ;;

@@ -144,18 +144,24 @@ END_TEST
 START_TEST(what_cannot_be_paid_is_refused)
 {
     static const char *const causes[] = {
-        "one owner",  "key 3",       "no tokens",     "dust limit",
-        "coin twice", "do not make", "not an address"};
+        "one owner",      "key 3",      "no tokens",
+        "dust limit",     "coin twice", "do not make",
+        "not an address", "dust limit", "key 2"};
 
     for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
         const struct vt_ad_vault vault = make_vault(2, 3);
-        struct vt_ad_payout given = make_payout(&vault, 2);
+        struct vt_ad_payout given = make_payout(&vault, i == 7 ? 0 : 2);
+        const uint8_t no_point[BTC_KEY_SIZE] = {2, [32] = 5};
         struct btc_payout payout;
 
         views[1] = views[i == 0 ? 0 : 1];
+        views[1].ptr = i == 8 ? no_point : views[1].ptr;
         views[2].len -= i == 1;
         given.token = i == 2 ? "0x01" : "";
-        btc_amount_write(i == 3 ? 545 : i == 5 ? 200001 : 546, given.amount_be);
+        btc_amount_write(i == 3 || i == 7 ? 545
+                         : i == 5         ? 200001
+                                          : 546,
+                         given.amount_be);
         coins[1] = coins[i == 4 ? 0 : 1];
         given.address += i == 6;
         ck_assert_int_eq(read_payout(&given, &payout), VT_E_INVALID);
