@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """The adapter with real operators and a real node. Each step builds on the last."""
+import contextlib
 import re
 import time
 from decimal import Decimal
+from typing import Any
 
 from harness import Chain, Network, wait_until
-from outside import bitcoin_family
+from outside import Refused, bitcoin_family
 from tools import EmptyNode, altered_view, conflicting_pair, derive, descriptor
 
 COIN = "COIN"
@@ -22,6 +24,12 @@ def address_of(name):
 
 def of_network(method):
     return chain.call(method, network=network.entry()["number"])["items"]
+
+
+def started_batch() -> dict[str, Any]:
+    """It has the coins and signatures of its withdrawals."""
+    (batch,) = (row for row in of_network("custody.queue") if row["coins"])
+    return dict(batch)
 
 
 def mine_and_read(count):
@@ -140,22 +148,18 @@ def a_reorganisation_above_the_depth():
 
 def a_reorganisation_below_the_depth():
     deposit, rival = conflicting_pair(node, address_of("carol"), "0.1")
-    txid = node.call("sendrawtransaction", deposit)
+    node.call("sendrawtransaction", deposit)
     mine_and_read(2)
     assert balance("carol") == Decimal("0.4")
     reorganise(2, rival)
     node.mine()
     for operator in network.running:
         await_log(operator, "was final and is gone")
-    coin = await_log("op1", r"vault 1 lacks coin (\w+) of 0\.1 ")[1]
-    assert coin == txid + "00000000"
-    wait_until("a shortfall", lambda: chain.asset(COIN)["missing"] == "0.1")
+    wait_until("the deposit is taken back", lambda: balance("carol") == Decimal("0.3"))
     chain.refused("paused", "settlement", "withdraw", 1, COIN, node.miner, key="bob")
-    chain.run("settlement", "cover", COIN, 1, "0.1", "--coin", coin, key="alice")
     wait_until("a new count", lambda: chain.asset(COIN)["missing"] == "0")
     chain.run("settlement", "resume", COIN, "--rescan", 50, key="alice")
     mine_and_read(1)
-    assert balance("alice") == Decimal("0.2")
     assert check_reserves() == Decimal("8.60000001")
 
 
@@ -175,7 +179,7 @@ def stuck_withdrawals():
     mine_and_read(1)
     assert check_paid(first)["reference"] == oldest
     replaced = await_sent()
-    assert [coin["id"] for coin in second()["coins"]] == [oldest + "00000001"]
+    assert [coin["id"] for coin in started_batch()["coins"]] == [oldest + "00000001"]
     await_sent(replaced)
     mine_and_read(2)
     assert check_paid(second)["reference"] != replaced
@@ -194,7 +198,7 @@ def every_address_type():
     addresses += [derive(node, f"raw(5120{point})"), address_of("carol")]
     for address in addresses:
         complete(chain.withdraw("bob", "0.05000001", COIN, address))
-    assert balance("carol") == Decimal("0.45000001")
+    assert balance("carol") == Decimal("0.35000001")
 
 
 def a_lying_operator():
@@ -206,7 +210,7 @@ def a_lying_operator():
         withdrawal = chain.withdraw("bob", "0.1", COIN, owner)
         for operator in ("op1", "op2"):
             await_log(operator, "1 of 2 valid signatures")
-        assert len(withdrawal()["signatures"]) == 2
+        assert len(started_batch()["signatures"]) == 2
         assert node.call("getrawmempool") == []
         network.start("op3")
         complete(withdrawal)
@@ -262,12 +266,19 @@ def rotation():
 
 
 def the_last_coins():
-    """The rate asks for 3,300 units. The rest of the limit is dust, and goes too."""
-    limit = Decimal("0.000035")
+    """The rate rises until the rest of the limit is dust, which then goes too."""
+    def lacks_change() -> bool:
+        with contextlib.suppress(Refused):
+            return len(node.call("getrawtransaction", await_sent(), 1)["vout"]) == 1
+        return False
+
+    limit = Decimal("0.0002")
+    restart(*network.running, options=["--bump-after=2s"])
     network.add_asset(COIN, 8, minimum="0.001", fee=limit)
     for name in set(PEOPLE) - {"bob"}:
         chain.run("tx", "send", chain.account("bob"), balance(name), COIN, key=name)
     withdrawal = chain.withdraw("bob", balance("bob") - limit, COIN, node.miner)
+    wait_until("a transaction without change", lacks_change)
     complete(withdrawal)
     assert node.call("gettxout", withdrawal()["reference"], 1) is None
     assert check_reserves() == 0
