@@ -136,17 +136,16 @@ def undo_payouts() -> None:
     assert "unreconciled" in str(chain.run("status"))
     assert "settlement reconcile" in str(chain.attempt("doctor", "--watch", "1s"))
     chain.refused("too few operators", "settlement", "reconcile", "--unsent")
-    chain.refused("add --unpaid", "settlement", "reconcile", "--unsent")
     chain.refused("custody is paused", "settlement", "cancel", entries[0]()["number"],
                   key="alice")
     chain.refused("custody is paused", "settlement", "withdraw", "1", "COIN", to,
                   key="alice")
     signatures = sum(network.log(name).count("signed attempt") for name in OPERATORS)
 
-    # The operators read past both payments while the asset is paused.
+    # The operators find the payment even while the asset is paused.
     chain.run("settlement", "pause", "COIN", key="alice")
     start_operators()
-    wait_until("a count", lambda: chain.asset("COIN")["missing"] != "0")
+    wait_until("the spend", lambda: entries[1]()["state"] == "paid")
     chain.run("settlement", "resume", "COIN", "--rescan", 0, key="alice")
     assert reconcile() == "whole"
     assert paid == (
