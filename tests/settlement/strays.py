@@ -52,8 +52,8 @@ def correct_a_listing(token: str) -> None:
 
 def return_a_surplus(token: str) -> None:
     evm.send(token, "transfer(address,uint256)", target["address"], 2500 * UNIT)
-    network.mine_until("the surplus",
-                       lambda: watcher.reserves("USD").get("surplus") == "2500")
+    evm.mine(2)  # The operators compare only between two blocks.
+    wait_until("the surplus", lambda: watcher.reserves("USD").get("surplus") == "2500")
     row = watcher.reserves("USD")
     assert (row["issued"], row["outside"]) == ("0", "2500"), row
     assert "2500" in watcher.finds("reserves_surplus")
@@ -64,7 +64,9 @@ def return_a_surplus(token: str) -> None:
     watcher.obey(back.replace("ADDRESS", OUTSIDER), "carol")
     network.mine_until("the return", lambda: not watcher.waits("carol"))
     assert evm.balance(OUTSIDER, token) == 2499 * UNIT
-    network.mine_until("no surplus", lambda: "reserves_surplus" not in chain.findings())
+    wait_until("a new count", lambda: watcher.reserves("USD")["outside"] == "1")
+    assert watcher.reserves("USD")["surplus"] == "0"
+    watcher.lacks("reserves_surplus")
 
 
 def return_an_unlisted_token(token: str) -> None:

@@ -41,7 +41,8 @@ static int read_claim(struct vt_cli *cli, struct vt_tx_stray_claim *p)
 {
     SCOPED_JSON network = NULL;
 
-    if (vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &network) != 0) {
+    if (vt_cli_require_checks(cli, "a stray deposit") != 0 ||
+        vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &network) != 0) {
         return cli->exit_code;
     }
     p->network = (uint32_t)vt_json_u64_or(network, "number", 0);
@@ -233,7 +234,8 @@ static int cmd_assign(struct vt_cli *cli)
     struct vt_tx_stray_assign p = {.token = ""};
     SCOPED_JSON network = NULL;
 
-    if (vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &network) != 0 ||
+    if (vt_cli_require_checks(cli, "a stray deposit") != 0 ||
+        vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &network) != 0 ||
         vt_cli_key_or_address(cli, vt_cli_arg(cli, 2), &p.account) != 0) {
         return cli->exit_code;
     }

@@ -450,6 +450,12 @@ static int boost(struct vt_cli *cli, const struct vt_json *payout,
         .owner = *owner, .number = raise->number, .asset = raise->asset};
     struct vt_tx_payout_boost first;
 
+    if (vt_cli_require_checks(
+            cli,
+            "a raise for another account, or on a ledger with accounts,") !=
+        0) {
+        return cli->exit_code;
+    }
     if (vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_PAYOUT_BOOST,
                              &first)) {
         p.amount = first.amount;

@@ -76,6 +76,20 @@ int vt_cli_optional(struct vt_cli *cli, int code)
     return code;
 }
 
+int vt_cli_require_checks(struct vt_cli *cli, const char *what)
+{
+    SCOPED_JSON status = NULL;
+    const int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+
+    return code != 0 ||
+                   vt_json_u64_or(status, "rules", 1) >= VT_RULES_CUSTODY_CHECKS
+               ? code
+               : vt_cli_failed(cli,
+                               "%s needs rule version 3; the governors can run "
+                               "`vtchain chain upgrade %s --rules 3`",
+                               what, vt_cli_chain(cli));
+}
+
 int vt_cli_waits(struct vt_cli *cli, const struct vt_address *account,
                  struct vt_json **out)
 {

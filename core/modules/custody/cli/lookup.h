@@ -22,6 +22,8 @@ int vt_cli_outside_asset(struct vt_cli *cli, const char *name,
 /* Takes the result of a query that an older node, an older rule version or a
  * light node lacks, and forgets such a failure. */
 int vt_cli_optional(struct vt_cli *cli, int code);
+/* Refuses, before it costs a fee, what rule version 2 does not know. */
+int vt_cli_require_checks(struct vt_cli *cli, const char *what);
 /* Gives an array from custody.waiting, or NULL if the node cannot tell. A NULL
  * account stands for all. */
 int vt_cli_waits(struct vt_cli *cli, const struct vt_address *account,
