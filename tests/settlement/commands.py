@@ -154,14 +154,20 @@ def undo_payouts() -> None:
         network.log(name).count("signed attempt") for name in OPERATORS)
     assert node.call("getreceivedbyaddress", to, 0) == 3
 
+    chain.run("backup", "create", "paid")
     target = chain.run("settlement", "deposit", "COIN", key="bob")
     reference = node.deposit(target, "0.5")
     node.mine(2)
+    network.go_back("paid")
+    start_operators()
+    give_back_an_address(target, reference)
+    assert reconcile() == "whole"
 
     # They are undone, so the vault is short and the governors take over.
     assert "withdraw" in network.go_back("before")
     start_operators()
-    give_back_an_address(target, reference)
+    chain.run("settlement", "deposit", "COIN", "--for", "bob", key="alice")
+    wait_until("a count", lambda: chain.asset("COIN")["missing"] != "0")
     assert reconcile() == "paused"
     assert chain.asset("COIN")["paused"] == "shortfall"
     done = subprocess.run(["vtchain", "settlement", "reserves"], text=True,

@@ -50,22 +50,31 @@ def correct_a_listing(token: str) -> None:
     watcher.lacks("asset_refused")
 
 
-def return_a_surplus(token: str) -> None:
+def return_a_transfer_to_the_vault(token: str) -> None:
     evm.send(token, "transfer(address,uint256)", target["address"], 2500 * UNIT)
-    evm.mine(2)  # The operators compare only between two blocks.
-    wait_until("the surplus", lambda: watcher.reserves("USD").get("surplus") == "2500")
+    stray, = network.mine_until("a stray", lambda: chain.run("settlement", "strays"))
+    assert (stray["reason"], stray["account"]) == ("no_account", None), stray
+    wait_until("a count", lambda: watcher.reserves("USD").get("outside") == "2500")
     row = watcher.reserves("USD")
-    assert (row["issued"], row["outside"]) == ("0", "2500"), row
-    assert "2500" in watcher.finds("reserves_surplus")
-    assign = ("settlement", "assign", "anvil", "surplus", "carol", "--asset", "USD")
-    chain.refused("no_stray", *assign, "--amount", 2501, key="alice")
-    chain.run(*assign, "--amount", 2500, key="alice")
-    back = await_stray("carol")["back"]
-    watcher.obey(back.replace("ADDRESS", OUTSIDER), "carol")
+    assert (row["issued"], row["strays"], row["surplus"]) == ("0", "2500", "0"), row
+    watcher.obey(stray["forward"].replace("ACCOUNT", "carol"), "alice")
+    watcher.obey(await_stray("carol")["back"].replace("ADDRESS", OUTSIDER), "carol")
     network.mine_until("the return", lambda: not watcher.waits("carol"))
     assert evm.balance(OUTSIDER, token) == 2499 * UNIT
-    wait_until("a new count", lambda: watcher.reserves("USD")["outside"] == "1")
-    assert watcher.reserves("USD")["surplus"] == "0"
+
+
+def assign_a_surplus() -> None:
+    """ETH can arrive without a call, as a block's reward does."""
+    vault = target["address"]
+    evm.call("anvil_setBalance", vault, hex(evm.balance(vault) + 2 * ETHER))
+    evm.mine(2)  # The operators compare only between two blocks.
+    assert "hold 2 that" in watcher.finds("reserves_surplus")
+    assert watcher.reserves("ETH")["surplus"] == "2"
+    assign = ("settlement", "assign", "anvil", "surplus", "carol", "--asset", "ETH")
+    chain.refused("no_stray", *assign, "--amount", 3, key="alice")
+    chain.run(*assign, "--amount", 2, key="alice")
+    watcher.obey(await_stray("carol")["forward"], "carol")
+    assert chain.balance("carol", "ETH") == 2
     watcher.lacks("reserves_surplus")
 
 
@@ -108,6 +117,7 @@ with Chain() as chain:
     dollar, other = (evm.deploy("Token", "uint8", PLAIN) for _ in range(2))
     deposit_plainly()
     correct_a_listing(dollar)
-    return_a_surplus(dollar)
+    return_a_transfer_to_the_vault(dollar)
+    assign_a_surplus()
     return_an_unlisted_token(other)
     run_out_of_gas()
