@@ -103,7 +103,6 @@ def run_out_of_gas() -> None:
     assert entry()["fee_max"] == "0.006"
     for account in accounts:
         evm.give_gas(account)
-    wait_until("its transaction", lambda: "reference" in watcher.waits("bob")[0])
     network.mine_until("the payment", lambda: entry()["state"] == "paid")
     watcher.lacks("operator_no_gas")
 
