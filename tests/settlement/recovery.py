@@ -133,7 +133,7 @@ def fill_accounts() -> tuple[Recovery, str]:
     token = evm.deploy("Token", "uint8", PLAIN)
     bob = network.address("bob")
     network.export()
-    carol = network.address("carol")
+    carol, dave = network.address("carol"), network.address("dave")
     evm.run(bob, "0x", value=2 * ETHER)
     network.mine_until("the credit", lambda: chain.balance("bob", "ETH") == 2)
     evm.send(token, "transfer(address,uint256)", bob, 700)
@@ -143,14 +143,15 @@ def fill_accounts() -> tuple[Recovery, str]:
     assert evm.balance(bob, token) == 0
     assert not chain.run(*collect, key="op1")["collected"]
     network.stop()
-    evm.run(carol, "0x", value=ETHER)
+    evm.run(dave, "0x", value=ETHER)
     evm.send(token, "transfer(address,uint256)", carol, 50)
     return network, token
 
 
 def recover_accounts(network: Recovery, token: str) -> None:
     evm, to = network.node, "0x" + "12" * 20
-    options = ("--tokens", token, "--look-ahead=20")
+    # dave's ETH is only found because carol's slot has tokens.
+    options = ("--tokens", token, "--look-ahead=1")
     made = network.step("op1", "plan", network.file, to, "--out=plan.json", *options)
     assert [row["amount"] for row in made["payouts"]] == ["3", "0.00075"], made
     network.refuse_edit("damaged", to, lambda row: row.update(number=1))

@@ -511,9 +511,13 @@ static vt_status plan_vault(struct search *s, struct vt_err *err)
     if (s->file->has_coins) {
         return plan_coins(s, err);
     }
-    for (uint32_t i = 0; collects && i < s->asset_count && status == VT_OK;
-         i++) {
-        status = collect(s, &s->assets[i], err);
+    /* One asset's funds may add slots, which may hold the others. */
+    for (uint32_t searched = 0;
+         collects && status == VT_OK && searched < s->vault->slot_count;) {
+        searched = s->vault->slot_count;
+        for (uint32_t i = 0; i < s->asset_count && status == VT_OK; i++) {
+            status = collect(s, &s->assets[i], err);
+        }
     }
     return status == VT_OK ? plan_balances(s, err) : status;
 }
