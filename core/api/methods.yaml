@@ -789,7 +789,7 @@ events:
       chain: *chain
   timer:
     help: >-
-      A call that a contract had scheduled has run. Its id is `HEIGHT.NUMBER`, after the block's transactions.
+      A call that a contract had scheduled has run, or a module's timer has emitted events. Its id is `HEIGHT.NUMBER`, after the block's transactions.
       It has no proof.
     fields:
       <<: *executed

@@ -40,3 +40,8 @@ invoices:
   since: 2
   kinds: [80, 81, 82]
   tags: {log: [100, 101]}
+checkout:
+  code: 1006
+  since: 3
+  kinds: [185, 186, 187, 188, 189]
+  tags: {log: [180, 181, 182, 183, 184, 185]}

@@ -32,6 +32,7 @@ COVERAGE_RUNS = [
     "+probe-requests,+probe-upgrade --seeds 2",
     "+moves,-archive,-close-subchain,-destroy-validators,+bank --seeds 3",
     "moves,+move-in,+claim-exit --seeds 8",
+    "+checkout --seeds 4 --txs 100",
     "+exchange,+rates,+invoices,+manage-as-owner --seeds 6 --txs 200",
     "+custody --seeds 7 --txs 200",
     "+move-in,+move-out,+close-subchain,+claim-exit,+order,+stake --seeds 4 --txs 40",

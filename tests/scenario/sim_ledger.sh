@@ -37,7 +37,7 @@ seeds()
 }
 
 optional=
-for module in applications custody exchange hosting invoices rates; do
+for module in applications checkout custody exchange hosting invoices rates; do
     if jq -e --arg m "$module" 'any(.module == $m)' list.json >/dev/null; then
         optional="$optional $module"
     fi

@@ -4,6 +4,7 @@
     openrpc.py HOST:PORT TX_ID [RECORD]
     openrpc.py --contract HOST:PORT TX_ID
     openrpc.py --exchange HOST:PORT OWNER
+    openrpc.py --checkout HOST:PORT MERCHANT
     openrpc.py --custody HOST:PORT ASSET
     openrpc.py --events HOST:PORT CHAIN NAME...
 
@@ -321,6 +322,19 @@ def check_custody(address: str, asset: str) -> None:
     check_strictness(node)
 
 
+def check_checkout(address: str, merchant: str) -> None:
+    node = Node(address)
+    shop = {"chain": "main", "merchant": merchant}
+    whole = node.call("checkout.list", shop)["items"]
+    first = node.call("checkout.list", shop | {"count": 1})
+    rest = node.call("checkout.list", shop | {"before": first["next"]})
+    require(first["items"] + rest["items"] == whole, "the pages do not add up")
+    for item in whole:
+        answer = node.call("checkout.get", shop | {"reference": item["reference"]})
+        require(answer["value"] == item, f"{answer} differs from {item}")
+    check_strictness(node)
+
+
 def read_events(node: Node, query: str) -> Iterator[tuple[str, Json]]:
     """Yields the name and data of each event, and of the modules' events in it."""
     connection = http.client.HTTPConnection(node.address, timeout=90)
@@ -368,6 +382,8 @@ if __name__ == "__main__":
         check_events(*sys.argv[2:])
     elif sys.argv[1] == "--app":
         check_app(*sys.argv[2:])
+    elif sys.argv[1] == "--checkout":
+        check_checkout(*sys.argv[2:])
     elif sys.argv[1] == "--exchange":
         check_exchange(*sys.argv[2:])
     elif sys.argv[1] == "--custody":

@@ -213,6 +213,7 @@ sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /^vtchain proposal /d
     /\(asset\|contract\) list/d
     /^vtchain settlement /{/ \(list\|proof\)/!d}
+    /^vtchain checkout /{/ list/!d}
     /^vtchain \(file\|data-node\) /d
     /chain \(params\|upgrade\|set\|recover\|appoint\) /d
     /contract \(upload\|verify\|prove\|pause\|resume\|retire\) /d

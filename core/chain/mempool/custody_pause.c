@@ -45,7 +45,8 @@ int vt_tx_has_kind(const struct vt_tx *tx, const char *const *names)
 static int may_take_undone_slot(const struct vt_intake *in,
                                 const struct vt_tx *tx)
 {
-    static const char *const opening[] = {"deposit_open", NULL};
+    static const char *const opening[] = {"deposit_open", "checkout_create",
+                                          NULL};
 
     return vt_tx_has_kind(tx, opening) &&
            vt_governor_index(vt_epochs_rules(in->epochs),
@@ -60,9 +61,9 @@ uint32_t vt_custody_pause_check(const struct vt_intake *in,
                                 const struct vt_tx *tx, char text[200])
 {
     static const char *const refused[] = {
-        "withdraw",    "withdraw_cancel", "custody_sweep",
-        "payout_sign", "batch_start",     "stray_claim",
-        NULL};
+        "withdraw",        "withdraw_cancel", "custody_sweep",
+        "payout_sign",     "batch_start",     "stray_claim",
+        "checkout_refund", "checkout_claim",  NULL};
     const struct vt_tx_error *error = vt_tx_errors;
 
     if (in->epochs->disk->mark.custody_paused_ms == 0 ||

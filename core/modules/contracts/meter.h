@@ -16,6 +16,10 @@
  * hook again under one. The other functions need a running meter. */
 int vt_meter_is_running(const struct vt_exec *x);
 uint32_t vt_meter_run(struct vt_exec *x, const struct vt_tx *tx);
+/* The same for a module's own timer, which pays nothing and must emit little.
+ * Its events, if it has any, reach subscribers as the `timer` with this id. */
+uint32_t vt_meter_run_timer(struct vt_exec *x, const struct vt_tx *tx,
+                            uint64_t id);
 
 uint64_t vt_meter_gas_left(const struct vt_exec *x);
 uint32_t vt_meter_spend(struct vt_exec *x, uint64_t gas);

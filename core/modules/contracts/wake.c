@@ -6,6 +6,7 @@
 #include "base/bytes.h"
 #include "modules/contracts/job.h"
 #include "modules/contracts/kept.h"
+#include "modules/contracts/meter.h"
 
 /* Every signed transaction has a scheme. */
 uint32_t vt_wake_permit(struct vt_exec *x, const struct vt_tx *tx)
@@ -51,6 +52,26 @@ static void keep_result(const struct vt_contract_job *job, uint64_t id)
                   vt_buf_put_var(&block->timer_results, vt_buf_view(&result)));
     block->result_bytes += result.len;
     vt_buf_fini(&result);
+}
+
+uint32_t vt_meter_run_timer(struct vt_exec *x, const struct vt_tx *tx,
+                            uint64_t id)
+{
+    struct vt_contract_job job;
+    struct vt_meter meter = {.run = &job.run, .gas_left = UINT64_MAX};
+    uint32_t code = VT_TX_NODE_FAILURE;
+
+    if (vt_contract_job_begin(&job, x, &tx->sender, 0)) {
+        code = vt_meter_act(&meter, tx);
+    }
+    if (code == VT_TX_DONE && job.run.event_count > 0 &&
+        !x->store->has_invalid_write) {
+        job.message.to = vt_address_ledger;
+        job.run.block->timer_count++;
+        keep_result(&job, id);
+    }
+    vt_contract_job_end(&job);
+    return code;
 }
 
 struct vt_view vt_timer_results(const struct vt_exec *x)

@@ -117,6 +117,34 @@ static void take_median(struct vt_asset_rate *rate,
     rate->until_ms = quorum_time(rate, quorum) + set->age_max_ms;
 }
 
+#define CODE_AT (sizeof VT_CURRENCY_PREFIX - 1)
+#define CODE_LEN 3u
+
+int vt_currency_id(const char *code, struct vt_hash *out)
+{
+    if (strspn(code, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != CODE_LEN ||
+        code[CODE_LEN] != '\0') {
+        return 0;
+    }
+    *out = (struct vt_hash){VT_CURRENCY_PREFIX};
+    memcpy(out->b + CODE_AT, code, CODE_LEN);
+    return 1;
+}
+
+/* Gives an asset, or for a currency only its symbol. */
+static int find_priced(struct vt_exec *x, const struct vt_hash *id,
+                       struct vt_asset *out)
+{
+    struct vt_hash currency;
+
+    *out = (struct vt_asset){0};
+    memcpy(out->symbol, id->b + CODE_AT, CODE_LEN);
+    return (x->rules->version >= VT_RULES_CURRENCIES &&
+            vt_currency_id(out->symbol, &currency) &&
+            vt_hash_eq(id, &currency)) ||
+           vt_bank_asset(x, id, out);
+}
+
 uint32_t vt_report_admit(struct vt_exec *x, const struct vt_tx *tx,
                          const struct vt_tx_report *p)
 {
@@ -130,7 +158,7 @@ uint32_t vt_report_admit(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_NOT_FEEDER;
     }
     while (vt_asset_price_take(&prices, &item)) {
-        if (!vt_bank_asset(x, &item.asset, &asset)) {
+        if (!find_priced(x, &item.asset, &asset)) {
             return VT_TX_NO_ASSET;
         }
         if (!vt_price_is_good(item.price)) {
@@ -170,7 +198,7 @@ uint32_t vt_report_execute(struct vt_exec *x, const struct vt_tx *tx,
         struct vt_asset asset;
         struct vt_asset_rate rate;
 
-        (void)vt_bank_asset(x, &item.asset, &asset);
+        (void)find_priced(x, &item.asset, &asset);
         vt_asset_rate_load(x->store, &item.asset, &rate);
         rate.asset = item.asset;
         memcpy(rate.symbol, asset.symbol, sizeof rate.symbol);
@@ -183,14 +211,14 @@ uint32_t vt_report_execute(struct vt_exec *x, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
-static struct vt_amount live_price(struct vt_ledger_store *store,
-                                   const struct vt_hash *asset,
-                                   uint64_t time_ms)
+struct vt_amount vt_rate_live(struct vt_ledger_store *store,
+                              const struct vt_hash *asset, int64_t time_ms)
 {
     struct vt_asset_rate rate;
 
     vt_asset_rate_load(store, asset, &rate);
-    return rate.from_ms <= time_ms && time_ms < rate.until_ms
+    return rate.from_ms <= (uint64_t)time_ms &&
+                   (uint64_t)time_ms < rate.until_ms
                ? rate.price
                : vt_amount_u64(0);
 }
@@ -199,8 +227,7 @@ struct vt_amount vt_rate_between(struct vt_ledger_store *store,
                                  const struct vt_hash *base,
                                  const struct vt_hash *quote, int64_t time_ms)
 {
-    return vt_price_scale(live_price(store, base, (uint64_t)time_ms),
+    return vt_price_scale(vt_rate_live(store, base, time_ms),
                           vt_power_of_ten(VT_PRICE_DECIMALS),
-                          live_price(store, quote, (uint64_t)time_ms),
-                          VT_ROUND_DOWN);
+                          vt_rate_live(store, quote, time_ms), VT_ROUND_DOWN);
 }

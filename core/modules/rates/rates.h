@@ -32,6 +32,18 @@ struct vt_amount vt_price_scale(struct vt_amount price,
                                 enum vt_rounding rounding);
 int vt_price_is_good(struct vt_amount price);
 
+/* From this rule version on, feeders also report currencies that are no asset
+ * of the chain. */
+#define VT_RULES_CURRENCIES 3u
+#define VT_CURRENCY_PREFIX "currency:"
+/* The id of a currency is that prefix, its three capitals as in ISO 4217, and
+ * zeros, which no asset's hash can be. Returns 0 for any other code. */
+int vt_currency_id(const char *code, struct vt_hash *out);
+
+/* Returns a price in the unit of account, or zero if the rate is absent, stale
+ * or paused at this time. */
+struct vt_amount vt_rate_live(struct vt_ledger_store *store,
+                              const struct vt_hash *asset, int64_t time_ms);
 /* Returns the price of `base` in `quote`, rounded down, or zero if the rate of
  * either is absent, stale or paused at this time. */
 struct vt_amount vt_rate_between(struct vt_ledger_store *store,

@@ -3,6 +3,7 @@ help: >-
   Prices that named feeders report. Each is that of one whole unit of an asset, in a unit of account that the
   feeders agree on. An asset's rate is the median of the fresh reports, the lower one for an even number, and
   needs those of n - floor((n - 1) / 3) of the n feeders. A price has 18 decimal places and at most 8 significant digits.
+  From rule version 3, a currency such as USD has a rate too. Its id is the bytes of `currency:USD`, padded with zeros.
 since: 2
 uses: [bank, governance, permissions]
 limits: {VT_FEEDERS_MAX: 16, VT_REPORT_PRICES_MAX: 32}

@@ -17,6 +17,7 @@ static const struct {
     enum web_site site;
 } pages[] = {{"/explorer/", WEB_MAIN},
              {"/wallet/", WEB_WALLET},
+             {"/checkout/", WEB_MAIN},
              {"/apps/", WEB_MAIN}}; /* The first are the sites' home pages. */
 
 static int starts_with(const char *text, const char *prefix)

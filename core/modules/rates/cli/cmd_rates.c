@@ -118,6 +118,23 @@ struct feeder {
     uint32_t troubles;              /* of the current report */
 };
 
+static int read_priced(struct vt_cli *cli, const char *name,
+                       struct vt_cli_asset *out)
+{
+    const size_t len = strlen(VT_CURRENCY_PREFIX);
+
+    if (strncmp(name, VT_CURRENCY_PREFIX, len) != 0) {
+        return vt_cli_asset_get(cli, name, out);
+    }
+    if (!vt_currency_id(name + len, &out->id)) {
+        return vt_cli_bad_input(
+            cli, "'%.60s': a currency has three capitals, such as USD", name);
+    }
+    (void)snprintf(out->symbol, sizeof out->symbol, "%.12s", name);
+    (void)snprintf(out->label, sizeof out->label, "%.12s", name);
+    return 0;
+}
+
 static int read_source(struct vt_cli *cli, const char *text, struct source *out)
 {
     const char *equals = strchr(text, '=');
@@ -128,7 +145,7 @@ static int read_source(struct vt_cli *cli, const char *text, struct source *out)
                             text);
     }
     out->url = strstr(equals, "://") == NULL ? NULL : equals + 1;
-    return vt_cli_asset_get(cli, name, &out->asset) != 0 ||
+    return read_priced(cli, name, &out->asset) != 0 ||
                    (out->url == NULL &&
                     vt_cli_price(cli, name, equals + 1, &out->price) != 0)
                ? cli->exit_code
@@ -334,7 +351,8 @@ const struct vt_cli_command vt_cli_rates_commands[] = {
          "the feeders agree on. A URL must answer with JSON, in which "
          "PATH names a number or a string, as in "
          "LTC=https://prices.example/ltc#data.rates[0].usd. A key with a dot "
-         "goes in brackets: data[LTC.USD].",
+         "goes in brackets: data[LTC.USD]. From rule version 3, ASSET may be a "
+         "currency, as in currency:CNY=0.14.",
      .args = {ARGS("SOURCE", "ASSET=PRICE or ASSET=URL#PATH")},
      .options = {DURATION("every", "0s", "0s..1d",
                           "report again after this long, until interrupted"),

@@ -110,7 +110,7 @@ function addressView(name: string, address: string): ComponentChildren {
 function integerView(name: string, value: number | bigint): ComponentChildren {
   if (!name.endsWith('_ms')) return formatNumber(value);
   if (Number(value) === 0) return <JsonValue value={null} />;
-  const isDuration = /(period|max|pause|delay)_ms$/.test(name);
+  const isDuration = /(period|max|pause|delay|lifetime)_ms$/.test(name);
   return isDuration ? formatDuration(Number(value)) : <Time ms={String(value)} />;
 }
 

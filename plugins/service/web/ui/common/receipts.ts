@@ -252,6 +252,14 @@ const chinese: Record<Code, string> = {
   invoice_cancelled: '商户已取消该账单',
   invoice_expired: '账单的到期时间已过',
   invoice_differs: '资产或金额与账单不符',
+  checkout_exists: '发送方已用该订单号创建过条件不同的收款单，请换一个',
+  no_checkout: '商户没有该订单号的收款单',
+  checkout_unpaid: '该收款单没有可接受的已确认付款',
+  refund_exists: '该收款单已有同名但条件不同的退款，请换一个名称',
+  refund_too_large: '该资产的可退金额不足',
+  no_refund: '没有可领取或撤销的退款：它已被领取、撤销、替换或已过期',
+  too_many_refunds: '一张收款单最多有 16 笔退款',
+  refund_recipient: '退款需要外部地址或领取密钥，且只能提供其一',
   not_action: '某个操作格式有误，或必须作为单独的交易发送',
 };
 

@@ -1,21 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-import { encode } from 'uqr';
 import { Address, Card, Heading } from '../common/index.js';
+import { Qr } from '../common/qr.js';
 import { addressOn } from './chains.js';
 import { ChainField, useChain, WatchOnly, type ViewProps } from './parts.js';
 import { t } from './strings.js';
 
-/** It is black on white in both themes, because some scanners read nothing else. */
 export function QrCode({ text, label }: { text: string; label?: string }) {
-  const { size, data } = encode(text, { ecc: 'M', border: 4 });
-  const squares = data.flatMap((row, y) =>
-    row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')),
-  );
-  return (
-    <svg class="qr" viewBox={`0 0 ${size} ${size}`} role="img" aria-label={label ?? t('qrCode')}>
-      <path d={squares.join('')} />
-    </svg>
-  );
+  return <Qr text={text} label={label ?? t('qrCode')} />;
 }
 
 export function ReceiveView({ account, chains }: ViewProps) {

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+import { Amount, Badge, Card, Hash } from '../common/index.js';
+import type { Answer } from './request.js';
+import { t } from './strings.js';
+
+type Payment = Answer['payments'][number];
+
+function PaymentState({ payment }: { payment: Payment }) {
+  const { state, symbol } = payment;
+  const [count, depth] = [Number(payment.confirmations), Number(payment.depth)];
+  if (state === 'stray' || !symbol) return <Badge tone="warning">{t('payment_stray')}</Badge>;
+  if (state === 'undone') return <Badge tone="danger">{t('payment_undone')}</Badge>;
+  if (state === 'seen') return <Badge tone="info">{t('payment_seen')}</Badge>;
+  if (state !== 'confirming') return <Badge tone="good">{t('payment_credited')}</Badge>;
+  return (
+    <Badge tone="info">
+      {count < depth ? t('confirmations', { count, depth }) : t('finalising')}
+    </Badge>
+  );
+}
+
+export function Payments({ payments }: Pick<Answer, 'payments'>) {
+  if (payments.length === 0) return null;
+  return (
+    <Card title={t('payments')}>
+      <ul class="entries" aria-live="polite">
+        {payments.map((payment) => (
+          <li>
+            <div class="row between">
+              {payment.symbol ? <Amount value={payment.amount} symbol={payment.symbol} />
+                : t('unknownToken')}
+              <span class="row">
+                {payment.late && <Badge tone="warning">{t('late')}</Badge>}
+                <PaymentState payment={payment} />
+              </span>
+            </div>
+            {payment.transaction && <p class="muted small"><Hash value={payment.transaction} full /></p>}
+            {payment.state === 'stray' && <p class="muted small">{t('strayHelp')}</p>}
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+}
+
+const TONES = {
+  offered: 'info', sending: 'info', paid: 'good', failed: 'danger', cancelled: 'warning',
+} as const;
+
+export function Refunds({ refunds }: Pick<Answer, 'refunds'>) {
+  if (refunds.length === 0) return null;
+  return (
+    <Card title={t('refunds')}>
+      <ul class="entries" aria-live="polite">
+        {refunds.map(({ name, state, amount, symbol, destination, transaction }) => (
+          <li key={name}>
+            <div class="row between">
+              <Amount value={amount} symbol={symbol} />
+              <Badge tone={TONES[state]}>{t(`refund_${state}`)}</Badge>
+            </div>
+            {destination && <p class="small">→ <Hash value={destination} full /></p>}
+            {transaction && <p class="muted small"><Hash value={transaction} full /></p>}
+            {state === 'offered' && <p class="muted small">{t('offeredHelp')}</p>}
+            {(state === 'failed' || state === 'cancelled')
+              && <p class="muted small">{t('endedHelp')}</p>}
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+}

@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+// The payment page against `vtchain dev --settlement`, with real litecoind and anvil.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { createHmac, randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { promisify } from 'node:util';
+import type { Page } from 'playwright-core';
+import { encode } from 'uqr';
+import { addressIn, paymentRequest, type Asset } from '../checkout/request.js';
+import {
+  checkAccessibility, CONNECTION_ERRORS, screenshots, test, until, type Network, type Session,
+} from './support/index.js';
+
+/** The first of anvil's funded accounts, and an address that it has never seen. */
+const FUNDED = '0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266';
+const FRESH = '0x52908400098527886E0F7030069857D2E4169EE7';
+const MARKUP = '<img src=x onerror=alert(1)> Green tea, 250 g';
+const PHONE = { viewport: { width: 390, height: 844 } };
+
+async function run(program: string, ...words: string[]): Promise<string> {
+  return (await promisify(execFile)(program, words)).stdout.trim();
+}
+
+function litecoin({ dir, settlement }: Network, ...words: string[]): Promise<string> {
+  const options = [`-datadir=${dir}/settlement`, `-rpcport=${settlement!.litecoin_port}`];
+  return run('litecoin-cli', '-regtest', ...options, ...words);
+}
+
+function cast({ settlement }: Network, ...words: string[]): Promise<string> {
+  return run('cast', ...words, '--rpc-url', settlement!.anvil);
+}
+
+/** Bob's shop. It keeps the states that signed webhooks have told it. */
+class Shop {
+  readonly #secret = randomBytes(32);
+  readonly #ids = new Set<string>();
+  readonly #states: Record<string, string[]> = {};
+  readonly #server = createServer(async (request, response) => {
+    const body = await text(request);
+    const id = String(request.headers['webhook-id']);
+    const signed = `${id}.${request.headers['webhook-timestamp']}.${body}`;
+    const signature = createHmac('sha256', this.#secret).update(signed).digest('base64');
+    assert.equal(request.headers['webhook-signature'], `v1,${signature}`);
+    if (!this.#ids.has(id)) this.#take(body);
+    this.#ids.add(id);
+    response.end();
+  });
+
+  constructor(readonly network: Network) {}
+
+  #take(body: string): void {
+    type Event = { contract: string; fields: Record<'reference' | 'state' | 'refund', string> };
+    const { data } = JSON.parse(body) as { data: { run: { events: Event[] } } };
+    for (const { contract, fields: { reference, state, refund } } of data.run.events) {
+      assert.equal(contract, this.network.address('bob'));
+      (this.#states[reference] ??= []).push(refund ? `refund ${state}` : state);
+    }
+  }
+
+  /** Gives node4 the service of the manual. */
+  async open(): Promise<Shop> {
+    await once(this.#server.listen(0, '127.0.0.1').unref(), 'listening');
+    const { port } = this.#server.address() as AddressInfo;
+    const path = `${this.network.dir}/node4/node.ini`;
+    await this.network.kill('node4');
+    writeFileSync(path, `${readFileSync(path, 'utf8').replace('[services]', '$&\nshop = webhook')}
+[service.shop]
+url = http://127.0.0.1:${port}/
+secret = whsec_${this.#secret.toString('base64')}
+chains = main
+events = timer
+accounts = ${this.network.address('bob')}
+`);
+    await this.network.restart();
+    return this;
+  }
+
+  /** Runs `vtchain checkout`, and returns the link that it prints. */
+  async link(...words: string[]): Promise<string> {
+    const page = new URL('/checkout/', this.network.urls.explorer).href;
+    const options = ['--page', page, '--key', 'bob'];
+    return (await this.network.output('checkout', ...words, ...options)).trim();
+  }
+
+  create(reference: string, price: string, ...options: string[]): Promise<string> {
+    return this.link('create', ...price.split(' '), '--reference', reference, '--accept', 'LTC,ETH',
+      '--shop', 'Bob’s Tea House', '--description', MARKUP,
+      '--return-url', 'https://shop.example/thanks', ...options);
+  }
+
+  /** The timer may or may not have met a payment before it was final, so that is left out. */
+  async heard(reference: string, ...expected: string[]): Promise<void> {
+    await until(`the shop has heard ${expected}`, () => {
+      const states = this.#states[reference]!.filter((state) => state !== 'confirming');
+      assert.deepEqual(states.filter((state, i) => state !== states[i - 1]), expected);
+      return true;
+    });
+  }
+}
+
+let opened: Promise<Shop> | undefined;
+
+/** All tests share one shop. Each starts with fresh rates of the currencies. */
+async function shopOf(network: Network): Promise<Shop> {
+  await Promise.all([1, 2, 3].map((n) => network.cli(
+    'rates', 'feed', 'currency:USD=1', 'currency:CNY=0.125', '--key', `demo-feeder${n}`)));
+  return opened ??= new Shop(network).open();
+}
+
+async function sees(page: Page, words: string, picture?: string): Promise<void> {
+  await page.getByText(words, { exact: true }).first().waitFor();
+  if (!picture) return;
+  await checkAccessibility(page);
+  await screenshots(page, `checkout-${picture}`);
+}
+
+/** Returns the payment request, after it has made sure that the QR code is that text. */
+async function scan(page: Page, symbol: string): Promise<URL> {
+  await page.getByRole('button', { name: symbol }).click();
+  const scheme = symbol === 'LTC' ? 'litecoin' : 'ethereum';
+  const request = (await page.locator(`a[href^="${scheme}:"]`).getAttribute('href'))!;
+  const drawn = (await page.locator('.qr path').getAttribute('d'))!;
+  const dark = encode(request, { ecc: 'M', border: 4 }).data
+    .flatMap((row, y) => row.flatMap((isDark, x) => (isDark ? [`${x} ${y}`] : [])));
+  assert.deepEqual(drawn.match(/\d+ \d+/g), dark);
+  return new URL(request);
+}
+
+async function payLitecoin(network: Network, page: Page, amount?: string): Promise<string> {
+  const { pathname, searchParams } = await scan(page, 'LTC');
+  await litecoin(network, 'sendtoaddress', pathname, amount ?? searchParams.get('amount')!);
+  return searchParams.get('amount')!;
+}
+
+async function payEther(network: Network, page: Page): Promise<string> {
+  const { pathname, searchParams } = await scan(page, 'ETH');
+  const [address, chainId] = pathname.split('@');
+  const value = searchParams.get('value')!;
+  assert.equal(chainId, await cast(network, 'chain-id'));
+  await cast(network, 'send', '--unlocked', '--from', FUNDED, '--value', value, address!);
+  return value;
+}
+
+async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> {
+  const shop = await shopOf(network);
+  const [page, reference] = [await newPage(PHONE), '订单 #1/a'];
+  const link = await shop.create(reference, '20 USD');
+  assert.equal(await shop.create(reference, '20 USD'), link);
+  await page.goto(link);
+  await sees(page, '0.25 LTC', 'open');
+  await sees(page, MARKUP);
+  assert.match(await page.getByRole('timer').innerText(), /^1[345]:\d\d$/);
+  assert.equal(await payLitecoin(network, page, '0.35'), '0.25');
+  await sees(page, 'Payment seen');
+  assert.equal(await page.locator('.qr').count(), 0);
+  await screenshots(page, 'checkout-confirming');
+  await sees(page, 'Paid, with more than was due', 'overpaid');
+
+  const lost = await shop.link('refund', reference, 'excess');
+  const claim = await shop.link('refund', reference, 'excess');
+  await sees(page, 'Waiting for your address');
+  assert.equal(await page.getByRole('textbox').count(), 0);
+  await page.goto(lost);
+  await sees(page, 'This refund link is no longer valid');
+  await page.goto(claim);
+  const home = await litecoin(network, 'getnewaddress');
+  const field = page.getByLabel('Your address on litecoin-regtest');
+  await field.fill(FRESH);
+  await field.press('Enter');
+  await sees(page, 'The refund was not sent', 'claim');
+  await page.getByText('the outside address has a wrong checksum').waitFor();
+  await field.fill(`litecoin:${home}?label=me`);
+  await field.press('Enter');
+  await sees(page, 'Sent', 'excess-refunded');
+  assert.match(await shop.link('refund', reference, 'excess'), /^0.1 LTC to \w+: paid$/);
+  assert.equal(await litecoin(network, 'getreceivedbyaddress', home), '0.10000000');
+  assert.equal(await page.getByRole('link', { name: 'Return to shop.example' }).getAttribute('href'),
+    'https://shop.example/thanks');
+  await shop.heard(
+    reference, 'open', 'overpaid', 'refund offered', 'paid', 'refund sending', 'refund paid');
+}
+
+async function paidAndRefunded({ network, page }: Session): Promise<void> {
+  const shop = await shopOf(network);
+  await page.goto(await shop.create('order-2', '960 CNY'));
+  assert.equal(await payEther(network, page), '50000000000000000');
+  await sees(page, 'Paid', 'paid');
+  await shop.link('refund', 'order-2', 'all', '--to', FRESH, '--deduct-fee');
+  await sees(page, 'Refunded', 'refunded');
+  assert.equal(await cast(network, 'balance', FRESH), '49700000000000000');
+  await assert.rejects(shop.link('refund', 'order-2', '0.01', '--to', FRESH, '--name', 'again'),
+    /not left to refund/);
+  await shop.heard(
+    'order-2', 'open', 'paid', 'refund sending', 'refunding', 'refund paid', 'refunded');
+}
+
+async function paidInTwoAssets({ network, page }: Session): Promise<void> {
+  const shop = await shopOf(network);
+  await page.goto(await shop.create('order-3', '48 USD'));
+  await payLitecoin(network, page, '0.0005');
+  await sees(page, 'Does not count');
+  await payLitecoin(network, page, '0.15');
+  await sees(page, 'Received');
+  await sees(page, '0.45 LTC', 'underpaid');
+  assert.equal(await payEther(network, page), '15000000000000000');
+  await sees(page, 'Paid');
+  await shop.heard('order-3', 'open', 'underpaid', 'paid');
+}
+
+async function paidLate({ network, page, allowErrors }: Session): Promise<void> {
+  const shop = await shopOf(network);
+  allowErrors(CONNECTION_ERRORS);
+  await page.goto(await shop.create('order-4', '8 USD'));
+  const { pathname } = await scan(page, 'LTC');
+  await network.kill('node4');
+  await network.cli('checkout', 'expire', 'order-4', '--key', 'bob');
+  await sees(page, 'Expired', 'expired');
+  assert.equal(await page.locator('.qr').count(), 0);
+  await network.restart();
+  await litecoin(network, 'sendtoaddress', pathname, '0.1');
+  await sees(page, 'Paid after the deadline', 'late');
+  await page.getByRole('button', { name: '中文' }).click();
+  await sees(page, '付款已超时');
+  await network.cli('checkout', 'accept', 'order-4', '--key', 'bob');
+  await sees(page, '已支付');
+  await shop.heard('order-4', 'open', 'expired', 'paid_late', 'paid');
+  await page.goto(page.url().replace('order-4', 'order-5'));
+  await sees(page, '没有该订单');
+}
+
+async function answersAndCommands({ network }: Session): Promise<void> {
+  const shop = await shopOf(network);
+  await assert.rejects(shop.create('order-6', '5 EUR'), /the rate is stale/);
+  await assert.rejects(shop.create('order-2', '5 USD'), /with other terms/);
+  assert.match(await network.output('checkout', 'show', 'bob', 'order-2'), /state +refunded/);
+  assert.match(await network.output('checkout', 'list', 'bob', '--count', '3'),
+    /order-4.*\n.*order-3.*\n.*order-2.*\n.*--before 2\n$/);
+  const check = (...words: string[]) => run(process.env.VT_TEST_PYTHON ?? 'python3', '-B',
+    `${process.env.VT_TEST_SRC_DIR}/tests/support/openrpc.py`, ...words);
+  const { api } = network.nodes[0]!;
+  await check('--checkout', api, network.address('bob'));
+  await check('--events', api, 'main', 'timer', 'CheckoutChanged', 'CheckoutRefundChanged');
+}
+
+test('checkout: the payment request of a token', async () => {
+  const asset = { identity: 'eip155:1', token: '0xT', address: '0xA', to_pay: '12.5', decimals: 6 };
+  const request = paymentRequest(asset as Asset)!;
+  assert.equal(request, 'ethereum:0xT@1/transfer?address=0xA&uint256=12500000');
+  assert.equal(addressIn(request), '0xA');
+  assert.equal(paymentRequest({ ...asset, identity: 'bip122:00' } as Asset), undefined);
+});
+
+if (process.env.VT_SETTLEMENT) {
+  test('checkout: too much LTC, and the customer claims the excess', overpaidAndClaimed);
+  test('checkout: a plain transfer of ETH, which is refunded', paidAndRefunded);
+  test('checkout: too little LTC, and the rest in ETH', paidInTwoAssets);
+  test('checkout: a late payment, while the webhook’s node restarts', paidLate);
+  test('checkout: the commands, and the schemas of answers and events', answersAndCommands);
+}
