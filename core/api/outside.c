@@ -16,7 +16,7 @@
 #include <string.h>
 #include <strings.h>
 
-#define LIMIT_MS 30000u
+#define DEFAULT_LIMIT_MS 30000u
 #define HOST_MAX 260u
 #define PATH_MAX_BYTES 2048u
 
@@ -129,7 +129,9 @@ vt_status vt_outside_ask_with(const struct vt_outside *outside,
                             .fields = fields,
                             .type = request->type,
                             .body = request->body,
-                            .limit_ms = LIMIT_MS,
+                            .limit_ms = outside->limit_ms != 0
+                                            ? outside->limit_ms
+                                            : DEFAULT_LIMIT_MS,
                             .stop = outside->stop,
                             .answer = &body};
     vt_status status = find_target(request->url, &to, err);
@@ -163,7 +165,7 @@ vt_status vt_outside_ask_hosts(const char *hosts,
                                struct vt_err *err)
 {
     static const _Atomic int never = 0;
-    struct vt_outside outside = {hosts, &never};
+    struct vt_outside outside = {.hosts = hosts, .stop = &never};
 
     return vt_outside_ask(&outside, request, http_status, answer, err);
 }

@@ -13,10 +13,10 @@ struct vt_outside {
     const char *hosts; /* "a.example, b.example:8443"; a port when it is not the
                           scheme's own */
     const _Atomic int *stop; /* not 0: nobody waits for answers any more */
+    uint32_t limit_ms;       /* of one request; 0 for half a minute */
 };
 
-/* As ask of struct vt_svc_net; ctx is the struct vt_outside. It waits half a
- * minute at most. Thread: any. */
+/* As ask of struct vt_svc_net; ctx is the struct vt_outside. Thread: any. */
 vt_status vt_outside_ask(void *ctx, const struct vt_net_request *request,
                          uint32_t *http_status, struct vt_sink *answer,
                          struct vt_err *err);

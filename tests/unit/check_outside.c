@@ -31,7 +31,7 @@ static vt_status ask(const char *hosts, const char *url, const char *body,
                      uint32_t answer_max, struct vt_buf *answer,
                      struct vt_err *err)
 {
-    struct vt_outside outside = {hosts, &stop};
+    struct vt_outside outside = {.hosts = hosts, .stop = &stop};
     struct vt_sink sink = {.ctx = answer, .write = add};
     const struct vt_net_request request = {
         .url = url,

@@ -13,6 +13,9 @@
 #include "plugin/external_key.h"
 #include "plugin/host.h"
 
+/* A node reads all unspent outputs of its ledger to list those of a vault. */
+#define UNSPENT_LIMIT_MS (20u * 60u * 1000u)
+
 static const struct vt_key own_keys[] = {
     {"hosts", VT_T_STRING, 0, "", "0..180",
      "Hosts that the adapter may reach, comma-separated: name or name:port.",
@@ -87,8 +90,8 @@ static vt_status load(struct vt_cli_adapter *a, const char *ini,
     if (status != VT_OK) {
         return status;
     }
-    a->outside =
-        (struct vt_outside){vt_options_text(a->own, 0), &vt_interrupted};
+    a->outside = (struct vt_outside){.hosts = vt_options_text(a->own, 0),
+                                     .stop = &vt_interrupted};
     a->host = vt_host_new(&host);
     return a->host != NULL ? VT_OK : vt_err_set(err, VT_E_NOMEM, "no memory");
 }
@@ -281,6 +284,25 @@ int vt_cli_adapter_open_offline(struct vt_cli *cli,
     *out = (struct vt_cli_adapter){.network = vt_json_hold(network),
                                    .public_key = VT_BUF_INIT(VT_AD_KEY_MAX)};
     return open_with(cli, chain_id, open_seed, out);
+}
+
+vt_status vt_cli_adapter_unspent(
+    struct vt_cli_adapter *adapter, const struct vt_ad_vault *vault,
+    vt_status (*put)(void *ctx, const struct vt_ad_event *event), void *ctx,
+    struct vt_err *err)
+{
+    const struct vt_adapter *table = adapter->table;
+    vt_status status;
+
+    if (!VT_HAS(struct vt_adapter, table, unspent) || table->unspent == NULL) {
+        return vt_err_set(err, VT_E_UNSUPPORTED,
+                          "the adapter cannot list coins; install a release "
+                          "of it that has `unspent`");
+    }
+    adapter->outside.limit_ms = UNSPENT_LIMIT_MS;
+    status = table->unspent(adapter->instance, vault, put, ctx, err);
+    adapter->outside.limit_ms = 0;
+    return status;
 }
 
 void vt_cli_adapter_close(struct vt_cli_adapter *adapter)

@@ -40,6 +40,12 @@ int vt_cli_adapter_open_offline(struct vt_cli *cli,
                                 const struct vt_json *network,
                                 const struct vt_hash *chain_id,
                                 struct vt_cli_adapter *out);
+/* The adapter's `unspent`, with 20 minutes for each of its requests. Returns as
+ * that does, or VT_E_UNSUPPORTED if the adapter lacks it. */
+vt_status vt_cli_adapter_unspent(
+    struct vt_cli_adapter *adapter, const struct vt_ad_vault *vault,
+    vt_status (*put)(void *ctx, const struct vt_ad_event *event), void *ctx,
+    struct vt_err *err);
 /* Also accepts a zeroed one. */
 void vt_cli_adapter_close(struct vt_cli_adapter *adapter);
 

@@ -28,7 +28,7 @@ struct coin {
 
 struct search {
     struct vt_cli *cli;
-    const struct vt_cli_adapter *adapter;
+    struct vt_cli_adapter *adapter;
     struct vt_recovery_file *file;
     const char *to;
     struct asset *assets; /* The ledger's own coin is the first. */
@@ -272,20 +272,14 @@ static int largest_first(const void *one, const void *other)
 
 static vt_status find_coins(struct search *s, struct vt_err *err)
 {
-    const struct vt_adapter *table = s->adapter->table;
     struct vt_ad_vault searched;
     vt_status status;
 
-    if (!VT_HAS(struct vt_adapter, table, unspent) || table->unspent == NULL) {
-        return vt_err_set(err, VT_E_UNSUPPORTED,
-                          "the adapter cannot list coins; install a release "
-                          "of it that has `unspent`");
-    }
     do {
         searched = *s->vault;
         vt_buf_clear(&s->coins);
         status =
-            table->unspent(s->adapter->instance, &searched, keep_coin, s, err);
+            vt_cli_adapter_unspent(s->adapter, &searched, keep_coin, s, err);
     } while (status == VT_OK && searched.slot_count < s->vault->slot_count);
     if (s->coins.len > 0) {
         qsort(s->coins.data, s->coins.len / sizeof(struct coin),
@@ -543,8 +537,7 @@ static int plan_vaults(struct search *s)
     return 0;
 }
 
-int vt_recovery_plan_make(struct vt_cli *cli,
-                          const struct vt_cli_adapter *adapter,
+int vt_recovery_plan_make(struct vt_cli *cli, struct vt_cli_adapter *adapter,
                           struct vt_recovery_file *file, const char *to,
                           struct vt_json **out)
 {

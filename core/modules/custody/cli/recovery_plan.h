@@ -66,8 +66,7 @@ uint32_t vt_recovery_place(const struct vt_ad_vault *vault, struct vt_view key);
 /* Finds the funds, collects those at plain addresses, and gives the terms of a
  * plan, which the caller frees. It reads the options of `recover plan`, and may
  * add slots to the file's newest vault. */
-int vt_recovery_plan_make(struct vt_cli *cli,
-                          const struct vt_cli_adapter *adapter,
+int vt_recovery_plan_make(struct vt_cli *cli, struct vt_cli_adapter *adapter,
                           struct vt_recovery_file *file, const char *to,
                           struct vt_json **out);
 /* These ask the outside node, and return as the adapter does. */
