@@ -10,6 +10,7 @@
 #include "strays.h"
 #include "vault.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -50,6 +51,7 @@ struct eth_watch {
     struct funds *funds;
     size_t count, room;
     uint64_t call, pair, hinted_height;
+    int has_warned;
 };
 
 static const uint8_t ether[ETH_ADDRESS];
@@ -383,6 +385,20 @@ static void choose_turn(struct watched *vault, struct eth_balances *b)
     }
 }
 
+static void warn_unread(struct vt_ad *ad, const char *token, const char *why)
+{
+    char line[512];
+
+    (void)snprintf(line, sizeof line,
+                   "cannot read the token %s at plain addresses; check its "
+                   "address, and the node's gas limit for calls: %s",
+                   token, why);
+    if (!ad->watch->has_warned) {
+        ad->watch->has_warned = 1;
+        eth_warn(ad, line);
+    }
+}
+
 /* Reads the next slots of a vault, for ETH if `token` is NULL. */
 static vt_status read_turn(struct vt_ad *ad, struct watched *vault,
                            const json_t *token, struct vt_err *err)
@@ -393,6 +409,11 @@ static vt_status read_turn(struct vt_ad *ad, struct watched *vault,
     (void)eth_read_data(json_string_value(token), b.token, ETH_ADDRESS);
     choose_turn(vault, &b);
     status = eth_ask_uncollected(ad, &b, err);
+    /* A mistyped token may exhaust the call's gas, and must not stop ETH. */
+    if (status == VT_E_DENIED && token != NULL) {
+        warn_unread(ad, json_string_value(token), err->text);
+        return VT_OK;
+    }
     for (uint32_t i = 0; i < b.count && status == VT_OK; i++) {
         struct funds *one;
 

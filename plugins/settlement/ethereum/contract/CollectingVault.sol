@@ -49,7 +49,10 @@ contract CollectingVault is Vault {
 
     /// Calls `collectSlot` for each slot, and tells which had funds that moved. A slot that
     /// reverts or uses up its gas does not stop the others.
-    function collect(uint32[] calldata slots, address token) external returns (bool[] memory moved) {
+    function collect(uint32[] calldata slots, address token)
+        external
+        returns (bool[] memory moved)
+    {
         moved = new bool[](slots.length);
         for (uint256 i = 0; i < slots.length; i++) {
             // Otherwise the least gas with which this succeeds would be one that collects nothing.

@@ -2,197 +2,13 @@
  *
  * check_adapter.c - scans and fee bumps against a simulated node.
  */
-#include <vt/plugin.h>
-
 #include "../answer.h"
-#include "simulated.h"
+#include "fixture.h"
 #include "unit/suite.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
-
-#define CAP_GWEI 100u
-#define DEPOSITED "Deposited(uint32,address,uint128)"
-#define PAID "Paid(uint64,uint128)"
-
-extern const struct vt_plugin VT_PLUGIN_SYMBOL(ethereum);
-
-static const struct vt_adapter *adapter;
-static struct vt_ad *ad;
-static struct vt_err err = {.size = sizeof err};
-static struct eth_bytes key_bytes, locator;
-static struct vt_view key;
-static struct vt_ad_vault vault;
-static struct vt_ad_payout payout;
-static struct vt_ad_scanned scanned;
-static struct {
-    size_t count;
-    uint32_t last_kind;
-    uint64_t subjects[8];
-    uint8_t ids[8][VT_AD_ID_MAX];
-} events;
-
-static uint64_t after_restore, finality;
-static uint32_t host_knows_restore;
-static const char *relayed = "";
-
-static uint64_t option_number(const struct vt_cfg *self, uint32_t index)
-{
-    const struct vt_key *option =
-        VT_AT(struct vt_key, VT_PLUGIN_SYMBOL(ethereum).keys, index);
-
-    (void)self;
-    if (strcmp(option->name, "after_restore") == 0) {
-        return after_restore;
-    }
-    if (strcmp(option->name, "finality") == 0) {
-        return finality;
-    }
-    return strcmp(option->name, "log_blocks") == 0 ? 64 : CAP_GWEI;
-}
-
-static struct vt_view option_text(const struct vt_cfg *self, uint32_t index)
-{
-    const char *text = index == 0 ? "simulated" : relayed;
-
-    (void)self;
-    return (struct vt_view){(const uint8_t *)text, strlen(text)};
-}
-
-static vt_status restart_on(const char *network)
-{
-    const struct vt_cfg cfg = {.u64 = option_number, .bytes = option_text};
-    const struct vt_ad_args args = {.size = sizeof args, .network = network};
-
-    adapter->close(ad);
-    return adapter->open(&simulated_host, &cfg, &args, &ad, &err);
-}
-
-static vt_status collect(struct vt_sink *sink, const void *bytes, size_t len)
-{
-    eth_put(sink->ctx, bytes, len);
-    return VT_OK;
-}
-
-#define SINK(bytes) (&(struct vt_sink){.ctx = (bytes), .write = collect})
-
-/* A vault of one key with the slots 10 to 19, whose creation took nonce 0. */
-static void set_up(void)
-{
-    adapter =
-        VT_AT(struct vt_iface, VT_PLUGIN_SYMBOL(ethereum).ifaces, 0)->table;
-    node = (struct simulated){.chain_id = 1,
-                              .height = 1000,
-                              .price = 10 * ETH_GWEI,
-                              .tip = ETH_GWEI,
-                              .span_max = 1000,
-                              .is_mining = 1,
-                              .syncing = "false",
-                              .logs = json_array()};
-    key_bytes.len = locator.len = after_restore = finality =
-        host_knows_restore = 0;
-    relayed = "";
-    ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
-    ck_assert_int_eq(adapter->public_key(ad, SINK(&key_bytes), &err), VT_OK);
-    key = (struct vt_view){key_bytes.at, key_bytes.len};
-    vault = (struct vt_ad_vault){.threshold = 1,
-                                 .first_slot = 10,
-                                 .slot_count = 10,
-                                 .keys = {&key, 1, sizeof key}};
-    eth_created_address(key.ptr, 0, node.creator);
-    ck_assert_int_eq(adapter->deploy(ad, &vault, SINK(&locator), &err), VT_OK);
-    vault.locator = (struct vt_view){locator.at, locator.len};
-    payout = (struct vt_ad_payout){
-        .number = 5,
-        .token = "",
-        .address = "0x1111111111111111111111111111111111111111",
-        .vault = &vault};
-    node.is_mining = 0;
-    node.offers = 0;
-}
-
-static void tear_down(void)
-{
-    adapter->close(ad);
-    ad = NULL;
-    json_decref(node.logs);
-}
-
-static void expect(vt_status status, vt_status expected, const char *words)
-{
-    ck_assert_int_eq(status, expected);
-    ck_assert_msg(strstr(err.text, words) != NULL, "%s", err.text);
-}
-
-static void add_log(const char *event, uint64_t subject, uint64_t height,
-                    uint64_t index, uint8_t transaction)
-{
-    const uint8_t id[32] = {transaction};
-    struct eth_bytes words = {0};
-    uint8_t block[32];
-
-    simulated_block(height, block);
-    eth_put_hash(&words, event, strlen(event));
-    eth_put_number(&words, subject);
-    if (strcmp(event, DEPOSITED) == 0) {
-        eth_put_number(&words, 0);
-        eth_put_number(&words, 1000);
-    } else if (strcmp(event, PAID) == 0) {
-        eth_put_number(&words, 0);
-    }
-    json_array_append_new(
-        node.logs,
-        json_pack("{s:o, s:o, s:o, s:o, s:o, s:[o, o], s:o}", "address",
-                  eth_json_data(locator.at, locator.len), "blockHash",
-                  eth_json_data(block, 32), "blockNumber",
-                  eth_json_quantity(height), "logIndex",
-                  eth_json_quantity(index), "transactionHash",
-                  eth_json_data(id, 32), "topics", eth_json_data(words.at, 32),
-                  eth_json_data(words.at + 32, 32), "data",
-                  eth_json_data(words.at + 64, words.len - 64)));
-}
-
-static vt_status keep_event(void *ctx, const struct vt_ad_event *event)
-{
-    (void)ctx;
-    ck_assert_uint_lt(events.count, 8);
-    events.subjects[events.count] = event->slot + event->number;
-    if (event->id.len > 0) {
-        memcpy(events.ids[events.count], event->id.ptr, event->id.len);
-    }
-    events.last_kind = event->kind;
-    events.count++;
-    return VT_OK;
-}
-
-/* Reads on from block 100, as it was in a fork. */
-static vt_status scan_from(uint64_t fork)
-{
-    struct vt_ad_scan scan = {.size =
-                                  VT_UPTO(struct vt_ad_scan, is_after_restore),
-                              .is_after_restore = host_knows_restore,
-                              .height = 100,
-                              .until = 900,
-                              .vaults = {&vault, 1, sizeof vault},
-                              .payouts = {&payout, 1, sizeof payout}};
-    const uint64_t present = node.fork;
-
-    node.fork = fork;
-    simulated_block(scan.height, scan.block);
-    node.fork = present;
-    memset(&events, 0, sizeof events);
-    return adapter->scan(ad, &scan, keep_event, NULL, &scanned, &err);
-}
-
-static vt_status send_number(uint64_t number)
-{
-    struct eth_bytes bytes = {0};
-    const struct vt_view signature = {bytes.at, ETH_SIGNATURE};
-
-    payout.number = number;
-    ck_assert_int_eq(adapter->sign(ad, &payout, SINK(&bytes), &err), VT_OK);
-    return adapter->send(
-        ad, &payout, (struct vt_tab){&signature, 1, sizeof signature}, &err);
-}
 
 START_TEST(a_node_that_is_behind_or_elsewhere_is_not_read)
 {
@@ -230,6 +46,115 @@ START_TEST(a_refused_range_is_halved)
     ck_assert_uint_eq(scanned.height, 108);
     node.span_max = 0;
     expect(scan_from(0), VT_E_DENIED, "10000 results");
+    node.span_max = 10;
+    node.log_requests = 0;
+    for (int i = 0; i < 70; i++) {
+        ck_assert_int_eq(scan_from(0), VT_OK);
+        ck_assert_uint_eq(scanned.height, 108);
+    }
+    ck_assert_uint_eq(node.log_requests, 70 + 2);
+    node.span_max = 1000;
+    for (int i = 0; i < 32; i++) {
+        ck_assert_int_eq(scan_from(0), VT_OK);
+    }
+    ck_assert_uint_eq(scanned.height, 164);
+}
+END_TEST
+
+START_TEST(nothing_is_sent_during_a_growing_pause)
+{
+    uint64_t height = 0;
+
+    node.throttled = "eth_getLogs";
+    for (uint64_t pause = 2; pause <= 8; pause *= 2) {
+        expect(scan_from(0), VT_E_IO, "too many requests");
+        node.requests = 0;
+        node.time_s += pause - 1;
+        expect(adapter->tip(ad, &height, &err), VT_E_IO, "too many requests");
+        ck_assert_uint_eq(node.requests, 0);
+        node.time_s++;
+        ck_assert_int_eq(adapter->tip(ad, &height, &err), VT_OK);
+    }
+    node.throttled = NULL;
+    ck_assert_int_eq(scan_from(0), VT_OK);
+    ck_assert_uint_eq(scanned.height, 164);
+    node.throttled = "eth_getLogs";
+    expect(scan_from(0), VT_E_IO, "pause for 2 s");
+}
+END_TEST
+
+START_TEST(an_omitted_log_stops_a_scan)
+{
+    add_log(DEPOSITED, 11, 101, 0, 1);
+    node.omitted = 1;
+    expect(scan_from(0), VT_E_IO,
+           "left out logs of a vault in the blocks 101 to 164");
+    ck_assert_uint_eq(events.count, 0);
+    node.omitted = 0;
+    node.state_lag = node.height - 163;
+    expect(scan_from(0), VT_E_IO, "state is behind block 164");
+    node.state_lag--;
+    ck_assert_int_eq(scan_from(0), VT_OK);
+    ck_assert_uint_eq(events.last_height, 101);
+}
+END_TEST
+
+START_TEST(finality_is_never_skipped_silently_on_a_public_network)
+{
+    static const char block[] = "{\"number\":\"0x40\"}";
+    static const struct {
+        uint64_t chain_id, option;
+        const char *finalized;
+        uint64_t height; /* 0 for a failure */
+        int warns;
+    } cases[] = {{1, ETH_FINALITY_AUTO, block, 64, 0},
+                 {1, ETH_FINALITY_AUTO, NULL, 0, 0},
+                 {11155111, ETH_FINALITY_AUTO, "null", 0, 0},
+                 {1, ETH_FINALITY_NO, block, UINT64_MAX, 1},
+                 {31337, ETH_FINALITY_AUTO, block, UINT64_MAX, 0},
+                 {31337, ETH_FINALITY_YES, block, 64, 0},
+                 {77, ETH_FINALITY_AUTO, NULL, UINT64_MAX, 1},
+                 {77, ETH_FINALITY_AUTO, "{}", 0, 0},
+                 {77, ETH_FINALITY_YES, NULL, 0, 0},
+                 {77, ETH_FINALITY_AUTO, block, 64, 0}};
+    uint64_t height = 0;
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        char network[32];
+
+        (void)snprintf(network, sizeof network, "eip155:%" PRIu64,
+                       cases[i].chain_id);
+        finality = cases[i].option;
+        node.chain_id = cases[i].chain_id;
+        node.finalized = cases[i].finalized;
+        node.warning[0] = '\0';
+        ck_assert_int_eq(restart_on(network), VT_OK);
+        ck_assert_int_eq(adapter->final_height(ad, &height, &err),
+                         cases[i].height == 0 ? VT_E_IO : VT_OK);
+        ck_assert(cases[i].height == 0 || height == cases[i].height);
+        ck_assert_int_eq(node.warning[0] != '\0', cases[i].warns);
+    }
+    node.finalized = NULL;
+    expect(adapter->final_height(ad, &height, &err), VT_E_IO, "no block");
+}
+END_TEST
+
+START_TEST(an_audit_names_a_wrong_asset)
+{
+    struct vt_ad_audit audit = {.decimals = 8, .token = "", .vault = &vault};
+    uint8_t found[32];
+
+    expect(adapter->audit(ad, &audit, found, &err), VT_E_INVALID,
+           "ETH has 18 decimal places, but its asset has 8");
+    audit.token = TOKEN;
+    expect(adapter->audit(ad, &audit, found, &err), VT_E_INVALID,
+           "has 0 decimal places");
+    node.returned = "0x";
+    expect(adapter->audit(ad, &audit, found, &err), VT_E_INVALID,
+           "is no ERC-20 token");
+    node.returned = "0x313ce567";
+    expect(adapter->audit(ad, &audit, found, &err), VT_E_INVALID,
+           "is no ERC-20 token");
 }
 END_TEST
 
@@ -318,6 +243,7 @@ static void expect_failures(uint32_t status, const char *error, unsigned count)
     node.warning[0] = '\0';
     for (unsigned i = 0; i < count; i++) {
         ck_assert_int_eq(scan_from(0), VT_E_IO);
+        node.time_s += 100; /* beyond any pause */
         ck_assert_uint_eq(events.count, 0);
     }
 }
@@ -362,7 +288,6 @@ END_TEST
 
 #define RECIPIENT "0x1111111111111111111111111111111111111111"
 #define UNDONE "0x2222222222222222222222222222222222222222"
-#define TOKEN "0x3333333333333333333333333333333333333333"
 
 static void put_address(struct eth_bytes *out, const char *text)
 {
@@ -583,6 +508,9 @@ START_TEST(what_cannot_be_sent_says_why)
     expect(adapter->quote(ad, &payout, &rate, &err), VT_E_INVALID, "itself");
     payout.address = "0x0000000000000000000000000000000000000000";
     expect(adapter->quote(ad, &payout, &rate, &err), VT_E_INVALID, "be paid");
+    payout.address = payout.token = TOKEN;
+    expect(adapter->quote(ad, &payout, &rate, &err), VT_E_INVALID,
+           "token's own contract");
 }
 END_TEST
 
@@ -591,6 +519,10 @@ int main(void)
     const TTest *const tests[] = {
         a_node_that_is_behind_or_elsewhere_is_not_read,
         a_refused_range_is_halved,
+        nothing_is_sent_during_a_growing_pause,
+        an_omitted_log_stops_a_scan,
+        finality_is_never_skipped_silently_on_a_public_network,
+        an_audit_names_a_wrong_asset,
         a_scan_never_mixes_two_histories,
         a_repeated_or_stray_log_stops_a_scan,
         only_the_vaults_own_slots_and_payouts_count,
@@ -612,6 +544,7 @@ int main(void)
     }
     tcase_add_loop_test(
         tcase, an_untraced_payout_needs_proof_if_an_undone_one_may_exist, 0, 2);
+    add_plain_tests(tcase);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }

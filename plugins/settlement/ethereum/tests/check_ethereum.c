@@ -159,6 +159,8 @@ static const char *const samples[] = {
     LOG_START
     "4cfe9cb7463667f89b0e9f0167273276cb888186be1147c37f056f82c147162c" SUBJECT
     "\"}",
+    LOG_START "ddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef"
+              "\",\"0x" ZEROS TWENTY SUBJECT AMOUNT "\"}",
     "{\"number\":\"0x7\",\"hash\":\"0x" ZEROS TWENTY "\"}",
     "{\"currentBlock\":\"0x386\",\"highestBlock\":\"0x454\"}",
     "0x0",

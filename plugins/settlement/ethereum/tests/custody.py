@@ -20,7 +20,6 @@ TOKENS = {
     "STUCK": contracts.RETURNS_FALSE,
 }
 UNIT = 10**6  # of each token
-STRAY_WEI = 5
 
 
 class Upgraded(Network):
@@ -161,7 +160,7 @@ class Scenario:
             batch, (usd, cast("calldata", "approve(address,uint256)", vault, UNIT)),
             gift, (vault, cast("calldata", "depositToken(address,uint256,uint32)",
                                usd, UNIT, memo)), gift)
-        evm.send(vault, "deposit(uint32)", memo + 997_000, value=STRAY_WEI)
+        evm.send(vault, "deposit(uint32)", memo + 997_000, value=ETHER)
         unlisted = evm.deploy("Token", "uint8", contracts.PLAIN)
         evm.transfer(self.plain(), 9, unlisted)
         wait_until("the unlisted token", lambda: (
@@ -169,8 +168,16 @@ class Scenario:
         evm.send(vault, "collect(uint32[],address)", [memo // 1000], unlisted)
         self.await_ether(0)
         assert self.chain.balance("bob", "USD") == 21
-        expected = [("", STRAY_WEI), (usd, 7), (usd, UNIT), (usd, UNIT), (unlisted, 9)]
+        expected = [("", ETHER), (usd, 7), (usd, UNIT), (usd, UNIT), (unlisted, 9)]
         assert self.strays() == sorted(expected), self.strays()
+        numbers = {row["token"]: row["number"]
+                   for row in self.chain.call("custody.strays", network=1)["items"]}
+        self.chain.run("settlement", "assign", "anvil", numbers[""], "bob", key="alice")
+        self.chain.run("settlement", "claim", "anvil", numbers[""], key="bob")
+        self.chain.run("settlement", "return", "anvil", numbers[unlisted], OUTSIDER,
+                       key="bob")
+        wait_until("the return", lambda: evm.balance(OUTSIDER, unlisted) == 9)
+        self.await_ether("0.997")
         payout = self.chain.withdraw("bob", 1, "USD", self.vaults[0])
         self.await_log("is a vault, which credits nobody")
         assert payout()["state"] == "waiting"
@@ -349,8 +356,8 @@ class Scenario:
         self.deposit(1)
         self.await_ether(2)
         movable = [self.tokens[name] for name in ("ETH", "MUTE", "TAXED")]
-        self.network.mine_until("the sweeps", lambda: [
-            self.evm.balance(old, token) for token in movable] == [STRAY_WEI, 0, 0])
+        self.network.mine_until("the sweeps", lambda: not any(
+            self.evm.balance(old, token) for token in movable))
         self.await_log("refuses to leave the retired vault", "op2")
         self.network.mine_until(
             "a shortfall", lambda: self.chain.asset("TAXED")["paused"] == "shortfall")
@@ -437,7 +444,6 @@ class Scenario:
     def reserves(self) -> None:
         for symbol, token in self.tokens.items():
             held = sum(self.evm.balance(vault, token) for vault in self.vaults)
-            held -= STRAY_WEI if token == NOBODY else 0
             issued = self.network.check_reserves(symbol)
             assert issued * (ETHER if token == NOBODY else UNIT) == held, symbol
 

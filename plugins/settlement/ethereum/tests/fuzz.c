@@ -78,6 +78,17 @@ static void try_log(const json_t *value)
             strcasecmp(amount + 2, data + strlen(data) - 64) == 0);
 }
 
+static void try_transfer(const json_t *value)
+{
+    struct eth_log log;
+
+    if (eth_read_transfer(value, &log)) {
+        require_same(log.token, ETH_ADDRESS, field(value, "address"));
+        require_same(log.amount_be, 32, field(value, "data"));
+        require(eth_fits(log.amount_be, 16));
+    }
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     char *text = calloc(size + 1, 1);
@@ -92,6 +103,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     value = json_loads(text, JSON_DECODE_ANY, NULL);
     try_text(text);
     try_log(value);
+    try_transfer(value);
     if (eth_read_block(value, 7, hash)) {
         require_same(hash, 32, field(value, "hash"));
     }

@@ -59,10 +59,14 @@ static json_t *get_logs(const json_t *filter)
                           number_of(json_object_get(filter, "fromBlock"));
 
     ck_assert_uint_gt(json_array_size(json_object_get(filter, "address")), 0);
+    node.log_requests++;
     node.fork += node.forks_at_logs != 0;
     return span > node.span_max
                ? refuse(-32005, "query returned more than 10000 results")
-               : result(json_incref(node.logs));
+           : json_object_get(filter, "topics") == NULL
+               ? result(json_incref(node.logs))
+               : result(node.transfers == NULL ? json_array()
+                                               : json_incref(node.transfers));
 }
 
 static uint64_t take_rlp_number(const uint8_t **at)
@@ -79,12 +83,13 @@ static uint64_t take_rlp_number(const uint8_t **at)
 static json_t *take_transaction(const char *text)
 {
     static struct eth_bytes raw;
-    const uint8_t *at = raw.at + 4; /* after the type and a long list's head */
+    const uint8_t *at = raw.at + 2;
     uint64_t nonce;
     uint64_t tip;
     uint64_t price_max;
 
     ck_assert(eth_read_data(text, raw.at, strlen(text) / 2 - 1));
+    at += raw.at[1] - 0xf7; /* after the type and a long list's head */
     ck_assert_uint_eq(take_rlp_number(&at), node.chain_id);
     nonce = take_rlp_number(&at);
     tip = take_rlp_number(&at);
@@ -99,6 +104,8 @@ static json_t *take_transaction(const char *text)
         price_max * 10 < node.pool[nonce].price_max * 11) {
         return refuse(-32000, "replacement transaction underpriced");
     }
+    (void)snprintf(node.offer, sizeof node.offer, "%s", text);
+    eth_keccak(raw.at, strlen(text) / 2 - 1, node.offer_hash);
     node.pool[nonce].tip = tip;
     node.pool[nonce].price_max = price_max;
     node.nonce += node.is_mining != 0;
@@ -126,11 +133,38 @@ static int is_call_of(const char *data, const char *function)
     return strncmp(data, text, strlen(text)) == 0;
 }
 
+static void put_holdings(const char *data, int is_trial,
+                         struct eth_bytes *words)
+{
+    static struct eth_bytes call;
+    const uint8_t *token = call.at + 4 + ETH_WORD;
+    const uint8_t *list = token + ETH_WORD;
+
+    ck_assert(eth_read_data(data, call.at, strlen(data) / 2 - 1));
+    eth_put_number(words, ETH_WORD);
+    eth_put(words, list, ETH_WORD);
+    for (uint64_t i = 1; i <= eth_divide(list, 1); i++) {
+        const uint64_t slot = eth_divide(list + i * ETH_WORD, 1);
+        uint8_t held;
+
+        ck_assert_uint_lt(slot, SIMULATED_SLOTS);
+        held = node.holdings[slot][!eth_fits(token, 0)];
+        eth_put_number(words,
+                       is_trial ? held > 0 && slot != node.blocked_slot : held);
+    }
+}
+
 static json_t *call_vault(const char *data)
 {
+    const int is_trial = is_call_of(data, "collect(uint32[],address)");
     struct eth_bytes words = {0};
 
-    if (is_call_of(data, "eventCount(uint256,uint256)")) {
+    if (node.returned != NULL) {
+        return result(json_string(node.returned));
+    }
+    if (is_trial || is_call_of(data, "uncollected(uint32[],address)")) {
+        put_holdings(data, is_trial, &words);
+    } else if (is_call_of(data, "eventCount(uint256,uint256)")) {
         eth_put_number(&words, json_array_size(node.logs) + node.omitted);
         eth_put_number(&words, node.height - node.state_lag);
     } else {
@@ -150,7 +184,8 @@ static json_t *answer_to(const char *method, const json_t *params)
                    {"eth_getTransactionCount", node.nonce},
                    {"eth_gasPrice", node.price},
                    {"eth_maxPriorityFeePerGas", node.tip},
-                   {"eth_estimateGas", 500000}};
+                   {"eth_estimateGas", 500000},
+                   {node.balance != 0 ? "eth_getBalance" : "", node.balance}};
 
     for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
         if (strcmp(method, numbers[i].method) == 0) {
@@ -161,7 +196,11 @@ static json_t *answer_to(const char *method, const json_t *params)
         return result(json_loads(node.syncing, JSON_DECODE_ANY, NULL));
     }
     if (strcmp(method, "eth_getBlockByNumber") == 0) {
-        return get_block(number_of(first));
+        return strcmp(json_string_value(first), "finalized") != 0
+                   ? get_block(number_of(first))
+               : node.finalized == NULL
+                   ? refuse(-32602, "invalid argument 0")
+                   : result(json_loads(node.finalized, JSON_DECODE_ANY, NULL));
     }
     if (strcmp(method, "eth_getLogs") == 0) {
         return get_logs(first);
@@ -206,15 +245,19 @@ static vt_status ask(const struct vt_host *host,
 {
     json_t *call =
         json_loadb((const char *)request->body.ptr, request->body.len, 0, NULL);
-    json_t *answer =
-        answer_to(json_string_value(json_object_get(call, "method")),
-                  json_object_get(call, "params"));
+    const char *method = json_string_value(json_object_get(call, "method"));
+    const int is_throttled =
+        node.throttled != NULL && strcmp(method, node.throttled) == 0;
+    json_t *answer = is_throttled
+                         ? refuse(429, "too many requests")
+                         : answer_to(method, json_object_get(call, "params"));
     char *text = json_dumps(answer, 0);
     const vt_status status = sink->write(sink, text, strlen(text));
 
     (void)host;
     (void)err;
-    *http_status = answer_status;
+    node.requests++;
+    *http_status = is_throttled ? 429 : answer_status;
     answer_status = 200;
     free(text);
     json_decref(answer);
@@ -229,13 +272,24 @@ static void put_line(const struct vt_host *host, uint32_t level,
     (void)snprintf(node.warning, sizeof node.warning, "%.*s", (int)len, line);
 }
 
+static uint64_t mono_ns(const struct vt_host *host)
+{
+    (void)host;
+    return (node.time_s + 1) * 1000000000;
+}
+
 static const void *service(const struct vt_host *self, const char *id,
                            uint32_t min_size)
 {
     static const struct vt_svc_net net = {sizeof net, 0, ask};
     static const struct vt_svc_log log = {.size = sizeof log, .put = put_line};
+    static const struct vt_svc_clock clock = {.size = sizeof clock,
+                                              .mono_ns = mono_ns};
 
     (void)self;
+    if (strcmp(id, VT_SVC_CLOCK) == 0) {
+        return &clock;
+    }
     if (strcmp(id, VT_SVC_LOG) == 0) {
         return &log;
     }

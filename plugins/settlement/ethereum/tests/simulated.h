@@ -9,6 +9,7 @@
 #include "../node.h"
 
 #define SIMULATED_NONCES 32u
+#define SIMULATED_SLOTS 2000u
 
 struct simulated {
     uint64_t chain_id, height, nonce, price, tip;
@@ -28,7 +29,18 @@ struct simulated {
     uint32_t trace_status;   /* the HTTP status of that error */
     char warning[512];       /* the last line of the adapter's log */
     uint8_t creator[ETH_ADDRESS]; /* storage slot 0 of every account */
-    unsigned offers;
+    json_t *transfers;     /* the answer to a request for logs with topics */
+    const char *finalized; /* JSON of that block; NULL if the tag is unknown */
+    const char *returned;  /* by any call of a contract, or NULL */
+    const char *throttled; /* the method that gets HTTP 429, or NULL */
+    uint64_t time_s;
+    /* At each plain address: its ETH, and its balance of every token. */
+    uint8_t holdings[SIMULATED_SLOTS][2];
+    uint32_t blocked_slot; /* cannot be collected */
+    uint64_t balance;      /* of every account */
+    unsigned requests, log_requests, offers;
+    char offer[4096]; /* the start of the last transaction */
+    uint8_t offer_hash[32];
     struct {
         uint64_t tip, price_max;
     } pool[SIMULATED_NONCES];

@@ -108,7 +108,7 @@ class Vault(unittest.TestCase):
                 evm.send(self.vault, function, unapproved, 5, self.memo)
 
     def test_only_enough_true_signatures_pay_and_only_once(self) -> None:
-        payout = self.payout("0x" + "b1" * 20)
+        payout = self.payout("0xb1" + self.vault[4:])
         good = self.sign(payout)
         for signatures in (
             "",
@@ -267,13 +267,28 @@ class CollectingVault(Vault):
         evm.transfer(plain, 1)
         evm.transfer(plain, 4, token)
         collect = [cast("calldata", COLLECT, "[1]", one) for one in (NOBODY, token)]
-        calls = [(self.vault, data) for data in (*collect, self.call(self.payout(plain)))]
+        pay = self.call(self.payout(plain))
+        calls = [(self.vault, data) for data in (*collect, pay)]
         receipt = evm.together(evm.deploy("Batch", "uint8", 0), *calls)
         self.assertEqual(self.deposits(receipt), [(1, NOBODY, 1), (1, token, 4)])
         self.assertEqual(self.names[receipt["logs"][-1]["topics"][0]], "Failed")
         self.assertEqual(evm.balance(self.vault), 10_001)
         self.assertEqual(self.pay(self.payout(plain)), ("Paid", 0))
         self.assertEqual(self.collect(NOBODY, 1), [(1, NOBODY, 1000)])
+
+    def test_the_gas_is_that_of_the_manual(self) -> None:
+        token, _ = self.token(contracts.PLAIN)
+        used = []
+        for kind in (NOBODY, token):
+            for slots in ([1], range(2, 12)):
+                for slot in slots:
+                    evm.transfer(self.plain(slot), 1, kind)
+                used.append(evm.send(self.vault, COLLECT, listed(*slots), kind))
+        used.append(evm.run(self.vault, self.call(self.payout(
+            evm.deploy("Recipient", "uint8", contracts.BURNS_ALL_GAS)))))
+        thousands = [int(receipt["gasUsed"], 16) / 1000 for receipt in used]
+        for found, stated in zip(thousands, (94, 640, 116, 730, 496)):
+            self.assertAlmostEqual(found, stated, delta=stated / 50)
 
     def test_every_event_is_counted_in_its_block(self) -> None:
         token, _ = self.token(contracts.PLAIN)
@@ -286,7 +301,8 @@ class CollectingVault(Vault):
         blocks = [int(log["blockNumber"], 16) for log in logs]
         self.assertEqual(len(blocks), 6)
         for block in range(blocks[0] - 1, blocks[-1] + 2):
-            count = evm.read(self.vault, "eventCount(uint256,uint256)", block - 1, block)
+            function = "eventCount(uint256,uint256)"
+            count = evm.read(self.vault, function, block - 1, block)
             self.assertEqual(count >> 256, blocks.count(block))
 
 
