@@ -132,6 +132,12 @@ static void pace(struct outside_rpc *rpc, const char *method)
     }
 }
 
+int outside_is_throttled(const struct outside_rpc *rpc, const char *method)
+{
+    return rpc->resume_ns != 0 && strcmp(method, rpc->throttled) == 0 &&
+           now_ns(rpc) < rpc->resume_ns + rpc->pause_s * SECOND_NS;
+}
+
 static vt_status fail_throttled(struct outside_rpc *rpc, struct vt_err *err)
 {
     rpc->http_status = OUTSIDE_THROTTLED;

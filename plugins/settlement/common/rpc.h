@@ -50,6 +50,10 @@ vt_status outside_fail(struct vt_err *err, vt_status status, const char *format,
 vt_status outside_call(struct outside_rpc *rpc, const char *method,
                        json_t *params, json_t **result, struct vt_err *err);
 
+/* Whether this method has caused a pause that ended less than its length ago.
+ * A caller that can do without the method then leaves the others their time. */
+int outside_is_throttled(const struct outside_rpc *rpc, const char *method);
+
 /* Returns 1 if `text` is exactly len bytes in hexadecimal. It may be NULL. */
 int outside_from_hex(const char *text, uint8_t *out, size_t len);
 /* `out` has room for 2 * len + 1 characters. */

@@ -644,6 +644,25 @@ static vt_status judge_untraced(struct vt_ad *ad, const struct relay *r,
                         transaction, number, number, number);
 }
 
+/* Each throttled trace pauses all requests, so asking again at once would hold
+ * up the whole scan, and not only this payout. */
+static vt_status ask_trace(struct vt_ad *ad, const char *method,
+                           const struct eth_log *log, json_t **trace,
+                           struct vt_err *err)
+{
+    if (outside_is_throttled(&ad->rpc, method)) {
+        ad->rpc.http_status = OUTSIDE_THROTTLED;
+        return outside_fail(err, VT_E_IO,
+                            "the outside node has had too many requests for "
+                            "traces (HTTP 429)");
+    }
+    return outside_call(&ad->rpc, method,
+                        json_pack("[o, {s:s}]",
+                                  eth_json_data(log->transaction, 32), "tracer",
+                                  "callTracer"),
+                        trace, err);
+}
+
 static vt_status compare_relayed(struct vt_ad *ad, const struct relay *r,
                                  int *is_other, struct vt_err *err)
 {
@@ -652,11 +671,7 @@ static vt_status compare_relayed(struct vt_ad *ad, const struct relay *r,
     static const char method[] = "debug_traceTransaction";
     struct vt_err why = {.size = sizeof why};
     json_t *trace = NULL;
-    vt_status status = outside_call(
-        &ad->rpc, method,
-        json_pack("[o, {s:s}]", eth_json_data(log->transaction, 32), "tracer",
-                  "callTracer"),
-        &trace, &why);
+    vt_status status = ask_trace(ad, method, log, &trace, &why);
     const char *input = find_traced(trace, log->vault, expected);
 
     *is_other = input != NULL && differs(input, expected);

@@ -243,7 +243,7 @@ static void expect_failures(uint32_t status, const char *error, unsigned count)
     node.warning[0] = '\0';
     for (unsigned i = 0; i < count; i++) {
         ck_assert_int_eq(scan_from(0), VT_E_IO);
-        node.time_s += 100; /* beyond any pause */
+        node.time_s += 200; /* beyond any pause */
         ck_assert_uint_eq(events.count, 0);
     }
 }
@@ -424,6 +424,10 @@ START_TEST(a_listed_outcome_does_not_wait_for_a_trace)
         relayed = is_paid ? "5:paid" : "5:failed";
         node.trace_status = is_paid ? 200 : 429;
         ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
+        if (node.trace_status == 429) {
+            expect(scan_from(0), VT_E_IO, "pause for 2 s");
+            node.time_s += 2;
+        }
         ck_assert_uint_eq(outcome(), is_paid ? VT_AD_PAID : VT_AD_FAILED);
     }
     json_decref(node.transaction);

@@ -58,7 +58,9 @@ static json_t *get_logs(const json_t *filter)
     const uint64_t span = number_of(json_object_get(filter, "toBlock")) + 1 -
                           number_of(json_object_get(filter, "fromBlock"));
 
-    ck_assert_uint_gt(json_array_size(json_object_get(filter, "address")), 0);
+    ck_assert(json_array_size(json_object_get(filter, "address")) > 0 ||
+              json_array_size(
+                  json_array_get(json_object_get(filter, "topics"), 2)) > 0);
     node.log_requests++;
     node.fork += node.forks_at_logs != 0;
     return span > node.span_max

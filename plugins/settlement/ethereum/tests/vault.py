@@ -147,7 +147,8 @@ class Vault(unittest.TestCase):
     def test_no_gas_limit_makes_a_good_payout_fail(self) -> None:
         to = evm.deploy("Recipient", "uint8", contracts.NEEDS_MUCH_GAS)
         data = self.call(self.payout(to))
-        for gas in range(30_000, 570_000, 5000):
+        # With less than its data costs (EIP-7623), a transaction is never mined.
+        for gas in range(35_000, 570_000, 5000):
             transaction = evm.transaction(self.vault, data, gas=gas)
             receipt = evm.receipt(evm.call("eth_sendTransaction", transaction))
             if receipt["status"] == "0x1":
