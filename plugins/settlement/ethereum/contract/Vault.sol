@@ -73,7 +73,11 @@ contract Vault is ReentrancyGuard {
     function acceptSweep() external payable {} // solhint-disable-line no-empty-blocks
 
     /// Anybody may send it. `signatures` are `threshold` times r, s and v, in the signers' order.
-    function pay(Payout calldata payout, bytes calldata signatures) external nonReentrant logsEvent {
+    function pay(Payout calldata payout, bytes calldata signatures)
+        external
+        nonReentrant
+        logsEvent
+    {
         require(!isDone[payout.number], "done already");
         checkSignatures(digestOf(payout), signatures);
         isDone[payout.number] = true;
