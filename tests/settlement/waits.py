@@ -70,7 +70,8 @@ def claim_and_return() -> None:
     target = chain.run("settlement", "deposit", "COIN", key="carol")
     for amount in ("0.0009", "0.0004"):
         node.deposit(target, amount)
-    network.mine_until("two strays", lambda: len(chain.run("settlement", "strays")) == 2)
+    network.mine_until("two strays",
+                       lambda: len(chain.run("settlement", "strays")) == 2)
     assert watcher.reserves("COIN")["strays"] == "0.0013"
     small, large = sorted(chain.run("settlement", "strays", "carol"),
                           key=lambda row: int(row["units"]))

@@ -123,6 +123,12 @@ start_services()
             start "operator$n" "$program" settlement operate $network --ini $network.ini \
                 --every 1s --handover 5s --audit-every 1m --key "operator$n" --keys "$keys"
         done
+    done
+    # An asset has a quote once the operators have opened it. Rates and
+    # markets need that.
+    await "check of LTC by the operators" "$program" settlement quote LTC
+    await "check of ETH by the operators" "$program" settlement quote ETH
+    for n in 1 2 3; do
         start feeders "$program" rates feed BVC=1 LTC=80 ETH=2400 --every 1m \
             --key "demo-feeder$n" --keys "$keys"
     done
@@ -146,9 +152,6 @@ quote()
 
 make_market()
 {
-    # An asset has a quote once the operators have opened it.
-    await "check of LTC by the operators" "$program" settlement quote LTC
-    await "check of ETH by the operators" "$program" settlement quote ETH
     deposit provider 1000 50
     deposit alice 100 5
     as alice tx send "$(address provider)" 250000
