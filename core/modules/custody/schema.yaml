@@ -740,6 +740,7 @@ queries:
   slot: {entry: deposit_slot, help: Look up the account of a slot.}
   new_slots: {entry: new_slot, scan: [network], help: List the slots that wait for their addresses.}
   address: {entry: deposit_address, help: Look up an account's deposit address.}
+  mark: {entry: deposit_mark, help: Look up whether a deposit or a coin of change has been booked.}
   deposits: {entry: own_deposit, scan: [account], help: "List the deposits of an account, oldest first."}
   delayed: {entry: late_deposit, scan: [asset], help: List the deposits that are not credited yet.}
   payout: {entry: own_payout, help: Look up a withdrawal or a sweep.}

@@ -19,6 +19,9 @@
 #define BACKOFF_MAX 6u
 /* Listing a vault's coins may take this part of an operator's time. */
 #define LISTING_SHARE 20u
+/* While blocks or reports keep coming, a difference counts once it has been the
+ * same in so many rounds. */
+#define STEADY_ROUNDS 3u
 #define NAMES_BYTES_MAX ((size_t)256 << 20)
 
 struct comparison {
@@ -28,6 +31,7 @@ struct comparison {
     struct vt_json *strays;
     struct vt_tx_report_balance report;
     int differs;
+    uint64_t settled_height; /* which this operator and k in all have read */
     uint64_t suspect_height; /* below every coin that the books lack */
     struct vt_buf names;     /* the hashes of the books' coins, sorted */
 };
@@ -58,7 +62,41 @@ static void sum_preview(const struct comparison *c, struct vt_amount *added,
     }
 }
 
-/* Returns 0 if the balances are unknown, or a block came meanwhile. */
+/* Whether nothing has happened that could explain a difference. */
+static int is_quiet(const struct comparison *c)
+{
+    struct vt_operator *op = c->op;
+    struct vt_err unused = VT_ERR_INIT;
+    uint64_t tip = 0;
+
+    return !op->has_acted && c->settled_height == op->reading.height &&
+           op->adapter.table->tip(op->adapter.instance, &tip, &unused) ==
+               VT_OK &&
+           tip == op->preview.height;
+}
+
+static int is_steady(const struct comparison *c, struct vt_amount less)
+{
+    struct vt_buf *all = &c->op->rereading.differences;
+    struct vt_difference now = {c->report.asset, c->report.surplus, less, 1};
+
+    for (size_t at = 0; at < all->len; at += sizeof now) {
+        struct vt_difference *last = (void *)(all->data + at);
+
+        if (vt_hash_eq(&last->asset, &now.asset)) {
+            if (vt_amount_cmp(last->more, now.more) == 0 &&
+                vt_amount_cmp(last->less, now.less) == 0) {
+                now.count += last->count;
+            }
+            *last = now;
+            return now.count >= STEADY_ROUNDS;
+        }
+    }
+    (void)vt_buf_put(all, &now, sizeof now);
+    return 0;
+}
+
+/* Returns 0 if the balances are unknown, or their difference may pass. */
 static int compare_accounts(struct comparison *c)
 {
     struct vt_operator *op = c->op;
@@ -68,9 +106,10 @@ static int compare_accounts(struct comparison *c)
         .token = c->token};
     struct vt_amount expected = vt_asset_amount(c->asset, "held");
     struct vt_amount had = {0, 0};
-    struct vt_err unused = VT_ERR_INIT;
-    uint64_t tip = 0;
 
+    if (!op->preview.is_current) {
+        return 0;
+    }
     for (uint32_t i = 0; i < op->now.vault_count; i++) {
         struct vt_amount found;
 
@@ -89,9 +128,8 @@ static int compare_accounts(struct comparison *c)
     add_to(&had, c->report.found);
     c->report.surplus = vt_amount_excess(had, expected);
     c->differs = vt_amount_cmp(had, expected) != 0;
-    return op->adapter.table->tip(op->adapter.instance, &tip, &unused) ==
-               VT_OK &&
-           tip == op->preview.height;
+    return is_steady(c, vt_amount_excess(expected, had)) || !c->differs ||
+           is_quiet(c);
 }
 
 /* ---- coins --------------------------------------------------------------- */
@@ -151,11 +189,15 @@ static vt_status compare_coin(void *ctx, const struct vt_ad_event *coin)
 
     add_to(&c->report.found, vt_snapshot_units(coin->amount_be));
     vt_hash_plain(coin->id.ptr, coin->id.len, &name);
-    if (coin->height > 0 && coin->height <= c->op->reading.height &&
+    if (coin->height > 0 && coin->height <= c->settled_height &&
         (c->names.len == 0 ||
          bsearch(name.b, c->names.data, c->names.len / VT_HASH_LEN, VT_HASH_LEN,
                  compare_names) == NULL)) {
         add_to(&c->report.surplus, vt_snapshot_units(coin->amount_be));
+        if (vt_operator_is_dust(c->op, c->token,
+                                vt_snapshot_units(coin->amount_be))) {
+            return VT_OK;
+        }
         c->differs = 1;
         if (coin->height <= c->suspect_height) {
             c->suspect_height = coin->height - 1;
@@ -198,6 +240,14 @@ static int compare_coins(struct comparison *c)
 
 /* ---- the second reading -------------------------------------------------- */
 
+uint64_t vt_operator_reach(const struct vt_operator *op, uint64_t height)
+{
+    const uint64_t reach =
+        op->now.has_coins ? REREAD_COIN_BLOCKS_MAX : REREAD_ACCOUNT_BLOCKS_MAX;
+
+    return height > reach ? height - reach : 0;
+}
+
 void vt_operator_reread(struct vt_operator *op)
 {
     struct vt_rereading *r = &op->rereading;
@@ -231,12 +281,11 @@ static int start_rereading(struct vt_operator *op, uint64_t from)
 {
     struct vt_rereading *r = &op->rereading;
     const uint64_t until = op->reading.height;
-    const uint64_t reach =
-        op->now.has_coins ? REREAD_COIN_BLOCKS_MAX : REREAD_ACCOUNT_BLOCKS_MAX;
+    const uint64_t oldest = vt_operator_reach(op, until);
     const uint32_t backoff =
         r->fruitless_count < BACKOFF_MAX ? r->fruitless_count : BACKOFF_MAX;
 
-    from = from < until && until - from > reach ? until - reach : from;
+    from = from < oldest ? oldest : from;
     if (from >= until ||
         (r->ended_ms != 0 && r->from <= from &&
          op->time_ms < r->ended_ms + (op->audit_every_ms << backoff) / 2)) {
@@ -334,7 +383,7 @@ static void conclude(struct comparison *c, uint64_t checked)
     op->undoing.is_suspected |= c->differs;
     c->report.outside_height = is_doubtful ? checked
                                : is_blind  ? op->rereading.height
-                                           : op->reading.height;
+                                           : c->settled_height;
     if (!is_doubtful) {
         op->rereading.fruitless_count = 0;
     }
@@ -346,23 +395,23 @@ static void conclude(struct comparison *c, uint64_t checked)
     claim_strays(c);
 }
 
-/* Events that only some operators have reported would look like a difference,
- * so the count waits until the chain has all that this operator has read. */
 void vt_operator_balance(struct vt_operator *op, const struct vt_json *asset)
 {
-    struct comparison c = {.op = op,
-                           .asset = asset,
-                           .token = vt_json_text_or(asset, "terms.token", ""),
-                           .report.asset =
-                               vt_snapshot_hash(&op->now, asset, "asset"),
-                           .suspect_height = UINT64_MAX,
-                           .names = VT_BUF_INIT(NAMES_BYTES_MAX)};
+    const uint64_t agreed = vt_json_u64_or(op->now.network, "height", 0);
+    struct comparison c = {
+        .op = op,
+        .settled_height =
+            agreed < op->reading.height ? agreed : op->reading.height,
+        .asset = asset,
+        .token = vt_json_text_or(asset, "terms.token", ""),
+        .report.asset = vt_snapshot_hash(&op->now, asset, "asset"),
+        .suspect_height = UINT64_MAX,
+        .names = VT_BUF_INIT(NAMES_BYTES_MAX)};
     SCOPED_JSON all = NULL;
     const struct vt_json *last;
 
-    if (op->has_acted || !op->preview.is_current ||
+    if (op->reading.height < op->final_height ||
         op->rereading.height < op->rereading.until ||
-        vt_json_u64_or(op->now.network, "height", 0) < op->reading.height ||
         !vt_operator_check_node(
             op, vt_cli_look_up(op->cli, "custody.balance", &all,
                                AS_HASH("asset", &c.report.asset)))) {

@@ -8,6 +8,11 @@
 #include <inttypes.h>
 #include <strings.h>
 
+/* Funds below this part of their asset's minimum are dust. */
+#define DUST_PART 100u
+/* In one round, so that a flood does not hold up the payouts. */
+#define STRAYS_REPORTED_MAX 200u
+
 static void name_address(struct vt_operator *op, const struct vt_json *slot)
 {
     const struct vt_ad_vault *vault =
@@ -105,7 +110,22 @@ vt_status vt_operator_note_unowned(void *ctx, const struct vt_ad_event *event)
     return VT_OK;
 }
 
-/* When the list is full, the funds still show as a surplus. */
+int vt_operator_is_dust(const struct vt_operator *op, const char *token,
+                        struct vt_amount units)
+{
+    const struct vt_json *asset =
+        vt_snapshot_asset(&op->now, "terms.token", token);
+    struct vt_amount least = {0, 0};
+
+    if (vt_snapshot_proposal(&op->now, asset) == NULL) {
+        (void)!vt_amount_mul_div(vt_asset_amount(asset, "terms.amount_min"), 1,
+                                 DUST_PART, &least);
+    }
+    return vt_amount_is_zero(units) || vt_amount_cmp(units, least) < 0;
+}
+
+/* What is left out here, or by a full list, shows as a surplus once its token
+ * is an asset. Anybody can make up tokens for no account. */
 static vt_status report_stray(struct vt_operator *op,
                               const struct vt_ad_event *event)
 {
@@ -115,14 +135,52 @@ static vt_status report_stray(struct vt_operator *op,
 
     if (!op->now.has_checks ||
         !vt_run_read_amount(event->amount_be, &p.units) ||
-        vt_amount_is_zero(p.units)) {
+        vt_operator_is_dust(op, event->token, p.units) ||
+        (event->kind == VT_AD_STRAY &&
+         vt_snapshot_asset(&op->now, "terms.token", event->token) == NULL)) {
         return VT_OK;
+    }
+    if (op->stray_count == STRAYS_REPORTED_MAX) {
+        op->awaits_others = 1;
+        return VT_E_STATE;
     }
     (void)snprintf(p.token, sizeof p.token, "%s", event->token);
     (void)snprintf(p.reference, sizeof p.reference, "%s", event->reference);
     code = vt_operator_send(op, VT_TX_REPORT_STRAY, &p,
                             "reported a stray deposit in %s", p.reference);
+    op->stray_count += code == VT_TX_DONE;
     return code == VT_TX_CUSTODY_FULL ? VT_OK : verdict(code);
+}
+
+/* Returns 0 also if the node does not say. */
+static int is_booked(struct vt_operator *op, struct vt_view coin)
+{
+    char id[2 * VT_AD_ID_MAX + 1];
+    SCOPED_JSON mark = NULL;
+
+    vt_hex_encode(coin.ptr, coin.len <= VT_AD_ID_MAX ? coin.len : 0, id);
+    return vt_operator_check_node(
+               op, vt_cli_look_up(op->cli, "custody.mark", &mark,
+                                  AS_NUMBER("network", op->now.number),
+                                  AS_TEXT("coin", id))) &&
+           mark != NULL;
+}
+
+/* After a restore, an undone batch may have spent this coin. It can be reported
+ * only once the books have the coin. */
+static vt_status await_booking(struct vt_operator *op,
+                               const struct vt_ad_event *event)
+{
+    if (op->now.paused_ms == 0 || !vt_operator_has_batches(op) ||
+        is_booked(op, event->id)) {
+        return VT_OK;
+    }
+    vt_operator_warn(op,
+                     "too few operators have reported the deposit in %s; start "
+                     "the missing ones",
+                     event->reference);
+    op->awaits_others = 1;
+    return VT_E_STATE;
 }
 
 /* Whether so many operators object to a proposed asset that it cannot open. */
@@ -173,6 +231,9 @@ static vt_status report_deposit(struct vt_operator *op,
     code = vt_operator_send(
         op, VT_TX_REPORT_DEPOSIT, &p, "reported a deposit of %s %s in %s",
         amount, vt_json_text_or(asset, "terms.symbol", ""), p.reference);
+    if (code == VT_TX_DONE || code == VT_TX_REPORTED) {
+        return await_booking(op, event);
+    }
     return code == VT_TX_DUST ? report_stray(op, event) : verdict(code);
 }
 
@@ -352,6 +413,30 @@ static int describe_spend(struct vt_operator *op,
     return 1;
 }
 
+/* A spend of coins that the books lack, such as a stray whose claim is undone,
+ * leaves no shortfall. It must keep the pause from ending all the same. */
+static void note_unbooked(struct vt_operator *op,
+                          const struct vt_ad_event *event,
+                          struct vt_tx_report_spend *p)
+{
+    struct vt_reading *r = &op->reading;
+
+    for (uint32_t i = 0; i < event->outputs.count; i++) {
+        match_withdrawal(op, VT_AT(struct vt_ad_output, event->outputs, i), p);
+    }
+    if (op->now.paused_ms != 0 && p->paid_count > 0 &&
+        r->unowned_count < VT_UNOWNED_MAX &&
+        (event->change.count == 0 ||
+         !is_booked(op, VT_AT(struct vt_ad_coin, event->change, 0)->id))) {
+        (void)snprintf(r->unowned[r->unowned_count++], sizeof *r->unowned,
+                       "%s may have paid withdrawal %" PRIu64
+                       " with coins that are not free in the books, "
+                       "so a governor must pause the asset until those stray "
+                       "deposits are claimed again",
+                       event->reference, p->paid[0]);
+    }
+}
+
 /* The next transaction may spend this one's change, so the reading waits until
  * enough operators have reported it. */
 static vt_status report_spend(struct vt_operator *op,
@@ -376,6 +461,7 @@ static vt_status report_spend(struct vt_operator *op,
         return VT_E_STATE;
     }
     if (!describe_spend(op, event, &p)) {
+        note_unbooked(op, event, &p);
         return VT_OK;
     }
     code = vt_operator_send(op, VT_TX_REPORT_SPEND, &p,

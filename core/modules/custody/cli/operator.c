@@ -379,6 +379,8 @@ void vt_operator_fini(struct vt_operator *op)
     vt_buf_fini(&op->preview.mined);
     vt_buf_fini(&op->preview.unmined);
     vt_buf_fini(&op->undoing.payouts);
+    vt_buf_fini(&op->undoing.older);
+    vt_buf_fini(&op->rereading.differences);
     vt_buf_fini(&op->unpayable);
 }
 
@@ -389,6 +391,8 @@ void vt_operator_round(struct vt_operator *op)
     allow(&op->preview.mined);
     allow(&op->preview.unmined);
     allow(&op->undoing.payouts);
+    allow(&op->undoing.older);
+    allow(&op->rereading.differences);
     allow(&op->unpayable);
     vt_buf_clear(&op->preview.unmined);
     op->preview.is_current = 0;
@@ -398,6 +402,7 @@ void vt_operator_round(struct vt_operator *op)
     op->has_acted = 0;
     op->is_reorganised = 0;
     op->awaits_others = 0;
+    op->stray_count = 0;
     op->time_ms = (uint64_t)vt_clock_wall_ms();
     if (take_snapshot(op) && has_vault(op, vt_operator_prove(op))) {
         record_restore(op);

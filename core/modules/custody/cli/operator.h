@@ -49,13 +49,24 @@ struct vt_preview {
     struct vt_hash block;
     struct vt_buf mined;   /* of struct vt_sighting */
     struct vt_buf unmined; /* the same, of the current round */
-    int is_current; /* it had the newest block at the end of this round */
+    /* This round has asked for all that is pending, and has had the newest
+     * block, or has failed to catch up with it for many rounds. */
+    int is_current;
+    uint32_t behind_count; /* of such rounds */
+};
+
+/* What an asset's vaults had more or less than expected, in several rounds. */
+struct vt_difference {
+    struct vt_hash asset;
+    struct vt_amount more, less;
+    uint32_t count;
 };
 
 /* A second reading of final blocks, after the books and the vaults differed. */
 struct vt_rereading {
     uint64_t from, height, until;
     uint64_t ended_ms;
+    struct vt_buf differences; /* of struct vt_difference */
     uint32_t fruitless_count; /* since the last one that had something to say */
     uint64_t next_listing_ms; /* before which no vault's coins are listed */
 };
@@ -65,6 +76,10 @@ struct vt_undoing {
     int is_suspected;
     uint64_t tip, time_ms; /* of the last search */
     struct vt_buf payouts; /* their numbers, as uint64_t */
+    /* The entries that lie in older blocks than they say, and a digest of the
+     * entries for which those blocks were searched. */
+    struct vt_buf older;
+    uint64_t older_premises;
 };
 
 struct vt_operator {
@@ -91,7 +106,8 @@ struct vt_operator {
     uint64_t free_coins_vault;
     struct vt_buf troubles; /* one on each line */
     int is_reorganised;     /* a block that it had read is gone */
-    int awaits_others;      /* a reading has stopped for their reports */
+    uint32_t stray_count;   /* of those that it has reported */
+    int awaits_others;      /* a reading has stopped, and goes on later */
     int has_acted;          /* so the next round may have work at once */
 };
 
@@ -156,6 +172,10 @@ vt_take_event_fn vt_operator_report_event;
 vt_take_event_fn vt_operator_report_outcome; /* only those of payouts */
 /* Remembers a deposit that would be credited if its slot had an account. */
 vt_take_event_fn vt_operator_note_unowned;
+/* Whether funds are so far below their asset's minimum that reporting them
+ * would let anybody spend the operators' fees. They count as surplus. */
+int vt_operator_is_dust(const struct vt_operator *op, const char *token,
+                        struct vt_amount units);
 int vt_operator_has_waiting_payout(const struct vt_operator *op);
 /* Whether the reading must stop, so that a waiting payout can start. */
 int vt_operator_must_yield(const struct vt_operator *op);
@@ -235,6 +255,8 @@ void vt_operator_next_limit(struct vt_operator *op, struct vt_ad_payout *batch);
 /* Compares all that the vaults hold with the books, and starts a second reading
  * if they differ. */
 void vt_operator_balance(struct vt_operator *op, const struct vt_json *asset);
+/* The oldest block that such a reading can reach from `height`. */
+uint64_t vt_operator_reach(const struct vt_operator *op, uint64_t height);
 /* Goes on with that reading. */
 void vt_operator_reread(struct vt_operator *op);
 

@@ -153,6 +153,52 @@ static int may_be_used(struct vt_operator *op,
     return is_used;
 }
 
+/* The chain starts no sweep whose limit is below the quoted fee, which may
+ * rise. */
+static struct vt_amount sweep_limit(struct vt_operator *op,
+                                    const struct vt_json *asset, uint32_t vault)
+{
+    const struct vt_amount least =
+        vt_asset_amount(asset, "terms.withdrawal_fee");
+    struct vt_outside_costs costs;
+    struct vt_amount quoted;
+
+    if (!op->now.has_coins) {
+        return vt_amount_u64(0);
+    }
+    if (!vt_operator_has_batches(op) ||
+        !vt_operator_costs(op, &op->now.vaults[vault - 1], &costs)) {
+        return least;
+    }
+    quoted = vt_amount_u64(2 * vt_custody_fee(&costs, VT_PAYOUT_COINS_MAX));
+    return vt_amount_cmp(quoted, least) > 0 ? quoted : least;
+}
+
+static void mend_low_limit(struct vt_operator *op, const struct vt_json *json)
+{
+    const struct vt_json *asset = vt_snapshot_asset(
+        &op->now, "asset", vt_json_text_or(json, "asset", ""));
+    const struct vt_address owner =
+        vt_snapshot_address(&op->now, json, "owner");
+    struct vt_tx_withdraw_raise p = {
+        .number = vt_json_u64_or(json, "number", 0),
+        .asset = vt_snapshot_hash(&op->now, json, "asset")};
+
+    vt_operator_warn(
+        op,
+        "payout %" PRIu64 " cannot start, because its fee limit is below the "
+        "quoted fee; anybody can add to it with `vtchain settlement raise`",
+        p.number);
+    if (vt_json_u64_or(json, "to_vault", 0) == 0 ||
+        !vt_address_eq(&owner, &op->adapter.key.account)) {
+        return;
+    }
+    p.fee_max =
+        sweep_limit(op, asset, (uint32_t)vt_json_u64_or(json, "vault", 0));
+    (void)vt_operator_send(op, VT_TX_WITHDRAW_RAISE, &p,
+                           "raised the fee limit of sweep %" PRIu64, p.number);
+}
+
 void vt_operator_approve(struct vt_operator *op)
 {
     const size_t count = vt_json_count(op->now.queue);
@@ -165,6 +211,7 @@ void vt_operator_approve(struct vt_operator *op)
     for (size_t i = 0; i < count; i++) {
         const struct vt_json *json = vt_json_item(op->now.queue, i);
         const struct vt_ad_payout *payout = &op->now.payouts[i];
+        uint32_t code;
 
         if (is_paused(op, json) ||
             (payout->rate == 0 && !vt_operator_starts_alone(op, payout)) ||
@@ -174,8 +221,11 @@ void vt_operator_approve(struct vt_operator *op)
         }
         /* While change is on its way, later withdrawals do not overtake one
          * that waits for it. */
-        if (approve(op, json, *payout) == VT_TX_VAULT_SHORT) {
+        code = approve(op, json, *payout);
+        if (code == VT_TX_VAULT_SHORT) {
             is_blocked = op->now.has_coins && has_started;
+        } else if (code == VT_TX_FEE_BELOW_QUOTE) {
+            mend_low_limit(op, json);
         }
     }
 }
@@ -300,26 +350,6 @@ static int is_being_swept(const struct vt_operator *op, const char *asset,
         }
     }
     return 0;
-}
-
-/* The chain starts no sweep whose limit is below the quoted fee. */
-static struct vt_amount sweep_limit(struct vt_operator *op,
-                                    const struct vt_json *asset, uint32_t vault)
-{
-    const struct vt_amount least =
-        vt_asset_amount(asset, "terms.withdrawal_fee");
-    struct vt_outside_costs costs;
-    struct vt_amount quoted;
-
-    if (!op->now.has_coins) {
-        return vt_amount_u64(0);
-    }
-    if (!vt_operator_has_batches(op) ||
-        !vt_operator_costs(op, &op->now.vaults[vault - 1], &costs)) {
-        return least;
-    }
-    quoted = vt_amount_u64(vt_custody_fee(&costs, VT_PAYOUT_COINS_MAX));
-    return vt_amount_cmp(quoted, least) > 0 ? quoted : least;
 }
 
 void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset)

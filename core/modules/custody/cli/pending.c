@@ -6,9 +6,14 @@
 #include "base/bytes.h"
 #include "modules/custody/cli/operator.h"
 
-#include <inttypes.h>
+#include <stdlib.h>
 
 #define COLLECTED_MAX 50u
+/* Where blocks come faster than rounds, the preview is never up to date. */
+#define BEHIND_ROUNDS_MAX 10u
+/* A balance that grows by itself is noted again when it has grown by this part.
+ */
+#define NOTICED_PART 64u
 
 /* Where the events of one call go. */
 struct collector {
@@ -153,24 +158,45 @@ void vt_operator_preview(struct vt_operator *op)
         return;
     }
     read_ahead(op, payouts, reported_tip < op->tip ? reported_tip : op->tip);
-    op->preview.is_current =
-        (table->pending == NULL ||
-         vt_operator_check(
+    if (op->preview.height < reported_tip ||
+        (table->pending != NULL &&
+         !vt_operator_check(
              op,
              table->pending(op->adapter.instance, &all, add_event, &c, &err),
-             &err, "look for pending transactions")) &&
-        table->tip(op->adapter.instance, &tip, &err) == VT_OK &&
-        tip == op->preview.height;
+             &err, "look for pending transactions")) ||
+        table->tip(op->adapter.instance, &tip, &err) != VT_OK) {
+        return;
+    }
+    op->preview.behind_count =
+        tip == op->preview.height ? 0 : op->preview.behind_count + 1;
+    op->preview.is_current = tip == op->preview.height ||
+                             op->preview.behind_count > BEHIND_ROUNDS_MAX;
 }
 
 /* ---- notes --------------------------------------------------------------- */
 
+struct note {
+    uint64_t slot;
+    const char *name; /* in hexadecimal */
+    const struct vt_json *json;
+    int is_seen;
+};
+
 struct publisher {
     struct vt_operator *op;
-    struct vt_json *notes;
-    uint8_t *is_seen; /* for each of them */
+    struct note *notes; /* sorted by slot and name */
+    size_t note_count;
     uint32_t sent_count;
 };
+
+static int compare_notes(const void *left, const void *right)
+{
+    const struct note *a = left;
+    const struct note *b = right;
+
+    return a->slot != b->slot ? (a->slot < b->slot ? -1 : 1)
+                              : strcmp(a->name, b->name);
+}
 
 static struct vt_view name_of(const struct vt_sighting *one, uint8_t number[8])
 {
@@ -179,23 +205,16 @@ static struct vt_view name_of(const struct vt_sighting *one, uint8_t number[8])
                             : vt_view_of(one->id, one->id_len);
 }
 
-/* Its place among the notes, or their count. */
-static size_t find_note(const struct publisher *p,
-                        const struct vt_sighting *one)
+static struct note *find_note(const struct publisher *p,
+                              const struct vt_sighting *one)
 {
     uint8_t number[8];
     const struct vt_view name = name_of(one, number);
     char text[2 * VT_AD_ID_MAX + 1];
-    size_t at = 0;
+    const struct note key = {.slot = one->slot, .name = text};
 
     vt_hex_encode(name.ptr, name.len, text);
-    while (at < vt_json_count(p->notes) &&
-           (vt_json_u64_or(vt_json_item(p->notes, at), "note.slot", 0) !=
-                one->slot ||
-            !vt_json_text_is(vt_json_item(p->notes, at), "note.name", text))) {
-        at++;
-    }
-    return at;
+    return bsearch(&key, p->notes, p->note_count, sizeof key, compare_notes);
 }
 
 static int may_change(const struct publisher *p, const struct vt_json *note)
@@ -208,7 +227,22 @@ static int may_change(const struct publisher *p, const struct vt_json *note)
                vt_json_u64_or(note, "time_ms", 0) + VT_NOTE_OWNED_MS;
 }
 
-static int is_told(const struct vt_json *note, const struct vt_sighting *one)
+/* A made-up token can claim another balance in every block. */
+static int has_same_balance(const struct vt_operator *op,
+                            struct vt_amount noted,
+                            const struct vt_sighting *one)
+{
+    struct vt_amount part = {0, 0};
+
+    (void)!vt_amount_mul_div(noted, 1, NOTICED_PART, &part);
+    return vt_snapshot_asset(&op->now, "terms.token", one->token) == NULL ||
+           (vt_amount_cmp(vt_amount_excess(one->units, noted), part) <= 0 &&
+            vt_amount_cmp(vt_amount_excess(noted, one->units), part) <= 0);
+}
+
+/* Operators may know different transactions of an uncollected balance. */
+static int is_told(const struct vt_operator *op, const struct vt_json *note,
+                   const struct vt_sighting *one)
 {
     static const char *const reasons[] = {[VT_NOTE_IN_MEMPOOL] = "in_mempool",
                                           [VT_NOTE_CONFIRMING] = "confirming",
@@ -218,12 +252,18 @@ static int is_told(const struct vt_json *note, const struct vt_sighting *one)
                                           [VT_NOTE_UNPAYABLE] = "unpayable",
                                           [VT_NOTE_HELD] = "held",
                                           [VT_NOTE_UNDONE] = "undone"};
+    const struct vt_amount noted =
+        vt_json_amount_or_zero(note, "note.units", 0);
 
-    return vt_json_text_is(note, "note.reason", reasons[one->reason]) &&
-           vt_json_u64_or(note, "note.outside_height", 0) == one->height &&
-           vt_json_text_is(note, "note.reference", one->reference) &&
-           vt_amount_cmp(vt_json_amount_or_zero(note, "note.units", 0),
-                         one->units) == 0;
+    if (!vt_json_text_is(note, "note.reason", reasons[one->reason]) ||
+        vt_json_u64_or(note, "note.outside_height", 0) != one->height) {
+        return 0;
+    }
+    return one->reason == VT_NOTE_UNCOLLECTED
+               ? has_same_balance(op, noted, one)
+               : vt_amount_cmp(noted, one->units) == 0 &&
+                     (one->reference[0] == '\0' ||
+                      vt_json_text_is(note, "note.reference", one->reference));
 }
 
 /* Returns 0 if the sighting is of nobody's. */
@@ -256,16 +296,18 @@ static int find_account(struct vt_operator *op, const struct vt_sighting *one,
 
 static void send_note(struct publisher *p, const struct vt_tx_report_note *note)
 {
+    const uint32_t code = vt_operator_send(p->op, VT_TX_REPORT_NOTE, note,
+                                           "noted why a transfer waits");
+
     p->sent_count +=
-        vt_operator_send(p->op, VT_TX_REPORT_NOTE, note,
-                         "noted why a transfer waits") != VT_TX_REPORTED;
+        code == VT_TX_CUSTODY_FULL ? VT_REPORTS_MAX : code != VT_TX_REPORTED;
 }
 
 /* Of several sightings of one thing, the first counts. */
 static void tell(struct publisher *p, const struct vt_sighting *one)
 {
-    const size_t at = find_note(p, one);
-    const struct vt_json *old = vt_json_item(p->notes, at);
+    struct note *found = find_note(p, one);
+    const struct vt_json *old = found != NULL ? found->json : NULL;
     uint8_t number[8];
     struct vt_tx_report_note note = {.network = p->op->now.number,
                                      .slot = one->slot,
@@ -274,11 +316,14 @@ static void tell(struct publisher *p, const struct vt_sighting *one)
                                      .units = one->units,
                                      .outside_height = one->height};
 
-    if (one->reason == 0 || (old != NULL && p->is_seen[at]++ > 0)) {
+    if (one->reason == 0 ||
+        (one->number == 0 &&
+         vt_operator_is_dust(p->op, one->token, one->units)) ||
+        (found != NULL && found->is_seen++ > 0)) {
         return;
     }
     if (old != NULL &&
-        (is_told(old, one) ||
+        (is_told(p->op, old, one) ||
          (one->height <= vt_json_u64_or(old, "note.outside_height", 0) &&
           (!may_change(p, old) || !p->op->preview.is_current)))) {
         return;
@@ -307,7 +352,8 @@ static void withdraw_note(struct publisher *p, const struct vt_json *old)
     const uint64_t agreed = vt_json_u64_or(now->network, "height", 0);
 
     if (may_change(p, old) && p->sent_count < VT_REPORTS_MAX &&
-        (height == 0 ? agreed >= p->op->reading.height
+        (height == 0 ? agreed >= p->op->reading.height ||
+                           p->op->preview.behind_count > 0
                      : height <= agreed || height > p->op->reading.height)) {
         send_note(p, &note);
     }
@@ -315,32 +361,29 @@ static void withdraw_note(struct publisher *p, const struct vt_json *old)
 
 /* ---- plain addresses ----------------------------------------------------- */
 
-/* Collecting costs a fee, so the operators take turns, and a small amount waits
- * for more. */
-static int is_to_collect(const struct publisher *p,
-                         const struct vt_sighting *one,
+/* Collecting costs a fee, so the operators take turns by the clock. */
+static int has_turn(const struct vt_operator *op)
+{
+    const struct vt_ad_vault *newest = &op->now.vaults[op->now.vault_count - 1];
+
+    return op->handover_ms == 0 ||
+           op->time_ms / op->handover_ms % newest->keys.count ==
+               vt_operator_place(op, newest);
+}
+
+/* A small amount waits for more. */
+static int is_to_collect(const struct vt_sighting *one,
                          const struct vt_json *asset)
 {
-    const struct vt_operator *op = p->op;
-    const struct vt_ad_vault *newest = &op->now.vaults[op->now.vault_count - 1];
-    const uint64_t turn =
-        (vt_operator_place(op, newest) + one->slot) % newest->keys.count;
-
     return one->reason == VT_NOTE_UNCOLLECTED &&
            vt_json_text_is(asset, "terms.token", one->token) &&
            vt_amount_cmp(one->units,
-                         vt_asset_amount(asset, "terms.amount_min")) >= 0 &&
-           (turn * op->handover_ms == 0 ||
-            op->time_ms >=
-                vt_json_u64_or(vt_json_item(p->notes, find_note(p, one)),
-                               "time_ms", op->time_ms) +
-                    turn * op->handover_ms);
+                         vt_asset_amount(asset, "terms.amount_min")) >= 0;
 }
 
-static void collect(const struct publisher *p, const struct vt_json *asset,
+static void collect(struct vt_operator *op, const struct vt_json *asset,
                     const struct vt_ad_vault *vault)
 {
-    struct vt_operator *op = p->op;
     uint32_t slots[COLLECTED_MAX];
     struct vt_ad_collection c = {
         .size = VT_UPTO(struct vt_ad_collection, slots),
@@ -352,7 +395,7 @@ static void collect(const struct publisher *p, const struct vt_json *asset,
     VT_SIGHTINGS_FOR (one, &op->preview.unmined) {
         if (c.slots.count < COLLECTED_MAX &&
             one->slot - vault->first_slot < vault->slot_count &&
-            is_to_collect(p, one, asset)) {
+            is_to_collect(one, asset)) {
             slots[c.slots.count++] = one->slot;
         }
     }
@@ -363,9 +406,9 @@ static void collect(const struct publisher *p, const struct vt_json *asset,
     }
 }
 
-static void collect_all(const struct publisher *p)
+static void collect_all(struct vt_operator *op)
 {
-    const struct vt_custody_snapshot *now = &p->op->now;
+    const struct vt_custody_snapshot *now = &op->now;
 
     VT_JSON_FOR (asset, now->assets) {
         if (vt_json_u64_or(asset, "terms.network", 0) != now->number ||
@@ -373,40 +416,53 @@ static void collect_all(const struct publisher *p)
             continue;
         }
         for (uint32_t i = 0; i < now->vault_count; i++) {
-            collect(p, asset, &now->vaults[i]);
+            collect(op, asset, &now->vaults[i]);
         }
     }
 }
 
+static int index_notes(struct publisher *p, const struct vt_json *notes)
+{
+    p->notes = vt_arena_alloc(&p->op->now.arena,
+                              (vt_json_count(notes) + 1) * sizeof *p->notes);
+    if (p->notes == NULL) {
+        return 0;
+    }
+    VT_JSON_FOR (one, notes) {
+        p->notes[p->note_count++] =
+            (struct note){vt_json_u64_or(one, "note.slot", 0),
+                          vt_json_text_or(one, "note.name", ""), one, 0};
+    }
+    qsort(p->notes, p->note_count, sizeof *p->notes, compare_notes);
+    return 1;
+}
+
+/* New notes come first, so that they inherit when their funds were first seen.
+ */
 void vt_operator_publish(struct vt_operator *op)
 {
     SCOPED_JSON notes = NULL;
     struct publisher p = {.op = op};
 
+    if (op->adapter.table->collect != NULL && has_turn(op)) {
+        collect_all(op);
+    }
     if (!vt_operator_check_node(
             op, vt_cli_scan(op->cli, "custody.notes", &notes,
-                            AS_NUMBER("network", op->now.number)))) {
+                            AS_NUMBER("network", op->now.number))) ||
+        !index_notes(&p, notes)) {
         return;
     }
-    p.notes = notes;
-    p.is_seen = vt_arena_alloc(&op->now.arena, vt_json_count(notes) + 1);
-    if (p.is_seen == NULL) {
-        return;
-    }
-    memset(p.is_seen, 0, vt_json_count(notes));
     VT_SIGHTINGS_FOR (one, &op->preview.mined) {
         tell(&p, one);
     }
     VT_SIGHTINGS_FOR (one, &op->preview.unmined) {
         tell(&p, one);
     }
-    for (size_t i = 0; op->preview.is_current && i < vt_json_count(notes);
-         i++) {
-        if (p.is_seen[i] == 0) {
-            withdraw_note(&p, vt_json_item(notes, i));
+    p.sent_count = 0;
+    for (size_t i = 0; op->preview.is_current && i < p.note_count; i++) {
+        if (!p.notes[i].is_seen) {
+            withdraw_note(&p, p.notes[i].json);
         }
-    }
-    if (op->adapter.table->collect != NULL) {
-        collect_all(&p);
     }
 }

@@ -12,12 +12,13 @@
 struct search {
     struct vt_operator *op;
     uint64_t oldest; /* an entry of an earlier block is left out */
-    uint64_t from;
     struct vt_json *payout_list, *deposit_list;
     struct vt_ad_payout *payouts; /* those of the list that are searched for */
     const struct vt_json **payout_items;
     uint32_t payout_count;
-    uint8_t *has_payout, *has_deposit;
+    const struct vt_json **deposits; /* the same for the deposits */
+    uint32_t deposit_count;
+    uint8_t *is_found; /* for each payout, and then each deposit */
 };
 
 static int is_suspected(const struct vt_operator *op)
@@ -41,12 +42,9 @@ static void *zeroed(struct search *s, size_t count, size_t size)
     return memory == NULL ? NULL : memset(memory, 0, (count + 1) * size);
 }
 
-static int is_searched(struct search *s, const struct vt_json *recent)
+static int is_searched(const struct search *s, const struct vt_json *recent)
 {
-    const uint64_t height = vt_json_u64_or(recent, "height", 0);
-
-    s->from = height >= s->oldest && height < s->from ? height : s->from;
-    return height >= s->oldest;
+    return vt_json_u64_or(recent, "height", 0) >= s->oldest;
 }
 
 static int read_payouts(struct search *s)
@@ -58,7 +56,6 @@ static int read_payouts(struct search *s)
 
     s->payouts = zeroed(s, count, sizeof *s->payouts);
     s->payout_items = zeroed(s, count, sizeof(const struct vt_json *));
-    s->has_payout = zeroed(s, count, 1);
     for (size_t i = 0; code == 0 && !op->now.is_malformed && i < count; i++) {
         const struct vt_json *recent = vt_json_item(s->payout_list, i);
         const struct vt_json *json = vt_json_at(recent, "payout");
@@ -74,14 +71,32 @@ static int read_payouts(struct search *s)
     return vt_operator_check_node(op, code) && !op->now.is_malformed;
 }
 
+static int read_deposits(struct search *s)
+{
+    struct vt_operator *op = s->op;
+    const int code =
+        vt_cli_scan(op->cli, "custody.recent_deposits", &s->deposit_list,
+                    AS_NUMBER("network", op->now.number));
+    const size_t count = vt_json_count(s->deposit_list);
+
+    s->deposits = zeroed(s, count, sizeof(const struct vt_json *));
+    s->is_found = zeroed(s, s->payout_count + count, 1);
+    VT_JSON_FOR (recent, s->deposit_list) {
+        if (!op->now.is_malformed && is_searched(s, recent)) {
+            s->deposits[s->deposit_count++] = vt_json_at(recent, "deposit");
+        }
+    }
+    return vt_operator_check_node(op, code) && !op->now.is_malformed;
+}
+
 static void mark_deposit(struct search *s, struct vt_view id)
 {
     char text[2 * VT_AD_ID_MAX + 1];
 
     vt_hex_encode(id.ptr, id.len <= VT_AD_ID_MAX ? id.len : 0, text);
-    for (size_t i = 0; i < vt_json_count(s->deposit_list); i++) {
-        s->has_deposit[i] |= (uint8_t)vt_json_text_is(
-            vt_json_item(s->deposit_list, i), "deposit.coin", text);
+    for (uint32_t i = 0; i < s->deposit_count; i++) {
+        s->is_found[s->payout_count + i] |=
+            (uint8_t)vt_json_text_is(s->deposits[i], "coin", text);
     }
 }
 
@@ -94,19 +109,18 @@ static vt_status mark_found(void *ctx, const struct vt_ad_event *event)
     }
     for (uint32_t i = 0; event->kind == VT_AD_PAID && i < s->payout_count;
          i++) {
-        s->has_payout[i] |= s->payouts[i].number == event->number;
+        s->is_found[i] |= s->payouts[i].number == event->number;
     }
     return VT_OK;
 }
 
-/* With accounts, the vault itself knows which numbers it has paid. */
-static int search_blocks(struct search *s)
+static int search_blocks(struct search *s, uint64_t height, uint64_t until)
 {
     struct vt_operator *op = s->op;
     const struct vt_tab payouts = {s->payouts,
                                    op->now.has_coins ? s->payout_count : 0,
                                    sizeof *s->payouts};
-    struct vt_ad_scan range = {.height = s->from, .until = op->tip};
+    struct vt_ad_scan range = {.height = height, .until = until};
     struct vt_err err = VT_ERR_INIT;
     vt_status status = VT_OK;
 
@@ -121,19 +135,87 @@ static int search_blocks(struct search *s)
         range.height = done.height;
         memcpy(range.block, done.block, sizeof range.block);
     }
-    for (uint32_t i = 0; !op->now.has_coins && i < s->payout_count; i++) {
-        int is_used = 1;
+    return vt_operator_check(op, status, &err,
+                             "search for undone transactions");
+}
 
-        (void)vt_operator_ask_used(op, &s->payouts[i], &is_used);
-        s->has_payout[i] = (uint8_t)is_used;
+/* With accounts, the vault itself knows which numbers it has paid. */
+static int search_recent(struct search *s)
+{
+    struct vt_operator *op = s->op;
+
+    for (uint32_t i = 0; !op->now.has_coins && i < s->payout_count; i++) {
+        int is_used;
+
+        if (!vt_operator_ask_used(op, &s->payouts[i], &is_used)) {
+            return 0;
+        }
+        s->is_found[i] = (uint8_t)is_used;
     }
     VT_SIGHTINGS_FOR (one, &op->preview.unmined) {
         if (one->number == 0) {
             mark_deposit(s, vt_view_of(one->id, one->id_len));
         }
     }
-    return vt_operator_check(op, status, &err,
-                             "search for undone transactions");
+    return s->payout_count + s->deposit_count == 0 ||
+           search_blocks(s, s->oldest, op->tip);
+}
+
+/* Payouts and deposits are numbered separately. */
+static uint64_t name_entry(const struct search *s, uint32_t at)
+{
+    return at < s->payout_count
+               ? 2 * s->payouts[at].number
+               : 2 * vt_json_u64_or(s->deposits[at - s->payout_count], "number",
+                                    0) +
+                     1;
+}
+
+static int has_number(const struct vt_buf *numbers, uint64_t number)
+{
+    for (size_t at = 0; at < numbers->len; at += sizeof number) {
+        if (memcmp(numbers->data + at, &number, sizeof number) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* What a second reading has found lies far before the block that its entry
+ * names. Those blocks are many, so they are searched again only if the entries
+ * change. */
+static int search_older(struct search *s)
+{
+    struct vt_undoing *u = &s->op->undoing;
+    const uint32_t count = s->payout_count + s->deposit_count;
+    uint8_t *is_recent = zeroed(s, count, 1);
+    uint64_t premises = s->oldest + 1;
+
+    if (is_recent == NULL || memchr(s->is_found, 0, count) == NULL) {
+        return is_recent != NULL;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        premises = (premises + name_entry(s, i)) * UINT64_C(1099511628211);
+    }
+    if (premises != u->older_premises) {
+        memcpy(is_recent, s->is_found, count);
+        if (!search_blocks(s, vt_operator_reach(s->op, s->oldest), s->oldest)) {
+            return 0;
+        }
+        u->older_premises = premises;
+        vt_buf_clear(&u->older);
+        for (uint32_t i = 0; i < count; i++) {
+            const uint64_t name = name_entry(s, i);
+
+            if (s->is_found[i] && !is_recent[i]) {
+                (void)vt_buf_put(&u->older, &name, sizeof name);
+            }
+        }
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        s->is_found[i] |= (uint8_t)has_number(&u->older, name_entry(s, i));
+    }
+    return 1;
 }
 
 static int lacks_coin(struct vt_operator *op, const struct vt_json *asset,
@@ -176,14 +258,12 @@ static void report_deposits(struct search *s)
 {
     struct vt_operator *op = s->op;
 
-    for (size_t i = 0; i < vt_json_count(s->deposit_list); i++) {
-        const struct vt_json *recent = vt_json_item(s->deposit_list, i);
-        const struct vt_json *deposit = vt_json_at(recent, "deposit");
+    for (uint32_t i = 0; i < s->deposit_count; i++) {
+        const struct vt_json *deposit = s->deposits[i];
         const struct vt_tx_report_undone p = {
             op->now.number, vt_json_u64_or(deposit, "number", 0)};
 
-        if (!s->has_deposit[i] && is_searched(s, recent) &&
-            is_confirmed(op, deposit)) {
+        if (!s->is_found[s->payout_count + i] && is_confirmed(op, deposit)) {
             (void)vt_operator_send(
                 op, VT_TX_REPORT_UNDONE, &p,
                 "reported that deposit %" PRIu64 " in %s is undone", p.number,
@@ -197,19 +277,7 @@ static void search(struct search *s)
     struct vt_operator *op = s->op;
     struct vt_undoing *u = &op->undoing;
 
-    if (!vt_operator_check_node(
-            op,
-            vt_cli_scan(op->cli, "custody.recent_deposits", &s->deposit_list,
-                        AS_NUMBER("network", op->now.number)))) {
-        return;
-    }
-    s->has_deposit = zeroed(s, vt_json_count(s->deposit_list), 1);
-    VT_JSON_FOR (recent, s->deposit_list) {
-        (void)is_searched(s, recent);
-    }
-    /* An event that a second reading found lies before its entry's block. */
-    s->from = s->from < op->tip ? s->oldest : s->from;
-    if (op->now.is_malformed || !search_blocks(s)) {
+    if (!read_deposits(s) || !search_recent(s) || !search_older(s)) {
         return;
     }
     u->is_suspected = 0;
@@ -217,7 +285,7 @@ static void search(struct search *s)
     u->time_ms = op->time_ms;
     vt_buf_clear(&u->payouts);
     for (uint32_t i = 0; i < s->payout_count; i++) {
-        if (!s->has_payout[i]) {
+        if (!s->is_found[i]) {
             (void)vt_buf_put(&u->payouts, &s->payouts[i].number,
                              sizeof(uint64_t));
         }
@@ -225,16 +293,6 @@ static void search(struct search *s)
     if (vt_operator_own(op, vt_json_at(op->now.network, "progress")) != NULL) {
         report_deposits(s);
     }
-}
-
-static int is_undone(const struct vt_undoing *u, uint64_t number)
-{
-    for (size_t at = 0; at < u->payouts.len; at += sizeof number) {
-        if (memcmp(u->payouts.data + at, &number, sizeof number) == 0) {
-            return 1;
-        }
-    }
-    return 0;
 }
 
 static void send_again(struct vt_operator *op, const struct vt_json *json,
@@ -271,9 +329,7 @@ void vt_operator_mend(struct vt_operator *op)
     const uint64_t reach = VT_REORGANISED_BLOCKS +
                            vt_json_u64_or(op->now.network, "ledger.depth", 0);
     const struct vt_undoing *u = &op->undoing;
-    struct search s = {.op = op,
-                       .oldest = height > reach ? height - reach : 0,
-                       .from = UINT64_MAX};
+    struct search s = {.op = op, .oldest = height > reach ? height - reach : 0};
 
     if (is_suspected(op) && read_payouts(&s)) {
         if (u->tip != op->tip ||
@@ -281,7 +337,7 @@ void vt_operator_mend(struct vt_operator *op)
             search(&s);
         }
         for (uint32_t i = 0; i < s.payout_count; i++) {
-            if (is_undone(u, s.payouts[i].number)) {
+            if (has_number(&u->payouts, s.payouts[i].number)) {
                 send_again(op, s.payout_items[i], &s.payouts[i]);
             }
         }
