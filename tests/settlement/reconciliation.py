@@ -136,11 +136,26 @@ def ether_after_reorganisation(network):
     network.mine_until("the payee has its ETH again", lambda: node.holdings(payee) == 4)
     network.mine_until("the deposit is undone",
                        lambda: deposit_states(chain, "carol", "ETH") == ["undone"])
+    node.mine(120)  # So the missed deposit is booked long after its block.
     resume(network, "ETH")
     network.mine_until("the missed deposit", lambda: chain.balance("dave", "ETH") == 3)
     assert network.check_reserves("ETH") == node.holdings(target["address"]) == 9
     assert node.holdings(payee) == 4
+
+
+def ether_found_late(network):
+    print("== a deposit that was found late outlasts the next reorganisation")
+    chain, node = network.chain, network.node
+    state = node.call("evm_snapshot")
+    credit(network, "carol", "ETH", 1)
     network.stop()
+    node.call("evm_revert", state)
+    node.deposit(chain.run("settlement", "deposit", "ETH", key="bob"), 5)
+    node.mine(20)
+    network.start_all()
+    network.mine_until("the new deposit is undone",
+                       lambda: deposit_states(chain, "carol", "ETH") == ["undone"] * 2)
+    assert deposit_states(chain, "dave", "ETH") == ["credited"]
 
 
 with Chain() as chain:
@@ -152,3 +167,4 @@ with Chain() as chain:
     ether = Network(chain, Anvil())
     ether.add_asset("ETH", 18, minimum="0.001", fee="0.001")
     ether_after_reorganisation(ether)
+    ether_found_late(ether)

@@ -30,7 +30,7 @@ struct plan {
     struct vt_coin_sums coins;
     struct candidate waiting[VT_PAYOUTS_MAX];
     uint32_t waiting_count;
-    int awaits_change;
+    uint32_t awaited_count; /* of the coins that started payouts will bring */
     struct vt_vote_reach reach;
 };
 
@@ -42,6 +42,16 @@ static uint64_t locked_by(const struct candidate *one)
 static void require_checked(struct plan *plan, uint64_t number)
 {
     plan->reach.least = number > plan->reach.least ? number : plan->reach.least;
+}
+
+static uint32_t count_awaited(const struct plan *plan,
+                              const struct vt_payout *payout)
+{
+    struct vt_payout_batch terms;
+
+    return vt_payout_batch_load(plan->x->store, payout->number, &terms)
+               ? terms.change_count
+               : 1;
 }
 
 static void read_queue(struct plan *plan)
@@ -56,8 +66,10 @@ static void read_queue(struct plan *plan)
             continue;
         }
         if (payout.state == VT_PAYOUT_STARTED) {
-            plan->awaits_change |= payout.coin_count > 0 &&
-                                   now < payout.changed_ms + CHANGE_AWAITED_MS;
+            if (payout.coin_count > 0 &&
+                now < payout.changed_ms + CHANGE_AWAITED_MS) {
+                plan->awaited_count += count_awaited(plan, &payout);
+            }
         } else if (payout.to_vault == 0 &&
                    !vt_is_refused(plan->x, &plan->c->vault, payout.number)) {
             if (now >= payout.requested_ms + CHECKED_MS) {
@@ -141,7 +153,8 @@ static int start_merges(struct plan *plan, const struct candidate *leader,
 }
 
 /* While the vault has few coins, the change is split, so that the next batches
- * need not wait for each other. */
+ * need not wait for each other. Change on its way counts, or the coins would
+ * multiply until every withdrawal had one of its own. */
 static uint32_t count_change(struct plan *plan, const struct vt_payout *batch,
                              uint32_t recipients)
 {
@@ -156,7 +169,7 @@ static uint32_t count_change(struct plan *plan, const struct vt_payout *batch,
     vt_coin_sums_init(&plan->coins, plan->x->store, &batch->asset,
                       batch->vault);
     free_count = vt_coin_sums_read(&plan->coins, VT_CHANGE_MAX);
-    while (free_count + count < VT_CHANGE_MAX &&
+    while (free_count + plan->awaited_count + count < VT_CHANGE_MAX &&
            change / (count + 1) >= useful &&
            vt_costs_total(&plan->costs, batch->coin_count,
                           recipients + count + 1) <= batch->fee_max.lo / 2) {
@@ -219,7 +232,7 @@ static uint32_t start(struct plan *plan)
         } else if (needed > 0 && needed <= VT_PAYOUT_COINS_MAX) {
             require_checked(plan, one->number);
             return start_batch(plan, one, needed);
-        } else if (plan->awaits_change) {
+        } else if (plan->awaited_count > 0) {
             return VT_TX_VAULT_SHORT;
         } else if (needed > 0 && start_merges(plan, one, needed)) {
             require_checked(plan, one->number);

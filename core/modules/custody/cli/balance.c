@@ -226,8 +226,8 @@ static int compare_coins(struct comparison *c)
         return 0;
     }
     for (uint32_t i = 0; status == VT_OK && i < op->now.vault_count; i++) {
-        status = table->unspent(op->adapter.instance, &op->now.vaults[i],
-                                compare_coin, c, &err);
+        status = vt_cli_adapter_unspent(&op->adapter, &op->now.vaults[i],
+                                        compare_coin, c, &err);
         /* A vault with unusable keys has no coins. */
         status = status == VT_E_INVALID ? VT_OK : status;
     }

@@ -175,7 +175,7 @@ START_TEST(a_spend_that_pays_a_waiting_withdrawal_ends_it)
     EXPECT("done", submit(FIRST, VT_TX_REPORT_SPEND, &p));
     ck_assert_uint_eq(payout(USER, 1).state, VT_PAYOUT_WAITING);
     EXPECT("done", submit(SECOND, VT_TX_REPORT_SPEND, &p));
-    EXPECT("reported", agree(VT_TX_REPORT_SPEND, &p));
+    EXPECT("vault_short", agree(VT_TX_REPORT_SPEND, &p));
     ck_assert_uint_eq(payout(USER, 1).state, VT_PAYOUT_PAID);
     ck_assert_uint_eq(balance(USER), 892);
     ck_assert_uint_eq(asset().paused, 0);
