@@ -169,7 +169,7 @@ static void announce(struct vt_exec *x, const struct vt_stray *funds,
 }
 
 uint32_t vt_deposit_book(struct vt_exec *x, struct vt_custody *c,
-                         const struct vt_stray *funds)
+                         const struct vt_stray *funds, int is_returned)
 {
     const struct vt_view symbol = c->asset.terms.symbol;
     struct vt_deposit deposit = {.account = funds->account,
@@ -192,7 +192,7 @@ uint32_t vt_deposit_book(struct vt_exec *x, struct vt_custody *c,
     }
     vt_own_deposit_save(x->store, &deposit.account, deposit.number, &deposit);
     vt_outside_asset_save(x->store, &deposit.asset, &c->asset);
-    if (vt_custody_has_checks(x)) {
+    if (vt_custody_has_checks(x) && !is_returned) {
         announce(x, funds, &deposit, vt_note_end_deposit(x, funds));
     }
     return vt_funds_add(x, c, funds->vault, funds->units, funds->coin,
@@ -243,7 +243,7 @@ static uint32_t record(struct vt_exec *x, struct vt_custody *c,
     memcpy(funds.reference, p->reference, sizeof funds.reference);
     vt_deposit_number(x, &funds);
     vt_recent_keep_deposit(x, c, &funds);
-    return vt_deposit_book(x, c, &funds);
+    return vt_deposit_book(x, c, &funds, 0);
 }
 
 uint32_t vt_report_deposit_execute(struct vt_exec *x, const struct vt_tx *tx,

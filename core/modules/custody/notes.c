@@ -26,10 +26,12 @@ static void remove_note(struct vt_exec *x, uint32_t network,
 }
 
 /* Funds change their name when they are collected, or when their transaction is
- * replaced, so they are recognised by their slot, token and amount. */
+ * replaced, so those in no block are recognised by their slot, token and
+ * amount. */
 static uint64_t first_seen(struct vt_exec *x, uint32_t network,
                            const struct vt_address *account, uint32_t slot,
-                           const char *token, struct vt_amount units)
+                           struct vt_view name, const char *token,
+                           struct vt_amount units)
 {
     uint64_t seen_ms = (uint64_t)x->block.time_ms;
     struct vt_outside_note other;
@@ -41,7 +43,9 @@ static uint64_t first_seen(struct vt_exec *x, uint32_t network,
                          vt_outside_note_next(x->store, &scan, &other);
          i++) {
         if (other.seen_ms < seen_ms && strcmp(other.note.token, token) == 0 &&
-            vt_amount_cmp(other.note.units, units) == 0) {
+            vt_amount_cmp(other.note.units, units) == 0 &&
+            (other.note.outside_height == 0 ||
+             vt_view_eq(other.note.name, name))) {
             seen_ms = other.seen_ms;
         }
     }
@@ -51,7 +55,7 @@ static uint64_t first_seen(struct vt_exec *x, uint32_t network,
 uint64_t vt_note_end_deposit(struct vt_exec *x, const struct vt_stray *funds)
 {
     const uint64_t seen_ms =
-        first_seen(x, funds->network, &funds->account, funds->slot,
+        first_seen(x, funds->network, &funds->account, funds->slot, funds->coin,
                    funds->token, funds->units);
 
     if (funds->slot != 0) {
@@ -172,8 +176,8 @@ uint32_t vt_report_note_execute(struct vt_exec *x, const struct vt_tx *tx,
         return code;
     }
     if (!exists || p->slot != 0) {
-        note.seen_ms =
-            first_seen(x, p->network, &p->account, p->slot, p->token, p->units);
+        note.seen_ms = first_seen(x, p->network, &p->account, p->slot, p->name,
+                                  p->token, p->units);
     }
     note.note = *p;
     note.reporter = tx->sender;

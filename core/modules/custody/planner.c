@@ -178,6 +178,16 @@ static uint32_t count_change(struct plan *plan, const struct vt_payout *batch,
     return count;
 }
 
+/* The fee is shared evenly, so a small withdrawal would pay for a large one's
+ * coins. */
+static int is_fair(struct plan *plan, uint32_t count, uint32_t coin_count,
+                   uint64_t least_locked)
+{
+    return vt_costs_total(&plan->costs, coin_count, count + 1) / count <=
+           vt_custody_fee(&plan->costs,
+                          vt_coin_sums_needed(&plan->coins, least_locked));
+}
+
 static uint32_t start_batch(struct plan *plan, const struct candidate *leader,
                             uint32_t coin_count)
 {
@@ -186,6 +196,7 @@ static uint32_t start_batch(struct plan *plan, const struct candidate *leader,
                               .rate = plan->costs.rate};
     uint64_t numbers[VT_BATCH_MAX] = {leader->number};
     struct candidate sum = *leader;
+    uint64_t least_locked = locked_by(leader);
     uint32_t count = 1;
     uint32_t code;
 
@@ -202,7 +213,14 @@ static uint32_t start_batch(struct plan *plan, const struct candidate *leader,
             sum.amount += one->amount;
             sum.fee_max += one->fee_max;
             coin_count = needed;
+            if (locked_by(one) < least_locked) {
+                least_locked = locked_by(one);
+            }
         }
+    }
+    if (!is_fair(plan, count, coin_count, least_locked)) {
+        sum = *leader;
+        count = 1;
     }
     batch.amount = vt_amount_u64(sum.amount);
     batch.fee_max = vt_amount_u64(sum.fee_max);

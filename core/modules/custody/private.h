@@ -134,9 +134,10 @@ int vt_token_is_good(const struct vt_outside_network *network,
 
 /* ---- deposits.c ---------------------------------------------------------- */
 
-/* Books funds that have arrived as a deposit of c's asset. */
+/* Books funds that have arrived as a deposit of c's asset. Other modules hear
+ * of it, unless it `is_returned` at once. */
 uint32_t vt_deposit_book(struct vt_exec *x, struct vt_custody *c,
-                         const struct vt_stray *funds);
+                         const struct vt_stray *funds, int is_returned);
 /* Takes such a deposit back. */
 uint32_t vt_deposit_undo(struct vt_exec *x, struct vt_custody *c,
                          const struct vt_stray *funds);

@@ -259,7 +259,7 @@ uint32_t vt_stray_claim_execute(struct vt_exec *x, const struct vt_tx *tx,
         (is_return && vt_amount_is_zero(p->units))) {
         return VT_TX_DUST;
     }
-    code = vt_deposit_book(x, &c, &stray);
+    code = vt_deposit_book(x, &c, &stray, is_return);
     if (code != VT_TX_DONE || !is_return) {
         return code;
     }

@@ -332,6 +332,17 @@ uint32_t vt_withdraw_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
                : VT_TX_NOT_GOVERNOR;
 }
 
+/* Each raise of a payout with coins of its own voids its signatures, so small
+ * ones could keep it from ever being sent, and others waiting for its change.
+ */
+static int is_too_small(const struct vt_payout *payout, struct vt_amount extra)
+{
+    struct vt_amount least = {0, 0};
+
+    (void)!vt_amount_mul_div(payout->fee_max, 1, 4, &least);
+    return payout->coin_count > 0 && vt_amount_cmp(extra, least) < 0;
+}
+
 /* A batch keeps its signatures, because the operators decide when it uses more.
  * With accounts, no signature covers the fee. */
 static uint32_t raise_limit(struct vt_exec *x, const struct vt_custody *c,
@@ -343,6 +354,9 @@ static uint32_t raise_limit(struct vt_exec *x, const struct vt_custody *c,
     struct vt_payout_batch terms;
     uint64_t batch;
 
+    if (vt_custody_has_checks(x) && is_too_small(payout, extra)) {
+        return VT_TX_SMALL_BOOST;
+    }
     payout->fee_max = vt_amount_add_or_max(payout->fee_max, extra);
     if (vt_custody_has_checks(x) &&
         vt_payout_in_batch(x->store, payout, &batch)) {
@@ -381,7 +395,6 @@ uint32_t vt_withdraw_raise_execute(struct vt_exec *x, const struct vt_tx *tx,
 uint32_t vt_payout_boost_execute(struct vt_exec *x, const struct vt_tx *tx,
                                  const struct vt_tx_payout_boost *p)
 {
-    struct vt_amount least = {0, 0};
     struct vt_payout payout;
     struct vt_custody c;
 
@@ -389,12 +402,7 @@ uint32_t vt_payout_boost_execute(struct vt_exec *x, const struct vt_tx *tx,
         !vt_hash_eq(&payout.asset, &p->asset) || vt_payout_is_batch(&payout)) {
         return VT_TX_NO_PAYOUT;
     }
-    /* Each raise of a payout with coins of its own voids its signatures, so
-     * small ones could keep it from ever being sent. */
-    if (payout.coin_count > 0) {
-        (void)!vt_amount_mul_div(payout.fee_max, 1, 4, &least);
-    }
-    return vt_amount_is_zero(p->amount) || vt_amount_cmp(p->amount, least) < 0
+    return vt_amount_is_zero(p->amount)
                ? VT_TX_SMALL_BOOST
                : raise_limit(x, &c, &tx->sender, &payout, p->amount);
 }

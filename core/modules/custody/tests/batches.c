@@ -133,6 +133,37 @@ START_TEST(a_low_limit_blocks_nobody_and_pays_no_more_than_it_has_signed)
 }
 END_TEST
 
+START_TEST(a_small_withdrawal_does_not_pay_for_the_coins_of_a_large_one)
+{
+    begin_checked(VT_MODEL_COINS);
+    deposit_many(16, 200);
+    quote(4, 6, 3);
+    EXPECT("done", withdraw(2400, 200));
+    EXPECT("done", withdraw(100, 40));
+    EXPECT("done", start_batch());
+    ck_assert_uint_eq(batch(3).amount.lo, 2400);
+    EXPECT("done", start_batch());
+    ck_assert_uint_eq(batch(4).coin_count, 1);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(change_on_its_way_keeps_further_change_whole)
+{
+    struct vt_payout_batch terms;
+
+    begin_with_coin(100000);
+    deposit("other", 50000);
+    for (uint64_t number = 2; number <= 4; number += 2) {
+        EXPECT("done", withdraw(100, 100));
+        EXPECT("done", start_batch());
+        ck_assert_int_eq(vt_payout_batch_get(box.state, number, &terms), VT_OK);
+        ck_assert_uint_eq(terms.change_count, number == 2 ? 3 : 1);
+    }
+    vt_box_end(&box);
+}
+END_TEST
+
 START_TEST(low_limits_cannot_fill_the_queue)
 {
     begin_with_coin(1000000);
@@ -298,6 +329,8 @@ START_TEST(a_boost_of_a_single_payout_must_be_worth_its_signatures)
     EXPECT("done", withdraw(100, FEE));
     EXPECT("done", start(USER, 1));
     EXPECT("small_boost", boost(0, 1, FEE / 4 - 1));
+    EXPECT("small_boost",
+           SEND(USER, WITHDRAW_RAISE, withdraw_raise, 1, toy, {FEE + 1, 0}));
     EXPECT("vault_short", boost(0, 1, 81));
     EXPECT("done", boost(0, 1, FEE / 4));
     ck_assert_uint_eq(payout(USER, 1).attempt, 2);
@@ -320,6 +353,8 @@ void add_batches(Suite *suite)
     const TTest *const tests[] = {
         five_hundred_withdrawals_leave_one_coin_in_two_batches,
         a_low_limit_blocks_nobody_and_pays_no_more_than_it_has_signed,
+        a_small_withdrawal_does_not_pay_for_the_coins_of_a_large_one,
+        change_on_its_way_keeps_further_change_whole,
         low_limits_cannot_fill_the_queue,
         a_quote_takes_enough_operators_and_lasts_two_hours,
         one_operator_neither_adds_to_a_batch_nor_keeps_it_small,

@@ -219,6 +219,7 @@ static const char *note(uint32_t who, uint32_t slot, struct vt_view name,
 START_TEST(a_note_lasts_until_its_deposit_is_final)
 {
     const struct vt_view name = vt_view_str("a");
+    const struct vt_view second = vt_view_str("its replacement");
     struct vt_outside_note first;
     struct vt_outside_note later;
 
@@ -235,7 +236,12 @@ START_TEST(a_note_lasts_until_its_deposit_is_final)
            note(FIRST, 1, vt_view_str("replaced"), VT_NOTE_IN_MEMPOOL, 0));
     EXPECT_FOUND(vt_outside_note_get(box.state, 1, &box.people[USER], 1,
                                      vt_view_str("replaced"), &later));
-    ck_assert_uint_eq(later.seen_ms, first.seen_ms);
+    ck_assert_uint_gt(later.seen_ms, first.seen_ms);
+    EXPECT("done", note(FIRST, 1, second, VT_NOTE_IN_MEMPOOL, 0));
+    EXPECT_FOUND(vt_outside_note_get(box.state, 1, &box.people[USER], 1, second,
+                                     &first));
+    ck_assert_uint_eq(first.seen_ms, later.seen_ms);
+    EXPECT("done", note(FIRST, 1, second, VT_NOTE_ENDED, 0));
     ck_assert_uint_eq(balance(USER), 0);
     deposit("a", 100);
     EXPECT("reported", note(FIRST, 1, name, VT_NOTE_CONFIRMING, 8));
