@@ -112,5 +112,5 @@ with Development() as chain:
     wait_until("the credit", lambda: chain.balance("dave", "ETH") > 1)
     shown = text_of("settlement", "withdraw", "all", "ETH", RECIPIENT, "--follow",
                     "--key", "dave", "--keys", "net/keys", "--node", chain.api)
-    assert re.search(r"confirmations.* Its transaction is 0x", shown), shown
+    assert re.search(r"(?m)^amount +1\.0094$", shown), shown
     assert chain.balance("dave", "ETH") == 0

@@ -7,7 +7,7 @@ import sys
 from decimal import Decimal
 from pathlib import Path
 
-from harness import Chain, Network, wait_until
+from harness import Chain, Network, spawn, wait_until
 from outside import bitcoin_family
 from watching import Json, Watcher, text_of
 
@@ -40,6 +40,17 @@ def follow_a_deposit() -> None:
     assert watcher.waits("bob") == []
     network.mine_until("the credit", lambda: not watcher.waits("alice"))
     assert chain.balance("alice", "COIN") == Decimal("0.3")
+
+
+def follow_a_withdrawal() -> None:
+    process = spawn("follow", ["vtchain", "settlement", "withdraw", "0.01", "COIN",
+                               node.call("getnewaddress"), "--follow", "--key=alice"])
+    reference = watcher.reason("alice", "in_mempool")["reference"]
+    node.mine()
+    line = f"It has 1 of 2 confirmations. Its transaction is {reference}."
+    wait_until("that line", lambda: line in Path("follow.log").read_text())
+    network.mine_until("its end", lambda: process.poll() is not None)
+    assert process.returncode == 0
 
 
 def merge_and_take_all() -> None:
@@ -216,6 +227,7 @@ with Chain() as chain:
     network.add_asset("COIN", 8, minimum="0.001", fee="0.0005")
     follow_a_deposit()
     merge_and_take_all()
+    follow_a_withdrawal()
     claim_and_return()
     meet_a_higher_fee()
     lose_operators()
