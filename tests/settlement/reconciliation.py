@@ -9,7 +9,8 @@ from outside import Anvil, bitcoin_family
 def credit(network, name, symbol, amount):
     chain = network.chain
     expected = chain.balance(name, symbol) + amount
-    target = chain.run("settlement", "deposit", symbol, key=name)
+    target = chain.run("settlement", "deposit", symbol, "--for", chain.account(name),
+                       key="alice")
     transaction = network.node.deposit(target, amount)
     if network.node.adapter == "bitcoin":
         network.node.broadcast(transaction)
@@ -99,9 +100,14 @@ def batch_after_restore(network):
     network.start_all()
     network.mine_until("the batch", lambda: lost()["state"] == "paid")
     assert kept()["reference"] == lost()["reference"]
+    credit(network, "newcomer", "COIN", 2)
     network.go_back("backups")
     assert kept()["state"] == "waiting"
     network.start_all()
+    network.mine_until("the spend", lambda: chain.asset("COIN")["paused"] != "no")
+    chain.refused("without an owner", "settlement", "reconcile", "--unsent")
+    chain.run("settlement", "deposit", "COIN", "--for", chain.account("newcomer"),
+              key="alice")
     network.mine_until("the loss", lambda: chain.asset("COIN")["missing"] == "0.5")
     assert kept()["state"] == "paid"
     assert chain.balance("dave", "COIN") == before - 1 - Decimal(kept()["fee"])
@@ -113,6 +119,7 @@ def batch_after_restore(network):
     chain.run("settlement", "cover", "COIN", 1, "0.5", "--coin", coin["id"],
               key="alice")
     resume(network, "COIN")
+    wait_until("the credit", lambda: chain.balance("newcomer", "COIN") == 2)
     network.check_reserves("COIN")
     assert node.holdings(f"addr({node.stranger(4)})") == 1
     network.stop()

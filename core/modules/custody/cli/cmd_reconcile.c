@@ -13,7 +13,8 @@
 struct review {
     struct vt_cli *cli;
     uint64_t paused_ms;
-    int has_batches; /* by the rule version */
+    int has_batches;           /* by the rule version */
+    uint64_t surveyed_network; /* that of the argument, or 0 */
     struct vt_json *assets;
     struct vt_buf obstacles; /* each ends with "; " */
     struct vt_json_maker answer;
@@ -25,13 +26,30 @@ static int is_with_governors(const struct vt_json *asset)
     return !vt_json_text_is(asset, "paused", "no");
 }
 
+/* A reported spend pauses an asset before any count, and so before the
+ * operators have looked for deposits without an owner. */
+static int is_paused_unseen(const struct review *r, const struct vt_json *asset)
+{
+    return r->has_batches && vt_json_text_is(asset, "paused", "shortfall") &&
+           vt_json_u64_or(asset, "audited_ms", 0) < r->paused_ms &&
+           vt_json_u64_or(asset, "terms.network", 0) != r->surveyed_network;
+}
+
 static void review_asset(struct review *r, const struct vt_json *asset)
 {
     const char *symbol = vt_json_text_or(asset, "terms.symbol", "");
     const char *missing = vt_json_text_or(asset, "missing", "0");
     const char *state = "whole";
 
-    if (is_with_governors(asset)) {
+    if (is_paused_unseen(r, asset)) {
+        state = "uncounted";
+        (void)vt_buf_printf(
+            &r->obstacles,
+            "too few operators have counted %s since the restore, so see their "
+            "logs, "
+            "or add NETWORK to look for deposits without an owner; ",
+            symbol);
+    } else if (is_with_governors(asset)) {
         state = "paused";
         vt_cli_note(r->cli,
                     "%s stays paused on the chain, and lacks %s; the governors "
@@ -72,6 +90,7 @@ static int review_deposits(struct review *r)
                              op.troubles.len > 0 ? (int)op.troubles.len - 1 : 0,
                              (const char *)op.troubles.data);
     }
+    r->surveyed_network = vt_json_u64_or(op.adapter.network, "number", 0);
     for (uint32_t i = 0; i < op.reading.unowned_count; i++) {
         (void)vt_buf_printf(&r->obstacles, "%s; ", op.reading.unowned[i]);
     }
