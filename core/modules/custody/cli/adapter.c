@@ -305,6 +305,26 @@ vt_status vt_cli_adapter_unspent(
     return status;
 }
 
+vt_status vt_cli_adapter_check_decimals(struct vt_cli_adapter *adapter,
+                                        const struct vt_ad_vault *vault,
+                                        const char *token, uint32_t decimals,
+                                        struct vt_err *err)
+{
+    const struct vt_ad_audit audit = {VT_UPTO(struct vt_ad_audit, coins),
+                                      decimals,
+                                      token,
+                                      vault,
+                                      {NULL, 0, sizeof(struct vt_ad_coin)}};
+    const char *hosts = adapter->outside.hosts;
+    uint8_t found[32];
+    vt_status status;
+
+    adapter->outside.hosts = "";
+    status = adapter->table->audit(adapter->instance, &audit, found, err);
+    adapter->outside.hosts = hosts;
+    return status;
+}
+
 void vt_cli_adapter_close(struct vt_cli_adapter *adapter)
 {
     if (adapter->instance != NULL) {

@@ -46,6 +46,12 @@ vt_status vt_cli_adapter_unspent(
     struct vt_cli_adapter *adapter, const struct vt_ad_vault *vault,
     vt_status (*put)(void *ctx, const struct vt_ad_event *event), void *ctx,
     struct vt_err *err);
+/* Lets no request reach a node. Returns VT_OK if the token has these decimals,
+ * VT_E_INVALID if not, or another failure if only a node can tell. */
+vt_status vt_cli_adapter_check_decimals(struct vt_cli_adapter *adapter,
+                                        const struct vt_ad_vault *vault,
+                                        const char *token, uint32_t decimals,
+                                        struct vt_err *err);
 /* Also accepts a zeroed one. */
 void vt_cli_adapter_close(struct vt_cli_adapter *adapter);
 

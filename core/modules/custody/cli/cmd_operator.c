@@ -131,6 +131,7 @@ static int collect(struct vt_cli *cli, const struct vt_cli_adapter *adapter,
         .ctx = &has_funds,
         .patience_ns = vt_cli_u64(cli, "wait")};
     struct vt_err err = VT_ERR_INIT;
+    uint32_t dust_count;
 
     if (file->has_coins) {
         return vt_cli_failed(
@@ -139,7 +140,7 @@ static int collect(struct vt_cli *cli, const struct vt_cli_adapter *adapter,
     if (search.vault == NULL || slot == search.vault->first_slot) {
         return vt_cli_bad_input(cli, "no account has slot %u", slot);
     }
-    if (vt_plain_collect_all(&search, &err) != VT_OK) {
+    if (vt_plain_collect_all(&search, &dust_count, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
     return vt_cli_say(

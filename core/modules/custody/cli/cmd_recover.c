@@ -12,7 +12,8 @@ struct job {
     struct vt_cli *cli;
     struct vt_recovery_plan plan;
     struct vt_cli_adapter adapter;
-    const char **states; /* a word for each payout */
+    const char **states;      /* a word for each payout */
+    uint64_t unemptied_vault; /* has funds after all payouts, or 0 */
 };
 
 static int cmd_export(struct vt_cli *cli)
@@ -51,6 +52,8 @@ static uint32_t signature_count(const struct vt_planned_payout *p)
 static void put_payout(struct vt_json_maker *m,
                        const struct vt_planned_payout *p, const char *state)
 {
+    const uint32_t decimals = p->is_in_units ? 0 : p->decimals;
+
     vt_json_open_object(m, NULL);
     vt_json_put_list(
         m,
@@ -60,9 +63,10 @@ static void put_payout(struct vt_json_maker *m,
                      AS_NUMBER("coins", p->payout.coins.count),
                      AS_NUMBER("signatures", signature_count(p)),
                      AS_NUMBER("threshold", p->payout.vault->threshold),
+                     AS_TEXT("unit", p->is_in_units ? "smallest" : "whole"),
                      IF_TEXT("state", state)));
-    vt_json_put_amount(m, "amount", p->amount, p->decimals);
-    vt_json_put_amount(m, "fee", p->fee, p->decimals);
+    vt_json_put_amount(m, "amount", p->amount, decimals);
+    vt_json_put_amount(m, "fee", p->fee, decimals);
     vt_json_close(m);
 }
 
@@ -95,11 +99,11 @@ static void print_to(const struct vt_json *json, FILE *to)
                                               {"network", "network", 0},
                                               {"pays to", "to", 0}};
     static const struct vt_column payouts[] = {
-        {"VAULT", "vault", 1},      {"AMOUNT", "amount", 1},
-        {"ASSET", "symbol", 0},     {"FEE", "fee", 1},
-        {"COINS", "coins", 1},      {"SIGNED", "signatures", 1},
-        {"NEEDED", "threshold", 1}, {"STATE", "state", 0},
-        {"TOKEN", "token", 0}};
+        {"VAULT", "vault", 1},       {"AMOUNT", "amount", 1},
+        {"UNIT", "unit", 0},         {"ASSET", "symbol", 0},
+        {"FEE", "fee", 1},           {"COINS", "coins", 1},
+        {"SIGNED", "signatures", 1}, {"NEEDED", "threshold", 1},
+        {"STATE", "state", 0},       {"TOKEN", "token", 0}};
     static const struct vt_column left[] = {{"VAULT", "vault", 1},
                                             {"NOT PAID", "symbol", 0},
                                             {"TOKEN", "token", 0},
@@ -266,19 +270,32 @@ static uint32_t own_place(const struct job *job, size_t index)
                              vt_buf_view(&job->adapter.public_key));
 }
 
+/* The plan's decimals decide which amounts a signer sees. */
+static vt_status review_offline(struct job *job, struct vt_planned_payout *p,
+                                struct vt_err *err)
+{
+    const vt_status status = vt_cli_adapter_check_decimals(
+        &job->adapter, p->payout.vault, p->payout.token, p->decimals, err);
+
+    p->is_in_units = status != VT_OK;
+    return status == VT_E_INVALID ? status : VT_OK;
+}
+
 /* Compares the payouts with the outside ledger. */
 static int review(struct job *job, int is_offline)
 {
     int has_key = 0;
 
     for (size_t i = 0; i < job->plan.count; i++) {
-        const struct vt_planned_payout *p = &job->plan.payouts[i];
+        struct vt_planned_payout *p = &job->plan.payouts[i];
         enum vt_plan_state state = VT_PLAN_OPEN;
         struct vt_err err = VT_ERR_INIT;
 
-        if (!is_offline &&
-            (vt_recovery_ask_state(&job->adapter, p, &state, &err) != VT_OK ||
-             (state == VT_PLAN_OPEN && check_fee(job, p, &err) != VT_OK))) {
+        if (is_offline ? review_offline(job, p, &err) != VT_OK
+                       : (vt_recovery_ask_state(&job->adapter, p, &state,
+                                                &err) != VT_OK ||
+                          (state == VT_PLAN_OPEN &&
+                           check_fee(job, p, &err) != VT_OK))) {
             return fail_payout(job, i, &err);
         }
         job->states[i] = state_names[state];
@@ -386,6 +403,43 @@ static vt_status send_payout(struct job *job, size_t index, struct vt_err *err)
     return status;
 }
 
+/* Coins are also gone if a payout of the chain has spent them, and its change
+ * is then in a vault. Nothing tells which of the plan's payouts were mined. */
+static int check_emptied(struct job *job)
+{
+    uint64_t vault;
+
+    for (size_t i = 0; i < job->plan.count; i++) {
+        if (job->states[i] != state_names[VT_PLAN_DONE]) {
+            return 0;
+        }
+    }
+    if (vt_recovery_find_remains(job->cli, &job->adapter, &job->plan, &vault) !=
+        0) {
+        return job->cli->exit_code;
+    }
+    for (size_t i = 0; i < job->plan.count && vault != 0; i++) {
+        job->states[i] = state_names[VT_PLAN_OUTDATED];
+    }
+    job->unemptied_vault = vault;
+    return 0;
+}
+
+static int judge_sending(const struct job *job, size_t failed,
+                         const struct vt_err *err)
+{
+    if (failed != SIZE_MAX) {
+        return fail_payout(job, failed, err);
+    }
+    return job->unemptied_vault == 0
+               ? 0
+               : vt_cli_failed(job->cli,
+                               "the plan is outdated: its coins are spent, but "
+                               "vault %u holds others, such as the change of a "
+                               "withdrawal; make a new plan",
+                               (unsigned)job->unemptied_vault);
+}
+
 /* A payout that fails does not hold up the others. */
 static int send_all(struct job *job)
 {
@@ -402,6 +456,9 @@ static int send_all(struct job *job)
             first = err;
         }
     }
+    if (job->plan.file.has_coins && check_emptied(job) != 0) {
+        return job->cli->exit_code;
+    }
     json = describe(job);
     if (json == NULL) {
         return job->cli->exit_code;
@@ -411,9 +468,7 @@ static int send_all(struct job *job)
     }
     vt_json_begin(&m);
     vt_json_put_members(&m, json);
-    return vt_cli_report(
-        job->cli, failed == SIZE_MAX ? 0 : fail_payout(job, failed, &first),
-        &m);
+    return vt_cli_report(job->cli, judge_sending(job, failed, &first), &m);
 }
 
 static int merge_and_send(struct job *job)
@@ -477,6 +532,7 @@ const struct vt_cli_command vt_cli_custody_recover_commands[] = {
           STRING("tokens", "LIST",
                  "tokens to recover besides the chain's assets"),
           FLAG("no_collect", "leave the funds at plain addresses"),
+          FLAG("collect_dust", "also collect amounts below an asset's minimum"),
           DURATION("wait", "30m", "1s..1d",
                    "how long to wait for an asset's collections"),
           OFFLINE_ADAPTER_OPTIONS},

@@ -95,7 +95,8 @@ static void put_assets(struct vt_json_maker *m, const struct vt_json *assets,
             vt_json_put_object(
                 m, NULL, AS_JSON("symbol", vt_json_at(terms, "symbol")),
                 AS_JSON("token", vt_json_at(terms, "token")),
-                AS_JSON("decimals", vt_json_at(terms, "decimals")));
+                AS_JSON("decimals", vt_json_at(terms, "decimals")),
+                AS_JSON("amount_min", vt_json_at(terms, "amount_min")));
         }
     }
     vt_json_close(m);

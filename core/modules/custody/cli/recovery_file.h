@@ -17,7 +17,7 @@
 struct vt_recovery_file {
     struct vt_json *json;
     const struct vt_json *network; /* as `custody.networks` has it */
-    const struct vt_json *assets;  /* each with symbol, token and decimals */
+    const struct vt_json *assets;  /* symbol, token, decimals, amount_min */
     struct vt_hash chain_id;
     struct vt_outside_network ledger; /* only the form of its addresses */
     int has_coins;

@@ -17,7 +17,9 @@
 
 struct asset {
     const char *symbol, *token;
-    uint32_t decimals; /* what the chain says, or a guess */
+    uint32_t decimals;        /* what the chain says, or a guess */
+    struct vt_amount minimum; /* of a collection */
+    uint32_t next_slot; /* the first whose plain address is not surveyed */
 };
 
 struct coin {
@@ -31,6 +33,7 @@ struct search {
     struct vt_cli_adapter *adapter;
     struct vt_recovery_file *file;
     const char *to;
+    uint64_t look_ahead, fee_factor;
     struct asset *assets; /* The ledger's own coin is the first. */
     uint32_t asset_count;
     struct vt_ad_vault *vault; /* the one whose turn it is */
@@ -238,7 +241,7 @@ static vt_status audit(const struct search *s, struct asset *asset,
 static void look_beyond(struct search *s, uint32_t slot)
 {
     struct vt_ad_vault *newest = &s->file->vaults[s->file->vault_count - 1];
-    uint64_t end = slot + 1 + vt_cli_u64(s->cli, "look_ahead");
+    uint64_t end = slot + 1 + s->look_ahead;
 
     end = end < VT_SLOTS_MAX ? end : VT_SLOTS_MAX;
     if (slot >= newest->first_slot &&
@@ -288,13 +291,10 @@ static vt_status find_coins(struct search *s, struct vt_err *err)
     return status;
 }
 
-/* The rate is twice what the fee needs, so the fee limit is paid exactly and no
- * change stays in the vault. */
 static vt_status plan_group(struct search *s, const struct vt_ad_costs *costs,
                             const struct coin *group, uint32_t count,
                             struct vt_err *err)
 {
-    const uint64_t factor = vt_cli_u64(s->cli, "fee_factor");
     struct vt_ad_payout payout = new_payout(s, s->assets);
     struct vt_ad_coin coins[VT_AD_COINS_MAX];
     struct vt_amount amount = {0, 0};
@@ -310,7 +310,7 @@ static vt_status plan_group(struct search *s, const struct vt_ad_costs *costs,
         vt_run_amount(group[i].amount, coins[i].amount_be);
         amount = vt_amount_add_or_max(amount, group[i].amount);
     }
-    if (!vt_amount_mul_u64(fee_of(costs, count), factor, &fee) ||
+    if (!vt_amount_mul_u64(fee_of(costs, count), s->fee_factor, &fee) ||
         !vt_amount_sub(amount, fee, &amount)) {
         return vt_err_set(err, VT_E_INVALID,
                           "%u coins are worth less than their fee", count);
@@ -320,7 +320,7 @@ static vt_status plan_group(struct search *s, const struct vt_ad_costs *costs,
     vt_run_amount(fee, payout.fee_max_be);
     status =
         s->adapter->table->quote(s->adapter->instance, &payout, &ignored, err);
-    payout.rate = 2 * factor * costs->rate;
+    payout.rate = VT_PLAN_RATE;
     if (status == VT_OK) {
         put_payout(s, s->assets, &payout);
     }
@@ -332,8 +332,7 @@ static size_t leave_dust(struct search *s, const struct vt_ad_costs *costs)
 {
     const struct coin *coins = (const void *)s->coins.data;
     const size_t all = s->coins.len / sizeof *coins;
-    const struct vt_amount cost =
-        vt_amount_u64(costs->input * vt_cli_u64(s->cli, "fee_factor"));
+    const struct vt_amount cost = vt_amount_u64(costs->input * s->fee_factor);
     size_t count = 0;
     char why[80];
 
@@ -422,29 +421,62 @@ static void note_plain_slot(void *ctx, uint32_t slot)
     look_beyond(ctx, slot);
 }
 
+/* What cannot be collected must not hold up the rest. */
 static vt_status collect(struct search *s, struct asset *asset,
                          struct vt_err *err)
 {
-    const struct vt_plain_search plain = {.adapter = s->adapter,
-                                          .vault = s->vault,
-                                          .token = asset->token,
-                                          .on_slot = note_plain_slot,
-                                          .ctx = s,
-                                          .patience_ns =
-                                              vt_cli_u64(s->cli, "wait")};
+    struct vt_plain_search plain = {.adapter = s->adapter,
+                                    .vault = s->vault,
+                                    .token = asset->token,
+                                    .from_slot = asset->next_slot,
+                                    .on_slot = note_plain_slot,
+                                    .ctx = s,
+                                    .patience_ns = vt_cli_u64(s->cli, "wait")};
+    struct vt_err trouble = VT_ERR_INIT;
     struct vt_amount ignored;
+    uint32_t dust_count;
+    char why[120];
     vt_status status = audit(s, asset, &ignored, err);
 
     /* plan_balance reports an unusable vault or token. */
-    if (status == VT_E_INVALID) {
-        return VT_OK;
+    if (status != VT_OK) {
+        return status == VT_E_INVALID ? VT_OK : status;
     }
-    status = status == VT_OK ? vt_plain_collect_all(&plain, err) : status;
-    return status == VT_OK
-               ? VT_OK
-               : vt_err_wrap(err,
-                             "cannot collect %.60s, which --no-collect leaves",
-                             asset->symbol);
+    if (!vt_cli_flag(s->cli, "collect_dust")) {
+        plain.minimum = asset->minimum;
+    }
+    status = vt_plain_collect_all(&plain, &dust_count, &trouble);
+    if (status != VT_OK) {
+        (void)vt_err_wrap(&trouble, "cannot collect");
+        leave(s, asset, trouble.text);
+    }
+    if (dust_count > 0) {
+        (void)snprintf(why, sizeof why,
+                       "%u plain addresses hold less than the asset's minimum, "
+                       "which only --collect-dust collects",
+                       dust_count);
+        leave(s, asset, why);
+    }
+    return VT_OK;
+}
+
+/* One asset's funds may add slots, which may hold the others. */
+static vt_status collect_assets(struct search *s, struct vt_err *err)
+{
+    const struct vt_ad_vault *vault = s->vault;
+    vt_status status = VT_OK;
+
+    for (uint32_t i = 0; i < s->asset_count; i++) {
+        s->assets[i].next_slot = vault->first_slot;
+    }
+    for (uint32_t i = 0; status == VT_OK; i = (i + 1) % s->asset_count) {
+        if (s->assets[i].next_slot == vault->first_slot + vault->slot_count) {
+            break;
+        }
+        status = collect(s, &s->assets[i], err);
+        s->assets[i].next_slot = vault->first_slot + vault->slot_count;
+    }
+    return status;
 }
 
 /* ---- the whole network --------------------------------------------------- */
@@ -464,9 +496,21 @@ static void add_asset(struct search *s, struct asset asset)
     }
 }
 
-static int list_assets(struct search *s)
+static struct asset asset_of(const struct vt_json *json)
 {
-    const char *list = vt_cli_text(s->cli, "tokens");
+    struct asset asset = {.symbol = vt_json_text_or(json, "symbol", ""),
+                          .token = vt_json_text_or(json, "token", ""),
+                          .decimals =
+                              (uint32_t)vt_json_u64_or(json, "decimals", 0)};
+
+    (void)vt_json_get_amount(json, "amount_min", asset.decimals, &asset.minimum,
+                             NULL);
+    return asset;
+}
+
+/* `list` has more tokens. */
+static int list_assets(struct search *s, const char *list)
+{
     char token[VT_AD_TEXT_SIZE];
 
     s->assets = vt_recovery_file_alloc(
@@ -475,12 +519,9 @@ static int list_assets(struct search *s)
     if (s->assets == NULL) {
         return vt_cli_no_memory(s->cli);
     }
-    add_asset(s, (struct asset){"coin", "", 18});
+    add_asset(s, (struct asset){.symbol = "coin", .token = "", .decimals = 18});
     VT_JSON_FOR (asset, s->file->assets) {
-        add_asset(
-            s, (struct asset){vt_json_text_or(asset, "symbol", ""),
-                              vt_json_text_or(asset, "token", ""),
-                              (uint32_t)vt_json_u64_or(asset, "decimals", 0)});
+        add_asset(s, asset_of(asset));
     }
     for (uint32_t i = 0; vt_item_copy(&list, token, sizeof token) > 0; i++) {
         const char *copy =
@@ -492,26 +533,21 @@ static int list_assets(struct search *s)
                                     "ledger with accounts",
                                     TOKENS_MAX);
         }
-        add_asset(s, (struct asset){"unlisted", copy, 18});
+        add_asset(s, (struct asset){
+                         .symbol = "unlisted", .token = copy, .decimals = 18});
     }
     return 0;
 }
 
 static vt_status plan_vault(struct search *s, struct vt_err *err)
 {
-    const int collects = !vt_cli_flag(s->cli, "no_collect");
     vt_status status = VT_OK;
 
     if (s->file->has_coins) {
         return plan_coins(s, err);
     }
-    /* One asset's funds may add slots, which may hold the others. */
-    for (uint32_t searched = 0;
-         collects && status == VT_OK && searched < s->vault->slot_count;) {
-        searched = s->vault->slot_count;
-        for (uint32_t i = 0; i < s->asset_count && status == VT_OK; i++) {
-            status = collect(s, &s->assets[i], err);
-        }
+    if (!vt_cli_flag(s->cli, "no_collect")) {
+        status = collect_assets(s, err);
     }
     return status == VT_OK ? plan_balances(s, err) : status;
 }
@@ -537,6 +573,35 @@ static int plan_vaults(struct search *s)
     return 0;
 }
 
+static int make_terms(struct search *s, const char *tokens,
+                      struct vt_json **out)
+{
+    struct vt_cli *cli = s->cli;
+    const struct vt_recovery_file *file = s->file;
+    SCOPED_JSON payouts = NULL;
+    SCOPED_JSON left = NULL;
+    int code;
+
+    *out = NULL;
+    s->coins = (struct vt_buf)VT_BUF_INIT(COINS_BYTES_MAX);
+    vt_json_begin_array(&s->payouts);
+    vt_json_begin_array(&s->left);
+    code = list_assets(s, tokens);
+    code = code != 0 ? code : plan_vaults(s);
+    vt_buf_fini(&s->coins);
+    payouts = vt_cli_made(cli, &s->payouts);
+    left = vt_cli_made(cli, &s->left);
+    if (code == 0 && payouts != NULL && left != NULL) {
+        *out = vt_cli_object(
+            cli, AS_JSON("recovery", file->json), AS_TEXT("to", s->to),
+            AS_NUMBER("slot_count",
+                      file->vaults[file->vault_count - 1].slot_count),
+            AS_NUMBER("fee_factor", s->fee_factor), AS_JSON("payouts", payouts),
+            AS_JSON("left", left));
+    }
+    return cli->exit_code;
+}
+
 int vt_recovery_plan_make(struct vt_cli *cli, struct vt_cli_adapter *adapter,
                           struct vt_recovery_file *file, const char *to,
                           struct vt_json **out)
@@ -545,25 +610,24 @@ int vt_recovery_plan_make(struct vt_cli *cli, struct vt_cli_adapter *adapter,
                        .adapter = adapter,
                        .file = file,
                        .to = to,
-                       .coins = VT_BUF_INIT(COINS_BYTES_MAX)};
-    SCOPED_JSON payouts = NULL;
-    SCOPED_JSON left = NULL;
-    int code;
+                       .look_ahead = vt_cli_u64(cli, "look_ahead"),
+                       .fee_factor = vt_cli_u64(cli, "fee_factor")};
 
-    *out = NULL;
-    vt_json_begin_array(&s.payouts);
-    vt_json_begin_array(&s.left);
-    code = list_assets(&s);
-    code = code != 0 ? code : plan_vaults(&s);
-    vt_buf_fini(&s.coins);
-    payouts = vt_cli_made(cli, &s.payouts);
-    left = vt_cli_made(cli, &s.left);
-    if (code == 0 && payouts != NULL && left != NULL) {
-        *out = vt_cli_object(
-            cli, AS_JSON("recovery", file->json), AS_TEXT("to", to),
-            AS_NUMBER("slot_count",
-                      file->vaults[file->vault_count - 1].slot_count),
-            AS_JSON("payouts", payouts), AS_JSON("left", left));
-    }
-    return cli->exit_code;
+    return make_terms(&s, vt_cli_text(cli, "tokens"), out);
+}
+
+int vt_recovery_find_remains(struct vt_cli *cli, struct vt_cli_adapter *adapter,
+                             struct vt_recovery_plan *plan, uint64_t *vault)
+{
+    struct search s = {.cli = cli,
+                       .adapter = adapter,
+                       .file = &plan->file,
+                       .to = plan->to,
+                       .fee_factor = plan->fee_factor};
+    SCOPED_JSON terms = NULL;
+    const int code = make_terms(&s, "", &terms);
+
+    *vault = vt_json_u64_or(vt_json_item(vt_json_at(terms, "payouts"), 0),
+                            "vault", 0);
+    return code;
 }

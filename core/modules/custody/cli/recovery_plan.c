@@ -84,7 +84,8 @@ static void decode_payout(struct vt_recovery_plan *plan,
         p->payout.number < VT_PLAN_FIRST_NUMBER || p->payout.rate == 0 ||
         strlen(p->payout.token) >= VT_AD_TEXT_SIZE ||
         (file->has_coins &&
-         vt_amount_cmp(total, vt_amount_add_or_max(p->amount, p->fee)) != 0);
+         (p->payout.rate != VT_PLAN_RATE ||
+          vt_amount_cmp(total, vt_amount_add_or_max(p->amount, p->fee)) != 0));
 }
 
 static void add_signatures(struct vt_recovery_plan *plan,
@@ -117,10 +118,13 @@ static void decode(struct vt_recovery_plan *plan)
     const uint64_t slots = vt_json_u64_or(plan->json, "terms.slot_count", 0);
 
     plan->to = vt_json_text_or(plan->json, "terms.to", "");
+    plan->fee_factor = vt_json_u64_or(plan->json, "terms.fee_factor", 0);
     plan->count = vt_json_count(payouts);
     plan->payouts =
         vt_recovery_file_alloc(file, plan->count, sizeof *plan->payouts);
     file->is_malformed |= slots == 0 || slots > VT_SLOTS_MAX ||
+                          plan->fee_factor == 0 ||
+                          plan->fee_factor > VT_PLAN_FEE_FACTOR_MAX ||
                           strlen(plan->to) >= VT_AD_TEXT_SIZE ||
                           !vt_outside_address_is_good(&file->ledger, plan->to);
     newest->slot_count = (uint32_t)slots;

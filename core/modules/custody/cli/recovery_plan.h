@@ -5,8 +5,9 @@
  * Functions return 0 or an exit code, and borrow their arguments. Thread: main.
  *
  * Its `terms` never change: `recovery` (the recovery file), `to`, `slot_count`
- * (of the newest vault, as far as it was searched), `payouts` and `left`. Its
- * `signatures` has a list for each outside key, with a text for each payout.
+ * (of the newest vault, as far as it was searched), `fee_factor`, `payouts` and
+ * `left`. Its `signatures` has a list for each outside key, with a text for
+ * each payout.
  */
 #ifndef VT_MODULES_CUSTODY_CLI_RECOVERY_PLAN_H
 #define VT_MODULES_CUSTODY_CLI_RECOVERY_PLAN_H
@@ -18,12 +19,17 @@
 /* A chain counts its payouts from 1, so it never gets here. JSON can hold it.
  */
 #define VT_PLAN_FIRST_NUMBER (UINT64_C(1) << 52)
+/* With coins, this rate is above any real one. So a payout pays exactly its fee
+ * limit, and no change stays in the vault. */
+#define VT_PLAN_RATE (UINT64_C(1) << 44)
+#define VT_PLAN_FEE_FACTOR_MAX 1000u
 #define VT_PLAN_DECIMALS_MAX 20u /* the most that vt_amount_format writes */
 
 struct vt_planned_payout {
     const struct vt_json *json;
     struct vt_ad_payout payout;
     uint32_t decimals;
+    int is_in_units; /* Nothing confirms `decimals`, so they are not used. */
     struct vt_amount amount, fee;
     struct vt_view signatures[VT_AD_KEYS_MAX]; /* in the vault's order */
 };
@@ -32,6 +38,7 @@ struct vt_recovery_plan {
     struct vt_json *json;
     struct vt_recovery_file file;
     const char *to;
+    uint64_t fee_factor;
     struct vt_planned_payout *payouts;
     size_t count;
 };
@@ -69,6 +76,10 @@ uint32_t vt_recovery_place(const struct vt_ad_vault *vault, struct vt_view key);
 int vt_recovery_plan_make(struct vt_cli *cli, struct vt_cli_adapter *adapter,
                           struct vt_recovery_file *file, const char *to,
                           struct vt_json **out);
+/* With coins: lists the vaults again. *vault is the number of the first one
+ * from which a new plan would pay, or 0 if only dust remains. */
+int vt_recovery_find_remains(struct vt_cli *cli, struct vt_cli_adapter *adapter,
+                             struct vt_recovery_plan *plan, uint64_t *vault);
 /* These ask the outside node, and return as the adapter does. */
 vt_status vt_recovery_ask_state(const struct vt_cli_adapter *adapter,
                                 const struct vt_planned_payout *p,
