@@ -126,7 +126,8 @@ def fill_coins() -> Recovery:
 def shift_point(row: Any) -> None:
     """The same smallest units, which look a hundred times less."""
     row["decimals"] += 2
-    for entry, key in [(row, "fee"), *((one, "amount") for one in [row, *row["coins"]])]:
+    coins = [(coin, "amount") for coin in row["coins"]]
+    for entry, key in [(row, "fee"), (row, "amount"), *coins]:
         entry[key] = f"{Decimal(entry[key]) / 100:f}"
 
 
