@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The wallet's exchange and invoices, on the native assets of a chain without custody.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
+import { REASONS } from '../wallet/gateway/reasons.js';
 import { test, until, type Session } from './support/index.js';
 import { confirm, go, look, openWallet, PASSWORD, press } from './wallet.js';
 
@@ -20,6 +22,12 @@ async function cancelOrders(session: Session, key: string): Promise<void> {
   const { items } = await session.network.client('trade').call('exchange.orders', { owner });
   for (const { id } of items) await trade(session, key, 'exchange', 'cancel', String(id));
 }
+
+test('gateway: every reason to wait has a translation', async () => {
+  const path = `${process.env.VT_TEST_SRC_DIR}/core/modules/custody/wait_words.c`;
+  const entries = readFileSync(path, 'utf8').matchAll(/\[VT_WHY_\w+\] =\s+\{"(\w+)"/g);
+  assert.deepEqual(Object.keys(REASONS).sort(), [...entries].map(([, name]) => name).sort());
+});
 
 test('gateway: orders, a conversion and a payment in another asset', async (session) => {
   const { network, page } = session;

@@ -2,17 +2,20 @@
 // What the gateway asks the node about markets and outside ledgers.
 import {
   GAS,
-  rpcCodes,
-  RpcError,
   TOKEN,
+  type ApiAssetProposal,
   type ApiNetwork,
   type ApiOutsideAsset,
+  type ApiVaultProposal,
+  type records,
 } from '@vtchain/client';
 import { assetInfo, client, labelOf, sideLabel, useQuery, useStore } from '../../common/index.js';
-import { clock, loadBalances, type Chain } from '../chains.js';
+import { clock, loadBalances, unlessRefused, type Chain } from '../chains.js';
 
 const PAGE = 200;
 const PAGES_MAX = 25;
+/** After this long, the proposal of any vault but a network's first has lapsed. */
+const PROPOSAL_MS = 7 * 86_400_000;
 
 type Scan<T> = (page: { count: number; after?: string }) => Promise<{
   items: T[];
@@ -36,15 +39,9 @@ export function useLive<T>(load: () => Promise<T>, keys: Parameters<typeof useQu
   return useQuery(load, keys, useStore(clock));
 }
 
-/** Chains of rule version 1 and light nodes refuse these lists, which must not stop a payment. */
-async function scanIfOffered<T>(scan: Scan<T>): Promise<T[]> {
-  try {
-    return await scanAll(scan);
-  } catch (error) {
-    const refusals: number[] = [rpcCodes.denied, rpcCodes.elsewhere];
-    if (error instanceof RpcError && refusals.includes(error.code)) return [];
-    throw error;
-  }
+/** Older rule versions and light nodes refuse some lists, which must not stop a payment. */
+export async function scanIfOffered<T>(scan: Scan<T>): Promise<T[]> {
+  return (await unlessRefused(scanAll(scan))) ?? [];
 }
 
 const reserved = new Map<string, Promise<Set<string>>>();
@@ -117,28 +114,87 @@ export function optionsOf(assets: readonly Listed[]) {
   return assets.map(({ asset, label }) => [asset, label] as const);
 }
 
-/** An outside asset with its network, and how many of the vault's operators must agree. */
-export interface Outside extends ApiOutsideAsset {
-  symbol: string;
+export interface Ledger {
   network: ApiNetwork;
+  /** How many of the newest vault's operators must agree. */
   threshold: number;
+  /** The vault whose operators have not all proven their keys. */
+  proposedVault?: ApiVaultProposal;
+  /** Whether that is the only vault, so that there are no deposit addresses. */
+  isUnproven: boolean;
+  /** False before rule version 3, under which what is not credited is lost. */
+  hasStrays: boolean;
 }
 
-export async function loadOutside(chain: Chain): Promise<Outside[]> {
+export interface Outside extends ApiOutsideAsset, Ledger {
+  symbol: string;
+  /** Set until enough operators have confirmed the terms. The asset is not open until then. */
+  proposal?: ApiAssetProposal;
+}
+
+async function loadLedger({ name }: Chain, network: ApiNetwork): Promise<Ledger> {
+  const params = { network: Number(network.number) };
+  const [vaults, answer] = await Promise.all([
+    scanAll((page) => client(name).call('custody.vaults', { ...params, ...page })),
+    unlessRefused(client(name).call('custody.vault_proposal', params)),
+  ]);
+  const proposed = answer?.value ?? undefined;
+  const isUnproven = proposed?.number === network.vault;
+  const counts = isUnproven || Date.now() < Number(proposed?.proposed_ms) + PROPOSAL_MS;
+  return {
+    network,
+    threshold: Number(vaults.at(-1)?.terms.threshold ?? 0),
+    proposedVault: counts ? proposed : undefined,
+    isUnproven,
+    hasStrays: answer !== undefined,
+  };
+}
+
+export async function loadOutside(chain: Chain): Promise<{ ledgers: Ledger[]; assets: Outside[] }> {
   const node = client(chain.name);
-  const [networks, assets] = await Promise.all([
+  const [networks, entries, proposals] = await Promise.all([
     scanAll((page) => node.call('custody.networks', page)),
     scanAll((page) => node.call('custody.assets', page)),
+    scanIfOffered((page) => node.call('custody.asset_proposals', page)),
   ]);
-  const groups = networks.map(async (network) => {
-    const number = Number(network.number);
-    const vaults = await scanAll((page) =>
-      node.call('custody.vaults', { network: number, ...page }),
+  const ledgers = await Promise.all(networks.map((network) => loadLedger(chain, network)));
+  const assets = ledgers.flatMap((ledger) =>
+    entries
+      .filter(({ terms }) => Number(terms.network) === Number(ledger.network.number))
+      .map((entry) => ({
+        ...entry,
+        ...ledger,
+        symbol: entry.terms.symbol ?? '',
+        proposal: proposals.find(({ asset }) => asset === entry.asset),
+      })),
+  );
+  return { ledgers, assets };
+}
+
+/**
+ * The open asset of a stray deposit's token, and the asset in which its return pays the fee. For
+ * an unlisted token, that is the network's coin.
+ */
+export function assetsOfStray(assets: Outside[], network: number, token = '') {
+  const find = (wanted: string) =>
+    assets.find(
+      ({ terms, proposal }) =>
+        !proposal && Number(terms.network) === network && (terms.token ?? '') === wanted,
     );
-    const threshold = Number(vaults.at(-1)?.terms.threshold ?? 0);
-    return assets
-      .filter(({ terms }) => Number(terms.network) === number)
-      .map((asset) => ({ ...asset, symbol: asset.terms.symbol ?? '', network, threshold }));
-  });
-  return (await Promise.all(groups)).flat();
+  const listed = find(token);
+  return { listed, paying: listed ?? find('') };
+}
+
+/** What a claim is about. Undefined if there is no such stray deposit. */
+export async function loadStray(chain: Chain, { network, account, number }: records.TxStrayClaim) {
+  const [strays, { assets }] = await Promise.all([
+    scanIfOffered((page) =>
+      client(chain.name).call('custody.own_strays', { network, account, ...page }),
+    ),
+    loadOutside(chain),
+  ]);
+  const stray = strays.find((one) => BigInt(one.number) === number);
+  if (!stray) return undefined;
+  const { token, units } = stray;
+  return { token, units: BigInt(units), ...assetsOfStray(assets, network, token) };
 }

@@ -7,6 +7,7 @@ import {
   Button,
   Card,
   client,
+  ErrorNotice,
   Facts,
   Hash,
   Loaded,
@@ -14,20 +15,39 @@ import {
   Table,
   Time,
 } from '../../common/index.js';
+import { unlessRefused, type Chain } from '../chains.js';
 import { WatchOnly } from '../parts.js';
 import { QrCode } from '../receive.js';
+import { Arrivals } from './arrivals.js';
+import { AssetChecks, VaultChecks } from './checks.js';
 import { scanAll, useLive, type Outside } from './data.js';
 import { useOutsideChoice, WithOutside, type PageProps } from './parts.js';
 import { t } from './strings.js';
 import { VaultCall } from './vault-call.js';
+import { reasonOf, useWaits, type Wait } from './waits.js';
 
 const SHOWN = 50;
+const TONES = { credited: 'good', delayed: 'warning', undone: 'danger' } as const;
 
-function Destination({ chain, account, ask, outside }: PageProps & { outside: Outside }) {
+type Props = PageProps & { waits: Wait[] };
+
+/** `plain` takes transfers without a memo. Older vaults and rule version 2 have none. */
+async function loadAddress({ name }: Chain, params: { network: number; account: string }) {
+  const entry = (await client(name).call('custody.address', params)).value;
+  if (!entry) return null;
+  const slot = { network: params.network, slot: entry.slot };
+  const named = await unlessRefused(client(name).call('custody.slot_address', slot));
+  return { ...entry, plain: named?.value?.plain };
+}
+
+function Destination({ chain, account, ask, waits, outside }: Props & { outside: Outside }) {
   const params = { network: Number(outside.network.number), account: account.address };
   const found = useLive(
-    async () => (await client(chain.name).call('custody.address', params)).value,
+    () => loadAddress(chain, params),
     [chain.name, params.network, params.account],
+  );
+  const wait = waits.find(
+    ({ kind, network }) => kind === 'address' && Number(network) === params.network,
   );
   const request = ask ? (
     <>
@@ -44,9 +64,12 @@ function Destination({ chain, account, ask, outside }: PageProps & { outside: Ou
       {(entry) => {
         // A retired vault still credits deposits, but should get no more.
         if (entry?.vault !== outside.network.vault) return request;
-        const { address, memo = '' } = entry;
-        if (!address) return <Notice title={t('agreeing')}>{t('agreeingHelp')}</Notice>;
-        if (outside.network.ledger.addresses === 'ethereum') {
+        const { plain } = entry;
+        const { address, memo = '' } = plain ? { address: plain } : entry;
+        if (!address) {
+          return <Notice title={t('agreeing')}>{wait ? reasonOf(wait) : t('agreeingHelp')}</Notice>;
+        }
+        if (!plain && outside.network.ledger.addresses === 'ethereum') {
           return <VaultCall key={outside.asset} outside={outside} vault={address} memo={memo} />;
         }
         return (
@@ -61,10 +84,22 @@ function Destination({ chain, account, ask, outside }: PageProps & { outside: Ou
   );
 }
 
-function Instructions({ assets, ...page }: PageProps & { assets: Outside[] }) {
+function Instructions({ assets, ...page }: Props & { assets: Outside[] }) {
   const [outside, field] = useOutsideChoice(assets);
-  const { symbol, network, terms } = outside;
+  const { symbol, network, terms, proposal, isUnproven, hasStrays } = outside;
   const name = network.ledger.name ?? '';
+  // Terms that nobody has checked may be wrong, so nothing invites a payment.
+  if (proposal || isUnproven) {
+    return (
+      <Card title={t('depositTitle')}>
+        <div class="stack">
+          {field}
+          {isUnproven && <VaultChecks {...outside} />}
+          <AssetChecks {...outside} />
+        </div>
+      </Card>
+    );
+  }
   return (
     <Card title={t('depositTitle')}>
       <div class="stack">
@@ -79,12 +114,15 @@ function Instructions({ assets, ...page }: PageProps & { assets: Outside[] }) {
           <Facts
             items={[
               [t('network'), name],
+              !!terms.token && [t('tokenContract'), <Hash value={terms.token} full />],
               [t('minimum'), <Amount value={terms.amount_min} symbol={symbol} />],
               [t('creditedAfter'), t('confirmations', { count: network.ledger.depth })],
             ]}
           />
         </div>
-        <p class="muted small">{t('depositHelp', { symbol, network: name })}</p>
+        <p class="muted small">
+          {t(hasStrays ? 'depositStrayHelp' : 'depositHelp', { symbol, network: name })}
+        </p>
       </div>
     </Card>
   );
@@ -104,7 +142,10 @@ function Deposits({ chain, account: { address: account } }: PageProps) {
     </>
   );
   const status = ({ state }: ApiOwnDeposit) => (
-    <Badge tone={state === 'credited' ? 'good' : 'warning'}>{t(state)}</Badge>
+    <>
+      <Badge tone={TONES[state]}>{t(state)}</Badge>
+      {state === 'undone' && <p class="muted small">{t('undoneHelp')}</p>}
+    </>
   );
   const amount = (row: ApiOwnDeposit) => <Amount value={row.amount} symbol={row.symbol} />;
   return (
@@ -129,12 +170,17 @@ function Deposits({ chain, account: { address: account } }: PageProps) {
 }
 
 export function DepositPage(props: PageProps) {
+  const { data: waits = [], error } = useWaits(props);
   return (
     <WithOutside chain={props.chain}>
       {(assets) => (
         <div class="grid top">
-          <Instructions {...props} assets={assets} />
-          <Deposits {...props} />
+          <Instructions {...props} assets={assets} waits={waits} />
+          <div class="stack">
+            <ErrorNotice error={error} />
+            <Arrivals {...props} assets={assets} waits={waits} />
+            <Deposits {...props} />
+          </div>
         </div>
       )}
     </WithOutside>

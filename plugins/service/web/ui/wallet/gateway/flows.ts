@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // What trades, payments and withdrawals take from their sender.
+import type { records } from '@vtchain/client';
 import { assetInfo, client, type AnyAction, type AssetInfo } from '../../common/index.js';
 import { canonical } from '../accounts.js';
 import type { Chain } from '../chains.js';
 import type { Sum } from '../effects.js';
 import type { Trial } from '../simulate.js';
+import { loadStray } from './data.js';
 
 export const PRICE_DECIMALS = 18;
 
@@ -62,6 +64,14 @@ export function totalOf(quantity: bigint, price: bigint, base: AssetInfo, quote:
   return (quantity * price + divisor - 1n) / divisor;
 }
 
+/** A return takes from the balance what the stray deposit does not pay itself. */
+async function returnFlows(chain: Chain, claim: records.TxStrayClaim): Promise<Sum[]> {
+  const stray = await loadStray(chain, claim);
+  if (!stray?.paying) return [];
+  const units = claim.fee_max + (stray.listed ? claim.units - stray.units : 0n);
+  return [{ asset: stray.paying.asset, units }];
+}
+
 /**
  * What comes back to the sender is negative. Without `result`, a payment counts with its limit.
  * An order counts with all that it may spend, and with what it gets only if it buys.
@@ -92,6 +102,10 @@ export async function flowsOf(
       const { asset, amount, fee_max } = action.payload;
       return [{ asset, units: amount + fee_max }];
     }
+    case 'payout_boost':
+      return [{ asset: action.payload.asset, units: action.payload.amount }];
+    case 'stray_claim':
+      return action.payload.destination.length > 0 ? returnFlows(chain, action.payload) : [];
     default:
       return [];
   }

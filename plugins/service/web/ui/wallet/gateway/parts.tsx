@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Small pieces that several views of the gateway share.
-import type { Action } from '@vtchain/client';
+import { InputError, type Action } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import {
@@ -10,13 +10,16 @@ import {
   Loaded,
   navigate,
   Notice,
+  receiptLabel,
   useRoute,
 } from '../../common/index.js';
 import type { Chain } from '../chains.js';
+import { fold } from '../input.js';
 import { useChain, type ViewProps } from '../parts.js';
 import { ReviewDialog } from '../review.js';
 import type { Account } from '../vault.js';
-import { loadOutside, useLive, type Choice, type Outside } from './data.js';
+import { VaultChecks } from './checks.js';
+import { loadOutside, useLive, type Choice, type Ledger, type Outside } from './data.js';
 import { t } from './strings.js';
 
 /** Opens the review of an action. `onSent` runs when it closes after sending. */
@@ -74,6 +77,19 @@ export function AmountField(props: AmountFieldProps) {
   return <Field inputMode="decimal" required maxLength={80} {...props} />;
 }
 
+export function DestinationField(props: Omit<AmountFieldProps, 'label'> & { network: string }) {
+  const { network, ...rest } = props;
+  const label = t('destination', { network });
+  return <Field label={label} required maxLength={400} autocapitalize="off" {...rest} />;
+}
+
+/** Takes the address out of a payment link, such as `litecoin:ltc1...?amount=1`. */
+export function readDestination(text: string): string {
+  const address = fold(text).replace(/^(bitcoin|litecoin):([^?]*).*$/i, '$2');
+  if (!/^[!-~]{1,127}$/.test(address)) throw new InputError(receiptLabel('bad_destination'));
+  return address;
+}
+
 export function availableOf({ balance, symbol }: Pick<Choice, 'balance' | 'symbol'>): string {
   return t('available', { amount: formatNumber(balance), symbol });
 }
@@ -81,14 +97,16 @@ export function availableOf({ balance, symbol }: Pick<Choice, 'balance' | 'symbo
 /** Shows the outside assets of a chain, or that it has none. */
 export function WithOutside(props: {
   chain: Chain;
-  children: (assets: Outside[]) => ComponentChildren;
+  children: (assets: Outside[], ledgers: Ledger[]) => ComponentChildren;
 }) {
-  const assets = useLive(() => loadOutside(props.chain), [props.chain.name]);
+  const outside = useLive(() => loadOutside(props.chain), [props.chain.name]);
   return (
-    <Loaded query={assets}>
-      {(list) =>
-        list.length > 0 ? (
-          props.children(list)
+    <Loaded query={outside}>
+      {({ assets, ledgers }) =>
+        assets.length > 0 ? (
+          props.children(assets, ledgers)
+        ) : ledgers.some(({ proposedVault }) => proposedVault) ? (
+          ledgers.map((ledger) => <VaultChecks key={ledger.network.number} {...ledger} />)
         ) : (
           <Notice title={t('noOutside')}>{t('noOutsideHelp')}</Notice>
         )
@@ -100,7 +118,8 @@ export function WithOutside(props: {
 /** The outside asset that the URL names, and the field that chooses another. */
 export function useOutsideChoice(assets: Outside[]) {
   const { value, onValue } = useParameter('asset');
-  const chosen = assets.find(({ asset }) => asset === value) ?? assets[0]!;
+  const usual = assets.find(({ proposal }) => !proposal) ?? assets[0]!;
+  const chosen = assets.find(({ asset }) => asset === value) ?? usual;
   const options = assets.map(
     ({ asset, symbol, network }) => [asset, `${symbol} · ${network.ledger.name}`] as const,
   );

@@ -12,7 +12,8 @@ import {
   Time,
   UserText,
 } from '../../common/index.js';
-import type { Chain } from '../chains.js';
+import { unlessRefused, type Chain } from '../chains.js';
+import { AssetChecks, VaultChecks } from './checks.js';
 import { useLive, type Outside } from './data.js';
 import { WithOutside, type PageProps } from './parts.js';
 import { t } from './strings.js';
@@ -39,12 +40,31 @@ function Verdict({ missing, audited_ms }: Outside) {
   );
 }
 
+/** What the operators read from the outside ledger. Rule version 2 has only the shortfall. */
+function useCount(chain: Chain, { asset, terms, held, missing, audited_ms }: Outside) {
+  const load = () => unlessRefused(client(chain.name).call('custody.balance', { asset }));
+  const balance = useLive(load, [chain.name, asset]).data?.value;
+  if (balance && Number(balance.time_ms) > 0) {
+    return { found: BigInt(balance.found), surplus: BigInt(balance.surplus), ms: balance.time_ms };
+  }
+  const units = (text: string) => parseAmount(text, Number(terms.decimals));
+  const found = units(held) - units(missing);
+  return Number(audited_ms) > 0 ? { found, surplus: 0n, ms: audited_ms } : undefined;
+}
+
+function Unchecked(outside: Outside) {
+  return (
+    <Card title={<UserText text={outside.symbol} />} actions={<Badge>{t('notOpen')}</Badge>}>
+      <AssetChecks {...outside} />
+    </Card>
+  );
+}
+
 function Reserve({ chain, outside }: { chain: Chain; outside: Outside }) {
   const { asset, symbol, network, terms, threshold, paused, missing, delayed } = outside;
   const issued = useLive(() => client(chain.name).call('asset.get', { asset }), [asset]).data;
-  const decimals = Number(terms.decimals);
-  const found = parseAmount(outside.held, decimals) - parseAmount(missing, decimals);
-  const isCounted = Number(outside.audited_ms) > 0;
+  const count = useCount(chain, outside);
+  const whole = (units: bigint) => formatAmount(units, Number(terms.decimals));
   const money = (value: string) => <Amount value={value} symbol={symbol} />;
   const badges = (
     <>
@@ -61,15 +81,16 @@ function Reserve({ chain, outside }: { chain: Chain; outside: Outside }) {
         </div>
         <div>
           <dt class="muted small">{t('inVaults')}</dt>
-          <dd>{isCounted ? money(formatAmount(found, decimals)) : '–'}</dd>
+          <dd>{count ? money(whole(count.found)) : '–'}</dd>
         </div>
       </dl>
       <Facts
         items={[
           Number(missing) > 0 && [t('missing'), money(missing)],
+          !!count?.surplus && [t('surplus'), money(whole(count.surplus))],
           Number(delayed) > 0 && [t('notCredited'), money(delayed)],
           paused !== 'no' && [t('pauseCause'), termLabel(paused)],
-          isCounted && [t('counted'), <Time ms={outside.audited_ms} />],
+          count && [t('counted'), <Time ms={count.ms} />],
           [t('custody'), t('operators', { threshold, count: network.progress.length })],
           [t('network'), network.ledger.name],
           [t('readTo'), formatNumber(network.height)],
@@ -83,13 +104,20 @@ function Reserve({ chain, outside }: { chain: Chain; outside: Outside }) {
 export function ReservesPage({ chain }: PageProps) {
   return (
     <WithOutside chain={chain}>
-      {(assets) => (
+      {(assets, ledgers) => (
         <>
           <p class="muted">{t('reservesHelp')}</p>
+          {ledgers.map((ledger) => (
+            <VaultChecks key={ledger.network.number} {...ledger} />
+          ))}
           <div class="grid top reserves">
-            {assets.map((outside) => (
-              <Reserve key={outside.asset} chain={chain} outside={outside} />
-            ))}
+            {assets.map((outside) =>
+              outside.proposal ? (
+                <Unchecked key={outside.asset} {...outside} />
+              ) : (
+                <Reserve key={outside.asset} chain={chain} outside={outside} />
+              ),
+            )}
           </div>
         </>
       )}

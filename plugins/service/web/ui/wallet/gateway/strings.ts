@@ -142,6 +142,10 @@ export const t = catalogue({
       + 'returned.',
     '请仅通过 {network} 网络转入 {symbol}。低于最低金额的充值不会入账，也不会退回。',
   ],
+  depositStrayHelp: [
+    'Send only {symbol}, and only on {network}. Less than the minimum is not credited by itself.',
+    '请仅通过 {network} 网络转入 {symbol}。低于最低金额的充值不会自动入账。',
+  ],
   paused: ['Paused', '已暂停'],
   pausedDeposit: ['A deposit is credited only after the pause.', '暂停结束后充值才会入账。'],
   notTransfer: ['This is a contract call, not a plain transfer', '这是合约调用，不是普通转账'],
@@ -170,6 +174,50 @@ export const t = catalogue({
   noDeposits: ['A deposit appears here once it is confirmed.', '充值获得确认后会显示在这里。'],
   credited: ['Credited', '已入账'],
   delayed: ['Delayed', '延迟入账'],
+  undone: ['Undone', '已回滚'],
+  undoneHelp: [
+    'A reorganisation removed it from the outside ledger.',
+    '区块重组使其从外部账本中消失。',
+  ],
+
+  // The operators' checks
+  vaultUnproven: [
+    'Vault {number} of {network} waits for its operators to prove their keys',
+    '{network} 的 {number} 号金库正在等待运营方证明其密钥',
+  ],
+  firstVaultHelp: ['There are no deposit addresses until then.', '在此之前无法获得充值地址。'],
+  nextVaultHelp: ['The present vault goes on working until then.', '在此之前，现有金库照常运行。'],
+  assetUnchecked: ['{symbol} waits for the operators’ checks', '{symbol} 正在等待运营方核验'],
+  assetUncheckedHelp: [
+    'It opens once they have compared its terms with the outside ledger. Send nothing until then.',
+    '运营方对照外部账本确认其条款后即会开放，在此之前请勿转入。',
+  ],
+  checksSoFar: [
+    'It takes {needed} operators. Confirmed so far: {count}.',
+    '需要 {needed} 个运营方确认，目前已有 {count} 个。',
+  ],
+  objection: ['The operator {operator} objects: {problem}', '运营方 {operator} 提出异议：{problem}'],
+  notOpen: ['Not open yet', '尚未开放'],
+
+  // What is not finished
+  late: ['Late', '已逾期'],
+  stray: ['Stray', '待认领'],
+  firstSeen: ['First seen', '首次发现'],
+  confirmed: ['Confirmations', '确认数'],
+  countOf: ['{count} of {needed}', '{count} / {needed}'],
+  operatorSays: ['Operator’s note', '运营方说明'],
+  notFinal: ['One operator reports this, which is no proof yet.', '这只是一个运营方的报告，尚不能作为凭据。'],
+  topUp: ['Send more to the same address to reach the minimum.', '请向同一地址继续转入，补足最低金额。'],
+  tokenUnits: ['smallest units', '最小单位'],
+  claimStray: ['Credit it', '入账'],
+  returnStray: ['Return it', '退回'],
+  returnHelp: [
+    'Use an address of your own. The sender’s may be an exchange’s, which would not credit you.',
+    '请填写您自己的地址。原付款地址可能属于交易所，退回后不会记入您的账户。',
+  ],
+  feeFromBalance: ['Pay the fee from my balance', '从我的余额支付手续费'],
+  feeIsFromBalance: ['The fee comes out of your balance.', '手续费将从您的余额中扣除。'],
+  back: ['Back', '返回'],
 
   // Withdrawals
   withdrawTitle: ['Withdraw to another ledger', '提现到外部账本'],
@@ -177,6 +225,14 @@ export const t = catalogue({
   belowMinimum: ['The minimum is {amount} {symbol}.', '最低金额为 {amount} {symbol}。'],
   outsideFee: ['Network fee', '网络手续费'],
   outsideFeeAtMost: ['Network fee, at most', '网络手续费上限'],
+  outsideFeeNow: ['Network fee now', '当前网络手续费'],
+  feeLimit: ['Fee limit', '手续费上限'],
+  withdrawAll: ['Withdraw all', '全部提现'],
+  mergesFirst: [
+    'The vault must first merge small coins, which takes longer. The fee includes those merges '
+      + '({count}).',
+    '金库须先合并零钱，因此耗时更长。手续费已包含这 {count} 次合并。',
+  ],
   withdrawHelp: [
     'The recipient gets the whole amount, and you pay the fee on top. '
       + 'You can cancel only until the operators start to pay.',
@@ -202,10 +258,17 @@ export const t = catalogue({
   ],
   signatures: ['Signatures: {count} of {threshold}.', '已获签名：{count} / {threshold}。'],
   confirming: ['It is paid after {count} confirmations.', '获得 {count} 次确认后即完成。'],
-  failedHelp: ['The recipient refused it. You have the amount back.', '收款方拒收，金额已退回。'],
+  failedHelp: [
+    'It could not be paid, perhaps because the recipient refused it. You have the amount back.',
+    '付款未能完成（例如收款方拒收），金额已退回。',
+  ],
   outsideTransaction: ['Transaction', '外部交易'],
   sweep: ['The newest vault', '最新的金库'],
-  raiseFee: ['Double the fee limit', '手续费上限加倍'],
+  merge: ['The same vault: a merge of small coins', '同一金库（零钱合并）'],
+  batchPayout: ['Several recipients: a batch of withdrawals', '多个收款方（批量提现）'],
+  batch: ['Batch', '批次'],
+  inBatch: ['No. {number}, whose withdrawals share the fee', '编号 {number}，同批提现分摊手续费'],
+  raiseFee: ['Raise the fee limit', '提高手续费上限'],
   cancelWithdrawal: ['Cancel the withdrawal', '取消提现'],
 
   // Reserves
@@ -221,6 +284,7 @@ export const t = catalogue({
   issued: ['Issued on this chain', '此链已发行'],
   inVaults: ['In the vaults', '金库持有'],
   missing: ['Missing', '缺口'],
+  surplus: ['Unexplained surplus', '来源不明的盈余'],
   notCredited: ['Not credited yet', '尚未入账'],
   pauseCause: ['Cause of the pause', '暂停原因'],
   counted: ['Last counted', '最近清点'],
@@ -283,6 +347,15 @@ export const t = catalogue({
   sayRaise: [
     'Raise the fee limit of withdrawal {number} to {fee}.',
     '将提现 {number} 的手续费上限提高到 {fee}。',
+  ],
+  sayBoost: [
+    'Add {amount} to the fee limit of payout {number} of {owner}, who gets what is left of it.',
+    '为 {owner} 的付款 {number} 追加手续费上限 {amount}，未用完的部分归其所有。',
+  ],
+  sayCredit: ['Credit deposit {number} to {account}.', '将充值 {number} 记入 {account}。'],
+  sayReturn: [
+    'Return stray deposit {number} of {account} to an outside address.',
+    '将 {account} 的待认领充值 {number} 退回外部地址。',
   ],
   sayCreateInvoice: [
     'Create the invoice {reference} for {amount}.',

@@ -62,7 +62,6 @@ export function VaultCall(props: { outside: Outside; vault: string; memo: string
           [t('vaultContract'), <Hash value={vault} full />],
           [t('function'), <code>{call.signature}</code>],
           [t('yourMemo'), <Hash value={memo} full />],
-          Boolean(token) && [t('tokenContract'), <Hash value={token!} full />],
           units !== undefined && [t('callData'), <Hash value={call.data} full />],
         ]}
       />

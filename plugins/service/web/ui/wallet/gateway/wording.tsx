@@ -8,6 +8,7 @@ import {
   Hash,
   Time,
   useAsset,
+  useQuery,
   UserText,
   type AnyAction,
   type Fact,
@@ -16,9 +17,11 @@ import { canonical } from '../accounts.js';
 import type { Chain } from '../chains.js';
 import type { Effects } from '../effects.js';
 import { AssetId, fill, Money, Party } from '../parts.js';
+import { loadStray } from './data.js';
 import { PRICE_DECIMALS } from './flows.js';
 import { outcomeFacts } from './outcome.js';
 import { t } from './strings.js';
+import { TokenUnits } from './waits.js';
 
 export interface Wording {
   sentence: ComponentChildren;
@@ -110,6 +113,41 @@ function withdrawal(chain: Chain, payload: records.TxWithdraw): Wording {
   };
 }
 
+interface ClaimProps {
+  chain: Chain;
+  claim: records.TxStrayClaim;
+  part: 'whole' | 'returned' | 'fee';
+}
+
+/** A claim names no asset, so its amounts are smallest units until the deposit is found. */
+function ClaimAmount({ chain, claim, part }: ClaimProps) {
+  const { network, account, number } = claim;
+  const keys = [chain.name, network, account, String(number)];
+  const stray = useQuery(() => loadStray(chain, claim), keys).data;
+  const isWhole = part === 'whole' || (stray && !stray.listed);
+  const units = part === 'fee' ? claim.fee_max : isWhole ? stray?.units : claim.units;
+  const outside = part === 'fee' ? stray?.paying : stray?.listed;
+  if (units === undefined) return <>–</>;
+  if (outside) return <Money chain={chain} asset={outside.asset} units={units} />;
+  return <TokenUnits units={units} />;
+}
+
+function strayClaim(chain: Chain, claim: records.TxStrayClaim): Wording {
+  const { number, account, destination } = claim;
+  const amount = (part: ClaimProps['part']) => <ClaimAmount {...{ chain, claim, part }} />;
+  const isReturn = destination.length > 0;
+  const words = t(isReturn ? 'sayReturn' : 'sayCredit', { number });
+  return {
+    sentence: fill(words, { account: <Party address={account} /> }),
+    facts: [
+      [t('amount'), amount('whole')],
+      isReturn && [t('to'), <Hash value={String(destination)} full />],
+      isReturn && [t('receives'), amount('returned')],
+      isReturn && [t('outsideFeeAtMost'), amount('fee')],
+    ],
+  };
+}
+
 /** Undefined for other actions. */
 export function wordingOf(chain: Chain, action: AnyAction, effects?: Effects): Wording | undefined {
   const plain = (sentence: ComponentChildren, ...facts: Fact[]) => ({ sentence, facts });
@@ -133,6 +171,17 @@ export function wordingOf(chain: Chain, action: AnyAction, effects?: Effects): W
     case 'withdraw_raise': {
       const { number, asset, fee_max } = action.payload;
       return plain(fill(t('sayRaise', { number }), { fee: bold(chain, asset, fee_max) }));
+    }
+    case 'payout_boost': {
+      const { number, owner, asset, amount } = action.payload;
+      const parts = { owner: <Party address={owner} />, amount: bold(chain, asset, amount) };
+      return plain(fill(t('sayBoost', { number }), parts));
+    }
+    case 'stray_claim':
+      return strayClaim(chain, action.payload);
+    case 'deposit_release': {
+      const { number, account } = action.payload;
+      return plain(fill(t('sayCredit', { number }), { account: <Party address={account} /> }));
     }
     case 'invoice_create': {
       const { reference, asset, amount, expires_ms } = action.payload;
