@@ -4,6 +4,7 @@
  */
 #include "modules/custody/cli/plain.h"
 
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "modules/contracts/contracts.h"
 #include "net/loop.h"
@@ -178,8 +179,8 @@ static vt_status collect_found(struct survey *s, struct vt_err *err)
 {
     const struct holding *found = (const void *)s->found.data;
     const size_t count = s->found.len / sizeof *found;
-    struct backlog b = {calloc(count, sizeof *b.slots),
-                        calloc(count, sizeof *b.amounts), (uint32_t)count};
+    struct backlog b = {vt_alloc(count * sizeof *b.slots),
+                        vt_alloc(count * sizeof *b.amounts), (uint32_t)count};
     vt_status status;
 
     if (b.slots != NULL && b.amounts != NULL) {
@@ -191,8 +192,8 @@ static vt_status collect_found(struct survey *s, struct vt_err *err)
     } else {
         status = vt_err_set(err, VT_E_NOMEM, "no memory");
     }
-    free(b.slots);
-    free(b.amounts);
+    vt_free(b.slots);
+    vt_free(b.amounts);
     return status;
 }
 
