@@ -88,6 +88,16 @@ def return_an_unlisted_token(token: str) -> None:
     assert chain.balance("bob", "ETH") == Decimal("0.997")
 
 
+def return_from_a_plain_address(token: str) -> None:
+    evm.send(token, "transfer(address,uint256)", target["plain_address"], 2 * UNIT)
+    wait = watcher.reason("bob", "unlisted_token")
+    assert f"--slot {wait['slot']} --ini FILE --token {token}" in wait["back"], wait
+    evm.send(target["address"], "collectSlot(uint32,address)", wait["slot"], token)
+    watcher.obey(await_stray("bob")["back"].replace("ADDRESS", OUTSIDER), "bob")
+    network.mine_until("the return", lambda: not watcher.waits("bob"))
+    assert evm.balance(OUTSIDER, token) == 9 * UNIT
+
+
 def run_out_of_gas() -> None:
     accounts = ["0x" + network.identity(name).split(":")[1] for name in network.running]
     for account in accounts:
@@ -119,4 +129,5 @@ with Chain() as chain:
     return_a_transfer_to_the_vault(dollar)
     assign_a_surplus()
     return_an_unlisted_token(other)
+    return_from_a_plain_address(other)
     run_out_of_gas()

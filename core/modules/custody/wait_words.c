@@ -14,6 +14,9 @@ const char *const vt_wait_kind_names[VT_WAIT_KINDS] = {
     "address", "deposit", "stray", "withdrawal", "merge", "sweep"};
 
 /* Templates, in which a word in braces stands for a value of the wait. */
+#define COLLECT "settlement collect {network} --slot {slot} --ini FILE"
+#define ONCE_COLLECTED                                                         \
+    "Once an operator or its owner has collected it, it can be returned."
 #define NETWORKS "settlement networks"
 #define RAISE "settlement raise {number} {wanted} --owner {account}"
 #define CLAIM "settlement claim {network} {number}"
@@ -127,6 +130,7 @@ static const char *value_of(const struct vt_wait *w, const char *account,
         struct vt_amount value;
         uint32_t decimals;
     } numbers[] = {{"{number}", vt_amount_u64(w->number), 0},
+                   {"{slot}", vt_amount_u64(w->slot), 0},
                    {"{vault}", vt_amount_u64(w->vault), 0},
                    {"{have}", vt_amount_u64(w->have), 0},
                    {"{need}", vt_amount_u64(w->need), 0},
@@ -146,6 +150,7 @@ static const char *value_of(const struct vt_wait *w, const char *account,
     (void)snprintf(out, 64, "%.*s", (int)terms->symbol.len,
                    (const char *)terms->symbol.ptr);
     return strstr(at, "{account}") == at   ? account
+           : strstr(at, "{token}") == at   ? w->token
            : strstr(at, "{network}") == at ? w->network->ledger.name
                                            : out;
 }
@@ -170,7 +175,13 @@ static void expand(const struct vt_wait *w, const char *account, const char *at,
 
 void vt_wait_text(const struct vt_wait *wait, char out[VT_WAIT_TEXT_SIZE])
 {
-    expand(wait, "", reasons[wait->reason].text, out);
+    expand(wait, "",
+           !wait->is_left ? reasons[wait->reason].text
+           : wait->asset == NULL
+               ? "Its token is not an asset of this chain. " ONCE_COLLECTED
+               : "It stays at its address until that has {minimum} "
+                 "{symbol}. " ONCE_COLLECTED,
+           out);
 }
 
 void vt_wait_forward(const struct vt_wait *wait, const char *account,
@@ -191,6 +202,9 @@ void vt_wait_back(const struct vt_wait *wait, const char *account,
 {
     expand(wait, account,
            wait->can_cancel ? "settlement cancel {number} --owner {account}"
+           : wait->is_left && wait->token[0] != '\0' ? COLLECT
+               " --token {token}"
+           : wait->is_left ? COLLECT
            : wait->kind == VT_WAIT_STRAY && wait->reason != VT_WHY_NO_ACCOUNT
                ? "settlement return {network} {number} ADDRESS"
                : "",

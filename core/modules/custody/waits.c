@@ -468,9 +468,11 @@ static void visit_arrival(struct survey *s, const struct vt_outside_note *note)
     apply_note(s, &w, note);
     if (w.reason == VT_WHY_UNCOLLECTED && w.asset == NULL) {
         w.reason = VT_WHY_UNLISTED_TOKEN;
+        w.is_left = 1;
     } else if (w.reason == VT_WHY_UNCOLLECTED &&
                vt_amount_cmp(w.units, w.asset->terms.amount_min) < 0) {
         w.reason = VT_WHY_BELOW_MINIMUM;
+        w.is_left = 1;
     }
     emit(s, &w, note->seen_ms);
 }

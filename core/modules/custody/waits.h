@@ -81,6 +81,7 @@ struct vt_wait {
     struct vt_amount fee_max;    /* of a payout */
     struct vt_amount fee_wanted; /* a limit that would let it go on */
     int can_cancel;
+    int is_left; /* at a plain address, where the operators leave it */
     uint64_t since_ms, late_ms;
     int is_late;
 };
