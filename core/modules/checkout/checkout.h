@@ -44,6 +44,12 @@ void vt_checkout_seek_refunds(const struct vt_checkout *c, struct vt_scan *out);
 void vt_checkout_seek_notes(const struct vt_checkout *c,
                             const struct vt_checkout_asset *asset,
                             struct vt_scan *out);
+/* Whether a note is about funds at a plain address that have since been
+ * collected, and so have another note or are a deposit. */
+int vt_checkout_note_is_outdated(struct vt_ledger_store *store,
+                                 const struct vt_checkout *c,
+                                 const struct vt_checkout_asset *asset,
+                                 const struct vt_outside_note *n);
 /* Return the place of an asset, or of the first one of a network. It is
  * c->asset_count if there is none. */
 uint32_t vt_checkout_find_asset(const struct vt_checkout *c,

@@ -182,6 +182,9 @@ static void put_notes(struct reader *r, const struct vt_checkout_asset *asset)
         const struct vt_tx_custody_asset terms =
             terms_of(r, asset->network, n.note.token);
 
+        if (vt_checkout_note_is_outdated(r->store, &r->c, asset, &n)) {
+            continue;
+        }
         begin_payment(r,
                       n.note.reason == VT_NOTE_UNDONE ? "undone"
                       : vt_amount_cmp(n.note.units, terms.amount_min) < 0

@@ -67,6 +67,42 @@ void vt_checkout_seek_notes(const struct vt_checkout *c,
         sizeof asset->network + VT_ADDRESS_LEN + sizeof asset->slot, out);
 }
 
+/* Collected funds have another name, but keep their amount and the time of
+ * their first sighting. */
+int vt_checkout_note_is_outdated(struct vt_ledger_store *store,
+                                 const struct vt_checkout *c,
+                                 const struct vt_checkout_asset *asset,
+                                 const struct vt_outside_note *n)
+{
+    struct vt_checkout_payment payment;
+    struct vt_outside_note other;
+    struct vt_deposit deposit;
+    struct vt_scan scan;
+    int is_found = 0;
+
+    if (n->note.reason != VT_NOTE_UNCOLLECTED) {
+        return 0;
+    }
+    vt_checkout_seek_notes(c, asset, &scan);
+    for (uint32_t i = 0;
+         i < NOTES_READ_MAX && vt_outside_note_next(store, &scan, &other);
+         i++) {
+        is_found |= other.note.reason != VT_NOTE_UNCOLLECTED &&
+                    other.seen_ms == n->seen_ms &&
+                    vt_amount_cmp(other.note.units, n->note.units) == 0;
+    }
+    vt_checkout_payment_seek(c->number, 0, sizeof c->number, &scan);
+    for (uint32_t i = 0;
+         i < NOTES_READ_MAX && vt_checkout_payment_next(store, &scan, &payment);
+         i++) {
+        is_found |= payment.seen_ms == n->seen_ms &&
+                    vt_own_deposit_load(store, &c->merchant, payment.deposit,
+                                        &deposit) &&
+                    vt_amount_cmp(deposit.amount, n->note.units) == 0;
+    }
+    return is_found;
+}
+
 int vt_checkout_is_late(const struct vt_checkout *c, uint64_t seen_ms,
                         uint64_t time_ms)
 {
@@ -214,7 +250,8 @@ static struct vt_amount sum_notes(struct vt_ledger_store *store,
         if (n.note.reason != VT_NOTE_UNDONE &&
             strcmp(n.note.token, terms->token) == 0 &&
             vt_amount_cmp(n.note.units, terms->amount_min) >= 0 &&
-            !vt_checkout_is_late(c, n.seen_ms, time_ms)) {
+            !vt_checkout_is_late(c, n.seen_ms, time_ms) &&
+            !vt_checkout_note_is_outdated(store, c, &c->assets[i], &n)) {
             sum = vt_amount_add_or_max(sum, n.note.units);
         }
     }

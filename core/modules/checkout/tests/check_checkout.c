@@ -439,6 +439,21 @@ START_TEST(the_first_sighting_decides_whether_a_payment_is_late)
 }
 END_TEST
 
+START_TEST(collected_funds_count_once_while_their_old_note_lasts)
+{
+    begin_with_order(0);
+    note(GEM, GEM_DUE / 2, VT_NOTE_UNCOLLECTED);
+    ck_assert_uint_eq(status().pending[GEM].lo, GEM_DUE / 2);
+    coins++;
+    note(GEM, GEM_DUE / 2, VT_NOTE_CONFIRMING);
+    ck_assert_uint_eq(status().pending[GEM].lo, GEM_DUE / 2);
+    pay(GEM, GEM_DUE / 2);
+    ck_assert_uint_eq(status().pending[GEM].lo, 0);
+    EXPECT_EVENTS("underpaid ");
+    vt_box_end(&box);
+}
+END_TEST
+
 START_TEST(the_merchant_accepts_a_short_or_late_payment)
 {
     begin_with_order(0);
@@ -565,6 +580,7 @@ int main(void)
         amounts_are_fixed_once_and_rounded_up,
         stated_amounts_need_no_rate_and_unpayable_assets_are_left_out,
         the_rest_can_be_paid_in_another_asset,
+        collected_funds_count_once_while_their_old_note_lasts,
         the_merchant_accepts_a_short_or_late_payment,
         refunds_never_repeat_or_exceed_the_payments,
         what_was_refunded_early_does_not_count,

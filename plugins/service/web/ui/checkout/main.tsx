@@ -64,7 +64,9 @@ function Missing() {
   return <Notice tone="warning" title={t('missing')}>{t('missingHelp')}</Notice>;
 }
 
-function Status(props: { chain: string; answer: Answer; secret: string | null; reload: () => void }) {
+function Status(
+  props: { chain: string; answer: Answer; secret: string | null; reload: () => void },
+) {
   const { chain, answer: { value: checkout, payments, refunds, time_ms }, secret, reload } = props;
   const key = useMemo(() => (secret === null ? undefined : claimKey(secret)), [secret]);
   if (!checkout) return <Missing />;
@@ -76,9 +78,11 @@ function Status(props: { chain: string; answer: Answer; secret: string | null; r
       <Order checkout={checkout} />
       {secret !== null && !own
         && <Notice tone="warning" title={t('claimInvalid')}>{t('claimInvalidHelp')}</Notice>}
-      {claimable && key
-        ? <Claim chain={chain} checkout={checkout} refund={claimable} signer={key} onSent={reload} />
-        : state !== 'open' && <Notice tone={TONES[state]} title={t(state)}>{t(`${state}Help`)}</Notice>}
+      {claimable && key ? (
+        <Claim chain={chain} checkout={checkout} refund={claimable} signer={key} onSent={reload} />
+      ) : state !== 'open' && (
+        <Notice tone={TONES[state]} title={t(state)}>{t(`${state}Help`)}</Notice>
+      )}
       <Pay checkout={checkout} nodeMs={Number(time_ms)} />
       <Payments payments={payments} />
       <Refunds refunds={refunds.filter((refund) => refund !== claimable)} />

@@ -34,7 +34,8 @@ export function Payments({ payments }: Pick<Answer, 'payments'>) {
                 <PaymentState payment={payment} />
               </span>
             </div>
-            {payment.transaction && <p class="muted small"><Hash value={payment.transaction} full /></p>}
+            {payment.transaction
+              && <p class="muted small"><Hash value={payment.transaction} full /></p>}
             {payment.state === 'stray' && <p class="muted small">{t('strayHelp')}</p>}
           </li>
         ))}

@@ -69,7 +69,7 @@ export const t = catalogue({
   late: ['Late', '超时'],
   confirmations: ['{count} of {depth} confirmations', '已确认 {count}/{depth}'],
   finalising: ['Becoming final', '等待最终确认'],
-  payment_seen: ['Seen, not in a block yet', '已检测到，尚未入块'],
+  payment_seen: ['Seen, not confirmed yet', '已检测到，尚未确认'],
   payment_credited: ['Received', '已到账'],
   payment_undone: ['Undone by its network', '已被所在网络撤销'],
   payment_stray: ['Does not count', '不予计入'],

@@ -146,6 +146,12 @@ async function payEther(network: Network, page: Page): Promise<string> {
   return value;
 }
 
+/** A large depth keeps a payment from becoming final while the test looks at it. */
+function setDepth(network: Network, depth: number): Promise<unknown> {
+  return network.cli(
+    'settlement', 'network', 'litecoin-regtest', '--depth', String(depth), '--key', 'alice');
+}
+
 async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> {
   const shop = await shopOf(network);
   const [page, reference] = [await newPage(PHONE), '订单 #1/a'];
@@ -155,10 +161,12 @@ async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> 
   await sees(page, '0.25 LTC', 'open');
   await sees(page, MARKUP);
   assert.match(await page.getByRole('timer').innerText(), /^1[345]:\d\d$/);
+  await setDepth(network, 1000);
   assert.equal(await payLitecoin(network, page, '0.35'), '0.25');
-  await sees(page, 'Payment seen');
+  await page.getByText(/^\d+ of 1000 confirmations$/).waitFor();
+  await sees(page, 'Payment seen', 'confirming');
   assert.equal(await page.locator('.qr').count(), 0);
-  await screenshots(page, 'checkout-confirming');
+  await setDepth(network, 2);
   await sees(page, 'Paid, with more than was due', 'overpaid');
 
   const lost = await shop.link('refund', reference, 'excess');
@@ -179,8 +187,8 @@ async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> 
   await sees(page, 'Sent', 'excess-refunded');
   assert.match(await shop.link('refund', reference, 'excess'), /^0.1 LTC to \w+: paid$/);
   assert.equal(await litecoin(network, 'getreceivedbyaddress', home), '0.10000000');
-  assert.equal(await page.getByRole('link', { name: 'Return to shop.example' }).getAttribute('href'),
-    'https://shop.example/thanks');
+  const back = page.getByRole('link', { name: 'Return to shop.example' });
+  assert.equal(await back.getAttribute('href'), 'https://shop.example/thanks');
   await shop.heard(
     reference, 'open', 'overpaid', 'refund offered', 'paid', 'refund sending', 'refund paid');
 }
@@ -190,6 +198,7 @@ async function paidAndRefunded({ network, page }: Session): Promise<void> {
   await page.goto(await shop.create('order-2', '960 CNY'));
   assert.equal(await payEther(network, page), '50000000000000000');
   await sees(page, 'Paid', 'paid');
+  assert.equal(await page.getByRole('listitem').count(), 1);
   await shop.link('refund', 'order-2', 'all', '--to', FRESH, '--deduct-fee');
   await sees(page, 'Refunded', 'refunded');
   assert.equal(await cast(network, 'balance', FRESH), '49700000000000000');
