@@ -12,7 +12,7 @@
 
 #define ETH_WORD 32u
 #define ETH_ADDRESS_TEXT (2 * ETH_ADDRESS + 3)
-#define ETH_CODE_MAX 10240u /* of each embedded contract */
+#define ETH_CODE_MAX 11776u /* of each embedded contract */
 
 /* It has room for the largest message, the transaction that deploys a vault.
  * Only the number of keys comes from outside, and callers check it first. */

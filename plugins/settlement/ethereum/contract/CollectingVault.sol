@@ -4,6 +4,7 @@ pragma solidity 0.8.39;
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
+import {TransientSlot} from "@openzeppelin/contracts/utils/TransientSlot.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {Vault} from "./Vault.sol";
@@ -12,7 +13,7 @@ import {Vault} from "./Vault.sol";
 /// then the account is deleted with whatever ETH it has (EIP-6780). So it has no `receive`: a later
 /// payment in that transaction reverts, where an address without code would burn it.
 contract Collector {
-    address private immutable VAULT = msg.sender;
+    address public immutable VAULT = msg.sender;
 
     modifier onlyVault() {
         require(msg.sender == VAULT); // solhint-disable-line reason-string
@@ -34,12 +35,20 @@ contract CollectingVault is Vault {
     uint256 private constant SLOT_GAS = 600_000;
     uint256 private constant BALANCE_GAS = 100_000;
     uint256 private constant CALL_GAS = 10_000; // to make a call
+    uint256 private constant PROXY_SIZE = 45; // EIP-1167
 
     address private collector; // the first contract that the vault creates
     uint40[] private eventBlocks; // the block of each event, in order
 
     modifier logsEvent() override {
         countEvent();
+        _;
+    }
+
+    /// A collector refuses ETH, so a sender could otherwise make a payout to it fail for good.
+    modifier paysOut() override {
+        Payout memory payout = abi.decode(msg.data[4:], (Payout));
+        require(payout.token != address(0) || !isCollector(payout.to), "being collected");
         _;
     }
 
@@ -74,6 +83,7 @@ contract CollectingVault is Vault {
         // It has code only if this transaction has collected it before.
         if (plain.code.length == 0) {
             Clones.cloneDeterministic(collector, bytes32(uint256(slot)));
+            TransientSlot.tstore(collectedFlag(plain), true);
         }
         if (token != address(0)) {
             amount = Math.min(amount, type(uint128).max);
@@ -114,6 +124,23 @@ contract CollectingVault is Vault {
         return Clones.predictDeterministicAddress(collector, bytes32(uint256(slot)));
     }
 
+    /// Whether this transaction has given that plain address its code.
+    function isBeingCollected(address plain) external view returns (bool) {
+        return TransientSlot.tload(collectedFlag(plain));
+    }
+
+    /// Anybody can copy a collector's code for good, and a payout to such a copy must still end.
+    /// So it asks the collector's vault, which may be a retired one, if that has this vault's code.
+    function isCollector(address to) private view returns (bool) {
+        if (to.code.length != PROXY_SIZE) {
+            return false;
+        }
+        uint256 word = wordOrZero(to, abi.encodeCall(Collector(to).VAULT, ()), CALL_GAS);
+        address vault = address(uint160(word));
+        return vault.codehash == address(this).codehash
+            && CollectingVault(vault).isBeingCollected(to);
+    }
+
     /// Returns what arrived, but at most `amount`, for the reason that `depositToken` gives.
     function takeToken(Collector plain, IERC20 token, uint256 amount) private returns (uint256) {
         uint256 before = token.balanceOf(address(this));
@@ -142,8 +169,15 @@ contract CollectingVault is Vault {
     }
 
     function balanceOrZero(address token, address owner) private view returns (uint256) {
-        (bool isAnswered, bytes memory answer) =
-            token.staticcall{gas: BALANCE_GAS}(abi.encodeCall(IERC20.balanceOf, owner));
+        return wordOrZero(token, abi.encodeCall(IERC20.balanceOf, owner), BALANCE_GAS);
+    }
+
+    function wordOrZero(address to, bytes memory data, uint256 gas) private view returns (uint256) {
+        (bool isAnswered, bytes memory answer) = to.staticcall{gas: gas}(data);
         return isAnswered && answer.length >= 32 ? abi.decode(answer, (uint256)) : 0;
+    }
+
+    function collectedFlag(address plain) private pure returns (TransientSlot.BooleanSlot) {
+        return TransientSlot.asBoolean(bytes32(uint256(uint160(plain))));
     }
 }

@@ -45,6 +45,11 @@ contract Vault is ReentrancyGuard {
         _;
     }
 
+    /// Marks `pay`. It has no parameter, because that would add code to this contract.
+    modifier paysOut() virtual {
+        _;
+    }
+
     constructor(uint256 threshold_, address[] memory signers_) {
         require(threshold_ > 0 && threshold_ <= signers_.length, "bad threshold");
         for (uint256 i = 0; i < signers_.length; i++) {
@@ -77,6 +82,7 @@ contract Vault is ReentrancyGuard {
         external
         nonReentrant
         logsEvent
+        paysOut
     {
         require(!isDone[payout.number], "done already");
         checkSignatures(digestOf(payout), signatures);

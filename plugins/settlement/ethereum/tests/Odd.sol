@@ -158,8 +158,12 @@ contract Stingy {
 contract Batch {
     function run(address[] calldata targets, bytes[] calldata calls) external {
         for (uint256 i = 0; i < targets.length; i++) {
-            (bool isDone,) = targets[i].call(calls[i]);
-            require(isDone);
+            (bool isDone, bytes memory reason) = targets[i].call(calls[i]);
+            if (!isDone) {
+                assembly {
+                    revert(add(reason, 32), mload(reason))
+                }
+            }
         }
     }
 }

@@ -263,19 +263,29 @@ class CollectingVault(Vault):
         receipt = evm.deposit_token(self.vault, token, 100, self.memo)
         self.assertEqual(self.deposits(receipt), [(7, token, 100)])
 
-    def test_no_ether_is_burnt_after_a_collection_in_one_transaction(self) -> None:
+    def test_a_payout_after_a_collection_in_one_transaction_stays_open(self) -> None:
         plain, token = self.plain(1), evm.deploy("Token", "uint8", contracts.PLAIN)
         evm.transfer(plain, 1)
         evm.transfer(plain, 4, token)
         collect = [cast("calldata", COLLECT, "[1]", one) for one in (NOBODY, token)]
-        pay = self.call(self.payout(plain))
-        calls = [(self.vault, data) for data in (*collect, pay)]
-        receipt = evm.together(evm.deploy("Batch", "uint8", 0), *calls)
-        self.assertEqual(self.deposits(receipt), [(1, NOBODY, 1), (1, token, 4)])
-        self.assertEqual(self.names[receipt["logs"][-1]["topics"][0]], "Failed")
-        self.assertEqual(evm.balance(self.vault), 10_001)
-        self.assertEqual(self.pay(self.payout(plain)), ("Paid", 0))
-        self.assertEqual(self.collect(NOBODY, 1), [(1, NOBODY, 1000)])
+        batch, old = evm.deploy("Batch", "uint8", 0), self.vault
+        calls = [(old, data) for data in collect]
+        for vault in (old, self.new_vault()):
+            self.vault = vault
+            evm.send(vault, "acceptSweep()", value=1000)
+            pay = self.call(self.payout(plain))
+            with self.assertRaisesRegex(Refused, "being collected"):
+                evm.together(batch, *calls, (vault, pay))
+            self.assertEqual(self.outcome(evm.run(vault, pay)), ("Paid", 0))
+        self.assertEqual(self.deposits(evm.together(batch, *calls)),
+                         [(1, NOBODY, 2001), (1, token, 4)])
+
+    def test_a_payout_to_a_lasting_copy_of_a_collector_ends(self) -> None:
+        collector = cast("compute-address", "--nonce", 1, self.vault)[-40:]
+        proxy = f"363d3d373d3d3d363d73{collector}5af43d82803e903d91602b57fd5bf3"
+        copy = evm.run(None, "0x3d602d80600a3d3981f3" + proxy)["contractAddress"]
+        self.assertEqual(evm.read(copy, "VAULT()"), int(self.vault, 16))
+        self.assertEqual(self.pay(self.payout(copy)), ("Failed", 0))
 
     def test_the_gas_is_that_of_the_manual(self) -> None:
         token, _ = self.token(contracts.PLAIN)
