@@ -161,6 +161,42 @@ vt_status eth_ask_logs(struct vt_ad *ad, uint64_t height, uint64_t until,
     return status;
 }
 
+static json_t *find_receipt(const json_t *receipts, const uint8_t wanted[32])
+{
+    for (size_t i = 0; i < json_array_size(receipts); i++) {
+        json_t *receipt = json_array_get(receipts, i);
+        const json_t *text = json_object_get(receipt, "transactionHash");
+        uint8_t hash[32];
+
+        if (eth_read_data(json_string_value(text), hash, sizeof hash) &&
+            memcmp(hash, wanted, sizeof hash) == 0) {
+            return receipt;
+        }
+    }
+    return NULL;
+}
+
+/* A node without an index of transactions still has its blocks' receipts. */
+vt_status eth_ask_receipt(struct vt_ad *ad, const struct eth_log *log,
+                          json_t **receipt, struct vt_err *err)
+{
+    json_t *receipts = NULL;
+    vt_status status = outside_call(
+        &ad->rpc, "eth_getTransactionReceipt",
+        json_pack("[o]", eth_json_data(log->transaction, 32)), receipt, err);
+
+    if (status != VT_E_DENIED && !json_is_null(*receipt)) {
+        return status;
+    }
+    json_decref(*receipt);
+    status = outside_call(&ad->rpc, "eth_getBlockReceipts",
+                          json_pack("[o]", eth_json_quantity(log->height)),
+                          &receipts, err);
+    *receipt = json_incref(find_receipt(receipts, log->transaction));
+    json_decref(receipts);
+    return status == VT_E_DENIED ? VT_OK : status;
+}
+
 json_t *eth_transfer_topic(void)
 {
     uint8_t hash[32];

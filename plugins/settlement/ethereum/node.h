@@ -44,6 +44,7 @@ struct eth_span {
 /* The values of the option `finality`. */
 enum eth_finality { ETH_FINALITY_AUTO, ETH_FINALITY_YES, ETH_FINALITY_NO };
 
+struct eth_log;
 struct eth_watch;
 
 struct vt_ad {
@@ -53,7 +54,7 @@ struct vt_ad {
     uint64_t log_blocks;
     struct eth_span span;
     enum eth_finality finality;
-    int has_warned_of_finality;
+    int has_warned_of_finality, has_warned_of_numbering;
     struct eth_watch *watch; /* NULL before the first `pending` */
     uint64_t price_cap;      /* in wei per gas */
     /* A ring of the payouts whose trace has failed. */
@@ -93,6 +94,10 @@ vt_status eth_ask_words(struct vt_ad *ad, const uint8_t *from,
  * the caller releases. It takes over `filter`. */
 vt_status eth_ask_logs(struct vt_ad *ad, uint64_t height, uint64_t until,
                        json_t *filter, json_t **logs, struct vt_err *err);
+/* Gives the receipt of a log's transaction, which the caller releases. It is
+ * NULL if the node has none, or refuses to give it. */
+vt_status eth_ask_receipt(struct vt_ad *ad, const struct eth_log *log,
+                          json_t **receipt, struct vt_err *err);
 /* The first topic of a token's transfer, as a new reference, or NULL. */
 json_t *eth_transfer_topic(void);
 vt_status eth_ask_block(struct vt_ad *ad, uint64_t height, uint8_t hash[32],

@@ -539,9 +539,7 @@ static int shows_transfer(struct vt_ad *ad, const struct eth_log *log,
     uint8_t topic[32];
     int is_shown = 0;
 
-    (void)outside_call(&ad->rpc, "eth_getTransactionReceipt",
-                       json_pack("[o]", eth_json_data(log->transaction, 32)),
-                       &receipt, &ignored);
+    (void)eth_ask_receipt(ad, log, &receipt, &ignored);
     logs = json_object_get(receipt, "logs");
     eth_keccak(event, strlen(event), topic);
     memcpy(from + ETH_WORD - ETH_ADDRESS, log->vault, ETH_ADDRESS);

@@ -19,8 +19,8 @@
 #define DEPOSIT_ID (32 + ETH_ADDRESS + 4)
 /* After so many full ranges without a refusal, a longer one is tried. */
 #define PROBE_AFTER 32u
-/* Contracts on some rollups see the block numbers of another chain. */
-#define LAG_MAX 4096u
+/* How far a vault's newest block may be from the node's, on the same chain. */
+#define LAG_MAX 64u
 
 struct reading {
     const struct vt_ad_scan *scan;
@@ -207,6 +207,26 @@ static vt_status fetch_logs(struct vt_ad *ad, struct reading *reading,
     return status;
 }
 
+/* Contracts on some rollups see the block numbers of the parent chain, so their
+ * count says nothing about a range of the rollup's own blocks. */
+static vt_status compare_numbering(struct vt_ad *ad, uint64_t newest,
+                                   int *is_foreign, struct vt_err *err)
+{
+    uint64_t tip = 0;
+    const vt_status status =
+        eth_ask_u64(ad, "eth_blockNumber", json_array(), &tip, err);
+
+    *is_foreign = status == VT_OK &&
+                  (tip > newest ? tip - newest : newest - tip) > LAG_MAX;
+    if (*is_foreign && !ad->has_warned_of_numbering) {
+        ad->has_warned_of_numbering = 1;
+        eth_warn(ad, "the vault sees other block numbers than the outside "
+                     "node, so its events are not counted; that is normal on "
+                     "some rollups, and elsewhere the node's state lags");
+    }
+    return status;
+}
+
 /* The vault knows the block of each of its events, so its newest state tells
  * how many logs any range has. */
 static vt_status check_count(struct vt_ad *ad, const struct reading *reading,
@@ -217,6 +237,7 @@ static vt_status check_count(struct vt_ad *ad, const struct reading *reading,
     uint8_t words[2][ETH_WORD];
     uint64_t count = 0;
     uint64_t newest;
+    int is_foreign;
     vt_status status;
 
     eth_put_selector(&call, "eventCount(uint256,uint256)");
@@ -227,17 +248,22 @@ static vt_status check_count(struct vt_ad *ad, const struct reading *reading,
         return status == VT_E_INVALID ? VT_E_IO : status;
     }
     newest = eth_divide(words[1], 1);
-    if (newest < reading->end && reading->end - newest <= LAG_MAX) {
-        return outside_fail(err, VT_E_IO,
-                            "the outside node's state is behind block %" PRIu64
-                            ", which will be read again",
-                            reading->end);
-    }
     for (size_t i = 0; i < reading->logs.count; i++) {
         count += memcmp(reading->logs.at[i].vault, vault, ETH_ADDRESS) == 0;
     }
-    return count >= eth_divide(words[0], 1)
-               ? VT_OK
+    if (newest >= reading->end && count >= eth_divide(words[0], 1)) {
+        return VT_OK;
+    }
+    status = compare_numbering(ad, newest, &is_foreign, err);
+    if (status != VT_OK || is_foreign) {
+        return status;
+    }
+    return newest < reading->end
+               ? outside_fail(
+                     err, VT_E_IO,
+                     "the outside node's state is behind block %" PRIu64
+                     ", which will be read again",
+                     reading->end)
                : eth_omitted(err, reading->scan->height + 1, reading->end);
 }
 

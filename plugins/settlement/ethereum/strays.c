@@ -107,6 +107,25 @@ static void explain_deposit(struct eth_log *logs, size_t at)
     }
 }
 
+/* A token may have a second address, which moves the same funds and has the
+ * listed one log the transfer. The deposit is then the only stray. */
+static void explain_unlisted(struct eth_log *logs, size_t at)
+{
+    const struct eth_log *deposit = &logs[at];
+
+    for (size_t i = at; i > 0; i--) {
+        struct eth_log *log = &logs[i - 1];
+
+        if (is_same(log->vault, deposit->vault)) {
+            if (log->kind == VT_AD_STRAY &&
+                memcmp(log->amount_be, deposit->amount_be, 32) == 0) {
+                memset(log->amount_be, 0, sizeof log->amount_be);
+            }
+            break;
+        }
+    }
+}
+
 /* A token may pass a sweep through other accounts, so its transfers count as
  * the vault's own up to that vault's next event. */
 static void explain_payout(struct eth_log *logs, size_t count, size_t at)
@@ -165,12 +184,14 @@ static vt_status read_receipt(const struct search *s, const json_t *receipt,
                : outside_fail(err, VT_E_IO,
                               "the outside node has no receipt that fits a "
                               "transfer to the vault; if that lasts, use a "
-                              "node that indexes its transactions");
+                              "node that answers eth_getTransactionReceipt or "
+                              "eth_getBlockReceipts");
 }
 
 static vt_status keep_strays(const struct search *s, struct eth_logs *found,
                              struct vt_err *err)
 {
+    static const uint8_t ether[ETH_ADDRESS];
     vt_status status = VT_OK;
 
     for (size_t i = 0; i < found->count; i++) {
@@ -184,8 +205,12 @@ static vt_status keep_strays(const struct search *s, struct eth_logs *found,
                    bsearch(log, s->logs->at, s->own_count, sizeof *log,
                            compare_places) == NULL) {
             return eth_omitted(err, log->height, log->height);
-        } else if (log->kind == VT_AD_DEPOSIT) {
-            explain_deposit(found->at, i);
+        } else if (log->kind == VT_AD_DEPOSIT && !is_same(log->token, ether)) {
+            if (eth_has_address(s->tokens, log->token)) {
+                explain_deposit(found->at, i);
+            } else {
+                explain_unlisted(found->at, i);
+            }
         }
     }
     for (size_t i = 0; i < found->count && status == VT_OK; i++) {
@@ -205,10 +230,7 @@ static vt_status search_transaction(struct vt_ad *ad, const struct search *s,
 {
     struct eth_logs found = {0};
     json_t *receipt = NULL;
-    vt_status status =
-        outside_call(&ad->rpc, "eth_getTransactionReceipt",
-                     json_pack("[o]", eth_json_data(transfer->transaction, 32)),
-                     &receipt, err);
+    vt_status status = eth_ask_receipt(ad, transfer, &receipt, err);
 
     if (status == VT_OK) {
         status = read_receipt(s, receipt, transfer, &found, err);

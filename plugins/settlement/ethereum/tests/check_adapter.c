@@ -91,11 +91,22 @@ START_TEST(an_omitted_log_stops_a_scan)
            "left out logs of a vault in the blocks 101 to 164");
     ck_assert_uint_eq(events.count, 0);
     node.omitted = 0;
-    node.state_lag = node.height - 163;
+    node.height = 200;
+    node.state_lag = 200 - 163;
     expect(scan_from(0), VT_E_IO, "state is behind block 164");
     node.state_lag--;
     ck_assert_int_eq(scan_from(0), VT_OK);
     ck_assert_uint_eq(events.last_height, 101);
+    ck_assert_str_eq(node.warning, "");
+    node.omitted = 1;
+    node.state_lag = -64;
+    expect(scan_from(0), VT_E_IO, "left out logs");
+    /* A rollup's parent chain may be ahead of it, or behind. */
+    for (node.state_lag = -65; node.state_lag <= 65; node.state_lag += 130) {
+        ck_assert_int_eq(scan_from(0), VT_OK);
+        ck_assert_uint_eq(events.count, 1);
+    }
+    ck_assert_ptr_nonnull(strstr(node.warning, "other block numbers"));
 }
 END_TEST
 

@@ -117,6 +117,57 @@ START_TEST(only_an_unexplained_transfer_is_a_stray)
 }
 END_TEST
 
+/* Only the last token is a second address of the listed one. */
+START_TEST(a_deposit_through_a_second_address_counts_once)
+{
+    static const struct {
+        const char *token;
+        int amount;
+        size_t count;
+    } cases[] = {{"0x0000000000000000000000000000000000000000", 5, 2},
+                 {STRANGER, 4, 2},
+                 {STRANGER, 5, 1}};
+    json_t *deposit;
+
+    host_has_tokens = 1;
+    add_log(DEPOSITED, 11, 101, 1, 1);
+    deposit = json_array_get(node.logs, 0);
+    node.transfers =
+        json_pack("[o]", transfer(STRANGER, address_of(10).address, 5, 0));
+    node.receipt = json_pack("{s:[O, O]}", "logs",
+                             json_array_get(node.transfers, 0), deposit);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        json_object_set_new(deposit, "data",
+                            json_sprintf("0x%024d%s%064d", 0,
+                                         &cases[i].token[2], cases[i].amount));
+        ck_assert_msg(scan_from(0) == VT_OK, "%s", err.text);
+        ck_assert_uint_eq(events.count, cases[i].count);
+        ck_assert_uint_eq(events.last_kind, VT_AD_DEPOSIT);
+    }
+    json_decref(node.receipt);
+}
+END_TEST
+
+START_TEST(a_node_needs_no_index_of_transactions)
+{
+    json_t *log = transfer(STRANGER, address_of(10).address, 9, 0);
+
+    host_has_tokens = 1;
+    node.transfers = json_pack("[o]", log);
+    expect(scan_from(0), VT_E_IO, "or eth_getBlockReceipts");
+    node.block_receipts =
+        json_pack("[{s:o, s:[]}, {s:O, s:[O]}]", "transactionHash",
+                  word_of(STRANGER), "logs", "transactionHash",
+                  json_object_get(log, "transactionHash"), "logs", log);
+    for (int is_refused = 0; is_refused < 2; is_refused++) {
+        node.receipt = is_refused ? NULL : json_null();
+        ck_assert_msg(scan_from(0) == VT_OK, "%s", err.text);
+        ck_assert(events.count == 1 && events.last_kind == VT_AD_STRAY);
+    }
+    json_decref(node.block_receipts);
+}
+END_TEST
+
 static void expect_pending(size_t count)
 {
     ck_assert_msg(ask_pending() == VT_OK, "%s", err.text);
@@ -226,6 +277,8 @@ void add_plain_tests(TCase *tcase)
     tcase_add_test(tcase, a_basic_vault_keeps_its_ids_and_has_no_plain_address);
     tcase_add_test(tcase, a_collection_that_moves_other_funds_has_other_ids);
     tcase_add_test(tcase, only_an_unexplained_transfer_is_a_stray);
+    tcase_add_test(tcase, a_deposit_through_a_second_address_counts_once);
+    tcase_add_test(tcase, a_node_needs_no_index_of_transactions);
     tcase_add_test(tcase, new_and_hinted_slots_come_first_and_all_get_a_turn);
     tcase_add_test(tcase,
                    a_collection_is_sent_once_and_only_for_funds_that_move);

@@ -168,7 +168,7 @@ static json_t *call_vault(const char *data)
         put_holdings(data, is_trial, &words);
     } else if (is_call_of(data, "eventCount(uint256,uint256)")) {
         eth_put_number(&words, json_array_size(node.logs) + node.omitted);
-        eth_put_number(&words, node.height - node.state_lag);
+        eth_put_number(&words, node.height - (uint64_t)node.state_lag);
     } else {
         eth_put_number(&words, 0);
     }
@@ -222,6 +222,11 @@ static json_t *answer_to(const char *method, const json_t *params)
     if (strcmp(method, "eth_getTransactionReceipt") == 0 &&
         node.receipt != NULL) {
         return result(json_incref(node.receipt));
+    }
+    if (strcmp(method, "eth_getBlockReceipts") == 0 &&
+        node.block_receipts != NULL) {
+        ck_assert_uint_eq(number_of(first), 101);
+        return result(json_incref(node.block_receipts));
     }
     if (strcmp(method, "eth_getBalance") == 0 && node.balances != NULL) {
         return get_balance(params);

@@ -16,7 +16,7 @@ struct simulated {
     uint64_t fork;       /* part of the id of every block */
     uint64_t span_max;   /* of a request for logs */
     uint64_t omitted;    /* events that the vault counts besides `logs` */
-    uint64_t state_lag;  /* of calls, in blocks */
+    int64_t state_lag;   /* of calls, in blocks */
     int forks_at_logs;   /* the fork changes during that request */
     int is_mining;       /* a transaction is mined at once */
     const char *syncing; /* JSON; NULL if the method is missing */
@@ -24,6 +24,7 @@ struct simulated {
     json_t *logs;        /* the answer to every request for logs */
     json_t *transaction, *trace; /* of every log; NULL if refused */
     json_t *receipt;             /* the same */
+    json_t *block_receipts;      /* of block 101; the same */
     json_t *balances;        /* by address: before block 101, and from it on */
     const char *trace_error; /* its message, if there is no trace */
     uint32_t trace_status;   /* the HTTP status of that error */
