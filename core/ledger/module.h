@@ -172,7 +172,7 @@ typedef uint32_t vt_take_exit_hook(struct vt_exec *x,
 
 struct vt_arrival;
 /* Runs when a deposit from an outside ledger has become final, or is undone;
- * see modules/custody/custody.h. It cannot fail. */
+ * the module that keeps those defines the argument. It cannot fail. */
 typedef void vt_arrived_hook(struct vt_exec *x,
                              const struct vt_arrival *arrival);
 

@@ -84,7 +84,8 @@ async function stateAfter(entry: Entry, code: string): Promise<State> {
     code === 'request_forgotten' && !decodeTransaction(entry.raw).requestId?.isKeyed;
   if (code !== 'replay' && !isForgotten) return 'pending';
   const node = client(entry.chain.name);
-  const call: typeof node.call = (method, params) => node.call(method, params, ONCE);
+  const call: Parameters<typeof hasBlocksFrom>[0]['call'] = (method, params) =>
+    node.call(method, params, ONCE);
   if (!(await hasBlocksFrom({ call }, entry.signedHeight + 1))) return 'pending';
   // A gateway may have changed to this node after another one gave the refusal.
   if ((await call('tx.get', { id: entry.id })).where !== 'unknown') return 'pending';
