@@ -4,6 +4,7 @@
  * coins for the amount and the limit together, so a higher limit can cost more.
  */
 #include "modules/custody/private.h"
+
 #include "modules/custody/waits.h"
 
 /* After this many raises, the limit is one that pays for all coins. */
