@@ -20,6 +20,7 @@ TOKENS = {
     "STUCK": contracts.RETURNS_FALSE,
 }
 UNIT = 10**6  # of each token
+TIP = UNIT // 10  # a much smaller stray would count as surplus
 
 
 class Upgraded(Network):
@@ -108,9 +109,9 @@ class Scenario:
         assert self.plain() == ""
         self.deposit(2)
         evm.deposit_token(old, usd, 20 * UNIT, self.target["memo"])
-        evm.transfer(old, 7, usd)
+        evm.transfer(old, TIP, usd)
         self.await_ether(2)
-        assert self.strays() == [(usd, 7)], self.strays()
+        assert self.strays() == [(usd, TIP)], self.strays()
         self.await_state(self.chain.withdraw("bob", 9, "USD", OUTSIDER), "paid")
         self.network.add_vault(2, *OPERATORS)
         self.target = self.address()
@@ -119,7 +120,7 @@ class Scenario:
         self.network.mine_until("the sweeps", lambda: (
             evm.balance(new), evm.balance(new, usd)) == (2 * ETHER, 11 * UNIT))
         self.await_ether(0)
-        assert self.strays() == [(usd, 7)], self.strays()
+        assert self.strays() == [(usd, TIP)], self.strays()
 
     def plain_deposits(self) -> None:
         evm, usd, plain = self.evm, self.dollar, self.plain()
@@ -139,7 +140,7 @@ class Scenario:
         self.await_state(self.chain.withdraw("bob", 1, "ETH", plain), "paid")
         wait_until("the collection", lambda: evm.balance(plain) == 0)
         self.await_ether("-0.003")
-        assert self.strays() == [(usd, 7)], self.strays()
+        assert self.strays() == [(usd, TIP)], self.strays()
 
     def blocked_address(self) -> None:
         evm, usd, plain = self.evm, self.dollar, self.plain()
@@ -168,7 +169,7 @@ class Scenario:
         evm.send(vault, "collect(uint32[],address)", [memo // 1000], unlisted)
         self.await_ether(0)
         assert self.chain.balance("bob", "USD") == 21
-        expected = [("", ETHER), (usd, 7), (usd, UNIT), (usd, UNIT), (unlisted, 9)]
+        expected = [("", ETHER), (usd, TIP), (usd, UNIT), (usd, UNIT), (unlisted, 9)]
         assert self.strays() == sorted(expected), self.strays()
         numbers = {row["token"]: row["number"]
                    for row in self.chain.call("custody.strays", network=1)["items"]}
