@@ -13,8 +13,6 @@
 #include "node/notify.h"
 #include "plugin/metrics.h"
 
-#include <event2/event.h>
-
 #include <pthread.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -22,7 +20,6 @@
 #define CLIENTS_MAX 16u
 #define HEAD_DEADLINE_NS UINT64_C(5000000000)
 #define PAGE_MAX ((size_t)1 << 20)
-#define STOP_CHECK_US 100000
 #define BALANCE_EVERY_NS UINT64_C(5000000000)
 #define UNKNOWN (-1.0)
 
@@ -35,8 +32,7 @@ struct vt_cli_service {
 
     /* Shared with the thread. The table of metrics holds only integers. */
     _Atomic double balance, fee_min;
-    _Atomic int is_closing;
-    struct event_base *base;
+    struct vt_loop *loop;
     struct vt_http *http;
     pthread_t thread;
     int has_thread;
@@ -78,12 +74,8 @@ static void answer(void *ctx, struct vt_http_call *call)
 static void *serve(void *ctx)
 {
     const struct vt_cli_service *s = ctx;
-    const struct timeval span = {0, STOP_CHECK_US};
 
-    while (!s->is_closing) {
-        (void)event_base_loopexit(s->base, &span);
-        (void)event_base_dispatch(s->base);
-    }
+    vt_loop_run(s->loop);
     return NULL;
 }
 
@@ -100,21 +92,20 @@ static int refuse_address(struct vt_cli *cli, const char *why)
 /* The metrics are no secret, so any address and any Host will do. */
 static int start_server(struct vt_cli_service *s, const char *address)
 {
-    const struct vt_http_args args = {.base = event_base_new(),
-                                      .listen = address,
-                                      .may_expose = 1,
-                                      .hosts = "*",
-                                      .head_deadline_ns = HEAD_DEADLINE_NS,
-                                      .clients_max = CLIENTS_MAX,
-                                      .on_call = answer,
-                                      .ctx = s};
+    struct vt_http_args args = {.listen = address,
+                                .may_expose = 1,
+                                .hosts = "*",
+                                .head_deadline_ns = HEAD_DEADLINE_NS,
+                                .clients_max = CLIENTS_MAX,
+                                .on_call = answer,
+                                .ctx = s};
     struct vt_err err = VT_ERR_INIT;
     sigset_t before;
 
-    s->base = args.base;
-    if (s->base == NULL) {
-        return vt_cli_no_memory(s->cli);
+    if (vt_loop_new(&s->loop, &err) != VT_OK) {
+        return vt_cli_fail_err(s->cli, &err);
     }
+    args.base = vt_loop_base(s->loop);
     if (vt_http_new(&args, &s->http, &err) != VT_OK) {
         return refuse_address(s->cli, err.text);
     }
@@ -198,14 +189,12 @@ void vt_cli_service_close(struct vt_cli_service *service)
     if (service == NULL) {
         return;
     }
-    service->is_closing = 1;
     if (service->has_thread) {
+        vt_loop_stop(service->loop);
         (void)pthread_join(service->thread, NULL);
     }
     vt_http_free(service->http);
-    if (service->base != NULL) {
-        event_base_free(service->base);
-    }
+    vt_loop_free(service->loop);
     vt_free(service);
 }
 
