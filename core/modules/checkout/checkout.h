@@ -18,6 +18,7 @@
 struct vt_checkout_status {
     enum vt_checkout_state state;
     int is_settled;     /* It was paid, whatever was refunded afterwards. */
+    int keeps_price;    /* The payments less all refunds cover the price. */
     int is_sending;     /* A refund is on its way. */
     uint64_t lapses_ms; /* when the next claim key lapses; 0 if none does */
     uint32_t refund_count;
@@ -25,6 +26,8 @@ struct vt_checkout_status {
     struct vt_amount pending[VT_CHECKOUT_ASSETS_MAX]; /* in time, not final */
     struct vt_amount refunded[VT_CHECKOUT_ASSETS_MAX];
     struct vt_amount kept[VT_CHECKOUT_ASSETS_MAX]; /* received less refunded */
+    /* Refunded beyond what was received, because a deposit was undone. */
+    struct vt_amount overdrawn[VT_CHECKOUT_ASSETS_MAX];
     struct vt_amount excess[VT_CHECKOUT_ASSETS_MAX];
     struct vt_amount to_pay[VT_CHECKOUT_ASSETS_MAX];
 };

@@ -12,5 +12,9 @@
 void vt_checkout_touch(struct vt_exec *x, struct vt_checkout *c);
 uint32_t vt_refund_revoke(struct vt_exec *x, const struct vt_checkout *c,
                           struct vt_view name);
+/* Cancels every refund that nobody has claimed. */
+void vt_refunds_revoke_all(struct vt_exec *x, const struct vt_checkout *c);
+/* From now on, what has been refunded does not count towards the price. */
+void vt_refunds_deduct_all(struct vt_exec *x, const struct vt_checkout *c);
 
 #endif

@@ -6,6 +6,7 @@
  */
 #include "base/bytes.h"
 #include "modules/checkout/private.h"
+#include "modules/permissions/permissions.h"
 
 #include <string.h>
 
@@ -174,18 +175,28 @@ uint32_t vt_refund_revoke(struct vt_exec *x, const struct vt_checkout *c,
     return VT_TX_DONE;
 }
 
-/* Whether an undone deposit has left less than the refunds add up to. */
-static int is_overdrawn(struct vt_exec *x, const struct vt_checkout *c,
-                        const struct vt_shop_refund *refund)
+void vt_refunds_revoke_all(struct vt_exec *x, const struct vt_checkout *c)
 {
-    const uint32_t i = vt_checkout_find_asset(c, &refund->asset);
-    struct vt_checkout_status status;
+    struct vt_shop_refund refund;
+    struct vt_scan scan;
 
-    vt_checkout_assess(x->store, c, (uint64_t)x->block.time_ms, &status);
-    return i == c->asset_count ||
-           vt_amount_cmp(status.refunded[i],
-                         vt_amount_add_or_max(c->assets[i].in_time,
-                                              c->assets[i].late)) > 0;
+    vt_checkout_seek_refunds(c, &scan);
+    while (vt_shop_refund_next(x->store, &scan, &refund)) {
+        (void)vt_refund_revoke(x, c, vt_view_str(refund.name));
+    }
+}
+
+void vt_refunds_deduct_all(struct vt_exec *x, const struct vt_checkout *c)
+{
+    struct vt_shop_refund refund;
+    struct vt_scan scan;
+
+    vt_checkout_seek_refunds(c, &scan);
+    while (vt_shop_refund_next(x->store, &scan, &refund)) {
+        refund.is_early = 1;
+        vt_shop_refund_save(x->store, c->number, vt_view_str(refund.name),
+                            &refund);
+    }
 }
 
 uint32_t vt_checkout_claim_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -202,8 +213,10 @@ uint32_t vt_checkout_claim_execute(struct vt_exec *x, const struct vt_tx *tx,
         !vt_address_eq(&refund.claimant, &tx->sender)) {
         return VT_TX_NO_REFUND;
     }
-    return is_overdrawn(x, &c, &refund) ? VT_TX_REFUND_TOO_LARGE
-                                        : issue(x, &c, &refund, p->destination);
+    /* The claim key needs no role, and the merchant may hold it itself. */
+    return vt_may_transact(x, &c.merchant)
+               ? issue(x, &c, &refund, p->destination)
+               : VT_TX_MERCHANT_NOT_PERMITTED;
 }
 
 /* Only a claim that succeeds is free, so each refund buys one transaction. */

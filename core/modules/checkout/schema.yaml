@@ -4,7 +4,7 @@ help: >-
   own, and what arrives there belongs to the merchant at once. A checkout is named by its merchant and its reference,
   and is never deleted.
 since: 3
-uses: [bank, contracts, custody, rates]
+uses: [bank, contracts, custody, permissions, rates]
 hooks: [arrived]
 limits:
   VT_CHECKOUT_REFERENCE_MAX: 64
@@ -154,7 +154,7 @@ state:
       amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: How much of the payments it gives back.}
       sent: {type: amount, format: asset_amount, value: "p->sent, p->asset", help: What the customer gets.}
       fee_max: {type: amount, format: asset_amount, value: "p->fee_max, p->asset", help: The most that the outside fee may be.}
-      is_early: {type: bool, help: "Whether the checkout was not paid yet, so that this amount no longer counts towards its price."}
+      is_early: {type: bool, help: "Whether this amount no longer counts towards the price: the checkout was not paid yet, or has had to cover its price anew."}
       claimant: {type: address, format: optional_address, help: The address of its claim key.}
       expires_ms: {type: u64, help: The time from which it cannot be claimed.}
       payout: {type: u64, help: The number of its withdrawal; 0 if it has none.}
@@ -217,7 +217,7 @@ api:
           confirmations? depth?: number Unless it is final, the confirmations that it has and that it needs.
         refunds[]:
           name: string The merchant's name for it.
-          state: (offered|sending|paid|failed|cancelled) Its state. An offer that is revoked or has lapsed is cancelled.
+          state: (offered|sending|paid|failed|cancelled) Its state. An offer is cancelled when it is revoked or lapses, or when a payment is undone.
           asset: hash The id of its asset.
           symbol: string The symbol of that asset.
           amount: decimal What the customer gets.
@@ -270,3 +270,4 @@ errors:
   no_refund: {code: 181, text: "there is no such refund to claim or revoke: it was claimed, revoked or replaced, or has lapsed"}
   too_many_refunds: {code: 182, text: "a checkout has at most 16 refunds; use `vtchain settlement withdraw`"}
   refund_recipient: {code: 183, text: a refund needs either an outside address or a claim key}
+  merchant_not_permitted: {code: 184, text: "the merchant may not transact on this chain, so its refunds cannot be claimed; ask the merchant"}

@@ -176,7 +176,20 @@ static struct vt_amount worth(const struct vt_checkout *c,
     return sum;
 }
 
+/* The price in one of the assets. It includes what is overdrawn in any of them,
+ * which would otherwise be paid back and still count. */
+static struct vt_amount price_in(const struct vt_checkout *c,
+                                 const struct vt_checkout_status *s,
+                                 uint32_t in)
+{
+    return vt_amount_is_zero(c->assets[in].due)
+               ? zero
+               : vt_amount_add_or_max(c->assets[in].due,
+                                      worth(c, s->overdrawn, in));
+}
+
 static int covers_price(const struct vt_checkout *c,
+                        const struct vt_checkout_status *s,
                         const struct vt_amount *amounts)
 {
     for (uint32_t i = 0; i < c->asset_count; i++) {
@@ -186,7 +199,8 @@ static int covers_price(const struct vt_checkout *c,
         if (!vt_amount_is_zero(due) &&
             vt_amount_mul_div(due, c->terms.tolerance, VT_BASIS_POINTS,
                               &slack) &&
-            vt_amount_cmp(worth(c, amounts, i), less(due, slack)) >= 0) {
+            vt_amount_cmp(worth(c, amounts, i),
+                          less(price_in(c, s, i), slack)) >= 0) {
             return 1;
         }
     }
@@ -272,6 +286,7 @@ static void add_payments(struct vt_ledger_store *store,
         s->minimum[i] = outside.terms.amount_min;
         s->pending[i] = sum_notes(store, c, i, &outside.terms, time_ms);
         s->kept[i] = less(all, s->refunded[i]);
+        s->overdrawn[i] = less(s->refunded[i], all);
         counted->in_time[i] = less(a->in_time, counted->early_refunds[i]);
         counted->with_late[i] = less(all, counted->early_refunds[i]);
         counted->expected[i] =
@@ -302,14 +317,14 @@ static enum vt_checkout_state state_of(const struct vt_checkout *c,
         return has_refundable_excess(c, s) ? VT_CHECKOUT_OVERPAID
                                            : VT_CHECKOUT_PAID;
     }
-    if (!s->is_settled && covers_price(c, counted->expected)) {
+    if (!s->is_settled && covers_price(c, s, counted->expected)) {
         return VT_CHECKOUT_CONFIRMING;
     }
     if (!keeps_any && has_any(c, s->refunded)) {
         return s->is_sending || s->lapses_ms != 0 ? VT_CHECKOUT_REFUNDING
                                                   : VT_CHECKOUT_REFUNDED;
     }
-    if (covers_price(c, counted->with_late)) {
+    if (covers_price(c, s, counted->with_late)) {
         return VT_CHECKOUT_PAID_LATE;
     }
     if (time_ms >= c->expires_ms) {
@@ -330,17 +345,18 @@ void vt_checkout_assess(struct vt_ledger_store *store,
     add_payments(store, c, time_ms, &counted, out);
     for (uint32_t i = 0; i < c->asset_count; i++) {
         const struct vt_amount over =
-            less(worth(c, out->kept, i), c->assets[i].due);
+            less(worth(c, out->kept, i), price_in(c, out, i));
 
         out->excess[i] =
             vt_amount_cmp(over, out->kept[i]) < 0 ? over : out->kept[i];
     }
-    out->is_settled = c->is_accepted || covers_price(c, counted.in_time);
+    out->is_settled = c->is_accepted || covers_price(c, out, counted.in_time);
+    out->keeps_price = covers_price(c, out, out->kept);
     out->state = state_of(c, &counted, out, time_ms);
     for (uint32_t i = 0;
          i < c->asset_count && out->state <= VT_CHECKOUT_UNDERPAID; i++) {
         const struct vt_amount rest = vt_checkout_round(
-            less(c->assets[i].due, worth(c, counted.expected, i)),
+            less(price_in(c, out, i), worth(c, counted.expected, i)),
             counted.decimals[i]);
 
         out->to_pay[i] =

@@ -67,6 +67,30 @@ static struct vt_amount *sum_of(struct vt_checkout *c,
     return is_late ? &c->assets[i].late : &c->assets[i].in_time;
 }
 
+static int keeps_any(const struct vt_checkout *c,
+                     const struct vt_checkout_status *status)
+{
+    int is_found = 0;
+
+    for (uint32_t i = 0; i < c->asset_count; i++) {
+        is_found |= !vt_amount_is_zero(status->kept[i]);
+    }
+    return is_found;
+}
+
+/* After everything was refunded, a new payment must cover the price anew. This
+ * waits for that payment, so that a refund which fails restores the state. */
+static void restart_if_refunded(struct vt_exec *x, struct vt_checkout *c)
+{
+    struct vt_checkout_status status;
+
+    vt_checkout_assess(x->store, c, (uint64_t)x->block.time_ms, &status);
+    if (!keeps_any(c, &status)) {
+        c->is_accepted = 0;
+        vt_refunds_deduct_all(x, c);
+    }
+}
+
 /* A deposit below the minimum is a stray that the merchant has claimed, perhaps
  * only to return it. */
 static int count(struct vt_exec *x, struct vt_checkout *c,
@@ -84,6 +108,7 @@ static int count(struct vt_exec *x, struct vt_checkout *c,
         (sum = sum_of(c, arrival, payment.is_late)) == NULL) {
         return 0;
     }
+    restart_if_refunded(x, c);
     *sum = vt_amount_add_or_max(*sum, d->amount);
     vt_checkout_payment_save(x->store, c->number, d->number, &payment);
     return 1;
@@ -93,16 +118,23 @@ static int take_back(struct vt_exec *x, struct vt_checkout *c,
                      const struct vt_arrival *arrival)
 {
     struct vt_checkout_payment payment;
+    struct vt_checkout_status status;
     struct vt_amount *sum;
 
     if (!vt_checkout_payment_load(x->store, c->number, arrival->deposit->number,
                                   &payment) ||
-        (sum = sum_of(c, arrival, payment.is_late)) == NULL) {
+        (sum = sum_of(c, arrival, payment.is_late)) == NULL ||
+        !vt_amount_sub(*sum, arrival->deposit->amount, sum)) {
         return 0;
     }
-    /* The merchant accepted payments that included this one. */
+    /* The merchant accepted and refunded payments that included this one. */
     c->is_accepted = 0;
-    return vt_amount_sub(*sum, arrival->deposit->amount, sum);
+    vt_refunds_revoke_all(x, c);
+    vt_checkout_assess(x->store, c, (uint64_t)x->block.time_ms, &status);
+    if (!status.keeps_price) {
+        vt_refunds_deduct_all(x, c);
+    }
+    return 1;
 }
 
 void vt_checkout_arrived(struct vt_exec *x, const struct vt_arrival *arrival)
@@ -129,13 +161,11 @@ static uint32_t accept_payments(struct vt_exec *x, struct vt_checkout *c)
     struct vt_checkout_status status;
 
     vt_checkout_assess(x->store, c, (uint64_t)x->block.time_ms, &status);
-    for (uint32_t i = 0; i < c->asset_count; i++) {
-        if (!vt_amount_is_zero(status.kept[i])) {
-            c->is_accepted = c->is_accepted || !status.is_settled;
-            return VT_TX_DONE;
-        }
+    if (!keeps_any(c, &status)) {
+        return VT_TX_CHECKOUT_UNPAID;
     }
-    return VT_TX_CHECKOUT_UNPAID;
+    c->is_accepted = c->is_accepted || !status.is_settled;
+    return VT_TX_DONE;
 }
 
 uint32_t vt_checkout_decide_execute(struct vt_exec *x, const struct vt_tx *tx,

@@ -12,11 +12,14 @@
 #define DUE 100u
 
 struct model {
-    struct {
+    struct refund_model {
         int is_known, is_claimed;
+        int was_offered, was_sent; /* at the last check */
+        int is_deducted;           /* It must not count towards the price. */
         struct vt_tx_withdraw withdrawal;
     } refunds[ORDERS][REFUNDS];
     int is_announced[ORDERS];
+    uint64_t arrived[ORDERS], undone[ORDERS]; /* at the last check */
 };
 
 static const char *const orders[ORDERS] = {"0", "1", "2"};
@@ -141,6 +144,30 @@ static void claim(struct vt_lsim_chain *c)
                         VT_TX_CHECKOUT_CLAIM, &p);
 }
 
+/* Offers a refund, and undoes a new payment of the same checkout. */
+static void undo(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_checkout_refund offer = refund_terms(c, 1);
+    struct vt_tx_report_undone p = {.network = VT_LSIM_NETWORK};
+    struct vt_checkout_payment payment;
+    struct vt_checkout k;
+    struct vt_scan scan;
+
+    deposit(c, 30, 0);
+    (void)vt_lsim_send(c, VT_BOB, VT_TX_CHECKOUT_REFUND, &offer);
+    if (!load(c, offer.reference, &k)) {
+        return;
+    }
+    vt_checkout_payment_seek(k.number, 0, sizeof k.number, &scan);
+    while (vt_checkout_payment_next(c->store, &scan, &payment)) {
+        p.number = payment.deposit;
+    }
+    vt_lsim_pause_outside(c);
+    (void)vt_lsim_send(c, VT_ERIN, VT_TX_REPORT_UNDONE, &p);
+    (void)vt_lsim_offer(c, VT_FRANK, VT_TX_REPORT_UNDONE, &p);
+    vt_lsim_resume_outside(c);
+}
+
 static void forge_update(struct vt_lsim_chain *c)
 {
     if (vt_lsim_offer(c, VT_BOB, VT_TX_CHECKOUT_UPDATE,
@@ -164,6 +191,7 @@ const struct vt_lsim_generator vt_checkout_refund_generators[] = {
     {"refund-checkout",
      REFUND " of:part|excess|all|more to:address|address|key times:1|2",
      .run = refund},
+    {"undo-checkout-payment", REFUND, .run = undo, .rarity = 2},
     {0}};
 const struct vt_lsim_generator vt_checkout_claim_generators[] = {
     {"claim-refund", REFUND " as:customer|customer|stranger", .run = claim,
@@ -254,23 +282,66 @@ static uint64_t sum_deposits(struct vt_lsim_chain *c,
     return sum;
 }
 
-static uint64_t sum_refunds(struct vt_lsim_chain *c,
-                            const struct vt_checkout *k)
+/* What a refund has taken from the payments by a withdrawal. */
+static uint64_t taken_by(struct vt_lsim_chain *c, const struct vt_checkout *k,
+                         uint32_t name, struct vt_shop_refund *refund)
 {
-    struct vt_shop_refund refund;
     struct vt_payout payout;
-    struct vt_scan scan;
-    uint64_t sum = 0;
 
-    vt_checkout_seek_refunds(k, &scan);
-    while (vt_shop_refund_next(c->store, &scan, &refund)) {
-        if (vt_own_payout_load(c->store, &k->merchant, refund.payout,
-                               &payout) &&
-            payout.state <= VT_PAYOUT_PAID) {
-            sum += payout.amount.lo + refund.fee_max.lo;
-        }
+    if (!vt_shop_refund_load(c->store, k->number, vt_view_str(orders[name]),
+                             refund)) {
+        *refund = (struct vt_shop_refund){0};
+        return 0;
     }
-    return sum;
+    return vt_own_payout_load(c->store, &k->merchant, refund->payout,
+                              &payout) &&
+                   payout.state <= VT_PAYOUT_PAID
+               ? payout.amount.lo + refund->fee_max.lo
+               : 0;
+}
+
+/* Returns the sum of the refunds that do not count towards the price: those
+ * before an undone deposit, or before a payment to an emptied checkout. */
+static uint64_t check_refunds(struct vt_lsim_chain *c,
+                              const struct vt_checkout *k, uint64_t arrived,
+                              uint64_t undone)
+{
+    struct model *m = vt_lsim_data(c, &vt_checkout_sim);
+    const int order = k->terms.reference[0] - '0';
+    const int is_undone = undone > m->undone[order];
+    uint64_t sum = 0, earlier = 0, deducted = 0;
+    struct vt_shop_refund refund;
+    int restarts;
+
+    for (uint32_t i = 0; i < REFUNDS; i++) {
+        earlier +=
+            m->refunds[order][i].was_sent ? taken_by(c, k, i, &refund) : 0;
+    }
+    restarts = is_undone ||
+               (arrived > m->arrived[order] && earlier >= m->arrived[order]);
+    for (uint32_t i = 0; i < REFUNDS; i++) {
+        struct refund_model *r = &m->refunds[order][i];
+        const uint64_t taken = taken_by(c, k, i, &refund);
+        const int is_offered = refund.payout == 0 && refund.expires_ms != 0;
+
+        if (is_undone && r->was_offered && is_offered) {
+            vt_lsim_violation(c,
+                              "offer outlives an undone payment: of %s on %s",
+                              k->terms.reference, c->name);
+        }
+        r->is_deducted |= restarts && r->was_sent;
+        r->was_offered = is_offered;
+        r->was_sent = taken != 0;
+        sum += taken;
+        deducted += r->is_deducted ? taken : 0;
+    }
+    if (sum > arrived + undone) {
+        vt_lsim_violation(c, "refund beyond the payments: of %s on %s",
+                          k->terms.reference, c->name);
+    }
+    m->arrived[order] = arrived;
+    m->undone[order] = undone;
+    return deducted;
 }
 
 static void check_order(struct vt_lsim_chain *c, const struct vt_checkout *k)
@@ -278,18 +349,16 @@ static void check_order(struct vt_lsim_chain *c, const struct vt_checkout *k)
     const struct vt_checkout_asset *a = &k->assets[0];
     uint64_t undone;
     const uint64_t arrived = sum_deposits(c, k, &undone);
+    const uint64_t deducted = check_refunds(c, k, arrived, undone);
 
     if (arrived != a->in_time.lo + a->late.lo) {
         vt_lsim_violation(c, "wrong checkout: %s miscounts the payments of %s",
                           c->name, k->terms.reference);
     }
-    if (sum_refunds(c, k) > arrived + undone) {
-        vt_lsim_violation(c, "refund beyond the payments: of %s on %s",
-                          k->terms.reference, c->name);
-    }
     if ((k->announced == VT_CHECKOUT_PAID ||
          k->announced == VT_CHECKOUT_OVERPAID) &&
-        !k->is_accepted && !k->has_news && a->in_time.lo < a->due.lo) {
+        !k->is_accepted && !k->has_news &&
+        (a->in_time.lo < a->due.lo || arrived < a->due.lo + deducted)) {
         vt_lsim_violation(c, "unpaid checkout announced as paid: %s on %s",
                           k->terms.reference, c->name);
     }

@@ -6,8 +6,10 @@
  */
 #include "base/bytes.h"
 #include "ledger/timer.h"
+#include "modules/certificates/certificates.h"
 #include "modules/checkout/checkout.h"
 #include "modules/contracts/contracts.h"
+#include "modules/permissions/permissions.h"
 #include "modules/rates/rates.h"
 #include "support/ledger_box.h"
 #include "unit/suite.h"
@@ -298,13 +300,19 @@ static const char *refund(const char *name, uint8_t portion, uint64_t units)
     return send(SHOP, VT_TX_CHECKOUT_REFUND, &p);
 }
 
-static const char *offer(const char *name, uint32_t claimant)
+static const char *offer_portion(const char *name, uint8_t portion,
+                                 uint32_t claimant)
 {
-    struct vt_tx_checkout_refund p = refund_of(name, VT_PORTION_ALL, 0);
+    struct vt_tx_checkout_refund p = refund_of(name, portion, 0);
 
     p.destination[0] = '\0';
     p.claimant = box.people[claimant];
     return send(SHOP, VT_TX_CHECKOUT_REFUND, &p);
+}
+
+static const char *offer(const char *name, uint32_t claimant)
+{
+    return offer_portion(name, VT_PORTION_ALL, claimant);
 }
 
 static const char *claim(uint32_t who, const char *name)
@@ -322,10 +330,10 @@ static void pause_asset(uint32_t asset)
                                                       VT_PAUSE_BY_HAND}));
 }
 
-static void undo_first_deposit(void)
+static void undo_deposit(uint64_t number)
 {
     pause_asset(COIN);
-    operate(VT_TX_REPORT_UNDONE, &(struct vt_tx_report_undone){1, 1});
+    operate(VT_TX_REPORT_UNDONE, &(struct vt_tx_report_undone){1, number});
 }
 
 START_TEST(amounts_are_fixed_once_and_rounded_up)
@@ -462,7 +470,7 @@ START_TEST(the_merchant_accepts_a_short_or_late_payment)
     pay(COIN, 400);
     EXPECT("no_checkout", decide(STRANGER, VT_RULING_ACCEPT, ""));
     EXPECT("done", decide(SHOP, VT_RULING_ACCEPT, ""));
-    undo_first_deposit();
+    undo_deposit(1);
     EXPECT_EVENTS("underpaid paid_short paid_late paid paid_short ");
     vt_box_end(&box);
 }
@@ -567,9 +575,90 @@ START_TEST(a_claim_ends_with_its_time_its_revocation_or_its_payment)
     EXPECT_EVENTS("refund:offered refunding refund:cancelled paid ");
     pay(COIN, DUE);
     EXPECT("done", offer("c", CUSTOMER));
-    pause_asset(COIN);
-    operate(VT_TX_REPORT_UNDONE, &(struct vt_tx_report_undone){1, 2});
-    EXPECT("refund_too_large", claim(CUSTOMER, "c"));
+    undo_deposit(2);
+    EXPECT("no_refund", claim(CUSTOMER, "c"));
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_revoked_merchant_pays_no_claim)
+{
+    begin_with_order(0);
+    pay(COIN, 2 * DUE);
+    EXPECT("done", offer_portion("a", VT_PORTION_EXCESS, CUSTOMER));
+    EXPECT("done", offer("b", CUSTOMER));
+    EXPECT("done", send(0, VT_TX_REGISTRARS,
+                        &(struct vt_tx_registrars){
+                            1, {box.people[0].b, VT_ADDRESS_LEN}}));
+    EXPECT("done", send(0, VT_TX_ENROLLMENT,
+                        &(struct vt_tx_enrollment){box.people[SHOP],
+                                                   vt_view_str("shop"), 1, 0}));
+    memcpy(box.rules->permissions.transact, "shop", sizeof "shop");
+    box.rules->permissions.restricted = VT_MAY_TRANSACT;
+    EXPECT("done", claim(CUSTOMER, "a"));
+    EXPECT("done", send(0, VT_TX_ACCOUNT_REVOCATION, &box.people[SHOP]));
+    EXPECT("may_not_transact", claim(CUSTOMER, "b"));
+    EXPECT("done", send(0, VT_TX_ENROLLMENT,
+                        &(struct vt_tx_enrollment){box.people[CUSTOMER],
+                                                   vt_view_str("shop"), 1, 0}));
+    EXPECT("merchant_not_permitted", claim(CUSTOMER, "b"));
+    ck_assert_uint_eq(balance(COIN), DUE);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(after_a_full_refund_the_price_is_due_anew)
+{
+    begin_with_order(0);
+    pay(COIN, _i == 0 ? DUE : 300);
+    EXPECT("done", decide(SHOP, VT_RULING_ACCEPT, ""));
+    EXPECT("done", refund("a", VT_PORTION_PART, 100));
+    EXPECT("done", refund("b", VT_PORTION_ALL, 0));
+    (void)take_events();
+    pay(COIN, SMALLEST);
+    EXPECT_EVENTS("underpaid ");
+    ck_assert_uint_eq(status().to_pay[COIN].lo, DUE - SMALLEST);
+    pay(COIN, DUE - SMALLEST);
+    EXPECT_EVENTS("paid ");
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(an_undone_excess_that_was_refunded_is_due_again)
+{
+    struct vt_tx_checkout_create other;
+
+    begin_with_order(0);
+    pay(COIN, 400);
+    pay(_i == 0 ? COIN : GEM, _i == 0 ? DUE : GEM_DUE);
+    EXPECT("done", refund("a", VT_PORTION_EXCESS, 0));
+    /* Custody takes the undone deposit from the merchant's other funds. */
+    other = order();
+    other.terms.reference[0] = 'O';
+    EXPECT("done", send(SHOP, VT_TX_CHECKOUT_CREATE, &other));
+    operate(VT_TX_REPORT_DEPOSIT,
+            &(struct vt_tx_report_deposit){assets[COIN], box.people[SHOP], 2,
+                                           vt_amount_u64(DUE),
+                                           vt_view_str("other"), "in"});
+    (void)take_events();
+    undo_deposit(1);
+    EXPECT_EVENTS("underpaid ");
+    ck_assert_uint_eq(status().to_pay[COIN].lo, 400);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(an_undone_excess_cancels_its_offer)
+{
+    begin_with_order(0);
+    pay(COIN, DUE);
+    pay(COIN, 400);
+    EXPECT("done", offer_portion("a", VT_PORTION_EXCESS, CUSTOMER));
+    (void)take_events();
+    undo_deposit(2);
+    EXPECT_EVENTS("refund:cancelled paid ");
+    EXPECT("no_refund", claim(CUSTOMER, "a"));
+    ck_assert_uint_eq(status().kept[COIN].lo, DUE);
     vt_box_end(&box);
 }
 END_TEST
@@ -585,6 +674,8 @@ int main(void)
         refunds_never_repeat_or_exceed_the_payments,
         what_was_refunded_early_does_not_count,
         only_the_newest_claim_key_claims_once_and_for_free,
+        a_revoked_merchant_pays_no_claim,
+        an_undone_excess_cancels_its_offer,
         a_claim_ends_with_its_time_its_revocation_or_its_payment};
     Suite *suite = suite_create("checkout");
     TCase *loops = tcase_create("cases");
@@ -595,6 +686,9 @@ int main(void)
     tcase_add_loop_test(
         loops, the_first_sighting_decides_whether_a_payment_is_late, 0, 3);
     tcase_add_loop_test(loops, a_refund_ends_as_its_payout_does, 0, 2);
+    tcase_add_loop_test(loops, after_a_full_refund_the_price_is_due_anew, 0, 2);
+    tcase_add_loop_test(loops, an_undone_excess_that_was_refunded_is_due_again,
+                        0, 2);
     suite_add_tcase(suite, loops);
     return vt_suite_run(suite);
 }

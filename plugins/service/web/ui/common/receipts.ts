@@ -258,6 +258,7 @@ const chinese: Record<Code, string> = {
   refund_exists: '该收款单已有同名但条件不同的退款，请换一个名称',
   refund_too_large: '该资产的可退金额不足',
   no_refund: '没有可领取或撤销的退款：它已被领取、撤销、替换或已过期',
+  merchant_not_permitted: '商户无权在本链交易，其退款暂时无法领取，请联系商户',
   too_many_refunds: '一张收款单最多有 16 笔退款',
   refund_recipient: '退款需要外部地址或领取密钥，且只能提供其一',
   not_action: '某个操作格式有误，或必须作为单独的交易发送',
