@@ -89,6 +89,29 @@ def coins_gone_for_good(network):
     assert network.check_reserves("COIN") == issued
 
 
+def covered_coin_turns_up(network):
+    print("== a coin whose loss was covered can be given back when it turns up")
+    chain, node = network.chain, network.node
+    height = node.call("getblockcount")
+    transaction = credit(network, "carol", "COIN", 6)
+    chain.run("tx", "send", chain.account("alice"), 6, "COIN", key="carol")
+    replace_coin_blocks(network, height)
+    asset = chain.asset("COIN")["asset"]
+    coin = next(row for row in chain.items("custody.coins", asset=asset, vault=1)
+                if row["id"].startswith(transaction))
+    chain.run("settlement", "cover", "COIN", 1, 6, "--coin", coin["id"], key="alice")
+    resume(network, "COIN")
+    node.broadcast(transaction)
+    stray, = network.mine_until("the stray", lambda: chain.items(
+        "custody.strays", network=network.entry()["number"]))
+    chain.run("settlement", "assign", network.name, stray["number"],
+              chain.account("alice"), key="alice")
+    chain.attempt("settlement", "claim", network.name, stray["number"], key="alice")
+    wait_until("the credit", lambda: chain.balance("alice", "COIN") == 6)
+    assert chain.balance("carol", "COIN") == 0
+    network.check_reserves("COIN")
+
+
 def batch_after_restore(network):
     print("== a batch that a restore has undone pays nobody twice")
     chain, node = network.chain, network.node
@@ -170,6 +193,7 @@ with Chain() as chain:
     coins.add_asset("COIN", 8, minimum="0.001", fee="0.0005")
     coins_after_reorganisation(coins)
     coins_gone_for_good(coins)
+    covered_coin_turns_up(coins)
     batch_after_restore(coins)
     ether = Network(chain, Anvil())
     ether.add_asset("ETH", 18, minimum="0.001", fee="0.001")

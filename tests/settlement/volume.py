@@ -44,14 +44,14 @@ def withdraw_many(network):
     chain, node = network.chain, network.node
     node.deposit(chain.run("settlement", "deposit", "COIN", key="bob"), 100)
     network.mine_until("the credit", lambda: chain.balance("bob", "COIN") == 100)
-    payees = [node.call("getnewaddress") for _ in range(COUNT)]
+    payees = [node.stranger(100 + number) for number in range(COUNT)]
     # The operators run meanwhile, so the first batch takes the only coin early.
     entries = [chain.withdraw("bob", SMALL, "COIN", payee) for payee in payees]
     network.stop()
     blocks = settle(network)
     paid = [entry() for entry in entries]
     assert {one["state"] for one in paid} == {"paid"}
-    assert all(node.call("getreceivedbyaddress", payee) == SMALL for payee in payees)
+    assert {node.holdings(f"addr({payee})") for payee in payees} == {SMALL}
     fees = sum(Decimal(one["fee"]) for one in paid)
     assert chain.balance("bob", "COIN") == 100 - COUNT * SMALL - fees
     ratio = fees / (COUNT * single_fee(network))

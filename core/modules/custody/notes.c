@@ -85,6 +85,29 @@ int vt_note_says_undone(struct vt_exec *x, const struct vt_payout *payout)
            note.note.reason == VT_NOTE_UNDONE;
 }
 
+int vt_is_undone_change(struct vt_exec *x, uint32_t network,
+                        struct vt_view coin)
+{
+    struct vt_recent_payout recent;
+    struct vt_outside_note one;
+    struct vt_scan scan;
+    int is_found = 0;
+
+    vt_outside_note_seek(network, &(struct vt_address){{0}}, 0, vt_view_str(""),
+                         sizeof network, &scan);
+    while (!is_found && vt_outside_note_next(x->store, &scan, &one)) {
+        if (one.note.reason != VT_NOTE_UNDONE || one.note.slot != 0 ||
+            !vt_recent_payout_load(x->store, network,
+                                   vt_get_u64(one.note.name.ptr), &recent)) {
+            continue;
+        }
+        for (uint32_t i = 0; i < recent.change_count; i++) {
+            is_found |= vt_view_eq(recent.change[i].id, coin);
+        }
+    }
+    return is_found;
+}
+
 /* Whether the note is about something that can still be on its way. */
 static uint32_t check_subject(struct vt_exec *x,
                               const struct vt_tx_report_note *p)

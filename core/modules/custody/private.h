@@ -146,6 +146,10 @@ void vt_deposit_number(struct vt_exec *x, struct vt_stray *funds);
 
 /* ---- strays.c ------------------------------------------------------------ */
 
+/* The mark of a coin whose loss a governor has covered. If it turns up, it is a
+ * stray without an account, because its account has been credited. */
+#define VT_MARK_COVERED UINT64_MAX
+
 void vt_stray_list(struct vt_exec *x, const struct vt_stray *stray);
 void vt_stray_unlist(struct vt_exec *x, const struct vt_stray *stray);
 
@@ -156,6 +160,9 @@ void vt_stray_unlist(struct vt_exec *x, const struct vt_stray *stray);
 uint64_t vt_note_end_deposit(struct vt_exec *x, const struct vt_stray *funds);
 void vt_note_end_payout(struct vt_exec *x, const struct vt_payout *payout);
 int vt_note_says_undone(struct vt_exec *x, const struct vt_payout *payout);
+/* Whether the coin is the change of a payout with such a note. */
+int vt_is_undone_change(struct vt_exec *x, uint32_t network,
+                        struct vt_view coin);
 
 /* ---- recent.c ------------------------------------------------------------ */
 

@@ -180,6 +180,13 @@ uint32_t vt_custody_cover_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (code != VT_TX_DONE) {
         return code;
     }
+    if (vt_custody_has_checks(x) && vt_custody_has_coins(&c)) {
+        if (vt_is_undone_change(x, c.network.number, p->coin)) {
+            return VT_TX_COIN_RETURNS;
+        }
+        vt_deposit_mark_save(x->store, c.network.number, p->coin,
+                             VT_MARK_COVERED);
+    }
     (void)!vt_amount_sub(c.asset.held, p->amount, &c.asset.held);
     vt_outside_asset_save(x->store, &p->asset, &c.asset);
     return vt_bank_burn(x, &tx->sender, &p->asset, p->amount, VT_CAUSE(REDEEM));

@@ -903,3 +903,4 @@ errors:
   fee_below_quote: {code: 173, text: "the fee limit does not pay the outside ledger's present fee; see `vtchain settlement quote`"}
   small_boost: {code: 174, text: "the amount is zero, or adds less than a quarter to the fee limit of a payout that has started alone"}
   token_destination: {code: 175, text: "the outside address is the token's own contract, where the funds would be lost"}
+  coin_returns: {code: 189, text: "this coin is the change of an undone payout, which the operators send again; wait for the next outside blocks, or cancel that payout if its coins are gone"}

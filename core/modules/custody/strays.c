@@ -51,7 +51,8 @@ static uint32_t check_report(struct vt_exec *x, const struct vt_custody *c,
     if (vt_network_is_unproven(x, &c->network)) {
         return VT_TX_VAULT_UNPROVEN;
     }
-    if (vt_deposit_mark_load(x->store, p->network, p->coin, &number)) {
+    if (vt_deposit_mark_load(x->store, p->network, p->coin, &number) &&
+        number != VT_MARK_COVERED) {
         return VT_TX_REPORTED;
     }
     if (vt_amount_is_zero(p->units) ||
@@ -75,6 +76,7 @@ uint32_t vt_report_stray_execute(struct vt_exec *x, const struct vt_tx *tx,
                              .coin = p->coin};
     struct vt_deposit_slot slot;
     struct vt_vault vault;
+    uint64_t mark;
     struct vt_custody c;
     int has_passed = 0;
     uint32_t code =
@@ -89,7 +91,9 @@ uint32_t vt_report_stray_execute(struct vt_exec *x, const struct vt_tx *tx,
         return code;
     }
     vt_deposit_slot_load(x->store, p->network, p->slot, &slot);
-    stray.account = slot.account;
+    if (!vt_deposit_mark_load(x->store, p->network, p->coin, &mark)) {
+        stray.account = slot.account;
+    }
     stray.vault = vault.number;
     memcpy(stray.token, p->token, sizeof stray.token);
     memcpy(stray.reference, p->reference, sizeof stray.reference);

@@ -33,6 +33,7 @@ struct comparison {
     int differs;
     uint64_t settled_height; /* which this operator and k in all have read */
     uint64_t suspect_height; /* below every coin that the books lack */
+    int lists_unknown;       /* reports those coins as strays */
     struct vt_buf names;     /* the hashes of the books' coins, sorted */
 };
 
@@ -198,6 +199,9 @@ static vt_status compare_coin(void *ctx, const struct vt_ad_event *coin)
                                 vt_snapshot_units(coin->amount_be))) {
             return VT_OK;
         }
+        if (c->lists_unknown) {
+            (void)vt_operator_report_stray(c->op, coin);
+        }
         c->differs = 1;
         if (coin->height <= c->suspect_height) {
             c->suspect_height = coin->height - 1;
@@ -362,21 +366,40 @@ static void claim_strays(const struct comparison *c)
     }
 }
 
+/* A coin that no event explains, such as a miner's reward or one that a
+ * governor has covered, could otherwise never leave. It must not be a payout's
+ * change, or a coin that an undone payout spends again. */
+static int may_list_unknown(const struct comparison *c,
+                            const struct vt_json *last)
+{
+    const struct vt_operator *op = c->op;
+
+    return op->now.has_coins && op->rereading.ended_ms != 0 &&
+           !vt_amount_is_zero(vt_json_amount_or_zero(last, "surplus", 0)) &&
+           !vt_asset_is_paused(c->asset) && !op->is_reorganised &&
+           !op->undoing.is_suspected && op->undoing.payouts.len == 0 &&
+           !has_unseen_payout(c);
+}
+
 static void conclude(struct comparison *c, uint64_t checked)
 {
     struct vt_operator *op = c->op;
     const char *symbol = vt_json_text_or(c->asset, "terms.symbol", "");
     const int is_blind =
         op->now.has_coins && op->adapter.table->unspent == NULL;
-    const int is_doubtful = c->differs || has_unseen_payout(c);
+    const int is_doubtful =
+        c->differs || op->is_reorganised || has_unseen_payout(c);
     /* A reorganisation may have replaced blocks at which the books agreed. */
     const uint64_t margin = c->differs ? VT_REORGANISED_BLOCKS : 0;
     const uint64_t from = checked > margin ? checked - margin : 0;
     char amount[64];
 
-    if ((is_doubtful || is_blind) &&
-        start_rereading(op,
-                        from < c->suspect_height ? from : c->suspect_height)) {
+    /* Until the governors resume, no reading can explain a difference. */
+    if (op->is_reorganised) {
+        c->report.surplus = vt_amount_u64(0);
+    } else if ((is_doubtful || is_blind) &&
+               start_rereading(
+                   op, from < c->suspect_height ? from : c->suspect_height)) {
         op->rereading.next_listing_ms = 0;
         return;
     }
@@ -410,7 +433,7 @@ void vt_operator_balance(struct vt_operator *op, const struct vt_json *asset)
     SCOPED_JSON all = NULL;
     const struct vt_json *last;
 
-    if (op->reading.height < op->final_height ||
+    if ((op->reading.height < op->final_height && !op->is_reorganised) ||
         op->rereading.height < op->rereading.until ||
         !vt_operator_check_node(
             op, vt_cli_look_up(op->cli, "custody.balance", &all,
@@ -418,6 +441,7 @@ void vt_operator_balance(struct vt_operator *op, const struct vt_json *asset)
         return;
     }
     last = vt_operator_own(op, vt_json_at(all, "reports"));
+    c.lists_unknown = may_list_unknown(&c, last);
     if (op->time_ms >=
             vt_json_u64_or(last, "time_ms", 0) + op->audit_every_ms &&
         vt_operator_check_node(

@@ -126,8 +126,8 @@ int vt_operator_is_dust(const struct vt_operator *op, const char *token,
 
 /* What is left out here, or by a full list, shows as a surplus once its token
  * is an asset. Anybody can make up tokens for no account. */
-static vt_status report_stray(struct vt_operator *op,
-                              const struct vt_ad_event *event)
+vt_status vt_operator_report_stray(struct vt_operator *op,
+                                   const struct vt_ad_event *event)
 {
     struct vt_tx_report_stray p = {
         .network = op->now.number, .slot = event->slot, .coin = event->id};
@@ -212,7 +212,7 @@ static vt_status report_deposit(struct vt_operator *op,
     /* Anybody can send any token, and quote any slot. */
     if (asset == NULL || (proposal != NULL && is_refused(op, proposal)) ||
         !vt_run_read_amount(event->amount_be, &p.amount)) {
-        return report_stray(op, event);
+        return vt_operator_report_stray(op, event);
     }
     if (!vt_operator_check_node(
             op, vt_cli_look_up(op->cli, "custody.slot", &slot,
@@ -234,7 +234,8 @@ static vt_status report_deposit(struct vt_operator *op,
     if (code == VT_TX_DONE || code == VT_TX_REPORTED) {
         return await_booking(op, event);
     }
-    return code == VT_TX_DUST ? report_stray(op, event) : verdict(code);
+    return code == VT_TX_DUST ? vt_operator_report_stray(op, event)
+                              : verdict(code);
 }
 
 static uint32_t read_change(const struct vt_ad_event *event,
@@ -508,7 +509,7 @@ vt_status vt_operator_report_event(void *ctx, const struct vt_ad_event *event)
         return is_unowned(ctx, event) ? vt_operator_note_unowned(ctx, event)
                                       : report_deposit(ctx, event);
     case VT_AD_STRAY:
-        return report_stray(ctx, event);
+        return vt_operator_report_stray(ctx, event);
     case VT_AD_SPENT:
         return report_spend(ctx, event);
     default:

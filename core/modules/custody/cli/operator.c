@@ -242,11 +242,11 @@ static void check_assets(struct vt_operator *op)
 static void serve_asset(struct vt_operator *op, const struct vt_json *asset)
 {
     vt_operator_audit(op, asset, 0);
-    if (op->is_reorganised) {
-        return;
-    }
     if (op->now.has_checks) {
         vt_operator_balance(op, asset);
+    }
+    if (op->is_reorganised) {
+        return;
     }
     if (!vt_asset_is_paused(asset)) {
         vt_operator_release(op, asset);

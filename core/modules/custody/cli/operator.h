@@ -172,6 +172,8 @@ vt_take_event_fn vt_operator_report_event;
 vt_take_event_fn vt_operator_report_outcome; /* only those of payouts */
 /* Remembers a deposit that would be credited if its slot had an account. */
 vt_take_event_fn vt_operator_note_unowned;
+vt_status vt_operator_report_stray(struct vt_operator *op,
+                                   const struct vt_ad_event *event);
 /* Whether funds are so far below their asset's minimum that reporting them
  * would let anybody spend the operators' fees. They count as surplus. */
 int vt_operator_is_dust(const struct vt_operator *op, const char *token,

@@ -352,6 +352,25 @@ static int is_being_swept(const struct vt_operator *op, const char *asset,
     return 0;
 }
 
+static void ask_to_sweep(struct vt_operator *op, const struct vt_json *asset,
+                         const struct vt_tx_custody_sweep *p)
+{
+    const char *symbol = vt_json_text_or(asset, "terms.symbol", "");
+
+    if (vt_operator_send(op, VT_TX_CUSTODY_SWEEP, p,
+                         "asked to sweep the %s of vault %" PRIu32
+                         " at its own cost",
+                         symbol, p->vault) == VT_TX_NO_FUNDS) {
+        vt_operator_warn(
+            op,
+            "a sweep's fee is paid by its sender, so give this operator's "
+            "account some "
+            "%s, or let a governor run `vtchain settlement sweep %s %" PRIu32
+            "`",
+            symbol, symbol, p->vault);
+    }
+}
+
 void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset)
 {
     struct vt_tx_custody_sweep p = {
@@ -370,10 +389,7 @@ void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset)
             strcmp(vt_json_text_or(one, "available", "0"), "0") != 0 &&
             !is_being_swept(op, vt_json_text_or(asset, "asset", ""), p.vault)) {
             p.fee_max = sweep_limit(op, asset, p.vault);
-            (void)vt_operator_send(
-                op, VT_TX_CUSTODY_SWEEP, &p,
-                "asked to sweep the %s of vault %" PRIu32 " at its own cost",
-                vt_json_text_or(asset, "terms.symbol", ""), p.vault);
+            ask_to_sweep(op, asset, &p);
         }
     }
 }

@@ -73,6 +73,8 @@ END_TEST
 
 START_TEST(paid_payouts_are_reverted_from_the_last_to_the_first)
 {
+    struct vt_recent_payout recent;
+
     begin_with_batch();
     EXPECT("done", finish_batch(3, 5));
     EXPECT("done", withdraw(400, FEE));
@@ -84,6 +86,10 @@ START_TEST(paid_payouts_are_reverted_from_the_last_to_the_first)
     EXPECT("no_payout", cancel_by_vote(4));
     pause_by_operators();
     EXPECT("not_governor", cancel(USER, 4));
+    EXPECT_FOUND(vt_recent_payout_get(box.state, 1, 4, &recent));
+    EXPECT("coin_returns",
+           SEND(0, CUSTODY_COVER, custody_cover, toy, 1,
+                {recent.change[0].units, 0}, recent.change[0].id));
     EXPECT("done", cancel(0, 4));
     pass_time(VT_REVERT_AFTER_MS);
     EXPECT("vault_short", cancel_by_vote(2));

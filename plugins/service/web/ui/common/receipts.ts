@@ -246,6 +246,7 @@ const chinese: Record<Code, string> = {
   fee_below_quote: '手续费上限不足以支付外部账本当前的手续费',
   small_boost: '金额为零，或者对已单独开始的付款追加的金额不足其手续费上限的四分之一',
   token_destination: '该外部地址是代币自身的合约，资金转入后会丢失',
+  coin_returns: '这枚币是一笔被撤销的提现的找零，运营方正在重新发送；请等待后续的外部区块，若其输入已不存在则取消该提现',
   invoice_exists: '发送方已使用过该账单号，请换一个',
   no_invoice: '商户没有该账单号的账单',
   invoice_paid: '账单已支付',
