@@ -132,11 +132,10 @@ static void settle(vtc_tx *tx, vtc_error *failure, vtc_error *result)
 struct many {
     vtc_tx **txs;
     size_t count;
-    vtc_error *results;
 };
 
-static void find_refusals(struct sdk_connection *c, void *context,
-                          vtc_error *error)
+static void check_keys(struct sdk_connection *c, void *context,
+                       vtc_error *error)
 {
     const struct many *m = context;
     struct sdk_key_check check = {.connection = c};
@@ -153,40 +152,37 @@ static void find_refusals(struct sdk_connection *c, void *context,
         }
     }
     for (size_t i = 0; i < m->count && sdk_ok(error); i++) {
-        vtc_error verdict = {0};
-
-        sdk_check_signed_keys(&check, m->txs[i], &verdict);
-        m->results[i] = (vtc_error){0};
-        *(verdict.kind == VTC_REJECTED ? &m->results[i] : error) = verdict;
+        sdk_check_signed_keys(&check, m->txs[i], error);
+        if (error->kind == VTC_REJECTED) {
+            sdk_wrap(error, VTC_REJECTED, "transaction %zu of %zu", i + 1,
+                     m->count);
+            (void)snprintf(error->code, sizeof error->code, "other_key");
+        }
     }
     vt_map_free(check.verdicts);
 }
 
-/* Gives each refused transaction its result, and moves the others to the front
- * of `txs` in their order. Returns how many those are. */
-static size_t set_aside(vtc_client *client, struct many *m)
+/* A refusal fails the whole call, because the others would wait behind a gap.
+ * The failure of a request becomes the result of each. */
+static int may_send(vtc_client *client, struct many *m, vtc_error *results,
+                    vtc_error *error)
 {
     vtc_error failure = {0};
-    size_t passed = 0;
     vtc_text parent;
 
     if (!sdk_known_parent(client, &parent) || parent.text[0] != '\0') {
-        sdk_run(client, SDK_SUBMISSION, 0, find_refusals, m, &failure);
+        sdk_run(client, SDK_SUBMISSION, 0, check_keys, m, &failure);
     }
-    for (size_t i = 0; i < m->count; i++) {
-        if (!sdk_ok(&failure)) {
-            m->results[i] = failure;
-        } else if (sdk_ok(&m->results[i])) {
-            vtc_tx *tx = m->txs[i];
-
-            m->txs[i] = m->txs[passed];
-            m->txs[passed++] = tx;
-        }
+    if (failure.kind == VTC_REJECTED) {
+        *error = failure;
+        return 0;
     }
-    return passed;
+    for (size_t i = 0; i < m->count && !sdk_ok(&failure); i++) {
+        results[i] = failure;
+    }
+    return sdk_ok(&failure);
 }
 
-/* It passes over the results that hold an error already. */
 static void deliver_many(vtc_client *client, vtc_tx *const *txs, size_t count,
                          vtc_error *results)
 {
@@ -198,13 +194,11 @@ static void deliver_many(vtc_client *client, vtc_tx *const *txs, size_t count,
         fill(&b, txs + at, count - at, &failure);
         sdk_run(client, SDK_SUBMISSION, 0, offer, &b, &failure);
         vt_buf_fini(&b.body);
-        for (size_t i = 0; i < b.count; i++, at++, results++) {
-            while (!sdk_ok(results)) {
-                results++;
-            }
+        for (size_t i = 0; i < b.count; i++, at++) {
+            results[at] = (vtc_error){0};
             txs[at]->may_be_held = b.may_be_held;
             if (!b.is_taken[i]) {
-                settle(txs[at], &failure, results);
+                settle(txs[at], &failure, &results[at]);
             }
         }
     }
@@ -230,11 +224,11 @@ static void submit_many(vtc_client *client, const char *const *raws,
         txs[i] = vtc_tx_restore(client, raws[i], error);
     }
     if (sdk_ok(error)) {
-        struct many m = {txs, count, results};
+        struct many m = {txs, count};
 
-        memset(results, 0, count * sizeof *results);
-        deliver_many(client, txs, is_checked ? set_aside(client, &m) : count,
-                     results);
+        if (!is_checked || may_send(client, &m, results, error)) {
+            deliver_many(client, txs, count, results);
+        }
     }
     for (size_t i = 0; i < count; i++) {
         vtc_tx_free(txs[i]);

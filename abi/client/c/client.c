@@ -163,12 +163,28 @@ void vtc_client_free(vtc_client *client)
     vt_free(client);
 }
 
-static vtc_text asset_name(const char *asset)
+vtc_text sdk_asset_name(const char *asset, vtc_error *error)
 {
     vtc_text name = sdk_hash_text(&vt_asset_token);
+    struct vt_address issuer;
+    const char *slash;
 
-    if (asset != NULL) {
-        (void)snprintf(name.text, sizeof name.text, "%s", asset);
+    if (asset == NULL) {
+        return name;
+    }
+    (void)snprintf(name.text, sizeof name.text, "%.*s",
+                   (int)strcspn(asset, "/"), asset);
+    slash = strchr(asset, '/');
+    if (slash != NULL && slash[1] == '\0') {
+        sdk_fail(error, VTC_INPUT, "'%s' lacks a symbol; give ISSUER/SYMBOL",
+                 asset);
+    } else if (slash != NULL && sdk_parse_address(name.text, &issuer, error)) {
+        const struct vt_view parts[] = {vt_view_of(&issuer, sizeof issuer),
+                                        vt_view_str(slash + 1)};
+        struct vt_hash id;
+
+        vt_hash_tagged("VTC/asset/1", parts, 2, &id);
+        name = sdk_hash_text(&id);
     }
     return name;
 }
@@ -183,7 +199,7 @@ vtc_text vtc_balance(vtc_client *client, const char *address, const char *asset,
     if (sdk_parse_address(address, &parsed, error)) {
         found = vtc_rpc(client, "balance.get", error,
                         "{\"address\":\"%s\",\"asset\":\"%s\"}", address,
-                        asset_name(asset).text);
+                        sdk_asset_name(asset, error).text);
         (void)snprintf(amount.text, sizeof amount.text, "%s",
                        vt_json_text_or(sdk_json(found), "amount", ""));
     }
@@ -225,7 +241,7 @@ static void fetch_asset(vtc_client *client, struct sdk_asset *asset,
 int sdk_units(vtc_client *client, const char *amount, const char *asset,
               struct vt_hash *id, struct vt_amount *units, vtc_error *error)
 {
-    struct sdk_asset found = {.name = asset_name(asset)};
+    struct sdk_asset found = {.name = sdk_asset_name(asset, error)};
 
     if (sdk_ok(error) && !recall_asset(client, &found)) {
         fetch_asset(client, &found, error);

@@ -139,6 +139,8 @@ void sdk_record_write(struct sdk_connection *connection, uint64_t height);
 
 /* ---- client.c ------------------------------------------------------------ */
 
+/* Turns NULL and ISSUER/SYMBOL into ids; a node knows only native symbols. */
+vtc_text sdk_asset_name(const char *asset, vtc_error *error);
 /* Finds an asset's id, and an amount in its smallest units. */
 int sdk_units(vtc_client *client, const char *amount, const char *asset,
               struct vt_hash *id, struct vt_amount *units, vtc_error *error);

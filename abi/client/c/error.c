@@ -56,9 +56,14 @@ void sdk_fail_run(vtc_error *error, const struct vt_json *run, const char *code,
     if (reason == NULL) {
         sdk_fail(error, VTC_EXECUTION, "%s", text);
     } else {
-        sdk_fail(error, VTC_CONTRACT, "%s%s%s: %s", location,
+        /* An action's error has only its number, and `text` has the cause. */
+        const int is_action = strcmp(reason, "ActionFailed") == 0 &&
+                              strcmp(code, "run_reverted") != 0;
+
+        sdk_fail(error, VTC_CONTRACT, "%s%s%s: %s%s%s", location,
                  location[0] == '\0' ? "" : ": ", reason,
-                 vt_json_text_or(run, "error.message", ""));
+                 vt_json_text_or(run, "error.message", ""),
+                 is_action ? ": " : "", is_action ? text : "");
         vt_utf8_clean(vt_view_str(reason), error->reason, sizeof error->reason);
     }
     vt_utf8_clean(vt_view_str(code), error->code, sizeof error->code);

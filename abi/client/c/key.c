@@ -413,7 +413,8 @@ void sdk_sign_digest(const vtc_key *key, const struct vt_hash *digest,
             key->scheme->sign(key->secret->bytes, digest->b, out, &len),
             VTC_SYSTEM, NULL, error);
     } else if (key->sign(key->context, digest->b, out) != 0) {
-        sdk_fail(error, VTC_INPUT, "the external key did not sign");
+        sdk_fail(error, VTC_INPUT,
+                 "nothing was sent, because the external key did not sign");
     } else if (key->scheme->code == VT_SCHEME_P256) {
         lower_s(out + 32);
     }

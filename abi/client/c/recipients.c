@@ -157,8 +157,9 @@ void sdk_check_keys(struct sdk_key_check *k, const struct vt_tx *tx,
     sdk_fail(error, VTC_REJECTED,
              "nothing was sent, because %s has replaced its key on %s, but its "
              "original key, which may be lost or stolen, still rules on %s; "
-             "have its owner run `vtchain account rotate --chain %s`, or use "
-             "other_key or vtc_submit_many_unchecked if you trust that key",
+             "have its owner run `vtchain account rotate --chain %s --key "
+             "ORIGINAL --to NEW`, or use other_key or "
+             "vtc_submit_many_unchecked if you trust that key",
              sdk_address_text(&to).text, k->parent.text, chain, chain);
     (void)snprintf(error->code, sizeof error->code, "other_key");
 }

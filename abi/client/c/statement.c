@@ -29,7 +29,7 @@ static struct vt_json *make_params(const struct paging *p, int is_end,
         sdk_put_number(&m, "to_ms", o->to_ms);
     }
     if (o->asset != NULL) {
-        vt_json_put_text(&m, "asset", o->asset);
+        vt_json_put_text(&m, "asset", sdk_asset_name(o->asset, error).text);
     }
     if (p->last != NULL) {
         vt_json_put(&m, "page", vt_json_at(p->last, "next"));

@@ -18,8 +18,8 @@
  * thread at a time. Do not use an object in a child process after fork().
  *
  * Text is UTF-8, and bytes and hashes are hexadecimal. An amount argument is in
- * whole units, such as "12.5". An asset is an id or a native asset's symbol;
- * NULL is the chain's token.
+ * whole units, such as "12.5". An asset is an id, ISSUER/SYMBOL or a native
+ * asset's symbol; NULL is the chain's token.
  *
  * A `format` is JSON with the directives %s, %%, and %d or %u with l, ll or z.
  * Between quotes, %s escapes its text. Elsewhere, its text must be one JSON
@@ -298,7 +298,8 @@ const vtc_value *vtc_tx_outcome(const vtc_tx *tx);
 /* Submits signed transactions that no node has seen yet, in binary batches, and
  * does not wait for finality. It fills `count` results, with VTC_OK for each
  * that a node has received. Nothing more is sent after a result other than
- * VTC_OK or VTC_REJECTED. If it sets `error`, nothing was sent or filled. */
+ * VTC_OK or VTC_REJECTED. If it sets `error`, nothing was sent or filled. One
+ * recipient with a replaced key does so, with the code "other_key". */
 void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
                      vtc_error *results, vtc_error *error);
 /* The same, with the effect of the option `other_key`. */

@@ -1550,7 +1550,8 @@ class Scenario:
                       self.sdk.ask("compound", key=ALICE, actions=actions)):
             same((reply.get("error"), reply.get("code")),
                  ("RejectedError", "other_key"))
-            for words in (account, "on main", "account rotate --chain trade"):
+            for words in (account, "on main",
+                          "account rotate --chain trade --key ORIGINAL --to NEW`"):
                 assert words in reply["message"], reply
         same(pay(request_id="before the theft")["result"],
              first | {"repeated": True})
@@ -1560,10 +1561,23 @@ class Scenario:
         # A new client must find the parent itself, and what has run is no rejection.
         self.connect()
         refused = self.signed_payment(account, "row 1")
-        good = self.signed_payment(self.carol, "row 2")
-        same(self.submit_many([refused, good, ran, refused, ran_with_nonce]),
-             ["other_key", None, None, "other_key", None])
-        self.sdk.ok("wait", **good)
+        good = [self.signed_payment(self.carol, f"row {row}") for row in (2, 3)]
+        reply = self.sdk.ask("submit_many", transactions=[good[0], refused, good[1]])
+        # Go has no exceptions, so there each result is the refusal.
+        for error in reply["result"] if sys.argv[2].endswith(".go") else [reply]:
+            same((error["error"], error["code"]), ("RejectedError", "other_key"))
+            for words in ("transaction 2 of 3", account, "if you trust that key"):
+                assert words in error["message"], error
+        if sys.argv[2].endswith((".js", ".py")):
+            same(pay(other_key="false")["error"], "InputError")
+            self.sdk.fails("InputError", "submit_many", transactions=[refused],
+                           other_key="false")
+            self.sdk.fails("InputError", "connect", nodes=self.nodes[:1],
+                           chain="trade", allow_stale="false")
+        for unsent in (refused, *good):
+            same(self.rpc("tx.get", id=unsent["id"])["where"], "unknown")
+        same(self.submit_many([good[0], ran, ran_with_nonce]), [None] * 3)
+        self.sdk.ok("wait", **good[0])
         same(self.balance(account), 2)
 
         same(self.submit_many([refused], other_key=True), [None])
@@ -1581,6 +1595,30 @@ class Scenario:
         self.cli(*rotate, key="./stolen.key")
         assert "result" in pay()
         same(self.balance(account), 7)
+
+    def errors_name_their_cause(self) -> None:
+        self.connect()
+        actions = [{"to": self.carol, "amount": n} for n in ("1", "1000000000")]
+        code = self.pay("1000000000")[0]
+        for options in ({}, {"gas_limit": 1_000_000}):
+            self.sdk.fails("ContractError", "compound",
+                           f"ActionFailed: action 2 failed: {code['message']}",
+                           key=ALICE, actions=actions, **options)
+        poor = vtchain("key", "new", "./poor.key", "--no-password")["address"]
+        [reply] = self.pay("1", key="./poor.key")
+        same(reply["code"], "no_fee_funds")
+        assert f"the sender is {poor}" in reply["message"], reply
+        if sys.argv[2].endswith(".js"):
+            assert "formatAmount(units, " in self.pay("100n")[0]["message"]
+
+    def an_issuer_and_a_symbol_name_an_asset(self) -> None:
+        self.connect()
+        tin = f"{self.alice}/TIN"
+        self.cli("asset", "register", "TIN", "--name", "Tin")
+        self.cli("asset", "issue", self.carol, "5", tin)
+        same(Decimal(self.sdk.ok("balance", address=self.carol, asset=tin)), 5)
+        for wrong in (f"{self.alice}/", "alice/TIN"):
+            self.sdk.fails("InputError", "balance", address=self.carol, asset=wrong)
 
     def sender_with(self, key: str) -> str:
         signed = self.sdk.ok("sign", key=key, raw=WIRE["transactions"][0]["encoded"])
@@ -1761,7 +1799,8 @@ class Scenario:
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_retired_contract_is_named, a_new_key_signs_for_its_account,
              a_rotated_key_file_signs_as_in_the_command_line,
-             a_key_that_the_parent_replaced_is_not_paid,
+             a_key_that_the_parent_replaced_is_not_paid, errors_name_their_cause,
+             an_issuer_and_a_symbol_name_an_asset,
              other_key_files_name_their_scheme_and_the_cure,
              new_members_propose_for_their_account,
              a_token_signs, a_killed_node_costs_nothing)

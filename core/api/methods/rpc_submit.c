@@ -274,6 +274,7 @@ struct shortage {
     struct vt_hash id;
     struct vt_asset asset;
     struct vt_amount have, need;
+    struct vt_address sender;
 };
 
 static int find_shortage(struct vt_submission *s, const struct vt_state *state,
@@ -290,6 +291,7 @@ static int find_shortage(struct vt_submission *s, const struct vt_state *state,
     }
     out->id = id;
     out->need = tx.fee;
+    out->sender = tx.sender;
     if (s->code == VT_TX_FEE_TOO_LOW) {
         out->have = tx.fee;
         out->need = vt_tx_fee_min(chain->rules, &tx);
@@ -333,6 +335,8 @@ static void tell_refused(struct vt_submission *s)
     struct vt_snap snap;
     struct vt_json_maker m;
     struct shortage lack;
+    char message[256], sender[91];
+    const char *text;
     int has_lack;
 
     if (s->code == VT_TX_REQUEST_TOO_EARLY) {
@@ -340,9 +344,17 @@ static void tell_refused(struct vt_submission *s)
     }
     vt_api_snap(s->hop.chain, &snap);
     has_lack = find_shortage(s, snap.state, &lack);
+    text = has_lack || s->text[0] == '\0' ? vt_tx_code_text(s->code) : s->text;
+    /* A key that should act for another account may have signed for its own. */
+    if (has_lack && s->code == VT_TX_NO_FEE_FUNDS &&
+        vt_address_format("vt", &lack.sender, sender) == VT_OK) {
+        (void)snprintf(message, sizeof message, "%s; the sender is %s",
+                       vt_tx_code_text(s->code), sender);
+        text = message;
+    }
     vt_call_begin_fail(
         call, &m, s->code == VT_TX_POOL_FULL ? VT_RPC_BUSY : VT_RPC_REFUSED,
-        has_lack || s->text[0] == '\0' ? vt_tx_code_text(s->code) : s->text);
+        text);
     vt_json_put_text(&m, "code", vt_tx_code_name(s->code));
     vt_json_put_text(&m, "text",
                      s->text[0] == '\0' ? vt_tx_code_text(s->code) : s->text);

@@ -67,9 +67,9 @@ void vt_cli_key_advice(struct vt_cli *cli, const char *from, const char *to,
         (void)snprintf(out, VT_KEY_ADVICE_SIZE,
                        ". Its original key, which may be lost or stolen, still "
                        "rules on %.40s. To replace it, %sthe owner runs "
-                       "`vtchain account rotate --chain %.40s`; the old key "
-                       "signs that, and the account needs that chain's gas for "
-                       "any fee",
+                       "`vtchain account rotate --chain %.40s --key ORIGINAL "
+                       "--to NEW`; the old key signs that, and the account "
+                       "needs that chain's gas for any fee",
                        to, upgrade, to);
     } else if (vt_json_text_or(status, "parent", "")[0] == '\0') {
         /* A key on a subchain is no reason to doubt the one elsewhere. */

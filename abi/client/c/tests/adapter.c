@@ -391,7 +391,7 @@ static json_t *op_submit_many(json_t *r, vtc_error *e)
     (json_is_true(json_object_get(r, "other_key"))
          ? vtc_submit_many_unchecked
          : vtc_submit_many)(client, raws, count, results, e);
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count && e->kind == VTC_OK; i++) {
         VTC_AUTO(vtc_tx) tx = vtc_tx_restore(client, raws[i], e);
 
         json_array_append_new(replies, reply(NULL, &results[i], tx));

@@ -143,16 +143,19 @@ public sealed partial class ChainClient
     /// <see cref="SubmitAsync"/>. Nothing more is sent after one that is no rejection, or after a
     /// cancellation.
     /// </returns>
+    /// <exception cref="RejectedException">
+    /// One recipient has a replaced key. None was sent, because the others would wait behind a gap.
+    /// </exception>
     public async Task<IReadOnlyList<VTChainException?>> SubmitManyAsync(
         IEnumerable<SignedTransaction> transactions, CancellationToken cancellationToken = default)
     {
         List<SignedTransaction> given = [.. transactions];
         if (_parent is "" || given.Count == 0)
             return await SubmitManyUncheckedAsync(given, cancellationToken).ConfigureAwait(false);
-        VTChainException?[] refusals;
+        RejectedException? refusal;
         try
         {
-            refusals = await _transport.SubmitAsync(node => FindRefusalsAsync(node, given, cancellationToken),
+            refusal = await _transport.SubmitAsync(node => FindRefusalAsync(node, given, cancellationToken),
                 cancellationToken).ConfigureAwait(false);
         }
         catch (Exception error) when (error is VTChainException or OperationCanceledException)
@@ -160,9 +163,9 @@ public sealed partial class ChainClient
             var failure = error as VTChainException ?? new UnavailableException(error.Message, error);
             return [.. Enumerable.Repeat(failure, given.Count)];
         }
-        var results = new Queue<VTChainException?>(await SubmitManyUncheckedAsync(
-            given.Where((_, index) => refusals[index] is null), cancellationToken).ConfigureAwait(false));
-        return [.. refusals.Select(refusal => refusal ?? results.Dequeue())];
+        return refusal is null
+            ? await SubmitManyUncheckedAsync(given, cancellationToken).ConfigureAwait(false)
+            : throw refusal;
     }
 
     /// <summary>As <see cref="SubmitManyAsync"/>, with the effect of <see cref="SendOptions.OtherKey"/>.</summary>
@@ -422,10 +425,9 @@ public sealed partial class ChainClient
             throw refusal;
     }
 
-    private async Task<VTChainException?[]> FindRefusalsAsync(Connection node,
+    private async Task<RejectedException?> FindRefusalAsync(Connection node,
         List<SignedTransaction> transactions, CancellationToken cancellationToken)
     {
-        var refusals = new VTChainException?[transactions.Count];
         try
         {
             _parent ??= (await node.ChainStatusAsync(cancellationToken).ConfigureAwait(false)).Parent ?? "";
@@ -433,14 +435,17 @@ public sealed partial class ChainClient
         // The client may have only the right to submit.
         catch (VTChainException error) when (error is AccessException or RpcException)
         {
-            return refusals;
+            return null;
         }
         if (_parent is not { Length: > 0 } parent)
-            return refusals;
+            return null;
         var check = new KeyCheck(node, parent, cancellationToken);
-        for (var i = 0; i < refusals.Length; i++)
-            refusals[i] = await check.RefusalAsync(transactions[i]).ConfigureAwait(false);
-        return refusals;
+        for (var i = 0; i < transactions.Count; i++)
+        {
+            if (await check.RefusalAsync(transactions[i]).ConfigureAwait(false) is { } refusal)
+                return new($"transaction {i + 1} of {transactions.Count}: {refusal.Message}", refusal.Code, null);
+        }
+        return null;
     }
 
     private async Task<Chain> AskChainForExpiryAsync(Connection node, CancellationToken cancellationToken)

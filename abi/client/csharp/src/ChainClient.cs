@@ -43,7 +43,7 @@ public sealed partial class ChainClient : IDisposable
     public async Task<BigDecimal> GetBalanceAsync(string address, string asset = TokenAsset,
         CancellationToken cancellationToken = default)
     {
-        var balance = await Rpc.BalanceGetAsync(address, asset,
+        var balance = await Rpc.BalanceGetAsync(address, AssetParameter(asset),
             cancellationToken: cancellationToken).ConfigureAwait(false);
         return BigDecimal.Parse(balance.Amount);
     }
@@ -54,7 +54,7 @@ public sealed partial class ChainClient : IDisposable
     {
         if (!_assets.TryGetValue(asset, out var found))
         {
-            _assets[asset] = found = await Rpc.AssetGetAsync(asset,
+            _assets[asset] = found = await Rpc.AssetGetAsync(AssetParameter(asset),
                 cancellationToken: cancellationToken).ConfigureAwait(false);
         }
         return (found.Id, amount.ToUnits((byte)found.Decimals));
@@ -68,7 +68,7 @@ public sealed partial class ChainClient : IDisposable
         return new() { To = to, Asset = id, Amount = units, Memo = memo };
     }
 
-    /// <summary>Pays whole units of an asset, given by its id or as a native symbol.</summary>
+    /// <summary>Pays whole units of an asset, given by its id, as ISSUER/SYMBOL or as a native symbol.</summary>
     /// <inheritdoc cref="SendAsync(ISigner, Payload, SendOptions?, CancellationToken)" path="/exception"/>
     public async Task<Outcome> TransferAsync(ISigner signer, string to, BigDecimal amount,
         string asset = TokenAsset, string memo = "", SendOptions? options = null,
@@ -128,4 +128,13 @@ public sealed partial class ChainClient : IDisposable
 
     /// <summary>Closes the connections.</summary>
     public void Dispose() => _transport.Dispose();
+
+    // Turns ISSUER/SYMBOL into the id, because a node knows only native symbols.
+    internal static string AssetParameter(string asset) => asset?.Split('/', 2) switch
+    {
+        [_, ""] => throw new InputException($"'{asset}' lacks a symbol; give ISSUER/SYMBOL"),
+        [var issuer, var symbol] =>
+            Wire.Hex(Wire.TaggedHash("VTC/asset/1", [.. Addresses.Parse(issuer), .. Wire.Utf8(symbol)])),
+        _ => asset!,
+    };
 }

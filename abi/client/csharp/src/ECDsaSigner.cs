@@ -6,7 +6,7 @@ namespace VTChain.Client;
 
 /// <summary>
 /// Signs with a P-256 key behind <see cref="ECDsa"/>, such as one in a PKCS#11 token. Threads may share it.
-/// The key stays the caller's, and its failures are a <see cref="CryptographicException"/>.
+/// The key stays the caller's, and its failures are an <see cref="InputException"/>.
 /// </summary>
 public sealed class ECDsaSigner : ISigner
 {
@@ -21,7 +21,7 @@ public sealed class ECDsaSigner : ISigner
     /// <exception cref="InputException">They are not, or the key is on another curve.</exception>
     public ECDsaSigner(ECDsa key)
     {
-        var parameters = key.ExportParameters(includePrivateParameters: false);
+        var parameters = Ask(() => key.ExportParameters(includePrivateParameters: false));
         if (parameters.Curve.Oid?.Value != ECCurve.NamedCurves.nistP256.Oid.Value)
             throw new InputException("the key is not a P-256 key");
         // Nobody can find a transaction with this id.
@@ -70,11 +70,24 @@ public sealed class ECDsaSigner : ISigner
     {
         byte[] signature;
         lock (key)
-            signature = key.SignHash(digest.ToArray());
+            signature = Ask(() => key.SignHash(digest.ToArray()));
         // A chain accepts only the lower of the two values of s.
         var s = Number(signature.AsSpan(Size));
         var low = BigInteger.Min(s, Order - s).ToByteArray(isUnsigned: true, isBigEndian: true);
         return [.. signature[..Size], .. new byte[Size - low.Length], .. low];
+    }
+
+    private static T Ask<T>(Func<T> work)
+    {
+        try
+        {
+            return work();
+        }
+        catch (CryptographicException error)
+        {
+            throw new InputException(
+                $"nothing was sent, because the key failed: {error.Message}; check the token's session", error);
+        }
     }
 
     private static BigInteger Number(ReadOnlySpan<byte> digits) => new(digits, isUnsigned: true, isBigEndian: true);

@@ -63,7 +63,12 @@ public class ExecutionException(string message, string code, ApiReceipt? receipt
         ApiReceipt? receipt = null)
     {
         if (run?.Error is { } error)
+        {
+            // The error of an action has only its number, and the code's text has the cause.
+            if (error.Name == "ActionFailed" && code != "run_reverted")
+                error = new() { Name = error.Name, Message = $"{error.Message}: {text}", Location = error.Location };
             throw new ContractException(error, code, receipt);
+        }
         if (code != "done")
             throw new ExecutionException(text, code, receipt);
     }

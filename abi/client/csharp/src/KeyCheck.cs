@@ -23,8 +23,8 @@ internal sealed class KeyCheck(Connection node, string parent, CancellationToken
             var chain = node.Options.Chain;
             return new($"nothing was sent, because {to} has replaced its key on {parent}, but its original " +
                 $"key, which may be lost or stolen, still rules on {chain}; have its owner run `vtchain " +
-                $"account rotate --chain {chain}`, or use OtherKey or SubmitManyUncheckedAsync if you trust " +
-                "that key", "other_key", null);
+                $"account rotate --chain {chain} --key ORIGINAL --to NEW`, or use OtherKey or " +
+                "SubmitManyUncheckedAsync if you trust that key", "other_key", null);
         }
         return null;
     }

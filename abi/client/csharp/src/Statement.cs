@@ -4,7 +4,7 @@ namespace VTChain.Client;
 /// <summary>Selects the entries of a statement.</summary>
 public sealed record StatementOptions
 {
-    /// <summary>An id or a native symbol; by default the chain's token.</summary>
+    /// <summary>An id, ISSUER/SYMBOL or a native symbol; by default the chain's token.</summary>
     public string? Asset { get; init; }
 
     /// <summary>The start of the period.</summary>
@@ -33,7 +33,8 @@ public sealed class Statement : IAsyncEnumerable<ApiAccountStatementResultEntrie
     {
         public Task<ApiAccountStatementResult> AskAsync(Connection node, string? page, bool isEnd,
             CancellationToken cancellationToken) =>
-            node.AccountStatementAsync(Address, Options.Asset, Options.From?.ToUnixTimeMilliseconds(),
+            node.AccountStatementAsync(Address, Options.Asset is { } asset ? ChainClient.AssetParameter(asset) : null,
+                Options.From?.ToUnixTimeMilliseconds(),
                 Options.To?.ToUnixTimeMilliseconds(), isEnd, page, isEnd ? 1 : Options.PageSize, cancellationToken);
     }
 

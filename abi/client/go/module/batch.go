@@ -20,28 +20,18 @@ const (
 // SubmitMany submits transactions that no node has seen yet, in binary batches. It
 // returns, in their order, nil for each that a node has received, and otherwise the error
 // of [Client.Submit]. Nothing more is sent after an error other than a [*RejectedError].
+// If one recipient has a replaced key, it sends none, because the others would wait behind
+// a gap. Every result is then the same rejection, with the code "other_key".
 func (c *Client) SubmitMany(ctx context.Context, txs []SignedTransaction) []error {
-	if parent := c.parent.Load(); len(txs) == 0 || parent != nil && *parent == "" {
-		return c.SubmitManyUnchecked(ctx, txs)
-	}
-	results := make([]error, len(txs))
-	err := c.failover.retry(ctx, c.timeout, forSubmission, func(n *node) error {
-		return c.findRefusals(ctx, n, txs, results)
-	})
-	if err != nil {
-		return slices.Repeat([]error{err}, len(txs))
-	}
-	var passed []SignedTransaction
-	var places []int
-	for i, tx := range txs {
-		if results[i] == nil {
-			passed, places = append(passed, tx), append(places, i)
+	if parent := c.parent.Load(); len(txs) > 0 && (parent == nil || *parent != "") {
+		err := c.failover.retry(ctx, c.timeout, forSubmission, func(n *node) error {
+			return c.checkBatch(ctx, n, txs)
+		})
+		if err != nil {
+			return slices.Repeat([]error{err}, len(txs))
 		}
 	}
-	for i, err := range c.SubmitManyUnchecked(ctx, passed) {
-		results[places[i]] = err
-	}
-	return results
+	return c.SubmitManyUnchecked(ctx, txs)
 }
 
 // SubmitManyUnchecked is [Client.SubmitMany] with the effect of [AllowOtherKey].

@@ -14,11 +14,13 @@ import (
 	"math/big"
 	"net/http"
 	"reflect"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"vtchain/client/api"
+	"vtchain/client/internal/wire"
 	"vtchain/client/records"
 )
 
@@ -136,13 +138,26 @@ func (c *Client) Call(ctx context.Context, method string, params, result any) er
 	})
 }
 
-// assetOrToken replaces the empty name by the id of the chain's token.
-func assetOrToken(asset string) string { return cmp.Or(asset, Hash{}.String()) }
+// assetParameter turns "" and ISSUER/SYMBOL into ids, because a node knows only native symbols.
+func assetParameter(asset string) (string, error) {
+	name, symbol, isIssued := strings.Cut(asset, "/")
+	if !isIssued {
+		return cmp.Or(asset, Hash{}.String()), nil
+	}
+	issuer, err := records.ParseAddress(name)
+	if err != nil || symbol == "" {
+		return "", badInput("%q is not an asset; give ISSUER/SYMBOL with the issuer's address", asset)
+	}
+	return Hash(wire.TaggedHash("VTC/asset/1", issuer[:], []byte(symbol))).String(), nil
+}
 
-// Balance returns a balance in whole units. The asset is an id, the symbol of a native
-// asset, or "" for the chain's token.
+// Balance returns a balance in whole units. The asset is as in a [Payment].
 func (c *Client) Balance(ctx context.Context, address Address, asset string) (string, error) {
-	found, err := c.RPC.BalanceGet(ctx, api.BalanceGetParams{Address: address, Asset: assetOrToken(asset)})
+	name, err := assetParameter(asset)
+	if err != nil {
+		return "", err
+	}
+	found, err := c.RPC.BalanceGet(ctx, api.BalanceGetParams{Address: address, Asset: name})
 	return found.Amount, err
 }
 
@@ -150,7 +165,11 @@ func (c *Client) Balance(ctx context.Context, address Address, asset string) (st
 func (c *Client) Units(ctx context.Context, amount, asset string) (*big.Int, Hash, error) {
 	known, ok := c.assets.Load(asset)
 	if !ok {
-		found, err := c.RPC.AssetGet(ctx, api.AssetGetParams{Asset: assetOrToken(asset)})
+		name, err := assetParameter(asset)
+		if err != nil {
+			return nil, Hash{}, err
+		}
+		found, err := c.RPC.AssetGet(ctx, api.AssetGetParams{Asset: name})
 		if err != nil {
 			return nil, Hash{}, err
 		}

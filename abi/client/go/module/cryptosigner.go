@@ -44,7 +44,7 @@ func NewCryptoSigner(key crypto.Signer) (*CryptoSigner, error) {
 	}
 	signature, err := signer.Sign(probe)
 	if err != nil {
-		return nil, badInput("the key did not sign: %w", err)
+		return nil, err
 	}
 	if !verifies(signature) {
 		return nil, badInput("the private and the public key are not a pair, so nobody could sign for " +
@@ -62,8 +62,16 @@ func (c *CryptoSigner) PublicKey() []byte { return slices.Clone(c.public) }
 // Address returns the key's account.
 func (c *CryptoSigner) Address() Address { return AddressOf(c.scheme, c.public) }
 
-// Sign implements [Signer].
+// Sign implements [Signer]. A failure of the key is an [*InputError] that wraps it.
 func (c *CryptoSigner) Sign(id Hash) ([]byte, error) {
+	signature, err := c.sign(id)
+	if err != nil {
+		return nil, badInput("nothing was sent, because the key did not sign: %w; check the token's session", err)
+	}
+	return signature, nil
+}
+
+func (c *CryptoSigner) sign(id Hash) ([]byte, error) {
 	if c.scheme == Ed25519 {
 		return c.key.Sign(rand.Reader, id[:], crypto.Hash(0))
 	}

@@ -116,6 +116,10 @@ func (e *ProofError) Error() string { return e.Reason }
 func failureOf(code, text string, run *api.Run, receipt *api.Receipt) error {
 	if run != nil && run.Error != nil {
 		message := run.Error.Name + ": " + run.Error.Message
+		// The error of an action has only its number, and the code's text has the cause.
+		if run.Error.Name == "ActionFailed" && code != "run_reverted" {
+			message += ": " + text
+		}
 		return &ContractError{ExecutionError{code, message, receipt}, run.Error.Name, run.Error.Location}
 	}
 	if code != "done" {

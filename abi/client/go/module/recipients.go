@@ -73,8 +73,9 @@ func (k *keyCheck) refuse(ctx context.Context, sender, to Address, request *Requ
 	}
 	return &RejectedError{Code: "other_key", Message: fmt.Sprintf(
 		"nothing was sent, because %[1]v has replaced its key on %[2]s, but its original key, which may be "+
-			"lost or stolen, still rules on %[3]s; have its owner run `vtchain account rotate --chain %[3]s`, "+
-			"or use AllowOtherKey or SubmitManyUnchecked if you trust that key", to, k.parent.chain, k.here.chain)}
+			"lost or stolen, still rules on %[3]s; have its owner run `vtchain account rotate --chain %[3]s "+
+			"--key ORIGINAL --to NEW`, or use AllowOtherKey or SubmitManyUnchecked if you trust that key",
+		to, k.parent.chain, k.here.chain)}
 }
 
 // checkSigned passes what the node has already, because a rejection would invite a second payment.
@@ -92,8 +93,8 @@ func (k *keyCheck) checkSigned(ctx context.Context, signed SignedTransaction) er
 	return refusal
 }
 
-// findRefusals sets the result of each transaction to its refusal, or to nil.
-func (c *Client) findRefusals(ctx context.Context, n *node, txs []SignedTransaction, results []error) error {
+// checkBatch returns the first refusal, the failure of a request, or nil.
+func (c *Client) checkBatch(ctx context.Context, n *node, txs []SignedTransaction) error {
 	if c.parent.Load() == nil {
 		status, err := n.rpc().ChainStatus(ctx)
 		if as[AccessError](err) != nil || as[RPCError](err) != nil {
@@ -110,8 +111,11 @@ func (c *Client) findRefusals(ctx context.Context, n *node, txs []SignedTransact
 	}
 	keys := newKeyCheck(n, parent)
 	for i, tx := range txs {
-		if results[i] = keys.checkSigned(ctx, tx); results[i] != nil && as[RejectedError](results[i]) == nil {
-			return results[i]
+		if err := keys.checkSigned(ctx, tx); err != nil {
+			if refusal := as[RejectedError](err); refusal != nil {
+				refusal.Message = fmt.Sprintf("transaction %d of %d: %s", i+1, len(txs), refusal.Message)
+			}
+			return err
 		}
 	}
 	return nil

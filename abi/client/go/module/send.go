@@ -32,7 +32,7 @@ type Payment struct {
 	To Address
 	// Amount is a decimal number, such as "12.5".
 	Amount string
-	// Asset is an id, the symbol of a native asset, or "" for the chain's token.
+	// Asset is an id, ISSUER/SYMBOL, the symbol of a native asset, or "" for the chain's token.
 	Asset string
 	Memo  string
 }

@@ -36,6 +36,12 @@ type Statement struct {
 // oldest first, and no later ones. It stops at the first error of visit. One of the client's
 // nodes must be a coordinator.
 func (c *Client) Statement(ctx context.Context, address Address, query StatementQuery, visit func(StatementEntry) error) (*Statement, error) {
+	if query.Asset != "" {
+		var err error
+		if query.Asset, err = assetParameter(query.Asset); err != nil {
+			return nil, err
+		}
+	}
 	params := api.AccountStatementParams{
 		Address: address, Asset: query.Asset, Count: cmp.Or(query.PageSize, statementPageMax),
 		FromMs: unixMs(query.From), ToMs: unixMs(query.To),

@@ -44,4 +44,17 @@ public final class Amounts {
         BigDecimal amount = new BigDecimal(units, decimals).stripTrailingZeros();
         return amount.setScale(Math.max(amount.scale(), 0));
     }
+
+    /** Turns ISSUER/SYMBOL into the id, because a node knows only native symbols. */
+    static String assetParameter(String asset) {
+        int slash = asset == null ? -1 : asset.indexOf('/');
+        if (slash < 0) {
+            return asset;
+        }
+        if (slash == asset.length() - 1) {
+            throw new InputException("'" + asset + "' lacks a symbol; give ISSUER/SYMBOL");
+        }
+        return Hashes.tagged("VTC/asset/1", Addresses.parse(asset.substring(0, slash)),
+                Bytes.fromText(asset.substring(slash + 1))).toString();
+    }
 }

@@ -55,9 +55,9 @@ public final class Client implements AutoCloseable {
         return balance(address, Amounts.TOKEN);
     }
 
-    /** Returns a balance in whole units. The asset is an id or a native symbol. */
+    /** Returns a balance in whole units. The asset is an id, ISSUER/SYMBOL or a native symbol. */
     public BigDecimal balance(String address, String asset) {
-        return rpc.balanceGet(address, asset).send().amount();
+        return rpc.balanceGet(address, Amounts.assetParameter(asset)).send().amount();
     }
 
     /** Pays whole units of the chain's token, such as "12.5", and waits for finality. */
@@ -66,7 +66,8 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Describes a payment in whole units for {@link #send}. The asset is an id or a native symbol.
+     * Describes a payment in whole units for {@link #send}. The asset is an id, ISSUER/SYMBOL or a
+     * native symbol.
      */
     public Ledger.TxTransfer payment(String to, BigDecimal amount, String asset, String memo) {
         return new Ledger.TxTransfer(to, asset(asset).id(), units(amount, asset), memo);
@@ -109,7 +110,8 @@ public final class Client implements AutoCloseable {
     /**
      * Submits transactions that no node has seen yet, in binary batches. Returns, in their order,
      * nothing for each that a node has received, and otherwise the exception of {@link #submit}.
-     * Nothing more is sent after one that is no {@link RejectedException}.
+     * Nothing more is sent after one that is no {@link RejectedException}. If one recipient has a
+     * replaced key, it throws one and sends none, because the others would wait behind a gap.
      */
     public List<Optional<VTChainException>> submitMany(List<SignedTransaction> transactions) {
         return sender.submitMany(transactions);
@@ -146,7 +148,7 @@ public final class Client implements AutoCloseable {
                 return Objects.requireNonNullElse(found.skippedRows(), 0L);
             }
             if (migration.error() != null) {
-                throw new ContractException(migration.error(), "migrating", null);
+                throw new ContractException(migration.error(), "", "migrating", null);
             }
             if (migration.rows() != rows) {
                 rows = migration.rows();
@@ -204,7 +206,7 @@ public final class Client implements AutoCloseable {
     /** An asset's id and decimals never change. */
     Api.AssetGetResult asset(String name) {
         if (!assets.containsKey(name)) {
-            assets.put(name, rpc.assetGet(name).send());
+            assets.put(name, rpc.assetGet(Amounts.assetParameter(name)).send());
         }
         return assets.get(name);
     }

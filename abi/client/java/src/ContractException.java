@@ -8,8 +8,8 @@ public final class ContractException extends ExecutionException {
     private final String reason;
     private final String location;
 
-    ContractException(Api.ContractError error, String code, Api.Receipt receipt) {
-        super(error.name() + ": " + error.message(), code, receipt);
+    ContractException(Api.ContractError error, String more, String code, Api.Receipt receipt) {
+        super(error.name() + ": " + error.message() + more, code, receipt);
         this.reason = error.name();
         this.location = error.location();
     }

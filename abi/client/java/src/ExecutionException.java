@@ -19,7 +19,10 @@ public sealed class ExecutionException extends VTChainException permits Contract
     /** Throws the failure that a receipt's code and a run describe. The last two may be null. */
     static void check(String code, String text, Api.Run run, Api.Receipt receipt) {
         if (run != null && run.error() != null) {
-            throw new ContractException(run.error(), code, receipt);
+            // The error of an action has only its number, and the code's text has the cause.
+            boolean isAction =
+                    "ActionFailed".equals(run.error().name()) && !"run_reverted".equals(code);
+            throw new ContractException(run.error(), isAction ? ": " + text : "", code, receipt);
         }
         if (!"done".equals(code)) {
             throw new ExecutionException(text, code, receipt);

@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.Provider;
+import java.security.ProviderException;
 import java.security.Signature;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
@@ -78,8 +79,10 @@ public final class JcaSigner implements Signer {
             engine.initSign(key);
             engine.update(digest.data);
             return new Bytes(engine.sign());
-        } catch (GeneralSecurityException error) {
-            throw new InputException(provider.getName() + " did not sign: " + error.getMessage());
+        } catch (GeneralSecurityException | ProviderException error) {
+            throw new InputException("nothing was sent, because " + provider.getName()
+                    + " did not sign: " + error.getMessage() + "; check the token's session",
+                    error);
         }
     }
 }

@@ -29,9 +29,9 @@ final class KeyCheck {
                 .map(to -> new RejectedException("nothing was sent, because " + to
                         + " has replaced its key on " + parent + ", but its original key, which"
                         + " may be lost or stolen, still rules on " + node.chain() + "; have its"
-                        + " owner run `vtchain account rotate --chain " + node.chain() + "`, or use"
-                        + " withOtherKey or submitManyUnchecked if you trust that key",
-                        "other_key", null));
+                        + " owner run `vtchain account rotate --chain " + node.chain() + " --key"
+                        + " ORIGINAL --to NEW`, or use withOtherKey or submitManyUnchecked if you"
+                        + " trust that key", "other_key", null));
     }
 
     /** To reject what the node has already would invite a second payment. */

@@ -2,7 +2,6 @@
 package vtchain.client;
 
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -135,29 +134,21 @@ final class Sender {
     }
 
     List<Optional<VTChainException>> submitMany(List<SignedTransaction> transactions) {
-        if ("".equals(parent) || transactions.isEmpty()) {
-            return Batch.deliver(transport, transactions);
-        }
-        List<Optional<VTChainException>> refusals;
-        try {
-            refusals = transport.submit(null, node -> refusals(node, transactions));
-        } catch (VTChainException error) {
-            return Collections.nCopies(transactions.size(), Optional.of(error));
-        }
-        var passed = new ArrayList<SignedTransaction>();
-        var verdicts = refusals.iterator();
-        for (SignedTransaction transaction : transactions) {
-            if (verdicts.next().isEmpty()) {
-                passed.add(transaction);
+        if (!"".equals(parent) && !transactions.isEmpty()) {
+            Optional<VTChainException> refusal;
+            try {
+                refusal = transport.submit(null, node -> refusal(node, transactions));
+            } catch (VTChainException error) {
+                return Collections.nCopies(transactions.size(), Optional.of(error));
+            }
+            if (refusal.isPresent()) {
+                throw refusal.get();
             }
         }
-        var delivered = Batch.deliver(transport, passed).iterator();
-        var results = new ArrayList<>(refusals);
-        results.replaceAll(refusal -> refusal.or(delivered::next));
-        return results;
+        return Batch.deliver(transport, transactions);
     }
 
-    private List<Optional<VTChainException>> refusals(
+    private Optional<VTChainException> refusal(
             Connection node, List<SignedTransaction> transactions) {
         try {
             if (parent == null) {
@@ -167,9 +158,20 @@ final class Sender {
             // The client may have only the right to submit.
         }
         if (parent == null || parent.isEmpty()) {
-            return Collections.nCopies(transactions.size(), Optional.empty());
+            return Optional.empty();
         }
-        return transactions.stream().map(new KeyCheck(node, parent)::refusal).toList();
+        var check = new KeyCheck(node, parent);
+        int number = 0;
+        for (SignedTransaction transaction : transactions) {
+            number++;
+            Optional<VTChainException> refusal = check.refusal(transaction);
+            if (refusal.isPresent()) {
+                return Optional.of(new RejectedException("transaction " + number + " of "
+                        + transactions.size() + ": " + refusal.get().getMessage(),
+                        "other_key", null));
+            }
+        }
+        return Optional.empty();
     }
 
     private Outcome sendWithRequestId(Signer signer, Draft draft, Chain first) {

@@ -30,7 +30,7 @@ public final class Statement implements Iterable<Api.AccountStatementResultEntri
     static Statement open(Transport transport, String address, StatementOptions options) {
         return transport.run(null, node -> new Statement(transport, asked -> {
             var request = asked.rpc().accountStatement(address)
-                    .asset(options.asset()).count(options.pageSize());
+                    .asset(Amounts.assetParameter(options.asset())).count(options.pageSize());
             if (options.from() != null) {
                 request.fromMs(options.from().toEpochMilli());
             }

@@ -6,7 +6,7 @@ import java.time.Instant;
 /**
  * Selects the entries of a statement: {@code StatementOptions.DEFAULT.withAsset(gold)}.
  *
- * @param asset An id or a native symbol, or null for the chain's token.
+ * @param asset An id, ISSUER/SYMBOL or a native symbol, or null for the chain's token.
  * @param from The start of the period, or null.
  * @param to The first moment after it, or null.
  * @param pageSize How many entries one request fetches, from 1 to 1000.

@@ -13,6 +13,7 @@ from datetime import datetime, timedelta, timezone
 from decimal import Decimal
 from types import SimpleNamespace
 
+import PyKCS11  # type: ignore[import]
 import vtchain_client as vt
 from vtchain_client.pkcs11 import Pkcs11Signer
 
@@ -143,6 +144,18 @@ def a_token_needs_a_whole_point() -> None:
     assert "not a pair" in open_token(p256, b"\x04" + bytes(64))
 
 
+def a_failure_of_the_token_is_an_input_error() -> None:
+    def fail(*_: object) -> None:
+        raise PyKCS11.PyKCS11Error(PyKCS11.CKR_USER_NOT_LOGGED_IN)
+
+    try:
+        Pkcs11Signer(SimpleNamespace(findObjects=fail), "k")
+    except vt.InputError as error:
+        assert "nothing was sent" in str(error) and "NOT_LOGGED_IN" in str(error)
+    else:
+        raise AssertionError("the failure was not reported")
+
+
 async def main() -> None:
     await a_cancelled_payment_is_settled_later(vt.AsyncClient(client))
     await contracts_and_events_are_awaited(vt.AsyncClient(client))
@@ -154,3 +167,4 @@ a_statement_covers_its_period()
 damaged_multisig_files_are_input_errors()
 a_wrapped_signer_keeps_its_account()
 a_token_needs_a_whole_point()
+a_failure_of_the_token_is_an_input_error()

@@ -70,6 +70,12 @@ def _expiry_ms(options: "SendOptions") -> int:
     return math.ceil(seconds * 1000)
 
 
+def _check_switch(name: str, value: object) -> None:
+    """A text such as "false" would count as true, and turn a protection off."""
+    if not isinstance(value, bool):
+        raise InputError(f"`{name}` must be True or False, not {value!r}")
+
+
 @dataclass(frozen=True, kw_only=True)
 class SendOptions:
     wait: Finality = "final"
@@ -102,6 +108,7 @@ class SendOptions:
 
     def __post_init__(self) -> None:
         _expiry_ms(self)
+        _check_switch("other_key", self.other_key)
         if self.request_expiry is not None and (self.ordered or self.valid_for):
             raise InputError("`ordered` and `valid_for` use a nonce, so leave out "
                              "`request_expiry`; `valid_for` limits the blocks")
@@ -143,6 +150,7 @@ class Client:
         """
         if isinstance(nodes, str) or not nodes:
             raise InputError("give the addresses of one or more nodes as a list")
+        _check_switch("allow_stale", allow_stale)
         endpoints = [Endpoint(n, token) if isinstance(n, str) else n for n in nodes]
         self._transport = Transport(
             [Connection(e, chain, request_timeout, tls) for e in endpoints], timeout,
@@ -248,29 +256,37 @@ class Client:
 
         Returns, in their order, None for each that a node has received, and otherwise
         the error of `submit`. Nothing more is sent after one that is no rejection.
-        `other_key` is that of `SendOptions`.
+        Unless you give `other_key`, one recipient with a replaced key makes it raise a
+        RejectedError and send none, because the others would wait behind a gap.
         """
+        _check_switch("other_key", other_key)
         given = list(transactions)
-        if other_key or self._parent == "" or not given:
-            return deliver_many(self._transport, given, timeout)
-        try:
-            refusals = self._transport.run(partial(self._refusals, transactions=given),
-                                           timeout, may_skip_check=True)
-        except VTChainError as error:
-            return [error] * len(given)
-        passed = (one for one, refusal in zip(given, refusals) if refusal is None)
-        results = iter(deliver_many(self._transport, passed, timeout))
-        return [refusal or next(results) for refusal in refusals]
+        if not other_key and self._parent != "" and given:
+            try:
+                refusal = self._transport.run(
+                    partial(self._refusal, transactions=given), timeout,
+                    may_skip_check=True)
+            except VTChainError as error:
+                return [error] * len(given)
+            if refusal:
+                raise refusal
+        return deliver_many(self._transport, given, timeout)
 
-    def _refusals(self, node: Connection, transactions: list[SignedTransaction]
-                  ) -> list[RejectedError | None]:
+    def _refusal(self, node: Connection,
+                 transactions: list[SignedTransaction]) -> RejectedError | None:
         if self._parent is None:
             # The client may have only the right to submit.
             with suppress(AccessError, RpcError):
                 self._parent = node.rpc.chain_status().get("parent", "")
         if not self._parent:
-            return [None] * len(transactions)
-        return [*map(KeyCheck(node, self._parent).refusal_of_signed, transactions)]
+            return None
+        check = KeyCheck(node, self._parent)
+        for number, transaction in enumerate(transactions, 1):
+            if refusal := check.refusal_of_signed(transaction):
+                return RejectedError(
+                    f"transaction {number} of {len(transactions)}: {refusal}",
+                    refusal.code, None)
+        return None
 
     def wait(self, transaction: SignedTransaction, stage: Finality = "final",
              timeout: float | None = None) -> Outcome:
@@ -307,7 +323,7 @@ class Client:
         if not receipt:
             raise OutcomeUnknownError(transaction, "the node gave no receipt")
         if run and "error" in run:
-            raise ContractError(run["error"], receipt["code"], receipt)
+            raise ContractError(run["error"], receipt["code"], receipt, receipt["text"])
         if receipt["code"] != "done":
             raise ExecutionError(receipt["text"], receipt["code"], receipt)
         return Outcome(result["id"], int(result["height"]), int(result["index"]),

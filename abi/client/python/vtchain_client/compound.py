@@ -26,7 +26,7 @@ def compound(actions: Sequence[Payload], sponsor: str | None) -> TxCompound:
 def gas_estimate(trial: ApiContractSimulateResult | ApiTxSimulateResult) -> int:
     """Returns the gas limit that a simulation suggests, or raises its failure."""
     if "run" in trial and "error" in trial["run"]:
-        raise ContractError(trial["run"]["error"], trial["code"])
+        raise ContractError(trial["run"]["error"], trial["code"], text=trial["text"])
     if trial["code"] != "done":
         raise ExecutionError(trial["text"], trial["code"])
     return int(trial["gas_estimate"])

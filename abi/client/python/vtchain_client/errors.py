@@ -66,8 +66,12 @@ class ContractError(ExecutionError):
     """A contract failed. `reason` is the error's name."""
 
     def __init__(self, error: ApiContractError, code: str,
-                 receipt: ApiReceipt | None = None) -> None:
-        super().__init__(f"{error['name']}: {error['message']}", code, receipt)
+                 receipt: ApiReceipt | None = None, text: str = "") -> None:
+        message = f"{error['name']}: {error['message']}"
+        # The error of an action has only its number, and the code's text has the cause.
+        if text and error["name"] == "ActionFailed" and code != "run_reverted":
+            message += f": {text}"
+        super().__init__(message, code, receipt)
         self.reason, self.location = error["name"], error["location"]
 
 

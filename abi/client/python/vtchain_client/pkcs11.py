@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Signs with a key in a PKCS#11 token. Only this module needs the package PyKCS11."""
 import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any, Literal
 
 import PyKCS11  # type: ignore[import]
@@ -24,6 +26,17 @@ _CURVES: dict[bytes, Literal["p256", "ed25519"]] = {
 _lock = threading.Lock()
 
 
+@contextmanager
+def _using_token(label: str) -> Iterator[None]:
+    try:
+        with _lock:
+            yield
+    except PyKCS11.PyKCS11Error as error:
+        raise InputError(
+            f"nothing was sent, because the token failed with the key {label!r}: "
+            f"{error}; check the session, log in and make a new signer") from error
+
+
 def _find(session: Any, kind: int, name: str, label: str) -> Any:
     found = session.findObjects([(PyKCS11.CKA_CLASS, kind), (PyKCS11.CKA_LABEL, label)])
     if len(found) != 1:
@@ -35,13 +48,13 @@ def _find(session: Any, kind: int, name: str, label: str) -> Any:
 class Pkcs11Signer:
     """The P-256 or Ed25519 key pair with this label. Threads may share it.
 
-    The session must be logged in, and stays the caller's. Errors of the token are
-    those of PyKCS11. The constructor signs once, to prove that the keys are a pair.
+    The session must be logged in, and stays the caller's. A failure of the token is
+    an InputError. The constructor signs once, to prove that the keys are a pair.
     """
 
     def __init__(self, session: Any, label: str) -> None:
-        self._session = session
-        with _lock:
+        self._session, self._label = session, label
+        with _using_token(label):
             self._key = _find(session, PyKCS11.CKO_PRIVATE_KEY, "private", label)
             curve, point = (bytes(value or b"") for value in session.getAttributeValue(
                 _find(session, PyKCS11.CKO_PUBLIC_KEY, "public", label),
@@ -67,6 +80,8 @@ class Pkcs11Signer:
                 Ed25519PublicKey.from_public_bytes(point).verify(signature, _PROBE)
             else:
                 p256.verify(point, _PROBE, signature)
+        except InputError:
+            raise
         except (InvalidSignature, OverflowError, ValueError):
             raise InputError(f"the keys with the label {label!r} are not a pair, so "
                              "nobody could sign for their address; correct the labels "
@@ -74,7 +89,7 @@ class Pkcs11Signer:
 
     def sign(self, digest: bytes) -> bytes:
         mechanism = PyKCS11.CKM_ECDSA if self.scheme == "p256" else _CKM_EDDSA
-        with _lock:
+        with _using_token(self._label):
             signature = bytes(
                 self._session.sign(self._key, digest, PyKCS11.Mechanism(mechanism)))
         return signature if self.scheme == "ed25519" else p256.with_low_s(signature)

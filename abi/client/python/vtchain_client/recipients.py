@@ -49,8 +49,9 @@ class KeyCheck:
         return RejectedError(
             f"nothing was sent, because {to} has replaced its key on {self._parent}, "
             f"but its original key, which may be lost or stolen, still rules on {chain}"
-            f"; have its owner run `vtchain account rotate --chain {chain}`, or give "
-            "`other_key=True` if you trust that key", "other_key", None)
+            f"; have its owner run `vtchain account rotate --chain {chain} --key "
+            "ORIGINAL --to NEW`, or give `other_key=True` if you trust that key",
+            "other_key", None)
 
     def refusal_of_signed(self, transaction: SignedTransaction) -> RejectedError | None:
         """To reject what the node has already would invite a second payment."""

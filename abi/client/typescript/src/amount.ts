@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+import { parseAddress } from './address.js';
+import { taggedHash, toHex, utf8 } from './bytes.js';
 import { InputError } from './errors.js';
 
 /** The asset id of every chain's token. */
@@ -6,12 +8,22 @@ export const TOKEN = '00'.repeat(32);
 /** The id of the asset that pays fees. */
 export const GAS = '01' + '00'.repeat(31);
 
+/** Turns ISSUER/SYMBOL into the id, because a node knows only native symbols. */
+export function assetParameter(asset: string): string {
+  const slash = typeof asset === 'string' ? asset.indexOf('/') : -1;
+  if (slash < 0) return asset;
+  const symbol = asset.slice(slash + 1);
+  if (!symbol) throw new InputError(`'${asset}' lacks a symbol; give ISSUER/SYMBOL`);
+  return toHex(taggedHash('VTC/asset/1', parseAddress(asset.slice(0, slash)), utf8(symbol)));
+}
+
 /** Converts whole units, such as '12.5', to smallest units. It never rounds. */
 export function parseAmount(text: string, decimals: number): bigint {
   const [, whole, fraction = ''] =
     (typeof text === 'string' && /^(\d{1,39})(?:\.(\d{1,39}))?$/.exec(text)) || [];
   if (whole === undefined) {
-    throw new InputError(`'${text}' is not an amount; write a string such as '12.5'`);
+    throw new InputError(`'${text}' is not an amount; write whole units as a string such as ` +
+      `'12.5', or convert a bigint of smallest units with formatAmount(units, ${decimals})`);
   }
   if (/[1-9]/.test(fraction.slice(decimals))) {
     throw new InputError(`'${text}' has more than the asset's ${decimals} decimal places`);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { parseAmount, TOKEN } from './amount.js';
+import { assetParameter, parseAmount, TOKEN } from './amount.js';
 import { deliverMany } from './batch.js';
 import { toHex } from './bytes.js';
 import { compound } from './compound.js';
@@ -10,8 +10,8 @@ import {
   type Plan, type Simulation,
 } from './envelopes.js';
 import {
-  AccessError, ContractError, ExecutionError, InputError, messageOf, OutcomeUnknownError,
-  RejectedError, RpcError, UnavailableError, VTChainError,
+  AccessError, checkSwitch, ContractError, ExecutionError, InputError, messageOf,
+  OutcomeUnknownError, RejectedError, RpcError, UnavailableError, VTChainError,
 } from './errors.js';
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
 import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
@@ -80,7 +80,7 @@ export interface Payment {
   to: string;
   /** In whole units, such as '12.5'. */
   amount: string;
-  /** An id, or the symbol of the token or the gas asset; the token by default. */
+  /** An id, ISSUER/SYMBOL, or the symbol of the token or the gas asset; the token by default. */
   asset?: string;
   memo?: string;
 }
@@ -127,7 +127,7 @@ export class Client {
 
   /** Returns a balance in whole units. */
   async balance(address: string, asset = TOKEN): Promise<string> {
-    return (await this.call('balance.get', { address, asset })).amount;
+    return (await this.call('balance.get', { address, asset: assetParameter(asset) })).amount;
   }
 
   /** Returns an account's credits and debits in one asset, from a node that is a coordinator. */
@@ -148,7 +148,7 @@ export class Client {
   async units(amount: string, asset = TOKEN): Promise<{ asset: string; amount: bigint }> {
     let known = this.#assets.get(asset);
     if (!known) {
-      known = this.call('asset.get', { asset })
+      known = this.call('asset.get', { asset: assetParameter(asset) })
         .then(({ id, decimals }) => ({ id, decimals: Number(decimals) }));
       this.#assets.set(asset, known);
       known.catch(() => this.#assets.delete(asset));
@@ -223,42 +223,46 @@ export class Client {
   /**
    * Submits transactions that no node has seen yet, in binary batches. Returns, in their order,
    * undefined for each that a node has received, and otherwise the error of `submit`. Nothing more
-   * is sent after one that is no rejection, or after an abort.
+   * is sent after one that is no rejection, or after an abort. Unless you give `otherKey`, one
+   * recipient with a replaced key makes it throw a RejectedError and send none, because the others
+   * would wait behind a gap.
    */
   async submitMany(
     transactions: Iterable<SignedTransaction>,
     options: CallOptions & Pick<SendOptions, 'otherKey'> = {},
   ): Promise<(VTChainError | undefined)[]> {
+    checkSwitch('otherKey', options.otherKey);
     const given = [...transactions];
-    if (options.otherKey || this.#envelopes.parent === '' || given.length === 0) {
-      return deliverMany(this.#transport, given, options);
+    if (!options.otherKey && this.#envelopes.parent !== '' && given.length > 0) {
+      let refusal: RejectedError | undefined;
+      try {
+        refusal = await this.#transport.submit((node) => this.#refusal(node, given), options);
+      } catch (cause) {
+        const failure =
+          cause instanceof VTChainError ? cause : new UnavailableError(messageOf(cause), { cause });
+        return given.map(() => failure);
+      }
+      if (refusal) throw refusal;
     }
-    let refusals: (RejectedError | undefined)[];
-    try {
-      refusals = await this.#transport.submit((node) => this.#refusals(node, given), options);
-    } catch (cause) {
-      const failure =
-        cause instanceof VTChainError ? cause : new UnavailableError(messageOf(cause), { cause });
-      return given.map(() => failure);
-    }
-    const passed = given.filter((_, index) => !refusals[index]);
-    const results = await deliverMany(this.#transport, passed, options);
-    let next = 0;
-    return given.map((_, index) => refusals[index] ?? results[next++]);
+    return deliverMany(this.#transport, given, options);
   }
 
-  async #refusals(node: Connection, transactions: SignedTransaction[]) {
+  async #refusal(node: Connection, transactions: SignedTransaction[]) {
     try {
       this.#envelopes.parent ??= (await node.call('chain.status', {})).parent ?? '';
     } catch (error) {
       // The client may have only the right to submit.
       if (!(error instanceof AccessError || error instanceof RpcError)) throw error;
     }
-    const refusals: (RejectedError | undefined)[] = [];
-    if (!this.#envelopes.parent) return refusals;
+    if (!this.#envelopes.parent) return undefined;
     const check = new KeyCheck(node, this.#envelopes.parent);
-    for (const transaction of transactions) refusals.push(await check.refusalOfSigned(transaction));
-    return refusals;
+    for (const [index, transaction] of transactions.entries()) {
+      const refusal = await check.refusalOfSigned(transaction);
+      if (!refusal) continue;
+      return new RejectedError(
+        `transaction ${index + 1} of ${transactions.length}: ${refusal.message}`, refusal.code);
+    }
+    return undefined;
   }
 
   /**
@@ -274,7 +278,7 @@ export class Client {
     }
     const { id, height, index, receipt, run } = result;
     if (!receipt) throw new OutcomeUnknownError(transaction, 'the node gave no receipt');
-    if (run?.error) throw new ContractError(run.error, receipt.code, receipt);
+    if (run?.error) throw new ContractError(run.error, receipt.code, receipt, receipt.text);
     if (receipt.code !== 'done') throw new ExecutionError(receipt.text, receipt.code, receipt);
     const repeated = result.repeated === true;
     return { id, height: Number(height), index: Number(index), receipt, run, repeated };

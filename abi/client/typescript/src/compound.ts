@@ -23,7 +23,7 @@ export function compound(list: readonly Action[], sponsor = NO_SPONSOR): Action 
 
 /** Returns the gas limit that a simulation suggests, or throws its failure. */
 export function gasEstimate({ code, text, run, gas_estimate }: ApiTxSimulateResult): number {
-  if (run?.error) throw new ContractError(run.error, code);
+  if (run?.error) throw new ContractError(run.error, code, undefined, text);
   if (code !== 'done') throw new ExecutionError(text, code);
   return Number(gas_estimate);
 }

@@ -4,7 +4,9 @@ import { parseAmount } from './amount.js';
 import { toHex } from './bytes.js';
 import type { SendOptions } from './client.js';
 import type { Connection } from './connection.js';
-import { AccessError, ExecutionError, InputError, RejectedError, RpcError } from './errors.js';
+import {
+  AccessError, checkSwitch, ExecutionError, InputError, RejectedError, RpcError,
+} from './errors.js';
 import type { ApiChainStatusResult, ApiTxSimulateResult } from './generated/api.js';
 import { kinds } from './generated/records.js';
 import { faultOf } from './health.js';
@@ -57,6 +59,7 @@ export function checkSendOptions(options: SendOptions, moreNames: readonly strin
   }
   refuseStrayRequestId(options, 'the options', 'requestId');
   refuseMisspeltOptions(options, [...OPTION_NAMES, ...moreNames]);
+  checkSwitch('otherKey', options.otherKey);
   const { requestId, requestExpiry = EXPIRY_MS, ordered, validFor } = options;
   if (!Number.isSafeInteger(requestExpiry) || requestExpiry <= 0) {
     throw new InputError('requestExpiry must be a positive whole number of milliseconds');

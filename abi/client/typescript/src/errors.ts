@@ -76,8 +76,11 @@ export class ContractError extends ExecutionError {
     error: { name: string; message: string; location: string },
     code: ReceiptCode,
     receipt?: ApiReceipt,
+    text?: string,
   ) {
-    super(`${error.name}: ${error.message}`, code, receipt);
+    // The error of an action has only its number, and the code's text has the cause.
+    const isAction = text && error.name === 'ActionFailed' && code !== 'run_reverted';
+    super(`${error.name}: ${error.message}${isAction ? `: ${text}` : ''}`, code, receipt);
     this.reason = error.name;
     this.location = error.location;
   }
@@ -119,6 +122,13 @@ export class ProofError extends VTChainError {
 
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
+}
+
+/** A text such as 'false' would count as true, and turn a protection off. */
+export function checkSwitch(name: string, value: unknown): void {
+  if (value !== undefined && typeof value !== 'boolean') {
+    throw new InputError(`${name} must be true or false, but its type is ${typeof value}`);
+  }
 }
 
 export function checkProof(condition: boolean, failure: string): asserts condition {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Signs with a key in a PKCS#11 token. The caller brings the package pkcs11js.
 import { toHex, utf8 } from './bytes.js';
-import { InputError } from './errors.js';
+import { InputError, messageOf } from './errors.js';
 import {
   P256_SCHEME, schemeCodes, senderOfKey, verifySignature, type AccountSigner, type Signer,
 } from './key.js';
@@ -38,25 +38,37 @@ export interface Pkcs11Module {
 /**
  * Signs with the P-256 or Ed25519 key pair that has this label. The session must be logged in, and
  * stays the caller's. A signature blocks the thread until the token answers. This function
- * signs once, to prove that the keys are a pair.
+ * signs once, to prove that the keys are a pair. A failure of the token is an InputError.
  */
 export function pkcs11Signer(module: Pkcs11Module, session: Buffer, label: string): TokenSigner {
+  const ask = <T>(work: () => T): T => {
+    try {
+      return work();
+    } catch (cause) {
+      throw new InputError(`nothing was sent, because the token failed with the key '${label}': ` +
+        `${messageOf(cause)}; check the session, log in and make a new signer`, { cause });
+    }
+  };
   const find = (kind: number, name: string): Buffer => {
-    module.C_FindObjectsInit(session,
-      [{ type: CKA_CLASS, value: kind }, { type: CKA_LABEL, value: label }]);
-    const found = module.C_FindObjects(session, 2);
-    module.C_FindObjectsFinal(session);
+    const found = ask(() => {
+      module.C_FindObjectsInit(session,
+        [{ type: CKA_CLASS, value: kind }, { type: CKA_LABEL, value: label }]);
+      const handles = module.C_FindObjects(session, 2);
+      module.C_FindObjectsFinal(session);
+      return handles;
+    });
     if (found.length === 1) return found[0]!;
     throw new InputError(`the token needs exactly one ${name} key with the label '${label}'; ` +
       'check the label, and log in first');
   };
   const secret = find(CKO_PRIVATE_KEY, 'private');
-  const [curve, point] = module.C_GetAttributeValue(session, find(CKO_PUBLIC_KEY, 'public'),
-    [{ type: CKA_EC_PARAMS }, { type: CKA_EC_POINT }]).map(({ value }) => value);
-  const sign = (mechanism: number, hash: Uint8Array): Uint8Array => {
+  const shown = find(CKO_PUBLIC_KEY, 'public');
+  const [curve, point] = ask(() => module.C_GetAttributeValue(session, shown,
+    [{ type: CKA_EC_PARAMS }, { type: CKA_EC_POINT }])).map(({ value }) => value);
+  const sign = (mechanism: number, hash: Uint8Array): Uint8Array => ask(() => {
     module.C_SignInit(session, { mechanism }, secret);
     return module.C_Sign(session, Buffer.from(hash), Buffer.alloc(64));
-  };
+  });
   const isP256 = toHex(curve!) === P256_PARAMS;
   if (!isP256 && !ED25519_PARAMS.includes(toHex(curve!))) {
     throw new InputError(`the key '${label}' is neither a P-256 nor an Ed25519 key`);

@@ -46,8 +46,8 @@ export class KeyCheck {
       if (id && (await node.call('ledger.request', { sender, id })).value) break;
       return new RejectedError(`nothing was sent, because ${to} has replaced its key on ` +
         `${parent}, but its original key, which may be lost or stolen, still rules on ` +
-        `${node.chain}; have its owner run \`vtchain account rotate --chain ${node.chain}\`, ` +
-        'or give otherKey: true if you trust that key', 'other_key');
+        `${node.chain}; have its owner run \`vtchain account rotate --chain ${node.chain} ` +
+        '--key ORIGINAL --to NEW`, or give otherKey: true if you trust that key', 'other_key');
     }
     return undefined;
   }

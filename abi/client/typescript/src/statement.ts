@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import { assetParameter } from './amount.js';
 import type { Connection } from './connection.js';
 import { RpcError } from './errors.js';
 import { rpcCodes, type ApiAccountStatementResult, type Methods } from './generated/api.js';
@@ -7,7 +8,7 @@ import type { CallOptions, Transport } from './transport.js';
 export type StatementEntry = ApiAccountStatementResult['entries'][number];
 
 export interface StatementOptions extends CallOptions {
-  /** An id, or the symbol of the token or the gas asset; the token by default. */
+  /** An id, ISSUER/SYMBOL, or the symbol of the token or the gas asset; the token by default. */
   asset?: string;
   /** The beginning of the period, as a date or in Unix milliseconds. */
   from?: Date | number;
@@ -48,7 +49,8 @@ export async function loadStatement(
   address: string,
   options: StatementOptions,
 ): Promise<Statement> {
-  const { asset, from, to, pageSize: count = 1000 } = options;
+  const { from, to, pageSize: count = 1000 } = options;
+  const asset = options.asset && assetParameter(options.asset);
   const period = { address, asset, from_ms: from?.valueOf(), to_ms: to?.valueOf(), count };
   // The newest entry is fixed first, because the account may go on paying meanwhile.
   const [newest, first] = await transport.run(async (node) => [

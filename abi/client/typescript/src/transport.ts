@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { Connection, parseEndpoint, type Endpoint, type Fetch } from './connection.js';
-import { AccessError, InputError, ProofError, RpcError, UnavailableError } from './errors.js';
+import {
+  AccessError, checkSwitch, InputError, ProofError, RpcError, UnavailableError,
+} from './errors.js';
 import { rpcCodes } from './generated/api.js';
 import { Health, type Use } from './health.js';
 
@@ -98,6 +100,7 @@ export class Transport {
   #current = 0;
 
   constructor(options: ConnectOptions) {
+    checkSwitch('allowStale', options.allowStale);
     const { nodes, token } = options;
     if (typeof nodes === 'string' || !nodes?.length) {
       throw new InputError('give the addresses of one or more nodes as an array');

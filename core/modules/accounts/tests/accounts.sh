@@ -135,7 +135,7 @@ expect 0 vtchain move send "$carol" 1 --to-chain trade --key alice --other-key -
 refused refused_by_some account rotate --to spare --key carol --all-chains
 has "$out" no_fee_funds
 refused other_key tx send "$carol" 1 TGAS --key alice --chain trade
-has "$out" "account rotate --chain trade" --other-key
+has "$out" "account rotate --chain trade --key ORIGINAL --to NEW" --other-key
 refused other_key tx send "$carol" 1 TGAS --key alice --chain trade --sponsor "$bob"
 printf 'to,amount,asset\n%s,1,TGAS\n%s,1,TGAS\n' "$bob" "$carol" >wages.csv
 expect 4 vtchain tx import wages.csv --key alice --chain trade --yes
