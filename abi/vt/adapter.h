@@ -213,7 +213,9 @@ struct vt_ad_event {
     uint32_t reserved;
     uint64_t number; /* of a payout */
     /* What a deposit added to the vault. For a payout, what the vaults lost
-     * besides a withdrawal's amount: its fee, or what a token kept. */
+     * besides a withdrawal's amount: its fee, or what a token kept. With
+     * accounts and VT_AD_FEE_TOO_LOW, a fee limit that would do, or zero if no
+     * limit would. Give it a margin of a quarter. */
     uint8_t amount_be[32];
     const char *token;     /* of a deposit */
     const char *reference; /* the outside transaction, for people */

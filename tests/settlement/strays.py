@@ -29,7 +29,8 @@ def deposit_plainly() -> None:
     assert rows["pay to"] == target["plain_address"] != target["address"], shown
     assert (rows["address"], rows["memo"]) == (target["address"], target["memo"])
     pay(target["plain_address"], ETHER // 1000)
-    assert watcher.reason("bob", "below_minimum")["amount"] == "0.001"
+    wait = watcher.reason("bob", "below_minimum")
+    assert wait["amount"] == "0.001" and "confirmations" not in wait, wait
     pay(target["plain_address"], ETHER - ETHER // 1000)
     network.mine_until("the credit", lambda: chain.balance("bob", "ETH") == 1)
     network.mine_until("no wait", lambda: not watcher.waits("bob"))
@@ -82,7 +83,9 @@ def return_an_unlisted_token(token: str) -> None:
     evm.deposit_token(target["address"], token, 7 * UNIT, target["memo"])
     stray = await_stray("bob")
     assert (stray["reason"], stray["units"]) == ("unlisted_token", str(7 * UNIT))
-    watcher.obey(stray["back"].replace("ADDRESS", OUTSIDER), "bob")
+    back = stray["back"].replace("ADDRESS", OUTSIDER).split()[1:]
+    assert "returns all of the token" in text_of(*back, "--key", "bob")
+    assert "unlisted token" in text_of("settlement", "history", "bob")
     network.mine_until("the return", lambda: not watcher.waits("bob"))
     assert evm.balance(OUTSIDER, token) == 7 * UNIT
     assert chain.balance("bob", "ETH") == Decimal("0.997")
@@ -117,6 +120,25 @@ def run_out_of_gas() -> None:
     watcher.lacks("operator_no_gas")
 
 
+def meet_dear_gas(token: str) -> None:
+    evm.deposit_token(target["address"], token, 100 * UNIT, target["memo"])
+    network.mine_until("the credit", lambda: chain.balance("bob", "USD") == 100)
+    evm.call("anvil_setNextBlockBaseFeePerGas", hex(1000 * 10**9))
+    evm.mine(1)
+    chain.withdraw("bob", "10", "USD", OUTSIDER)
+    wait = watcher.reason("bob", "fee_too_low")
+    assert "forward" not in wait and "gas_price_max" in wait["text"], wait
+    chain.refused("gas_price_max", "settlement", "raise", wait["number"], 50, key="bob")
+    shown = text_of("settlement", "quote", "ETH")
+    assert "is fixed" in shown and "wait for gas" in shown, shown
+    entry = chain.withdraw("carol", "0.1", "ETH", OUTSIDER)
+    wait = watcher.reason("carol", "fee_too_low")
+    assert "whole raise is charged" in wait["text"], wait
+    watcher.obey(wait["forward"], "carol")
+    assert Decimal("0.55") < Decimal(entry()["fee_max"]) < Decimal("0.75"), entry()
+    network.mine_until("the payment", lambda: entry()["state"] == "paid")
+
+
 with Chain() as chain:
     evm = Evm()
     network = Network(chain, evm)
@@ -131,3 +153,4 @@ with Chain() as chain:
     return_an_unlisted_token(other)
     return_from_a_plain_address(other)
     run_out_of_gas()
+    meet_dear_gas(dollar)

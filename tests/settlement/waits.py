@@ -182,7 +182,7 @@ def rotate() -> None:
     sweep = watcher.reason("alice", "retired_vault")["forward"]
     watcher.obey(f"{sweep} --max-fee 0.0005", "alice")
     watcher.obey(watcher.reason("alice", "fee_below_quote")["back"], "alice")
-    watcher.obey(sweep, "alice")
+    assert "the sender pays" in text_of(*sweep.split()[1:], "--key", "alice")
     await_payment("alice")
     watcher.lacks("retired_funds", "vault_unproven")
 

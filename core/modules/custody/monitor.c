@@ -343,7 +343,8 @@ const struct vt_module_check vt_custody_monitor = {
     .types[RESERVES_SURPLUS] = CONDITION(
         "reserves_surplus", WARNING,
         "Find the transfer on the outside ledger. The governors can give it to "
-        "its sender with `vtchain settlement assign`."),
+        "its sender with `vtchain settlement assign`. A coin is listed for "
+        "that in `vtchain settlement strays`."),
     .types[VAULT_UNPROVEN] = CONDITION(
         "vault_unproven", WARNING,
         "`vtchain settlement networks` shows who has not proven a key. Start "

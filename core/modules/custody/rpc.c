@@ -183,7 +183,9 @@ static void put_wait(void *context, const struct vt_wait *w)
     put_text_if(m, "reference", w->reference);
     if (!vt_address_eq(&w->reporter, &(struct vt_address){0})) {
         vt_describe_address(&a->d, "reporter", w->reporter);
-        vt_json_put_u64(m, "confirmations", w->confirmations);
+        if (!w->is_left && w->reason != VT_WHY_UNCOLLECTED) {
+            vt_json_put_u64(m, "confirmations", w->confirmations);
+        }
     }
     vt_json_put_u64(m, "confirmations_needed", w->network->ledger.depth);
     put_number_if(m, "since_ms", w->since_ms);

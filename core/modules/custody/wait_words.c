@@ -81,13 +81,14 @@ static const struct {
          "It needs funds that earlier payouts hold until they are final."},
     [VT_WHY_MERGING] = {"merging", BLOCKS, "",
                         "It needs many small coins, which are being merged."},
-    [VT_WHY_TOO_MANY_COINS] =
-        {"too_many_coins", STEP, "settlement sweep {symbol} {vault}",
-         "It needs more than 16 coins, so a governor must merge some."},
+    [VT_WHY_TOO_MANY_COINS] = {"too_many_coins", STEP,
+                               "settlement sweep {symbol} {vault}",
+                               "It needs more than 16 coins, so a governor "
+                               "must merge some, and pays the fee for that."},
     [VT_WHY_RETIRED_VAULT] =
         {"retired_vault", BLOCKS, "settlement sweep {symbol} {vault}",
          "It needs funds of the retired vault {vault}, which must be swept "
-         "first."},
+         "first. The sender of the sweep pays its fee."},
     [VT_WHY_VAULT_SHORT] = {"vault_short", STEP, "settlement reserves",
                             "The vault's free funds do not cover it."},
     [VT_WHY_SIGNING] = {"signing", STEP, "",
@@ -103,9 +104,10 @@ static const struct {
                           "An operator says that it can never be paid."},
     [VT_WHY_HELD] = {"held", STEP, NETWORKS,
                      "An operator cannot prove its outcome yet."},
-    [VT_WHY_UNDONE] = {"undone", STEP, "settlement reserves",
-                       "A reorganisation has removed it from the outside "
-                       "ledger, and it is not in a block again yet."}};
+    [VT_WHY_UNDONE] = {
+        "undone", STEP, "",
+        "A reorganisation has removed it from the outside "
+        "ledger. The operators send it again, and it waits for a block."}};
 
 const char *vt_wait_reason_name(enum vt_wait_reason reason)
 {
@@ -173,10 +175,31 @@ static void expand(const struct vt_wait *w, const char *account, const char *at,
     }
 }
 
+static int waits_for_gas(const struct vt_wait *w)
+{
+    return w->reason == VT_WHY_FEE_TOO_LOW &&
+           w->network->ledger.model == VT_MODEL_ACCOUNTS;
+}
+
+/* The operator names no limit if none would help. */
+static const char *gas_text(const struct vt_wait *w)
+{
+    return vt_amount_is_zero(w->fee_wanted)
+               ? "Gas costs more than the operators pay, and no raise helps. "
+                 "It "
+                 "goes on when gas is cheaper, or when an operator lifts its "
+                 "`gas_price_max`."
+               : "Gas costs more than the operators pay. It goes on when gas "
+                 "is "
+                 "cheaper, or with a fee of {wanted} {symbol}. The whole raise "
+                 "is charged.";
+}
+
 void vt_wait_text(const struct vt_wait *wait, char out[VT_WAIT_TEXT_SIZE])
 {
     expand(wait, "",
-           !wait->is_left ? reasons[wait->reason].text
+           waits_for_gas(wait) ? gas_text(wait)
+           : !wait->is_left    ? reasons[wait->reason].text
            : wait->asset == NULL
                ? "Its token is not an asset of this chain. " ONCE_COLLECTED
                : "It stays at its address until that has {minimum} "
@@ -191,6 +214,9 @@ void vt_wait_forward(const struct vt_wait *wait, const char *account,
 
     if (wait->reason == VT_WHY_BELOW_MINIMUM && wait->kind != VT_WAIT_STRAY) {
         template = ""; /* It has no number until it is final. */
+    } else if (waits_for_gas(wait) &&
+               vt_amount_cmp(wait->fee_wanted, wait->fee_max) <= 0) {
+        template = "";
     } else if (template[0] == '\0' && wait->is_late && !wait->can_cancel) {
         template = NETWORKS;
     }

@@ -10,6 +10,11 @@
 #include "modules/custody/private.h"
 
 #define ACCOUNT_PREFIX (sizeof(uint32_t) + VT_ADDRESS_LEN)
+#define SLOT_PREFIX (ACCOUNT_PREFIX + sizeof(uint32_t))
+#define SIBLINGS_READ_MAX 16u
+/* A working operator reports each new tip in its next round. */
+#define BEHIND_BLOCKS 3u
+#define BEHIND_MS UINT64_C(60000)
 
 static const struct vt_address nobody;
 
@@ -80,6 +85,8 @@ uint32_t vt_silent_operators(struct vt_ledger_store *store,
             heard_ms = counted_ms > heard_ms ? counted_ms : heard_ms;
         }
         if ((heard_ms != 0 && heard_ms + VT_SILENCE_MAX_MS < time_ms) ||
+            (p->time_ms != 0 && p->time_ms + BEHIND_MS < time_ms &&
+             tip - p->tip >= BEHIND_BLOCKS) ||
             vt_operator_is_stalled(p->tip > p->height ? p->tip : p->height, tip,
                                    network->ledger.depth)) {
             silent |= 1u << i;
@@ -214,6 +221,10 @@ static void apply_note(const struct survey *s, struct vt_wait *w,
     w->reference = note->reference;
     w->problem = note->problem;
     w->reporter = entry->reporter;
+    if (w->reason == VT_WHY_FEE_TOO_LOW &&
+        s->network.ledger.model == VT_MODEL_ACCOUNTS) {
+        w->fee_wanted = note->units;
+    }
     if (note->outside_height != 0 && w->reason != VT_WHY_UNDONE) {
         w->confirmations = s->tip > note->outside_height
                                ? s->tip - note->outside_height + 1
@@ -455,6 +466,27 @@ static void visit_payout_note(struct survey *s,
 
 /* ---- deposits ------------------------------------------------------------ */
 
+/* The note of a collection comes before that of the uncollected funds ends. */
+static int is_collected(struct survey *s, const struct vt_tx_report_note *note)
+{
+    struct vt_outside_note other;
+    struct vt_scan scan;
+
+    vt_outside_note_seek(note->network, &note->account, note->slot,
+                         vt_view_str(""), SLOT_PREFIX, &scan);
+    for (uint32_t i = 0;
+         i < SIBLINGS_READ_MAX && vt_outside_note_next(s->store, &scan, &other);
+         i++) {
+        s->reads++;
+        if (other.note.reason == VT_NOTE_CONFIRMING &&
+            strcmp(other.note.token, note->token) == 0 &&
+            vt_amount_cmp(other.note.units, note->units) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 /* Funds at a plain address stay there until they are worth collecting. */
 static void visit_arrival(struct survey *s, const struct vt_outside_note *note)
 {
@@ -486,7 +518,9 @@ static int step_notes(struct survey *s, struct vt_scan *scan)
     }
     if (note.note.slot == 0) {
         visit_payout_note(s, &note);
-    } else if (is_wanted(s, &note.note.account)) {
+    } else if (is_wanted(s, &note.note.account) &&
+               (note.note.reason != VT_NOTE_UNCOLLECTED ||
+                !is_collected(s, &note.note))) {
         visit_arrival(s, &note);
     }
     return 1;

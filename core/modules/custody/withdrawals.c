@@ -392,6 +392,16 @@ uint32_t vt_withdraw_raise_execute(struct vt_exec *x, const struct vt_tx *tx,
     return raise_limit(x, &c, &tx->sender, &payout, extra);
 }
 
+/* With accounts, only a fee in the ledger's own coin can pay for dearer gas. A
+ * payout without an amount returns an unlisted token. */
+static int can_use_more(const struct vt_custody *c,
+                        const struct vt_payout *payout)
+{
+    return vt_custody_has_coins(c) ||
+           (c->asset.terms.token[0] == '\0' && payout->to_vault == 0 &&
+            !vt_amount_is_zero(payout->amount));
+}
+
 uint32_t vt_payout_boost_execute(struct vt_exec *x, const struct vt_tx *tx,
                                  const struct vt_tx_payout_boost *p)
 {
@@ -399,7 +409,8 @@ uint32_t vt_payout_boost_execute(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_custody c;
 
     if (vt_payout_open(x, &p->owner, p->number, &payout, &c) != VT_TX_DONE ||
-        !vt_hash_eq(&payout.asset, &p->asset) || vt_payout_is_batch(&payout)) {
+        !vt_hash_eq(&payout.asset, &p->asset) || vt_payout_is_batch(&payout) ||
+        !can_use_more(&c, &payout)) {
         return VT_TX_NO_PAYOUT;
     }
     return vt_amount_is_zero(p->amount)

@@ -156,19 +156,43 @@ uint32_t eth_payout_gas(const struct vt_ad_payout *payout)
                (threshold < VT_AD_KEYS_MAX ? threshold : VT_AD_KEYS_MAX);
 }
 
+static int has_fee_in_wei(const struct vt_ad_payout *payout)
+{
+    return payout->token[0] == '\0' && payout->to_vault == NULL;
+}
+
 /* The operators get a withdrawal's fee. Only that of ETH is in wei, and it must
  * cover a recipient that uses all its gas. */
 uint64_t eth_payout_cap(const struct vt_ad *ad,
                         const struct vt_ad_payout *payout)
 {
     const uint64_t covered =
-        payout->token[0] == '\0' && payout->to_vault == NULL
+        has_fee_in_wei(payout)
             ? eth_divide(payout->fee_max_be, eth_payout_gas(payout))
             : 0;
 
     return covered < ad->price_cap ? ad->price_cap
            : covered < PRICE_MAX   ? covered
                                    : PRICE_MAX;
+}
+
+void eth_payout_limit(const struct vt_ad *ad, const struct vt_ad_payout *payout,
+                      uint64_t price, uint8_t out_be[32])
+{
+    const uint64_t cap = eth_payout_cap(ad, payout);
+    const uint64_t base = price > cap ? price : cap;
+    uint64_t gwei = 0;
+    uint64_t carry = 0;
+
+    if (has_fee_in_wei(payout) && base < PRICE_MAX) {
+        gwei = (base + base / 4 + ETH_GWEI - 1) / ETH_GWEI *
+               eth_payout_gas(payout);
+    }
+    /* In wei, it may exceed 64 bits. */
+    for (size_t i = 32; i-- > 0; gwei >>= 8, carry >>= 8) {
+        carry += (gwei & 0xff) * ETH_GWEI;
+        out_be[i] = (uint8_t)carry;
+    }
 }
 
 /* These would take the tokens, and credit nobody. A withdrawal that has started

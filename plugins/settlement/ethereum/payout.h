@@ -26,6 +26,10 @@ uint32_t eth_payout_gas(const struct vt_ad_payout *payout);
 /* The most that the operator pays for a unit of it, in wei. */
 uint64_t eth_payout_cap(const struct vt_ad *ad,
                         const struct vt_ad_payout *payout);
+/* The fee limit that would outbid both `price` and the present cap by a
+ * quarter, or zero if no limit would. */
+void eth_payout_limit(const struct vt_ad *ad, const struct vt_ad_payout *payout,
+                      uint64_t price, uint8_t out_be[32]);
 /* Tells whether the transaction of a log with the payout's number paid
  * something else. Returns VT_E_IO if a later attempt may get the trace of a
  * relayed call, and VT_E_DENIED if nothing tells it from an undone payout. */

@@ -80,6 +80,9 @@ static vt_status report_payouts(struct vt_ad *ad, struct vt_tab payouts,
         }
         sent = eth_find_sent(ad, digest, account.nonce);
         event.wait = wait_of(ad, &account, payout, sent);
+        if (event.wait == VT_AD_FEE_TOO_LOW) {
+            eth_payout_limit(ad, payout, account.price, event.amount_be);
+        }
         if (sent != NULL && !eth_fits(sent->hash, 0)) {
             eth_to_text(sent->hash, 32, reference);
         }

@@ -93,8 +93,9 @@ static int examine_vault(struct vt_operator *op, const struct vt_json *listed,
     vault.slot_count = 1;
     status = table->tip(op->adapter.instance, &tip, &err);
     if (status == VT_OK && tip < vt_json_u64_or(op->now.network, "height", 0)) {
-        vt_problem_set(p->problem, "the outside node lacks the block from "
-                                   "which the operators are to read");
+        vt_problem_set(p->problem,
+                       "the outside node lacks the first block; if that is "
+                       "wrong, run `settlement network --from-block`");
         return 1;
     }
     status = status == VT_E_DENIED ? VT_E_INVALID : status;

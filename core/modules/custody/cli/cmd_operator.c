@@ -239,10 +239,18 @@ static void work_round(struct shift *s)
 static int report_troubles(const struct shift *s)
 {
     const struct vt_operator *op = s->op;
+    SCOPED_BUF line = VT_BUF_INIT(2 * TROUBLES_MAX);
 
+    /* An error is one line. */
+    for (size_t i = 0; i + 1 < op->troubles.len; i++) {
+        const uint8_t *at = &op->troubles.data[i];
+
+        (void)(*at == '\n' ? vt_buf_put(&line, "; ", 2)
+                           : vt_buf_put(&line, at, 1));
+    }
     if (op->troubles.len > 0) {
-        return vt_cli_failed(op->cli, "%.*s", (int)op->troubles.len - 1,
-                             (const char *)op->troubles.data);
+        return vt_cli_failed(op->cli, "%.*s", (int)line.len,
+                             (const char *)line.data);
     }
     return s->file_trouble[0] == '\0'
                ? 0

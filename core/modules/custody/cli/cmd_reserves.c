@@ -256,8 +256,11 @@ static void explain_row(const struct vt_json *row)
     }
     if (strcmp(vt_json_text_or(row, "surplus", "0"), "0") != 0) {
         vt_json_show(row,
-                     "\nNothing explains {surplus} {symbol} in the vaults; "
-                     "see `vtchain help settlement assign`.\n");
+                     "\nNothing explains {surplus} {symbol} in the vaults. On "
+                     "a ledger with coins, such a coin becomes a stray deposit "
+                     "without an account, which `vtchain settlement strays` "
+                     "lists. The governors can give either to an account; see "
+                     "`vtchain help settlement assign`.\n");
     }
 }
 
@@ -275,6 +278,35 @@ static void print_reserves(const struct vt_json *rows)
     VT_JSON_FOR (row, rows) {
         explain_row(row);
     }
+}
+
+/* The change of an undone payout is missing until that is mined again. */
+static int report_missing(struct vt_cli *cli, const struct vt_json *row)
+{
+    const char *missing = vt_json_text_or(row, "missing", "");
+    const char *symbol = vt_json_text_or(row, "symbol", "");
+    SCOPED_JSON waits = NULL;
+
+    if (vt_cli_waits(cli, NULL, &waits) != 0) {
+        return cli->exit_code;
+    }
+    VT_JSON_FOR (one, waits) {
+        if (vt_json_text_is(one, "reason", "undone") &&
+            vt_json_text_is(one, "symbol", symbol)) {
+            return vt_cli_failed(
+                cli,
+                "the vaults lack %s %s for now: a reorganisation has removed "
+                "payout %" PRIu64
+                ", which is being sent again, and its change returns with the "
+                "next block that has it; see `vtchain settlement waiting`",
+                missing, symbol, vt_json_u64_or(one, "number", 0));
+        }
+    }
+    return vt_cli_failed(
+        cli,
+        "the vaults lack %s %s; the operators' logs name the loss, and "
+        "`vtchain help settlement cover` says how to make it good",
+        missing, symbol);
 }
 
 static int cmd_reserves(struct vt_cli *cli)
@@ -295,12 +327,7 @@ static int cmd_reserves(struct vt_cli *cli)
     }
     VT_JSON_FOR (row, rows) {
         if (!vt_json_text_is(row, "missing", "0")) {
-            return vt_cli_failed(
-                cli,
-                "the vaults lack %s %s; the operators' logs name the loss, and "
-                "`vtchain help settlement cover` says how to make it good",
-                vt_json_text_or(row, "missing", ""),
-                vt_json_text_or(row, "symbol", ""));
+            return report_missing(cli, row);
         }
     }
     return 0;

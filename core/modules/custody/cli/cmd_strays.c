@@ -54,10 +54,19 @@ static int cmd_claim(struct vt_cli *cli)
 {
     struct vt_tx_stray_claim p = {.destination = ""};
 
-    return read_claim(cli, &p) != 0 ||
-                   vt_cli_account_option(cli, "owner", &p.account) != 0
-               ? cli->exit_code
-               : vt_cli_send(cli, VT_TX_STRAY_CLAIM, &p);
+    if (read_claim(cli, &p) != 0 ||
+        vt_cli_account_option(cli, "owner", &p.account) != 0 ||
+        vt_cli_send(cli, VT_TX_STRAY_CLAIM, &p) != 0) {
+        return cli->exit_code;
+    }
+    if (!vt_cli_has_no_outcome(cli)) {
+        vt_cli_note(cli,
+                    "stray deposit %" PRIu64
+                    " is now a deposit of its account; see `vtchain settlement "
+                    "history`",
+                    p.number);
+    }
+    return 0;
 }
 
 static int find_stray(struct vt_cli *cli, const struct vt_tx_stray_claim *p,
@@ -121,11 +130,12 @@ static int price_return(struct vt_cli *cli, const struct vt_json *entry,
     }
     vt_amount_format(p->fee_max, asset->decimals, fee);
     vt_amount_format(units, asset->decimals, whole);
-    return vt_cli_fail(cli, VT_EXIT_FAILED, "dust",
-                       "the fee limit of %s %s would take all of it; pay the "
-                       "fee from the balance with --amount %s, or keep the "
-                       "funds with `vtchain settlement claim`",
-                       fee, asset->symbol, whole);
+    return vt_cli_fail(
+        cli, VT_EXIT_FAILED, "dust",
+        "the fee limit of %s %s would take all of it; to return it with "
+        "--amount %s, the account needs a balance of %s %s for the fee, so "
+        "deposit that first, or keep the funds with `vtchain settlement claim`",
+        fee, asset->symbol, whole, fee, asset->symbol);
 }
 
 /* An unlisted token leaves whole, and its fee is in the network's coin. */
@@ -170,6 +180,33 @@ static int read_return(struct vt_cli *cli, struct vt_tx_stray_claim *p)
                : vt_cli_fee_limit(cli, &asset, entry, &p->fee_max);
 }
 
+/* The return is on the chain, so a failure here must not fail the command. */
+static void describe_return(struct vt_cli *cli,
+                            const struct vt_tx_stray_claim *p)
+{
+    SCOPED_BUF line = VT_BUF_INIT(1024);
+    SCOPED_JSON all = NULL;
+    const struct vt_json *newest = NULL;
+
+    if (vt_cli_scan(cli, "custody.payouts", &all,
+                    AS_ADDRESS("owner", &p->account)) != 0) {
+        vt_cli_forget_error(cli);
+    }
+    VT_JSON_FOR (one, all) {
+        newest = vt_json_text_is(one, "to", p->destination) ? one : newest;
+    }
+    if (newest != NULL) {
+        vt_json_expand(newest,
+                       vt_json_text_is(newest, "amount", "0")
+                           ? "withdrawal {number} returns all of the token"
+                           : "withdrawal {number} returns {amount} {symbol}",
+                       &line);
+        vt_json_expand(
+            newest, " to {to}, for a fee of at most {fee_max} {symbol}", &line);
+        vt_cli_note(cli, "%s", vt_buf_text(&line));
+    }
+}
+
 static int cmd_return(struct vt_cli *cli)
 {
     struct vt_tx_stray_claim p = {.destination = ""};
@@ -187,7 +224,14 @@ static int cmd_return(struct vt_cli *cli)
     } else if (read_return(cli, &p) != 0) {
         return cli->exit_code;
     }
-    return vt_cli_send(cli, VT_TX_STRAY_CLAIM, &p);
+    if (vt_cli_send(cli, VT_TX_STRAY_CLAIM, &p) != 0) {
+        return cli->exit_code;
+    }
+    if (!cli->json && !vt_cli_has_no_outcome(cli) &&
+        !cli->request.is_repeated) {
+        describe_return(cli, &p);
+    }
+    return 0;
 }
 
 static int read_surplus(struct vt_cli *cli, const struct vt_json *network,
@@ -196,6 +240,12 @@ static int read_surplus(struct vt_cli *cli, const struct vt_json *network,
     SCOPED_JSON entry = NULL;
     struct vt_cli_asset asset;
 
+    if (vt_json_text_is(network, "ledger.model", "coins")) {
+        return vt_cli_fail(
+            cli, VT_EXIT_FAILED, "no_stray",
+            "on this network, a coin that nothing explains becomes a stray "
+            "deposit; give its number from `vtchain settlement strays`");
+    }
     if (!vt_cli_given(cli, "asset") || !vt_cli_given(cli, "amount")) {
         return vt_cli_usage(cli, "a surplus needs --asset and --amount; see "
                                  "`vtchain settlement reserves`");

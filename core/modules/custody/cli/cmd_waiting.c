@@ -115,6 +115,21 @@ static const char *kind_of(const struct vt_json *payout)
                                                             : "sweep";
 }
 
+/* The row of an unlisted token's return, whose asset only pays the fee. */
+static void put_token_row(struct vt_json_maker *m, const struct vt_json *payout)
+{
+    char fee[96];
+
+    (void)snprintf(fee, sizeof fee, "%s %s", vt_json_text_or(payout, "fee", ""),
+                   vt_json_text_or(payout, "symbol", ""));
+    vt_json_put_object(
+        m, NULL, AS_JSON("number", vt_json_at(payout, "number")),
+        AS_TEXT("amount", "all"), AS_TEXT("symbol", "unlisted token"),
+        AS_TEXT("fee", fee), AS_JSON("state", vt_json_at(payout, "state")),
+        AS_JSON("to", vt_json_at(payout, "to")), AS_TEXT("kind", "return"),
+        AS_JSON("reference", vt_json_at(payout, "reference")));
+}
+
 static int cmd_history(struct vt_cli *cli)
 {
     SCOPED_JSON deposits = NULL;
@@ -135,8 +150,13 @@ static int cmd_history(struct vt_cli *cli)
     vt_json_put(&m, "deposits", deposits);
     vt_json_open_array(&m, "withdrawals");
     VT_JSON_FOR (one, payouts) {
-        vt_json_put_object(&m, NULL, MEMBERS_OF(one),
-                           AS_TEXT("kind", kind_of(one)));
+        if (!cli->json && vt_json_text_is(one, "amount", "0") &&
+            !vt_json_text_is(one, "to", "")) {
+            put_token_row(&m, one);
+        } else {
+            vt_json_put_object(&m, NULL, MEMBERS_OF(one),
+                               AS_TEXT("kind", kind_of(one)));
+        }
     }
     vt_json_close(&m);
     if (waits != NULL) {

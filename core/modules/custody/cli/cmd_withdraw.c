@@ -48,6 +48,31 @@ static const char *payer_of(const struct vt_cli *cli)
 
 /* ---- quote --------------------------------------------------------------- */
 
+/* With accounts, the fee does not follow the price of gas. */
+static int explain_fixed_fee(struct vt_cli *cli, const struct vt_json *entry)
+{
+    const uint64_t number = vt_json_u64_or(entry, "terms.network", 0);
+    SCOPED_JSON network = NULL;
+    SCOPED_JSON waits = NULL;
+
+    if (cli->json || vt_cli_network(cli, NULL, number, &network) != 0 ||
+        !vt_json_text_is(network, "ledger.model", "accounts") ||
+        vt_cli_waits(cli, NULL, &waits) != 0) {
+        return cli->exit_code;
+    }
+    vt_cli_note(cli, "the fee is fixed, whatever gas costs");
+    VT_JSON_FOR (one, waits) {
+        if (vt_json_u64_or(one, "network", 0) == number &&
+            (vt_json_text_is(one, "reason", "fee_too_low") ||
+             vt_json_text_is(one, "reason", "no_gas"))) {
+            vt_cli_note(cli, "warning: payouts wait for gas now, and a new one "
+                             "may too; see `vtchain settlement waiting`");
+            break;
+        }
+    }
+    return 0;
+}
+
 static int cmd_quote(struct vt_cli *cli)
 {
     static const struct vt_column fields[] = {
@@ -73,6 +98,7 @@ static int cmd_quote(struct vt_cli *cli)
         (text != NULL && vt_cli_amount(cli, text, &asset, &amount) != 0) ||
         (has_account &&
          ask_balance(cli, vt_cli_text(cli, "for"), &asset, &balance) != 0) ||
+        explain_fixed_fee(cli, entry) != 0 ||
         vt_cli_quote(cli, &asset.id, text != NULL ? &amount : NULL,
                      has_account ? &balance : NULL, &quote) != 0) {
         return cli->exit_code;
@@ -272,6 +298,15 @@ static int take_all(struct vt_cli *cli, const struct vt_cli_asset *asset,
         vt_cli_note(cli, "the daily limit allows only a part of the %s %s",
                     text, asset->symbol);
     }
+    if (vt_json_u64_or(quote, "coins", 0) > 0 ||
+        vt_json_bool_or(quote, "live", 0)) {
+        vt_amount_format(p->fee_max, asset->decimals, text);
+        vt_cli_note(
+            cli,
+            "the account will keep a rest: what the miners' fee leaves of the "
+            "limit of %s %s comes back, and that may be most of it",
+            text, asset->symbol);
+    }
     return 0;
 }
 
@@ -440,6 +475,27 @@ static int cmd_cancel(struct vt_cli *cli)
     return code;
 }
 
+/* The chain refuses it too, but has no words for the reason. */
+static int refuse_useless(struct vt_cli *cli, const struct vt_json *payout)
+{
+    SCOPED_JSON entry = NULL;
+    struct vt_cli_asset asset;
+
+    if (vt_cli_outside_asset(cli, vt_json_text_or(payout, "asset", ""), &asset,
+                             &entry) != 0) {
+        return cli->exit_code;
+    }
+    return vt_json_text_is(entry, "terms.token", "") &&
+                   vt_json_u64_or(payout, "to_vault", 0) == 0 &&
+                   !vt_json_text_is(payout, "amount", "0")
+               ? 0
+               : vt_cli_fail(
+                     cli, VT_EXIT_FAILED, "no_payout",
+                     "a raise cannot speed up a token's payout or a sweep on "
+                     "this network; it goes on when gas is cheaper, or when an "
+                     "operator lifts its `gas_price_max`");
+}
+
 static int boost(struct vt_cli *cli, const struct vt_json *payout,
                  const struct vt_address *owner,
                  const struct vt_tx_withdraw_raise *raise)
@@ -477,6 +533,8 @@ static int cmd_raise(struct vt_cli *cli)
     struct vt_tx_withdraw_raise p;
     struct vt_address sender;
     struct vt_address owner;
+    int has_accounts;
+    int code;
 
     if (vt_cli_number(cli, "withdrawal", vt_cli_arg(cli, 0), UINT64_MAX,
                       &p.number) != 0 ||
@@ -490,10 +548,21 @@ static int cmd_raise(struct vt_cli *cli)
                                 &network)) != 0) {
         return cli->exit_code;
     }
-    return vt_address_eq(&owner, &sender) &&
-                   !vt_json_text_is(network, "ledger.model", "accounts")
+    has_accounts = vt_json_text_is(network, "ledger.model", "accounts");
+    if (has_accounts && refuse_useless(cli, payout) != 0) {
+        return cli->exit_code;
+    }
+    code = vt_address_eq(&owner, &sender) && !has_accounts
                ? vt_cli_send(cli, VT_TX_WITHDRAW_RAISE, &p)
                : boost(cli, payout, &owner, &p);
+    if (code == 0 && !vt_cli_has_no_outcome(cli)) {
+        vt_cli_note(
+            cli, "the fee limit of withdrawal %" PRIu64 " is now %s %s; %s",
+            p.number, vt_cli_arg(cli, 1), vt_json_text_or(payout, "symbol", ""),
+            has_accounts ? "all of it is charged"
+                         : "its owner gets what the fee leaves of it");
+    }
+    return code;
 }
 
 #define NUMBER_ARG ARG("NUMBER", "number of the withdrawal")
@@ -543,7 +612,7 @@ const struct vt_cli_command vt_cli_withdraw_commands[] = {
      .details =
          "The sender pays the difference. What the fee leaves of it "
          "goes to the withdrawal's owner. On a ledger with accounts, the "
-         "operators get all of it.",
+         "operators get all of it, and a token's withdrawal cannot be raised.",
      .args = {NUMBER_ARG, ARG("LIMIT", "the new limit, in whole units")},
      .options = {STRING("owner", "ACCOUNT", "its owner; the sender by default"),
                  ACTION_OPTIONS, TX_OPTIONS},

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * extension.c - `vtchain dev --settlement`, and what `backup restore` asks.
+ * extension.c - `vtchain dev --settlement`, what `backup restore` asks, and
+ * what the schema's commands say afterwards.
  */
 #include "cli/commands.h"
 #include "cli/dev/devnet_child.h"
 #include "cli/extension.h"
-#include "modules/custody/custody.h"
+#include "cli/send.h"
+#include "modules/custody/cli/lookup.h"
 
 extern const char vt_template_custody[]; /* devnet.sh */
 
@@ -71,6 +73,33 @@ static int has_custody(const struct vt_state *state)
            counts.networks > 0;
 }
 
+/* A receipt alone does not say what a sweep or a cover has done. */
+static int send_and_tell(struct vt_cli *cli, uint16_t kind, const void *record,
+                         int *is_sent)
+{
+    const int is_sweep = strcmp(cli->command->path, "settlement sweep") == 0;
+    int code;
+
+    if ((!is_sweep && strcmp(cli->command->path, "settlement cover") != 0) ||
+        vt_cli_has_no_outcome(cli)) {
+        return 0;
+    }
+    *is_sent = 1;
+    code = vt_cli_send_as(cli, (struct vt_cli_send){.kind = kind}, record);
+    if (code == 0 && is_sweep) {
+        vt_cli_note(cli,
+                    "the operators will sweep the %s of vault %s, and the "
+                    "sender pays the fee; see `vtchain settlement waiting`",
+                    vt_cli_arg(cli, 0), vt_cli_arg(cli, 1));
+    } else if (code == 0) {
+        vt_cli_note(cli,
+                    "%s %s of the sender's balance is burned, and has left the "
+                    "books of vault %s",
+                    vt_cli_arg(cli, 2), vt_cli_arg(cli, 0), vt_cli_arg(cli, 1));
+    }
+    return code;
+}
+
 const struct vt_cli_extension vt_cli_custody_extension = {
     .options =
         {{"dev",
@@ -80,4 +109,5 @@ const struct vt_cli_extension vt_cli_custody_extension = {
     .dev_start = start,
     .dev_describe = describe,
     .dev_print = print,
+    .send = send_and_tell,
     .has_custody = has_custody};

@@ -14,11 +14,15 @@
 /* A balance that grows by itself is noted again when it has grown by this part.
  */
 #define NOTICED_PART 64u
+/* So is the limit that a payout needs, whose margin is larger than this part.
+ */
+#define NOTICED_FEE_PART 5u
 
 /* Where the events of one call go. */
 struct collector {
     struct vt_buf *out;
     uint64_t height; /* for an event that has none; 0 outside of blocks */
+    int has_coins;
 };
 
 static uint8_t reason_of(const struct vt_ad_event *event)
@@ -55,6 +59,9 @@ static vt_status add_event(void *ctx, const struct vt_ad_event *event)
     }
     if (is_payout) {
         one.number = event->number;
+        if (one.reason == VT_NOTE_FEE_TOO_LOW && !c->has_coins) {
+            one.units = vt_snapshot_units(event->amount_be);
+        }
         vt_problem_set(one.problem,
                        event->kind == VT_AD_FAILED
                            ? "the recipient or the token refused it"
@@ -114,7 +121,7 @@ static void read_ahead(struct vt_operator *op, struct vt_tab payouts,
     drop_final(p, op->reading.height);
     while (p->height < until) {
         struct vt_ad_scan range = {.height = p->height, .until = until};
-        struct collector c = {&p->mined, until};
+        struct collector c = {&p->mined, until, op->now.has_coins};
         struct vt_err unused = VT_ERR_INIT;
         struct vt_ad_scanned done;
         const size_t len = p->mined.len;
@@ -147,7 +154,7 @@ void vt_operator_preview(struct vt_operator *op)
     struct vt_ad_vault vaults[VT_VAULTS_MAX];
     const struct vt_ad_scan all =
         vt_operator_range(op, (struct vt_ad_scan){0}, payouts, vaults);
-    struct collector c = {&op->preview.unmined, 0};
+    struct collector c = {&op->preview.unmined, 0, op->now.has_coins};
     struct vt_err err = VT_ERR_INIT;
     uint64_t tip = 0;
 
@@ -227,17 +234,23 @@ static int may_change(const struct publisher *p, const struct vt_json *note)
                vt_json_u64_or(note, "time_ms", 0) + VT_NOTE_OWNED_MS;
 }
 
+static int is_near(struct vt_amount noted, struct vt_amount seen,
+                   uint32_t parts)
+{
+    struct vt_amount part = {0, 0};
+
+    (void)!vt_amount_mul_div(noted, 1, parts, &part);
+    return vt_amount_cmp(vt_amount_excess(seen, noted), part) <= 0 &&
+           vt_amount_cmp(vt_amount_excess(noted, seen), part) <= 0;
+}
+
 /* A made-up token can claim another balance in every block. */
 static int has_same_balance(const struct vt_operator *op,
                             struct vt_amount noted,
                             const struct vt_sighting *one)
 {
-    struct vt_amount part = {0, 0};
-
-    (void)!vt_amount_mul_div(noted, 1, NOTICED_PART, &part);
     return vt_snapshot_asset(&op->now, "terms.token", one->token) == NULL ||
-           (vt_amount_cmp(vt_amount_excess(one->units, noted), part) <= 0 &&
-            vt_amount_cmp(vt_amount_excess(noted, one->units), part) <= 0);
+           is_near(noted, one->units, NOTICED_PART);
 }
 
 /* Operators may know different transactions of an uncollected balance. */
@@ -261,7 +274,9 @@ static int is_told(const struct vt_operator *op, const struct vt_json *note,
     }
     return one->reason == VT_NOTE_UNCOLLECTED
                ? has_same_balance(op, noted, one)
-               : vt_amount_cmp(noted, one->units) == 0 &&
+               : (one->reason == VT_NOTE_FEE_TOO_LOW
+                      ? is_near(noted, one->units, NOTICED_FEE_PART)
+                      : vt_amount_cmp(noted, one->units) == 0) &&
                      (one->reference[0] == '\0' ||
                       vt_json_text_is(note, "note.reference", one->reference));
 }

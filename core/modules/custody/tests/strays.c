@@ -157,6 +157,8 @@ START_TEST(an_unlisted_token_is_a_stray_again_unless_its_return_is_paid)
 
     EXPECT("done", claim(USER, 1, "back", 0));
     EXPECT("done", start(USER, 2));
+    EXPECT("no_payout", SEND(USER, PAYOUT_BOOST, payout_boost, box.people[USER],
+                             2, toy, {9, 0}));
     EXPECT("done", finish(USER, 2, 0, 0));
     EXPECT("done", claim(USER, 1, "back", 0));
     EXPECT("done", start(USER, 3));
