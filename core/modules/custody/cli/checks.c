@@ -15,7 +15,8 @@ void vt_problem_set(char out[VT_PROBLEM_MAX + 1], const char *text)
     size_t len = 0;
 
     for (; len < VT_PROBLEM_MAX && text[len] != '\0'; len++) {
-        out[len] = text[len] >= ' ' && text[len] <= '~' ? text[len] : '?';
+        out[len] =
+            (char)(text[len] >= ' ' && text[len] <= '~' ? text[len] : '?');
     }
     out[len] = '\0';
 }

@@ -469,7 +469,8 @@ static vt_status collect_assets(struct search *s, struct vt_err *err)
     for (uint32_t i = 0; i < s->asset_count; i++) {
         s->assets[i].next_slot = vault->first_slot;
     }
-    for (uint32_t i = 0; status == VT_OK; i = (i + 1) % s->asset_count) {
+    for (uint32_t i = 0; status == VT_OK && s->asset_count > 0;
+         i = (i + 1) % s->asset_count) {
         if (s->assets[i].next_slot == vault->first_slot + vault->slot_count) {
             break;
         }
