@@ -151,6 +151,7 @@ class Anvil(Node):
     """anvil, which mines each transaction at once."""
     adapter = "ethereum"
     network = "anvil"
+    GAS_PRICE_MAX = 2000 * 10**9  # of a deposit, which no test's fee spike reaches
 
     def __init__(self, name="anvil", *options):
         super().__init__(name)
@@ -175,6 +176,7 @@ class Anvil(Node):
 
     def deposit(self, target, amount):
         return self.cast("send", "--async", "--unlocked", "--from", self.payer,
+                         "--gas-price", self.GAS_PRICE_MAX,
                          "--value", int(decimal.Decimal(amount) * 10**18),
                          target["address"], "deposit(uint32)", target["memo"])
 
@@ -182,7 +184,7 @@ class Anvil(Node):
         """A plain transfer, as an exchange sends it."""
         return str(self.call("eth_sendTransaction", {
             "from": self.payer, "to": to, "value": hex(int(amount * 10**18)),
-            "gas": hex(21000)}))
+            "gas": hex(21000), "maxFeePerGas": hex(self.GAS_PRICE_MAX)}))
 
     def holdings(self, address: str) -> decimal.Decimal:
         wei = int(self.call("eth_getBalance", address, "latest"), 16)
