@@ -29,7 +29,8 @@ struct vt_checkout_status {
     /* Refunded beyond what was received, because a deposit was undone. */
     struct vt_amount overdrawn[VT_CHECKOUT_ASSETS_MAX];
     struct vt_amount excess[VT_CHECKOUT_ASSETS_MAX];
-    struct vt_amount to_pay[VT_CHECKOUT_ASSETS_MAX];
+    struct vt_amount missing[VT_CHECKOUT_ASSETS_MAX];
+    struct vt_amount to_pay[VT_CHECKOUT_ASSETS_MAX]; /* at least the minimum */
 };
 
 /* Derives it from the checkout, its refunds and the operators' notes. */

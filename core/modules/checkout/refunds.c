@@ -9,6 +9,7 @@
 #include "modules/permissions/permissions.h"
 
 #include <string.h>
+#include <strings.h>
 
 /* The fee limit and the claim key are not a part of it, because a repeated
  * command may choose them anew. */
@@ -95,6 +96,24 @@ static uint32_t measure(struct vt_exec *x, const struct vt_checkout *c,
                : VT_TX_DUST;
 }
 
+/* Customers copy it from the payment in their wallet's history. Case is
+ * ignored, because hex and bech32 addresses can be written in either. */
+static int is_own_address(struct vt_exec *x, const struct vt_checkout *c,
+                          const char *text)
+{
+    struct vt_slot_address own;
+
+    for (uint32_t i = 0; i < c->asset_count; i++) {
+        if (vt_slot_address_load(x->store, c->assets[i].network,
+                                 c->assets[i].slot, &own) &&
+            (strcasecmp(text, own.plain) == 0 ||
+             strcasecmp(text, own.address) == 0)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 /* An empty destination leaves it to be claimed. */
 static uint32_t issue(struct vt_exec *x, struct vt_checkout *c,
                       struct vt_shop_refund *refund, const char *destination)
@@ -106,8 +125,10 @@ static uint32_t issue(struct vt_exec *x, struct vt_checkout *c,
 
     if (destination[0] != '\0') {
         memcpy(withdrawal.destination, destination, strlen(destination));
-        code =
-            vt_custody_withdraw(x, &c->merchant, &withdrawal, &refund->payout);
+        code = is_own_address(x, c, destination)
+                   ? VT_TX_REFUND_TO_CHECKOUT
+                   : vt_custody_withdraw(x, &c->merchant, &withdrawal,
+                                         &refund->payout);
     }
     if (code == VT_TX_DONE) {
         vt_shop_refund_save(x->store, c->number, vt_view_str(refund->name),
@@ -230,4 +251,16 @@ uint32_t vt_checkout_claim_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
     x->refusal = VT_TX_DONE;
     vt_store_rollback(x->store, savepoint);
     return code;
+}
+
+/* A failing claim without a fee is refused in any case. This gives its customer
+ * the cause. In a block it must stay fee_too_low, which makes it void. */
+uint32_t vt_checkout_screen(struct vt_exec *x, const struct vt_tx *tx,
+                            const void *payload)
+{
+    return x->is_admission && tx->kind == VT_TX_CHECKOUT_CLAIM &&
+                   payload != NULL &&
+                   vt_amount_cmp(tx->fee, vt_tx_fee_min(x->rules, tx)) < 0
+               ? vt_checkout_claim_waive_fee(x, tx, payload)
+               : VT_TX_DONE;
 }

@@ -16,6 +16,7 @@
 struct reader {
     struct vt_answer *a;
     struct vt_json_maker *m;
+    const struct vt_state *state;
     struct vt_ledger_store *store;
     uint64_t time_ms;
     struct vt_checkout c;
@@ -25,6 +26,7 @@ static struct reader reader_of(struct vt_answer *a, const struct vt_args *args)
 {
     return (struct reader){.a = a,
                            .m = &a->json,
+                           .state = args->snap->state,
                            .store = vt_answer_store(a),
                            .time_ms =
                                (uint64_t)vt_api_next_time_ms(args->snap)};
@@ -64,9 +66,11 @@ static void put_asset(struct reader *r, const struct vt_checkout_status *s,
         {"minimum", s->minimum[i]},
         {"due", asset->due},
         {"to_pay", s->to_pay[i]},
+        {"missing", s->missing[i]},
         {"pending", s->pending[i]},
         {"received", vt_amount_add_or_max(asset->in_time, asset->late)},
         {"refunded", s->refunded[i]},
+        {"refundable", s->kept[i]},
         {"excess", s->excess[i]}};
     struct vt_outside_asset outside;
 
@@ -235,6 +239,20 @@ static void put_payments(struct reader *r)
 
 /* ---- refunds and methods ------------------------------------------------- */
 
+static void put_obstacle(struct reader *r, const struct vt_shop_refund *refund,
+                         const struct vt_outside_asset *asset)
+{
+    struct vt_amount balance = {0, 0};
+
+    (void)vt_balance_get(r->state, &r->c.merchant, &refund->asset, &balance);
+    if (asset->paused != 0) {
+        vt_json_put_text(r->m, "obstacle", "asset_paused");
+    } else if (vt_amount_cmp(balance, vt_amount_add_or_max(
+                                          refund->sent, refund->fee_max)) < 0) {
+        vt_json_put_text(r->m, "obstacle", "no_funds");
+    }
+}
+
 static void put_refunds(struct reader *r)
 {
     struct vt_outside_asset asset;
@@ -256,6 +274,11 @@ static void put_refunds(struct reader *r)
         vt_json_put_amount(r->m, "amount", refund.sent, asset.terms.decimals);
         vt_describe_optional_address(&r->a->d, "claimant", refund.claimant);
         put_number(r, "expires_ms", refund.expires_ms);
+        vt_json_put_amount(r->m, "fee_max", refund.fee_max,
+                           asset.terms.decimals);
+        if (state == VT_REFUND_OFFERED) {
+            put_obstacle(r, &refund, &asset);
+        }
         if (refund.payout != 0) {
             put_number(r, "payout", refund.payout);
             vt_json_put_text(r->m, "destination", payout.to);

@@ -5,7 +5,7 @@ help: >-
   and is never deleted.
 since: 3
 uses: [bank, contracts, custody, permissions, rates]
-hooks: [arrived]
+hooks: [arrived, screen]
 limits:
   VT_CHECKOUT_REFERENCE_MAX: 64
   VT_CHECKOUT_CURRENCY_MAX: 12
@@ -198,7 +198,9 @@ api:
         minimum: decimal The smallest payment that counts.
         due: decimal The whole price; 0 if the asset has arrived without being accepted.
         to_pay: decimal What the customer should still send, but at least the minimum; 0 if nothing is asked for.
-        pending received refunded: decimal The payments that are not final, the final ones, and the refunds that have not failed.
+        missing: decimal The same before it is raised to the minimum.
+        pending received refunded: decimal The payments that are not final, the final ones, and the refunds that have not failed, including those that are only offered.
+        refundable: decimal The rest, which is what was received and is not refunded.
         excess: decimal The part of the rest that exceeds the price.
   methods:
     checkout.get:
@@ -223,6 +225,8 @@ api:
           amount: decimal What the customer gets.
           claimant: address|null The address of its claim key.
           expires_ms: number The time from which it cannot be claimed.
+          fee_max: decimal The most that the outside fee may be. The merchant needs it besides the amount.
+          obstacle?: (asset_paused|no_funds) Why an offered refund cannot be claimed now.
           payout?: number The number of the merchant's withdrawal.
           destination? transaction?: string The outside address, and the outside transaction once it is final.
         time_ms: number The node's time.
@@ -271,3 +275,4 @@ errors:
   too_many_refunds: {code: 182, text: "a checkout has at most 16 refunds; use `vtchain settlement withdraw`"}
   refund_recipient: {code: 183, text: a refund needs either an outside address or a claim key}
   merchant_not_permitted: {code: 184, text: "the merchant may not transact on this chain, so its refunds cannot be claimed; ask the merchant"}
+  refund_to_checkout: {code: 185, text: "this is the checkout's own payment address, so the customer would get nothing; give an address of the customer's wallet"}

@@ -158,6 +158,18 @@ static int has_any(const struct vt_checkout *c, const struct vt_amount *amounts)
     return is_found;
 }
 
+static int has_accepted(const struct vt_checkout *c,
+                        const struct vt_amount *amounts)
+{
+    int is_found = 0;
+
+    for (uint32_t i = 0; i < c->asset_count; i++) {
+        is_found |= !vt_amount_is_zero(amounts[i]) &&
+                    !vt_amount_is_zero(c->assets[i].due);
+    }
+    return is_found;
+}
+
 /* What the amounts are worth in one of the assets, rounded down. */
 static struct vt_amount worth(const struct vt_checkout *c,
                               const struct vt_amount *amounts, uint32_t in)
@@ -330,8 +342,8 @@ static enum vt_checkout_state state_of(const struct vt_checkout *c,
     if (time_ms >= c->expires_ms) {
         return keeps_any ? VT_CHECKOUT_PAID_SHORT : VT_CHECKOUT_EXPIRED;
     }
-    return has_any(c, counted->expected) ? VT_CHECKOUT_UNDERPAID
-                                         : VT_CHECKOUT_OPEN;
+    return has_accepted(c, counted->expected) ? VT_CHECKOUT_UNDERPAID
+                                              : VT_CHECKOUT_OPEN;
 }
 
 void vt_checkout_assess(struct vt_ledger_store *store,
@@ -359,6 +371,7 @@ void vt_checkout_assess(struct vt_ledger_store *store,
             less(price_in(c, out, i), worth(c, counted.expected, i)),
             counted.decimals[i]);
 
+        out->missing[i] = rest;
         out->to_pay[i] =
             !vt_amount_is_zero(rest) && vt_amount_cmp(rest, out->minimum[i]) < 0
                 ? out->minimum[i]

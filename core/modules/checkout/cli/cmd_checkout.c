@@ -14,6 +14,7 @@
 #include "modules/rates/rates.h"
 
 #include <string.h>
+#include <time.h>
 
 #define LINK_MAX 4096u
 #define CLAIM_KEY_LEN 32u
@@ -118,7 +119,8 @@ static int read_terms(struct vt_cli *cli, struct vt_checkout_terms *out)
 
 /* A price in the asset itself needs no rate. */
 static int read_offer(struct vt_cli *cli, char *item,
-                      struct vt_tx_checkout_create *p)
+                      struct vt_tx_checkout_create *p,
+                      struct vt_cli_asset *offered)
 {
     struct vt_checkout_offer *offer = &p->offers[p->offer_count];
     const char *amount = NULL;
@@ -142,12 +144,13 @@ static int read_offer(struct vt_cli *cli, char *item,
         amount = vt_cli_arg(cli, 0);
     }
     offer->asset = asset.id;
-    p->offer_count++;
+    offered[p->offer_count++] = asset;
     return amount == NULL ? 0
                           : vt_cli_amount(cli, amount, &asset, &offer->amount);
 }
 
-static int read_offers(struct vt_cli *cli, struct vt_tx_checkout_create *p)
+static int read_offers(struct vt_cli *cli, struct vt_tx_checkout_create *p,
+                       struct vt_cli_asset *offered)
 {
     const char *list = vt_cli_text(cli, "accept");
     char item[200];
@@ -157,7 +160,7 @@ static int read_offers(struct vt_cli *cli, struct vt_tx_checkout_create *p)
             return vt_cli_bad_input(cli, "--accept takes at most %u assets",
                                     VT_CHECKOUT_ACCEPTED_MAX);
         }
-        if (read_offer(cli, item, p) != 0) {
+        if (read_offer(cli, item, p, offered) != 0) {
             return cli->exit_code;
         }
     }
@@ -175,28 +178,115 @@ static int has_run(struct vt_cli *cli)
     return strcmp(stage, "final") == 0 || strcmp(stage, "executed") == 0;
 }
 
+/* The entry of a checkout's asset, or NULL. */
+static const struct vt_json *asset_in(const struct vt_json *answer,
+                                      const struct vt_hash *id)
+{
+    char hex[2 * VT_HASH_LEN + 1];
+
+    vt_hex_encode(id->b, VT_HASH_LEN, hex);
+    VT_JSON_FOR (asset, vt_json_at(answer, "value.assets")) {
+        if (vt_json_text_is(asset, "asset", hex)) {
+            return asset;
+        }
+    }
+    return NULL;
+}
+
+static void note_created(struct vt_cli *cli, const struct vt_json *answer,
+                         const struct vt_cli_asset *offered, uint32_t count)
+{
+    if (!vt_json_text_is(answer, "value.state", "open")) {
+        vt_cli_note(cli,
+                    "note: this checkout exists already, and its state is %s; "
+                    "for a new one, give another --reference",
+                    vt_json_text_or(answer, "value.state", ""));
+        return;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        const char *due =
+            vt_json_text_or(asset_in(answer, &offered[i].id), "due", "0");
+
+        if (strcmp(due, "0") != 0) {
+            vt_cli_note(cli, "due: %s %s", due, offered[i].symbol);
+        } else {
+            vt_cli_note(cli,
+                        "note: %s is left out, because it is paused or the "
+                        "price is below its minimum",
+                        offered[i].symbol);
+        }
+    }
+}
+
+/* Returns 1 after it has put the cause into the command's error. */
+static int blame_rate(struct vt_cli *cli, const struct vt_hash *id,
+                      const char *prefix, const char *name)
+{
+    const uint64_t now_ms = (uint64_t)time(NULL) * 1000;
+    const char *code = vt_tx_code_name(VT_TX_STALE_RATE);
+    const int exit_code = cli->exit_code;
+    SCOPED_JSON rate = NULL;
+
+    if (vt_cli_look_up(cli, "rates.get", &rate, AS_HASH("asset", id)) != 0) {
+        return 1;
+    }
+    if (strcmp(vt_json_text_or(rate, "price", "0"), "0") == 0) {
+        (void)vt_cli_fail(
+            cli, exit_code, code,
+            "%s has never had a rate; have the feeders run `vtchain rates feed "
+            "%s%s=PRICE`, or state the amounts with --accept SYMBOL=AMOUNT",
+            name, prefix, name);
+        return 1;
+    }
+    if (now_ms < vt_json_u64_or(rate, "from_ms", 0) ||
+        now_ms >= vt_json_u64_or(rate, "until_ms", 0)) {
+        (void)vt_cli_fail(cli, exit_code, code, "%s: %s", name,
+                          vt_tx_code_text(VT_TX_STALE_RATE));
+        return 1;
+    }
+    return 0;
+}
+
+/* The chain's refusal does not say which rate it lacks. */
+static int explain_rates(struct vt_cli *cli,
+                         const struct vt_tx_checkout_create *p,
+                         const struct vt_cli_asset *offered)
+{
+    struct vt_hash currency;
+    int is_found;
+
+    if (!vt_currency_id(p->terms.currency, &currency)) {
+        return vt_cli_fail(
+            cli, cli->exit_code, vt_tx_code_name(VT_TX_STALE_RATE),
+            "%s has no rate as a currency, whose code has three capitals; "
+            "state the amounts with --accept SYMBOL=AMOUNT",
+            p->terms.currency);
+    }
+    is_found =
+        blame_rate(cli, &currency, VT_CURRENCY_PREFIX, p->terms.currency);
+    for (uint32_t i = 0; i < p->offer_count && !is_found; i++) {
+        is_found = vt_amount_is_zero(p->offers[i].amount) &&
+                   blame_rate(cli, &offered[i].id, "", offered[i].symbol);
+    }
+    return cli->exit_code;
+}
+
 static int show_created(struct vt_cli *cli,
                         const struct vt_tx_checkout_create *p,
+                        const struct vt_cli_asset *offered,
                         const struct vt_json *outcome)
 {
     SCOPED_BUF link = VT_BUF_INIT(LINK_MAX);
     SCOPED_JSON answer = NULL;
     struct vt_address merchant;
-    const struct vt_json *assets;
 
     if (find_merchant(cli, &merchant) != 0 ||
         (has_run(cli) &&
          ask_checkout(cli, &merchant, p->terms.reference, &answer) != 0)) {
         return cli->exit_code;
     }
-    assets = vt_json_at(answer, "value.assets");
-    VT_JSON_FOR (asset, assets) {
-        vt_cli_note(cli, "due: %s %s", vt_json_text_or(asset, "due", ""),
-                    vt_json_text_or(asset, "symbol", ""));
-    }
-    if (assets != NULL && vt_json_count(assets) < p->offer_count) {
-        vt_cli_note(cli, "note: an asset is left out, because it is paused or "
-                         "the price is below its minimum");
+    if (answer != NULL) {
+        note_created(cli, answer, offered, p->offer_count);
     }
     put_link(cli, &merchant, p->terms.reference, &link);
     return vt_cli_say(cli,
@@ -214,13 +304,18 @@ static int cmd_create(struct vt_cli *cli)
     SCOPED_JSON outcome = NULL;
     const struct vt_cli_send send = {
         .kind = VT_TX_CHECKOUT_CREATE, .is_step = 1, .outcome = &outcome};
+    struct vt_cli_asset offered[VT_CHECKOUT_ACCEPTED_MAX];
     int code;
 
-    if (read_terms(cli, &p.terms) != 0 || read_offers(cli, &p) != 0) {
+    if (read_terms(cli, &p.terms) != 0 || read_offers(cli, &p, offered) != 0) {
         return cli->exit_code;
     }
     code = vt_cli_send_as(cli, send, &p);
-    return outcome != NULL ? show_created(cli, &p, outcome) : code;
+    if (code != 0 &&
+        strcmp(cli->code, vt_tx_code_name(VT_TX_STALE_RATE)) == 0) {
+        return explain_rates(cli, &p, offered);
+    }
+    return outcome != NULL ? show_created(cli, &p, offered, outcome) : code;
 }
 
 /* ---- show and list ------------------------------------------------------- */
@@ -231,6 +326,27 @@ static void print_table(const struct vt_json *rows,
     if (vt_json_count(rows) > 0) {
         (void)putchar('\n');
         (void)vt_table_array(rows, columns, count, "", stdout);
+    }
+}
+
+/* What the columns RECEIVED and REFUNDED would hide. */
+static void print_remarks(const struct vt_json *answer)
+{
+    VT_JSON_FOR (asset, vt_json_at(answer, "value.assets")) {
+        if (vt_json_text_is(asset, "due", "0") &&
+            !vt_json_text_is(asset, "refundable", "0")) {
+            vt_json_show(
+                asset,
+                "{refundable} {symbol} does not count, because the checkout "
+                "does not accept that asset; it can be refunded\n");
+        }
+    }
+    VT_JSON_FOR (refund, vt_json_at(answer, "refunds")) {
+        if (vt_json_text_is(refund, "state", "offered")) {
+            vt_json_show(refund,
+                         "REFUNDED includes '{name}' ({amount} {symbol}), "
+                         "which is only offered: nobody has used its link\n");
+        }
     }
 }
 
@@ -256,6 +372,7 @@ static void print_checkout(const struct vt_json *answer)
         "price      {price} {currency}\n"
         "created    {created_ms:date}\nexpires    {expires_ms:date}\n");
     print_table(vt_json_at(answer, "value.assets"), VT_COLUMNS(assets));
+    print_remarks(answer);
     print_table(vt_json_at(answer, "payments"), VT_COLUMNS(payments));
     print_table(vt_json_at(answer, "refunds"), VT_COLUMNS(refunds));
 }
@@ -395,12 +512,81 @@ static int make_claim_key(struct vt_cli *cli, struct vt_address *address,
     return 0;
 }
 
+static void note_offer(struct vt_cli *cli, const struct vt_json *refund)
+{
+    const char *amount = vt_json_text_or(refund, "amount", "");
+    const char *symbol = vt_json_text_or(refund, "symbol", "");
+
+    vt_cli_note(
+        cli,
+        "whoever has this link can claim %s %s; send it only to the customer",
+        amount, symbol);
+    if (vt_json_text_is(refund, "obstacle", "asset_paused")) {
+        vt_cli_note(cli, "warning: the link does not work while %s is paused",
+                    symbol);
+    } else if (vt_json_text_is(refund, "obstacle", "no_funds")) {
+        vt_cli_note(cli,
+                    "warning: the link does not work until you hold %s %s and "
+                    "%s %s for the outside fee; add funds, or revoke it and "
+                    "refund under another --name with --deduct-fee",
+                    amount, symbol, vt_json_text_or(refund, "fee_max", ""),
+                    symbol);
+    }
+}
+
+/* Returns what the same words would refund now under a new name. It is NULL for
+ * a stated amount, and borrowed from the answer. */
+static const char *note_earlier(struct vt_cli *cli,
+                                const struct vt_tx_checkout_refund *p,
+                                const struct vt_json *answer)
+{
+    const struct vt_json *asset = asset_in(answer, &p->asset);
+    const char *owed =
+        p->portion == VT_PORTION_PART
+            ? NULL
+            : vt_json_text_or(asset,
+                              p->portion == VT_PORTION_EXCESS ? "excess"
+                                                              : "refundable",
+                              "0");
+
+    vt_cli_note(cli,
+                "note: this is the earlier refund '%s', and nothing more is "
+                "refunded; another --name makes a new one",
+                p->refund);
+    if (owed != NULL && strcmp(owed, "0") != 0) {
+        vt_cli_note(cli, "warning: %s %s is still owed", owed,
+                    vt_json_text_or(asset, "symbol", ""));
+    }
+    return owed;
+}
+
+/* A shop that holds only this payment cannot pay the outside fee on top. */
+static int explain_funds(struct vt_cli *cli,
+                         const struct vt_tx_checkout_refund *p)
+{
+    const int exit_code = cli->exit_code;
+    char refusal[sizeof cli->message];
+    SCOPED_JSON quote = NULL;
+
+    memcpy(refusal, cli->message, sizeof refusal);
+    if (vt_cli_quote(cli, &p->asset, NULL, NULL, &quote) != 0) {
+        return cli->exit_code;
+    }
+    return vt_cli_fail(cli, exit_code, vt_tx_code_name(VT_TX_NO_FUNDS),
+                       "%.600s; besides its amount, a refund needs the limit "
+                       "of the outside fee, by default about %s %s; add funds, "
+                       "or take the fee from the amount with --deduct-fee",
+                       refusal, vt_json_text_or(quote, "fee_limit", "?"),
+                       vt_json_text_or(quote, "symbol", ""));
+}
+
 static int show_refund(struct vt_cli *cli, const struct vt_address *merchant,
-                       const struct vt_tx_checkout_refund *p,
+                       const struct vt_tx_checkout_refund *p, int is_earlier,
                        const struct vt_json *outcome, const char *link)
 {
     SCOPED_JSON answer = NULL;
     const struct vt_json *refund;
+    const char *owed;
 
     if (ask_checkout(cli, merchant, p->reference, &answer) != 0) {
         return cli->exit_code;
@@ -413,22 +599,20 @@ static int show_refund(struct vt_cli *cli, const struct vt_address *merchant,
                              "give another --name",
                              p->refund, vt_json_text_or(refund, "state", ""));
     }
+    owed = is_earlier ? note_earlier(cli, p, answer) : NULL;
     if (vt_json_text_is(refund, "state", "offered")) {
-        vt_cli_note(cli,
-                    "whoever has this link can claim %s %s; send it only to "
-                    "the customer",
-                    vt_json_text_or(refund, "amount", ""),
-                    vt_json_text_or(refund, "symbol", ""));
+        note_offer(cli, refund);
     } else {
         link = NULL;
     }
-    return vt_cli_say(cli,
-                      vt_cli_object(cli, MEMBERS_OF(outcome),
-                                    AS_JSON("refund", refund),
-                                    IF_TEXT("link", link)),
-                      link != NULL ? "{link}\n"
-                                   : "{refund.amount} {refund.symbol} to "
-                                     "{refund.destination}: {refund.state}\n");
+    return vt_cli_say(
+        cli,
+        vt_cli_object(cli, MEMBERS_OF(outcome), AS_JSON("refund", refund),
+                      AS_BOOL("earlier", is_earlier), IF_TEXT("owed", owed),
+                      IF_TEXT("link", link)),
+        link != NULL ? "{link}\n"
+                     : "{refund.amount} {refund.symbol} to "
+                       "{refund.destination}: {refund.state}\n");
 }
 
 static int cmd_refund(struct vt_cli *cli)
@@ -456,8 +640,15 @@ static int cmd_refund(struct vt_cli *cli)
         return cli->exit_code;
     }
     code = vt_cli_send_as(cli, send, &p);
+    if (code != 0 && !p.deducts_fee && p.destination[0] != '\0' &&
+        strcmp(cli->code, vt_tx_code_name(VT_TX_NO_FUNDS)) == 0) {
+        return explain_funds(cli, &p);
+    }
     return outcome != NULL
-               ? show_refund(cli, &merchant, &p, outcome, vt_buf_text(&link))
+               ? show_refund(cli, &merchant, &p,
+                             vt_json_named(vt_json_at(answer, "refunds"),
+                                           p.refund) != NULL,
+                             outcome, vt_buf_text(&link))
                : code;
 }
 
@@ -472,8 +663,8 @@ const struct vt_cli_command vt_cli_checkout_commands[] = {
     {.path = "checkout create",
      .summary = "ask for a payment from an outside wallet, and print its link",
      .details = "The amounts are fixed at the live rates, unless you state "
-                "them. Repeating the command prints the same link. All texts "
-                "are public.",
+                "them. Repeating the command prints the same link, also after "
+                "the expiry. All texts are public.",
      .args = {ARG("PRICE", "in whole units of the currency"),
               ARG("CURRENCY", "a code that the feeders report, such as USD")},
      .options = {OPTION("reference", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL,

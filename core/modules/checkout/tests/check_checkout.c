@@ -323,6 +323,26 @@ static const char *claim(uint32_t who, const char *name)
     return send(who, VT_TX_CHECKOUT_CLAIM, &p);
 }
 
+/* What a node answers to the customer's claim without a fee. */
+static const char *admit(const struct vt_tx_checkout_claim *p)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx tx = {.version = 1,
+                       .scheme = 1,
+                       .nonce = box.nonces[CUSTOMER],
+                       .kind = VT_TX_CHECKOUT_CLAIM,
+                       .sender = box.people[CUSTOMER]};
+    uint32_t code;
+
+    ck_assert_int_eq(vt_tx_checkout_claim_encode(p, &payload), VT_OK);
+    tx.payload = vt_buf_view(&payload);
+    vt_box_open(&box);
+    code = vt_ledger_admit_to(box.rules, box.state, &box.exec->block, &tx);
+    close_block();
+    vt_buf_fini(&payload);
+    return vt_tx_code_name(code);
+}
+
 static void pause_asset(uint32_t asset)
 {
     EXPECT("done", send(0, VT_TX_CUSTODY_PAUSE,
@@ -394,14 +414,14 @@ END_TEST
 START_TEST(the_rest_can_be_paid_in_another_asset)
 {
     begin_with_order(0);
+    pay(TOKEN, 5000); /* It was not accepted. */
+    EXPECT_EVENTS("open ");
     pay(COIN, 300);
     ck_assert_uint_eq(status().to_pay[COIN].lo, 400);
     ck_assert_uint_eq(status().to_pay[GEM].lo, UINT64_C(2666670000000000));
-    pay(TOKEN, 5000); /* It was not accepted. */
-    ck_assert_uint_eq(status().to_pay[COIN].lo, 400);
     ck_assert_uint_eq(status().excess[TOKEN].lo, 5000);
     pay(GEM, status().to_pay[GEM].lo);
-    EXPECT_EVENTS("underpaid underpaid overpaid ");
+    EXPECT_EVENTS("underpaid overpaid ");
     ck_assert_uint_eq(status().excess[COIN].lo, 0);
     ck_assert_uint_eq(balance(COIN), 300);
     vt_box_end(&box);
@@ -414,6 +434,7 @@ START_TEST(a_small_rest_is_tolerated_or_raised_to_the_minimum)
     pay(COIN, DUE - (_i == 2 ? 8 : 7));
     ck_assert_uint_eq(status().to_pay[COIN].lo, _i == 1 ? 0 : SMALLEST);
     if (_i != 1) {
+        ck_assert_uint_eq(status().missing[COIN].lo, _i == 2 ? 8 : 7);
         EXPECT_EVENTS("underpaid ");
         pay(COIN, SMALLEST);
     }
@@ -561,6 +582,33 @@ START_TEST(only_the_newest_claim_key_claims_once_and_for_free)
 }
 END_TEST
 
+START_TEST(no_refund_goes_to_the_checkout_and_a_free_claim_hears_why)
+{
+    struct vt_tx_checkout_claim own = {
+        .reference = "order", .refund = "a", .destination = "Till"};
+    struct vt_tx_checkout_refund p;
+
+    begin_with_order(0);
+    operate(VT_TX_REPORT_ADDRESS,
+            &(struct vt_tx_report_address){1, 1, "till", ""});
+    pay(COIN, DUE);
+    p = refund_of("a", VT_PORTION_ALL, 0);
+    memcpy(p.destination, "TILL", sizeof "TILL");
+    EXPECT("refund_to_checkout", send(SHOP, VT_TX_CHECKOUT_REFUND, &p));
+    EXPECT("done", offer("a", CUSTOMER));
+    own.merchant = box.people[SHOP];
+    EXPECT("refund_to_checkout", send(CUSTOMER, VT_TX_CHECKOUT_CLAIM, &own));
+    pause_asset(COIN);
+    box.rules->fee_min = vt_amount_u64(1);
+    EXPECT("refund_to_checkout", admit(&own));
+    memcpy(own.destination, "home", sizeof "home");
+    EXPECT("asset_paused", admit(&own));
+    EXPECT("fee_too_low", claim(CUSTOMER, "a"));
+    ck_assert_uint_eq(balance(COIN), DUE);
+    vt_box_end(&box);
+}
+END_TEST
+
 START_TEST(a_claim_ends_with_its_time_its_revocation_or_its_payment)
 {
     begin_with_order(0);
@@ -674,6 +722,7 @@ int main(void)
         refunds_never_repeat_or_exceed_the_payments,
         what_was_refunded_early_does_not_count,
         only_the_newest_claim_key_claims_once_and_for_free,
+        no_refund_goes_to_the_checkout_and_a_free_claim_hears_why,
         a_revoked_merchant_pays_no_claim,
         an_undone_excess_cancels_its_offer,
         a_claim_ends_with_its_time_its_revocation_or_its_payment};

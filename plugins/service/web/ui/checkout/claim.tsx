@@ -24,13 +24,15 @@ export function isClaimedBy(refund: Refund, key: Key | undefined): boolean {
     && toHex(parseAddress(refund.claimant)) === toHex(parseAddress(key.address));
 }
 
+function reasonOf(code: RejectedError['code']): string {
+  if (code === 'no_funds') return t('claimNoFunds');
+  if (code === 'asset_paused') return t('claimPaused');
+  return code === 'refund_to_checkout' ? t('claimOwnAddress') : receiptLabel(code);
+}
+
 function Refusal({ error }: { error: unknown }) {
   if (!(error instanceof RejectedError)) return <ErrorNotice error={error} />;
-  return (
-    <Notice tone="danger" title={t('claimRefused')}>
-      {error.code === 'no_funds' ? t('claimNoFunds') : receiptLabel(error.code)}
-    </Notice>
-  );
+  return <Notice tone="danger" title={t('claimRefused')}>{reasonOf(error.code)}</Notice>;
 }
 
 interface ClaimProps {

@@ -84,7 +84,7 @@ function Status(
         <Notice tone={TONES[state]} title={t(state)}>{t(`${state}Help`)}</Notice>
       )}
       <Pay checkout={checkout} nodeMs={Number(time_ms)} />
-      <Payments payments={payments} />
+      <Payments payments={payments} assets={checkout.assets} />
       <Refunds refunds={refunds.filter((refund) => refund !== claimable)} />
       <Back checkout={checkout} />
       <p class="muted small merchant">{t('merchant')} <Hash value={checkout.merchant} /></p>

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { Button, Card, CopyButton, Hash, Notice } from '../common/index.js';
 import { Qr } from '../common/qr.js';
-import { paymentRequest, type Asset, type Checkout } from './request.js';
+import { addsUpSmallPayments, paymentRequest, type Asset, type Checkout } from './request.js';
 import { t } from './strings.js';
 
 /** Counts from the node's time, because a phone's clock may be wrong. */
@@ -23,7 +23,7 @@ function clock(ms: number): string {
 }
 
 function Instructions({ asset }: { asset: Asset }) {
-  const { symbol, network, minimum, address, token, to_pay } = asset;
+  const { symbol, network, minimum, address, token, missing, to_pay } = asset;
   if (asset.paused || address === '') {
     return (
       <Notice tone="warning" title={t('unavailable', { symbol })}>{t('unavailableHelp')}</Notice>
@@ -42,9 +42,11 @@ function Instructions({ asset }: { asset: Asset }) {
         <dt>{t('address')}</dt>
         <dd><span class="mono">{address}</span><CopyButton text={address} /></dd>
       </dl>
+      {missing !== to_pay && <p class="small">{t('raised', { symbol, missing, minimum })}</p>}
       {request && <a class="button primary" href={request}>{t('openWallet')}</a>}
       <p class="muted small">
-        {t('network', { symbol, network })} {t('minimum', { symbol, minimum })}
+        {t('network', { symbol, network })}{' '}
+        {t(addsUpSmallPayments(asset) ? 'minimumInSum' : 'minimum', { symbol, minimum })}
         {token && <span class="line">{t('token')} <Hash value={token} /></span>}
       </p>
     </>

@@ -1,14 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 import { Amount, Badge, Card, Hash } from '../common/index.js';
-import type { Answer } from './request.js';
+import { addsUpSmallPayments, type Answer, type Asset } from './request.js';
 import { t } from './strings.js';
 
 type Payment = Answer['payments'][number];
 
-function PaymentState({ payment }: { payment: Payment }) {
-  const { state, symbol } = payment;
+/** Why a payment does not count, if that is so. */
+function flawOf({ state, symbol }: Payment, assets: Asset[]): string | undefined {
+  const asset = assets.find((one) => one.symbol === symbol);
+  if (state === 'undone') return undefined;
+  if (!asset) return t('strayHelp');
+  if (state !== 'stray') return asset.due === '0' ? t('unacceptedHelp', { symbol }) : undefined;
+  return asset.due !== '0' && addsUpSmallPayments(asset)
+    ? t('minimumInSum', { symbol, minimum: asset.minimum }) : t('strayHelp');
+}
+
+function PaymentState({ payment, assets }: { payment: Payment; assets: Asset[] }) {
+  const { state } = payment;
   const [count, depth] = [Number(payment.confirmations), Number(payment.depth)];
-  if (state === 'stray' || !symbol) return <Badge tone="warning">{t('payment_stray')}</Badge>;
+  if (flawOf(payment, assets)) return <Badge tone="warning">{t('payment_stray')}</Badge>;
   if (state === 'undone') return <Badge tone="danger">{t('payment_undone')}</Badge>;
   if (state === 'seen') return <Badge tone="info">{t('payment_seen')}</Badge>;
   if (state !== 'confirming') return <Badge tone="good">{t('payment_credited')}</Badge>;
@@ -19,7 +29,7 @@ function PaymentState({ payment }: { payment: Payment }) {
   );
 }
 
-export function Payments({ payments }: Pick<Answer, 'payments'>) {
+export function Payments({ payments, assets }: { payments: Payment[]; assets: Asset[] }) {
   if (payments.length === 0) return null;
   return (
     <Card title={t('payments')}>
@@ -31,12 +41,12 @@ export function Payments({ payments }: Pick<Answer, 'payments'>) {
                 : t('unknownToken')}
               <span class="row">
                 {payment.late && <Badge tone="warning">{t('late')}</Badge>}
-                <PaymentState payment={payment} />
+                <PaymentState payment={payment} assets={assets} />
               </span>
             </div>
             {payment.transaction
               && <p class="muted small"><Hash value={payment.transaction} full /></p>}
-            {payment.state === 'stray' && <p class="muted small">{t('strayHelp')}</p>}
+            {flawOf(payment, assets) && <p class="muted small">{flawOf(payment, assets)}</p>}
           </li>
         ))}
       </ul>

@@ -24,6 +24,11 @@ export function paymentRequest(asset: Asset): string | undefined {
   return scheme && `${scheme}:${address}?amount=${to_pay}`;
 }
 
+/** On Ethereum, small payments wait at the address, and are collected together. */
+export function addsUpSmallPayments({ identity }: Asset): boolean {
+  return identity.startsWith('eip155:');
+}
+
 /** Takes the address out of a payment request, which many wallets copy in its place. */
 export function addressIn(text: string): string {
   const trimmed = text.trim();

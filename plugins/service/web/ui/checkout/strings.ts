@@ -60,6 +60,14 @@ export const t = catalogue({
   minimum: [
     'A payment below {minimum} {symbol} does not count.', '低于 {minimum} {symbol} 的付款不予计入。',
   ],
+  minimumInSum: [
+    'A payment below {minimum} {symbol} counts only once the address holds that much.',
+    '低于 {minimum} {symbol} 的付款，须待该地址的余额达到此金额后才会计入。',
+  ],
+  raised: [
+    'Only {missing} {symbol} is missing, but the smallest payment is {minimum} {symbol}.',
+    '仅差 {missing} {symbol}，但最低付款金额为 {minimum} {symbol}。',
+  ],
   preparing: ['Preparing the address…', '正在生成地址…'],
   unavailable: ['{symbol} cannot be paid now', '暂时无法使用 {symbol} 付款'],
   unavailableHelp: ['Choose another asset, or contact the shop.', '请选择其他资产，或联系商户。'],
@@ -76,6 +84,10 @@ export const t = catalogue({
   strayHelp: [
     'It is too small, or of another asset. The shop can return it if it covers the fee.',
     '金额过小或资产不符。若足以支付手续费，商户可将其退回。',
+  ],
+  unacceptedHelp: [
+    'This order cannot be paid in {symbol}. Ask the shop to refund it.',
+    '该订单不接受 {symbol}，请联系商户退款。',
   ],
 
   refunds: ['Refunds', '退款'],
@@ -99,6 +111,14 @@ export const t = catalogue({
   claimNoFunds: [
     'The shop cannot pay it at the moment. Try again later, or contact the shop.',
     '商户当前余额不足，请稍后重试或联系商户。',
+  ],
+  claimPaused: [
+    'Payments in this asset are paused. Try again later, or contact the shop.',
+    '该资产已暂停收付，请稍后重试或联系商户。',
+  ],
+  claimOwnAddress: [
+    'This is the address that you paid to. Enter a receiving address of your own wallet.',
+    '这是您付款时使用的商户收款地址，请填写您本人钱包的收款地址。',
   ],
   claimInvalid: ['This refund link is no longer valid', '该退款链接已失效'],
   claimInvalidHelp: ['Ask the shop for a new one.', '请向商户索取新链接。'],

@@ -262,6 +262,7 @@ const chinese: Record<Code, string> = {
   merchant_not_permitted: '商户无权在本链交易，其退款暂时无法领取，请联系商户',
   too_many_refunds: '一张收款单最多有 16 笔退款',
   refund_recipient: '退款需要外部地址或领取密钥，且只能提供其一',
+  refund_to_checkout: '这是该收款单自己的收款地址，顾客将收不到退款；请填写顾客钱包的地址',
   not_action: '某个操作格式有误，或必须作为单独的交易发送',
 };
 

@@ -161,6 +161,7 @@ async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> 
   await sees(page, '0.25 LTC', 'open');
   await sees(page, MARKUP);
   assert.match(await page.getByRole('timer').innerText(), /^1[345]:\d\d$/);
+  const own = (await scan(page, 'LTC')).pathname;
   await setDepth(network, 1000);
   assert.equal(await payLitecoin(network, page, '0.35'), '0.25');
   await page.getByText(/^\d+ of 1000 confirmations$/).waitFor();
@@ -172,6 +173,8 @@ async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> 
   const lost = await shop.link('refund', reference, 'excess');
   const claim = await shop.link('refund', reference, 'excess');
   await sees(page, 'Waiting for your address');
+  const shown = await network.output('checkout', 'show', 'bob', reference);
+  assert.match(shown, /'refund' \(0.1 LTC\), which is only offered/);
   assert.equal(await page.getByRole('textbox').count(), 0);
   await page.goto(lost);
   await sees(page, 'This refund link is no longer valid');
@@ -182,6 +185,9 @@ async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> 
   await field.press('Enter');
   await sees(page, 'The refund was not sent', 'claim');
   await page.getByText('the outside address has a wrong checksum').waitFor();
+  await field.fill(own);
+  await field.press('Enter');
+  await page.getByText('This is the address that you paid to.').waitFor();
   await field.fill(`litecoin:${home}?label=me`);
   await field.press('Enter');
   await sees(page, 'Sent', 'excess-refunded');
@@ -191,6 +197,11 @@ async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> 
   assert.equal(await back.getAttribute('href'), 'https://shop.example/thanks');
   await shop.heard(
     reference, 'open', 'overpaid', 'refund offered', 'paid', 'refund sending', 'refund paid');
+
+  await litecoin(network, 'sendtoaddress', own, '0.05');
+  await sees(page, 'Paid, with more than was due');
+  const { earlier, owed } = JSON.parse(await shop.link('refund', reference, 'excess', '--json'));
+  assert.deepEqual([earlier, owed], [true, '0.05']);
 }
 
 async function paidAndRefunded({ network, page }: Session): Promise<void> {
@@ -199,6 +210,8 @@ async function paidAndRefunded({ network, page }: Session): Promise<void> {
   assert.equal(await payEther(network, page), '50000000000000000');
   await sees(page, 'Paid', 'paid');
   assert.equal(await page.getByRole('listitem').count(), 1);
+  await assert.rejects(shop.link('refund', 'order-2', 'all', '--to', FRESH),
+    /outside fee, by default about 0.0003 ETH.*--deduct-fee/);
   await shop.link('refund', 'order-2', 'all', '--to', FRESH, '--deduct-fee');
   await sees(page, 'Refunded', 'refunded');
   assert.equal(await cast(network, 'balance', FRESH), '49700000000000000');
@@ -219,6 +232,8 @@ async function paidInTwoAssets({ network, page }: Session): Promise<void> {
   assert.equal(await payEther(network, page), '15000000000000000');
   await sees(page, 'Paid');
   await shop.heard('order-3', 'open', 'underpaid', 'paid');
+  const offer = await shop.link('refund', 'order-3', 'all', '--asset', 'ETH', '--json');
+  assert.equal(JSON.parse(offer).refund.obstacle, 'no_funds');
 }
 
 async function paidLate({ network, page, allowErrors }: Session): Promise<void> {
@@ -244,7 +259,7 @@ async function paidLate({ network, page, allowErrors }: Session): Promise<void> 
 
 async function answersAndCommands({ network }: Session): Promise<void> {
   const shop = await shopOf(network);
-  await assert.rejects(shop.create('order-6', '5 EUR'), /the rate is stale/);
+  await assert.rejects(shop.create('order-6', '5 EUR'), /EUR has never had a rate.*currency:EUR=/);
   await assert.rejects(shop.create('order-2', '5 USD'), /with other terms/);
   assert.match(await network.output('checkout', 'show', 'bob', 'order-2'), /state +refunded/);
   assert.match(await network.output('checkout', 'list', 'bob', '--count', '3'),
