@@ -105,10 +105,10 @@ accounts = ${this.network.address('bob')}
 
 let opened: Promise<Shop> | undefined;
 
-/** All tests share one shop. Each starts with fresh rates of the currencies. */
+/** All tests share one shop. Each renews the demonstration rates; a jump would pause them. */
 async function shopOf(network: Network): Promise<Shop> {
   await Promise.all([1, 2, 3].map((n) => network.cli(
-    'rates', 'feed', 'currency:USD=1', 'currency:CNY=0.125', '--key', `demo-feeder${n}`)));
+    'rates', 'feed', 'currency:USD=1', 'currency:CNY=0.14', '--key', `demo-feeder${n}`)));
   return opened ??= new Shop(network).open();
 }
 
@@ -206,15 +206,15 @@ async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> 
 
 async function paidAndRefunded({ network, page }: Session): Promise<void> {
   const shop = await shopOf(network);
-  await page.goto(await shop.create('order-2', '960 CNY'));
-  assert.equal(await payEther(network, page), '50000000000000000');
+  await page.goto(await shop.create('order-2', '840 CNY'));
+  assert.equal(await payEther(network, page), '49000000000000000');
   await sees(page, 'Paid', 'paid');
   assert.equal(await page.getByRole('listitem').count(), 1);
   await assert.rejects(shop.link('refund', 'order-2', 'all', '--to', FRESH),
     /outside fee, by default about 0.0003 ETH.*--deduct-fee/);
   await shop.link('refund', 'order-2', 'all', '--to', FRESH, '--deduct-fee');
   await sees(page, 'Refunded', 'refunded');
-  assert.equal(await cast(network, 'balance', FRESH), '49700000000000000');
+  assert.equal(await cast(network, 'balance', FRESH), '48700000000000000');
   await assert.rejects(shop.link('refund', 'order-2', '0.01', '--to', FRESH, '--name', 'again'),
     /not left to refund/);
   await shop.heard(
