@@ -7,6 +7,7 @@ fault: a fee spike, a reorganisation below the depth with an emptied mempool, a 
 that omits or throttles, or a mistyped setting. In the end every balance, on the chain
 and outside, must be exact.
 """
+import contextlib
 import random
 import sys
 import time
@@ -339,8 +340,9 @@ with Chain() as chain:
         ledger.verify()
     mistakes = {"vault_unproven"} if counts["COIN mistype"] else set()
     mistakes |= {"asset_refused"} if counts["ETH mistype"] else set()
-    wait_until("the monitor names only the mistakes",
-               lambda: chain.findings() == mistakes)
+    with contextlib.suppress(AssertionError):
+        wait_until("the findings end", lambda: chain.findings() == mistakes)
+    assert chain.findings() == mistakes, chain.run("monitor")
     chain.run("settlement", "pause", "ETH", key="alice")
     wait_until("the monitor's finding",
                lambda: chain.findings() == mistakes | {"custody_paused"})

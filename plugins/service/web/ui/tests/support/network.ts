@@ -58,13 +58,15 @@ export class Network {
   /** `options` are further options of `vtchain dev`. */
   static async start(options: string[] = []): Promise<Network> {
     const words = ['dev', '--json', '--keep', 'net', `--port=${reservePorts()}`, ...options];
-    const dev = spawn('vtchain', words, { stdio: ['ignore', 'pipe', 'ignore'] });
+    const dev = spawn('vtchain', words, { stdio: ['ignore', 'pipe', 'pipe'] });
     let answer = '';
+    let said = '';
+    dev.stderr.on('data', (text: Buffer) => (said = (said + text.toString()).slice(-2000)));
     for await (answer of createInterface(dev.stdout)) break;
     dev.stdout.resume();
     if (answer.includes('"web"')) return new Network(dev, JSON.parse(answer) as Description);
     await stop(dev);
-    throw new Error(`vtchain dev serves no pages: ${answer}`);
+    throw new Error(`vtchain dev serves no pages: ${said}${answer}`);
   }
 
   /** The URLs of the three pages, each with a slash at its end. */
