@@ -47,13 +47,40 @@ class Ledger:
     def deposit(self, user, amount):
         self.deposits.append((user, amount, self.pay_in(self.targets[user], amount)))
 
+    def mine_until(self, what, condition):
+        """A payout that is sent again can uncover an undone deposit, and so another
+        pause, which the governor ends once the deposit is taken back."""
+        def is_met():
+            asset = self.chain.asset(self.symbol)
+            if asset["paused"] != "no":
+                self.calm_down()
+                self.network.start_all()
+                if asset["missing"] == "0":
+                    self.resume()
+                return None
+            return condition()
+        return self.network.mine_until(what, is_met)
+
+    def resume(self):
+        self.chain.run("settlement", "resume", self.symbol, "--rescan", 5 * DEPTH,
+                       key="alice")
+
+    def withdraw(self, user, amount, to):
+        try:
+            return self.chain.withdraw(user, amount, self.symbol, to)
+        except AssertionError as refusal:
+            if "asset_paused" not in str(refusal):
+                raise
+        return None
+
     def transfer(self):
         user = rng.choice(USERS)
         # Amounts differ, so that no deposit repeats one that was undone.
         amount = Decimal(rng.randrange(10**6, 10**8)) / 10**8
         if self.chain.balance(user, self.symbol) > CUSHION - 10 and rng.random() < 0.6:
             to = self.new_address()
-            entry = self.chain.withdraw(user, amount, self.symbol, to)
+            entry = self.mine_until("a withdrawal",
+                                    lambda: self.withdraw(user, amount, to))
             self.withdrawals.append((user, amount, to, entry))
             counts["withdrawals"] += 1
         else:
@@ -78,8 +105,8 @@ class Ledger:
         self.calm_down()
         self.network.start_all()
         tip = self.tip()
-        self.network.mine_until("all blocks are read",
-                                lambda: self.network.entry()["height"] >= tip)
+        self.mine_until("all blocks are read",
+                        lambda: self.network.entry()["height"] >= tip)
 
     def deep_reorganisation(self):
         """The governor only ends what can never be mined, and resumes."""
@@ -94,8 +121,7 @@ class Ledger:
         self.network.mine_until("nothing is missing", lambda: (
             self.chain.asset(self.symbol)["audited_ms"] > since
             and self.chain.asset(self.symbol)["missing"] == "0" and self.is_mended()))
-        self.chain.run("settlement", "resume", self.symbol, "--rescan", 5 * DEPTH,
-                       key="alice")
+        self.resume()
         self.floor = self.tip()
 
     def is_mended(self):
@@ -120,10 +146,10 @@ class Ledger:
     def verify(self):
         self.catch_up()
         while open_count := self.network.entry()["payouts"]:
-            self.network.mine_until(
+            self.mine_until(
                 "one more withdrawal is paid",
                 lambda: self.network.entry()["payouts"] != open_count)
-        self.network.mine_until("the balances are exact", lambda: self.expected() == {
+        self.mine_until("the balances are exact", lambda: self.expected() == {
             user: self.chain.balance(user, self.symbol) for user in USERS})
         issued = self.network.check_reserves(self.symbol)
         assert issued == self.held(), (issued, self.held())

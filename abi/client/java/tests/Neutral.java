@@ -94,12 +94,16 @@ final class Neutral {
         boolean isUnsigned = record.getClass().getEnclosingClass() == Ledger.class;
         ACCESSORS.get(record.getClass()).forEach((name, accessor) -> {
             Object value = Adapter.invoke(accessor, record);
-            if (isUnsigned && value instanceof Long number) {
-                value = new BigInteger(Long.toUnsignedString(number));
-            }
-            members.put(name, value);
+            members.put(name, isUnsigned ? unsigned(value) : value);
         });
         return members;
+    }
+
+    private static Object unsigned(Object value) {
+        if (value instanceof List<?> items) {
+            return items.stream().map(Neutral::unsigned).toList();
+        }
+        return value instanceof Long number ? new BigInteger(Long.toUnsignedString(number)) : value;
     }
 
     private static String text(Object value) {
