@@ -317,8 +317,10 @@ class Accounts(Ledger):
         return set()
 
     def locator_of(self, operators):
-        made = self.chain.run("settlement", "deploy", self.network.name, 2,
-                              *operators, "--ini", self.network.ini("op1"), key="op1")
+        # A running operator would compete for its own account's next nonce.
+        self.node.give_gas("0x" + self.network.identity("stranger").split(":")[1])
+        made = self.chain.run("settlement", "deploy", self.network.name, 2, *operators,
+                              "--ini", self.network.ini("stranger"), key="stranger")
         return ["--locator", made["locator"]]
 
     def mistype_asset(self):
