@@ -8,7 +8,7 @@
 
 const struct vt_help_topic vt_help_topics[] = {
     {"accounts", "keys, balances and payments",
-     " key account asset tx move exit sponsor fees "},
+     " key account asset tx move exit sponsor fees checkout "},
     {"chains", "blocks, subchains, validators and external ledgers",
      " chain proposal block events stake settlement "},
     {"develop", "write and test contracts and plugins",
