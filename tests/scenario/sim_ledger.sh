@@ -88,6 +88,7 @@ for module in $optional; do
 done
 seeds 2 --workload +keep-timer,+award-payment --txs 10
 seeds 2 --workload +upload --consensus raft --txs 20
+seeds 2 --workload +set-read-policy --consensus raft --txs 30
 seeds 2 --workload +move-in,+appoint-known,+appoint-stale,+forge-succession --consensus raft --txs 20
 seeds 2 --workload +register-controlled,+move-controlled --consensus raft --txs 20
 seeds 2 --workload +rotate-key,+move-in,+move-out,close-subchain --consensus raft --txs 30

@@ -168,6 +168,7 @@ class Chain:
 
 class Network:
     """An outside network with a vault of 2 of 3 running operators."""
+    provider = None
 
     def __init__(self, chain, node, *options, depth=2, provider=None):
         """`options` are those of `settlement operate`, which may ask a provider."""

@@ -25,7 +25,7 @@ async function cancelOrders(session: Session, key: string): Promise<void> {
 
 test('gateway: every reason to wait has a translation', async () => {
   const path = `${process.env.VT_TEST_SRC_DIR}/core/modules/custody/wait_words.c`;
-  const entries = readFileSync(path, 'utf8').matchAll(/\[VT_WHY_\w+\] =\s+\{"(\w+)"/g);
+  const entries = readFileSync(path, 'utf8').matchAll(/\[VT_WHY_\w+\] =\s+\{\s*"(\w+)"/g);
   assert.deepEqual(Object.keys(REASONS).sort(), [...entries].map(([, name]) => name).sort());
 });
 
