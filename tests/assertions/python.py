@@ -31,6 +31,7 @@ def with_reserves(**changes: str) -> Mock:
     row = dict(symbol="LTC", missing="0", paused="no", issued="2", found="2")
     network = Mock()
     network.chain.asset.return_value = {"audited_ms": math.inf}
+    network.balance.return_value = {"time_ms": math.inf}
     network.chain.run.return_value = [row | changes]
     return network
 
