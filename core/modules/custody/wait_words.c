@@ -212,10 +212,10 @@ void vt_wait_forward(const struct vt_wait *wait, const char *account,
 {
     const char *template = reasons[wait->reason].forward;
 
-    if (wait->reason == VT_WHY_BELOW_MINIMUM && wait->kind != VT_WAIT_STRAY) {
-        template = ""; /* It has no number until it is final. */
-    } else if (waits_for_gas(wait) &&
-               vt_amount_cmp(wait->fee_wanted, wait->fee_max) <= 0) {
+    /* A small deposit has no number until it is final. */
+    if ((wait->reason == VT_WHY_BELOW_MINIMUM && wait->kind != VT_WAIT_STRAY) ||
+        (waits_for_gas(wait) &&
+         vt_amount_cmp(wait->fee_wanted, wait->fee_max) <= 0)) {
         template = "";
     } else if (template[0] == '\0' && wait->is_late && !wait->can_cancel) {
         template = NETWORKS;
