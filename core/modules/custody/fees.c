@@ -6,8 +6,6 @@
 #include "base/bytes.h"
 #include "modules/custody/private.h"
 
-/* The part of a coin's key that names the asset and the vault. */
-#define VAULT_PREFIX (sizeof(struct vt_hash) + sizeof(uint32_t))
 /* It keeps a fee within 64 bits. */
 #define COINS_NEEDED_MAX 1000000u
 
@@ -94,7 +92,7 @@ void vt_coin_sums_init(struct vt_coin_sums *s, struct vt_ledger_store *store,
     s->available = vt_units_of(funds.available);
     s->count = 0;
     s->sums[0] = 0;
-    vt_free_coin_seek(asset, vault, 0, &(struct vt_hash){{0}}, VAULT_PREFIX,
+    vt_free_coin_seek(asset, vault, 0, &(struct vt_hash){{0}}, VT_VAULT_PREFIX,
                       &s->scan);
 }
 

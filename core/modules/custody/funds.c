@@ -6,9 +6,6 @@
 #include "base/bytes.h"
 #include "modules/custody/private.h"
 
-/* The part of a coin's key that names the asset and the vault. */
-#define VAULT_PREFIX (sizeof(struct vt_hash) + sizeof(uint32_t))
-
 uint32_t vt_funds_add(struct vt_exec *x, const struct vt_custody *c,
                       uint32_t vault, struct vt_amount amount,
                       struct vt_view id, uint32_t slot)
@@ -97,7 +94,7 @@ static int choose_below(struct vt_exec *x, struct vt_payout *payout,
 
     payout->coin_count = 0;
     vt_free_coin_seek(&payout->asset, payout->vault, ~ceiling,
-                      &(struct vt_hash){{0}}, VAULT_PREFIX, &scan);
+                      &(struct vt_hash){{0}}, VT_VAULT_PREFIX, &scan);
     while (payout->coin_count < count_max &&
            vt_free_coin_next(x->store, &scan,
                              &payout->coins[payout->coin_count])) {

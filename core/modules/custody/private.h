@@ -200,6 +200,9 @@ void vt_batch_forget(struct vt_exec *x, uint64_t number);
 
 /* ---- funds.c ------------------------------------------------------------- */
 
+/* The part of a coin's key that names the asset and the vault. */
+#define VT_VAULT_PREFIX (sizeof(struct vt_hash) + sizeof(uint32_t))
+
 /* With coins, the amount becomes a coin with this id and slot. */
 uint32_t vt_funds_add(struct vt_exec *x, const struct vt_custody *c,
                       uint32_t vault, struct vt_amount amount,

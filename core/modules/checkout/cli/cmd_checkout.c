@@ -12,9 +12,9 @@
 #include "modules/custody/cli/lookup.h"
 #include "modules/rates/cli/prices.h"
 #include "modules/rates/rates.h"
+#include "net/loop.h"
 
 #include <string.h>
-#include <time.h>
 
 #define LINK_MAX 4096u
 #define CLAIM_KEY_LEN 32u
@@ -222,7 +222,7 @@ static void note_created(struct vt_cli *cli, const struct vt_json *answer,
 static int blame_rate(struct vt_cli *cli, const struct vt_hash *id,
                       const char *prefix, const char *name)
 {
-    const uint64_t now_ms = (uint64_t)time(NULL) * 1000;
+    const uint64_t now_ms = (uint64_t)vt_clock_wall_ms();
     const char *code = vt_tx_code_name(VT_TX_STALE_RATE);
     const int exit_code = cli->exit_code;
     SCOPED_JSON rate = NULL;

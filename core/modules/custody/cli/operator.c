@@ -220,20 +220,11 @@ static int ask_tip(struct vt_operator *op)
     return op->tip >= agreed && ask_final_height(op);
 }
 
-static int is_own(const struct vt_operator *op, const struct vt_json *asset)
-{
-    return vt_json_u64_or(asset, "terms.network", 0) == op->now.number;
-}
-
-static int is_open(const struct vt_operator *op, const struct vt_json *asset)
-{
-    return is_own(op, asset) && vt_snapshot_proposal(&op->now, asset) == NULL;
-}
-
 static void check_assets(struct vt_operator *op)
 {
     VT_JSON_FOR (asset, op->now.assets) {
-        if (is_own(op, asset) && !is_open(op, asset)) {
+        if (vt_snapshot_is_own(&op->now, asset) &&
+            !vt_snapshot_is_open(&op->now, asset)) {
             vt_operator_check_asset(op, asset);
         }
     }
@@ -268,7 +259,7 @@ static void report(struct vt_operator *op)
         vt_operator_reread(op);
     }
     VT_JSON_FOR (asset, op->now.assets) {
-        if (is_open(op, asset)) {
+        if (vt_snapshot_is_open(&op->now, asset)) {
             serve_asset(op, asset);
         }
     }
@@ -309,7 +300,8 @@ static void reconcile(struct vt_operator *op)
         return;
     }
     VT_JSON_FOR (asset, op->now.assets) {
-        if (is_own(op, asset) && vt_operator_audit_payouts(op, asset)) {
+        if (vt_snapshot_is_own(&op->now, asset) &&
+            vt_operator_audit_payouts(op, asset)) {
             vt_operator_audit(op, asset, start != VT_START_NONE);
         }
     }

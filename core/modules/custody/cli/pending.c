@@ -426,8 +426,7 @@ static void collect_all(struct vt_operator *op)
     const struct vt_custody_snapshot *now = &op->now;
 
     VT_JSON_FOR (asset, now->assets) {
-        if (vt_json_u64_or(asset, "terms.network", 0) != now->number ||
-            vt_snapshot_proposal(now, asset) != NULL) {
+        if (!vt_snapshot_is_open(now, asset)) {
             continue;
         }
         for (uint32_t i = 0; i < now->vault_count; i++) {

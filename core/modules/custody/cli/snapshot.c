@@ -82,7 +82,7 @@ const struct vt_json *vt_snapshot_asset(const struct vt_custody_snapshot *s,
                                         const char *path, const char *text)
 {
     VT_JSON_FOR (asset, s->assets) {
-        if (vt_json_u64_or(asset, "terms.network", 0) == s->number &&
+        if (vt_snapshot_is_own(s, asset) &&
             strcmp(vt_json_text_or(asset, path, "?"), text) == 0) {
             return asset;
         }
@@ -141,6 +141,19 @@ const struct vt_json *vt_snapshot_proposal(const struct vt_custody_snapshot *s,
         }
     }
     return NULL;
+}
+
+int vt_snapshot_is_own(const struct vt_custody_snapshot *s,
+                       const struct vt_json *asset)
+{
+    return vt_json_u64_or(asset, "terms.network", 0) == s->number;
+}
+
+int vt_snapshot_is_open(const struct vt_custody_snapshot *s,
+                        const struct vt_json *asset)
+{
+    return vt_snapshot_is_own(s, asset) &&
+           vt_snapshot_proposal(s, asset) == NULL;
 }
 
 struct vt_amount vt_asset_amount(const struct vt_json *asset, const char *path)
@@ -287,7 +300,7 @@ static void read_tokens(struct vt_custody_snapshot *s)
         const char *token = vt_json_text_or(asset, "terms.token", "");
 
         if (tokens != NULL && token[0] != '\0' &&
-            vt_json_u64_or(asset, "terms.network", 0) == s->number) {
+            vt_snapshot_is_own(s, asset)) {
             tokens[s->tokens.count++] = vt_view_str(token);
         }
     }

@@ -65,6 +65,11 @@ int vt_snapshot_is_unproven(const struct vt_custody_snapshot *s);
 /* The proposal of an asset that has not opened, or NULL. */
 const struct vt_json *vt_snapshot_proposal(const struct vt_custody_snapshot *s,
                                            const struct vt_json *asset);
+/* Whether an asset is this network's, and whether it has also opened. */
+int vt_snapshot_is_own(const struct vt_custody_snapshot *s,
+                       const struct vt_json *asset);
+int vt_snapshot_is_open(const struct vt_custody_snapshot *s,
+                        const struct vt_json *asset);
 /* An amount at `path` of an asset's entry. */
 struct vt_amount vt_asset_amount(const struct vt_json *asset, const char *path);
 

@@ -24,8 +24,7 @@ struct search {
 static int is_suspected(const struct vt_operator *op)
 {
     VT_JSON_FOR (asset, op->now.assets) {
-        if (vt_json_u64_or(asset, "terms.network", 0) == op->now.number &&
-            vt_asset_is_paused(asset) &&
+        if (vt_snapshot_is_own(&op->now, asset) && vt_asset_is_paused(asset) &&
             !vt_json_text_is(asset, "paused", "by_hand")) {
             return 1;
         }

@@ -59,9 +59,8 @@ static void raise_alarm(struct vt_operator *op, uint64_t height)
             vt_snapshot_hash(&op->now, asset, "asset"),
             VT_PAUSE_REORGANISATION};
 
-        if (vt_json_u64_or(asset, "terms.network", 0) == op->now.number &&
-            !vt_asset_is_paused(asset) &&
-            vt_snapshot_proposal(&op->now, asset) == NULL) {
+        if (vt_snapshot_is_open(&op->now, asset) &&
+            !vt_asset_is_paused(asset)) {
             (void)vt_operator_send(op, VT_TX_CUSTODY_PAUSE, &p,
                                    "voted to pause %s",
                                    vt_json_text_or(asset, "terms.symbol", ""));
