@@ -208,9 +208,10 @@ void vt_operator_release(struct vt_operator *op, const struct vt_json *asset);
 
 #define VT_SIGHTINGS_BYTES_MAX (4 * VT_NOTES_MAX * sizeof(struct vt_sighting))
 #define VT_SIGHTINGS_FOR(one, buffer)                                          \
-    for (const struct vt_sighting *one = (const void *)(buffer)->data;         \
-         one != NULL && (const uint8_t *)one < (buffer)->data + (buffer)->len; \
-         one++)
+    for (const struct vt_sighting *(one) = (const void *)(buffer)->data;       \
+         (one) != NULL &&                                                      \
+         (const uint8_t *)(one) < (buffer)->data + (buffer)->len;              \
+         (one)++)
 
 /* Brings op->preview up to date. */
 void vt_operator_preview(struct vt_operator *op);
