@@ -5,6 +5,7 @@
 #include "reply.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define HTTP_TEMPORARY_REDIRECT 307
@@ -66,6 +67,18 @@ void web_reply_text(struct vt_http_call *request, int status, const char *type,
                     const char *text)
 {
     send_data(request, status, type, text, strlen(text));
+}
+
+void web_reply_json(struct vt_http_call *request, const json_t *value)
+{
+    char *text = json_dumps(value, JSON_COMPACT | JSON_REAL_PRECISION(15));
+
+    if (text == NULL) {
+        web_refuse(request, WEB_UNAVAILABLE, "out of memory");
+    } else {
+        web_reply_text(request, WEB_OK, WEB_JSON, text);
+    }
+    free(text);
 }
 
 void web_refuse(struct vt_http_call *request, int status, const char *text)

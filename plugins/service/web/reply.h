@@ -11,6 +11,7 @@
 #include "../../common/http/http.h"
 
 #include <event2/buffer.h>
+#include <jansson.h>
 
 #define WEB_JSON "application/json"
 #define WEB_HEADER_SIZE 4096U
@@ -45,6 +46,8 @@ void web_reply(struct vt_http_call *request, int status, const char *type,
                struct evbuffer *body);
 void web_reply_text(struct vt_http_call *request, int status, const char *type,
                     const char *text);
+/* Sends the status 200. A NULL value means that there was no memory. */
+void web_reply_json(struct vt_http_call *request, const json_t *value);
 /* Sends {"error": text}. */
 void web_refuse(struct vt_http_call *request, int status, const char *text);
 void web_redirect(struct vt_http_call *request, const char *origin,

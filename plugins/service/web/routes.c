@@ -18,6 +18,7 @@ static const struct {
 } pages[] = {{"/explorer/", WEB_MAIN},
              {"/wallet/", WEB_WALLET},
              {"/checkout/", WEB_MAIN},
+             {"/enrol/", WEB_MAIN},
              {"/apps/", WEB_MAIN}}; /* The first are the sites' home pages. */
 
 static int starts_with(const char *text, const char *prefix)
@@ -52,13 +53,17 @@ static void serve_page(const struct web_routes *routes, enum web_site site,
 static void serve_config(const struct web_routes *routes,
                          struct vt_http_call *request)
 {
-    char text[3 * WEB_ORIGIN_SIZE];
+    json_t *config =
+        json_pack("{s:s, s:s, s:o*, s:o*}", "origin", routes->origins[WEB_MAIN],
+                  "wallet_origin", routes->origins[WEB_WALLET], "faucet",
+                  routes->faucet[0] == '\0' ? NULL : json_true(), "enrolment",
+                  routes->enrolment == NULL ? NULL : json_true());
 
-    (void)snprintf(text, sizeof text,
-                   "{\"origin\":\"%s\",\"wallet_origin\":\"%s\"%s}\n",
-                   routes->origins[WEB_MAIN], routes->origins[WEB_WALLET],
-                   routes->faucet[0] == '\0' ? "" : ",\"faucet\":true");
-    web_reply_text(request, WEB_OK, WEB_JSON, text);
+    web_reply_json(request,
+                   json_object_update(config, routes->branding.members) == 0
+                       ? config
+                       : NULL);
+    json_decref(config);
 }
 
 /* Other sites and sandboxed applications must not reach the node through the
@@ -85,7 +90,9 @@ static void serve(const struct web_routes *routes, enum web_site site,
     const int is_file = starts_with(path, "/files/");
     const int is_faucet = site == WEB_WALLET && routes->faucet[0] != '\0' &&
                           starts_with(path, WEB_FAUCET_PREFIX);
-    const int needs_post = is_call || is_faucet;
+    const int is_enrolment =
+        site == WEB_MAIN && starts_with(path, WEB_ENROLMENT_PREFIX);
+    const int needs_post = is_call || is_faucet || is_enrolment;
 
     if (method != VT_HTTP_GET && method != VT_HTTP_HEAD &&
         method != VT_HTTP_POST) {
@@ -95,9 +102,11 @@ static void serve(const struct web_routes *routes, enum web_site site,
                (is_stream && method != VT_HTTP_GET)) {
         web_add_header(request, "Allow", needs_post ? "POST" : "GET");
         web_refuse(request, WEB_BAD_METHOD,
-                   "use POST for /rpc and uploads, and else GET");
+                   "use POST for /rpc, /enrolment and uploads, and else GET");
     } else if (strcmp(path, "/config.json") == 0) {
         serve_config(routes, request);
+    } else if (strcmp(path, WEB_LOGO_PATH) == 0) {
+        web_branding_serve_logo(&routes->branding, request);
     } else if (!needs_post && !is_stream && !is_query && !is_file) {
         serve_page(routes, site, request, path);
     } else if (!is_own_page(routes->origins[site], request)) {
@@ -110,6 +119,9 @@ static void serve(const struct web_routes *routes, enum web_site site,
     } else if (is_faucet) {
         web_faucet_ask(request, routes->faucet,
                        path + strlen(WEB_FAUCET_PREFIX));
+    } else if (is_enrolment) {
+        web_enrolment_serve(routes->enrolment, request,
+                            path + strlen(WEB_ENROLMENT_PREFIX));
     } else if (is_query) {
         web_index_serve(routes->index, request,
                         target + strlen(WEB_INDEX_PREFIX));

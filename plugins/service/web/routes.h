@@ -7,6 +7,8 @@
 #ifndef WEB_ROUTES_H
 #define WEB_ROUTES_H
 
+#include "branding.h"
+#include "enrolment.h"
 #include "index.h"
 
 #include <limits.h>
@@ -21,6 +23,8 @@ struct web_routes {
     char faucet[PATH_MAX]; /* "" on all but development networks */
     struct web_upstream *upstream;
     struct web_index *index;
+    struct web_enrolment *enrolment; /* or NULL */
+    struct web_branding branding;
 };
 
 /* Takes the request over. */

@@ -182,6 +182,8 @@ void web_server_fini(struct web_server *s)
     }
     web_upstream_free(s->routes.upstream);
     web_index_free(s->routes.index);
+    web_enrolment_free(s->routes.enrolment);
+    web_branding_fini(&s->routes.branding);
     release_ports(s);
     if (s->on_tick != NULL) {
         event_free(s->on_tick);

@@ -21,6 +21,12 @@ enum {
     KEY_CA,
     KEY_STANDBY,
     KEY_PAGES,
+    KEY_NAME,
+    KEY_LOGO,
+    KEY_WALLET_SECTIONS,
+    KEY_ENROLMENT,
+    KEY_ENROLMENT_MAX,
+    KEY_ENROLMENT_RATE,
     KEY_INDEX_FOLDER,
     KEY_INDEX_URLS,
     KEY_FAUCET
@@ -45,6 +51,20 @@ static const struct vt_key web_keys[] = {
      "0.1"},
     {"pages", VT_T_PATH, 0, "", NULL,
      "Folder of the built pages; empty for the installed one.", "0.1"},
+    {"name", VT_T_STRING, 0, "", "0..100",
+     "The operator's name in pages and window titles; empty for VTChain.",
+     "0.3"},
+    {"logo", VT_T_PATH, 0, "", NULL,
+     "PNG, JPEG, WebP or SVG file that the pages show beside the name.", "0.3"},
+    {"wallet_sections", VT_T_STRING, 0, "", "0..200",
+     "The wallet's sections, comma-separated; empty for all.", "0.3"},
+    {"enrolment", VT_T_PATH, 0, "", NULL,
+     "SQLite file of the requests to join an application; empty for none.",
+     "0.3"},
+    {"enrolment_max", VT_T_UINT, 0, "10000", "1..100000",
+     "Most requests that are stored before a registrar has filed them.", "0.3"},
+    {"enrolment_rate", VT_T_UINT, 0, "30", "1..100000",
+     "Most requests to join in an hour from one network address.", "0.3"},
     {"index_folder", VT_T_PATH, 0, "", NULL,
      "Folder whose *.sqlite files are indexes; empty for the node's data "
      "folder.",
@@ -130,6 +150,43 @@ static vt_status make_index(const struct vt_cfg *cfg,
     return web_index_new(&args, &s->routes.index, err);
 }
 
+static vt_status read_branding(const struct vt_cfg *cfg,
+                               struct web_branding *out, struct vt_err *err)
+{
+    const struct web_branding_args args = {sv_option(cfg, KEY_NAME),
+                                           sv_option(cfg, KEY_LOGO),
+                                           sv_option(cfg, KEY_WALLET_SECTIONS)};
+
+    return web_branding_read(&args, out, err);
+}
+
+static vt_status make_enrolment(const struct vt_cfg *cfg, struct web_server *s,
+                                struct vt_err *err)
+{
+    const struct web_enrolment_args args = {
+        .base = s->base,
+        .upstream = s->routes.upstream,
+        .worker = &s->worker,
+        .path = sv_option(cfg, KEY_ENROLMENT),
+        .unfiled_max = cfg->u64(cfg, KEY_ENROLMENT_MAX),
+        .per_hour = cfg->u64(cfg, KEY_ENROLMENT_RATE)};
+
+    return args.path[0] == '\0'
+               ? VT_OK
+               : web_enrolment_new(&args, &s->routes.enrolment, err);
+}
+
+static vt_status web_check(const struct vt_cfg *cfg, struct vt_err *err)
+{
+    const char *store = sv_option(cfg, KEY_ENROLMENT);
+    struct web_branding branding;
+    const vt_status status = read_branding(cfg, &branding, err);
+
+    web_branding_fini(&branding);
+    return status == VT_OK && store[0] != '\0' ? web_enrolment_check(store, err)
+                                               : status;
+}
+
 static vt_status start(const struct vt_cfg *cfg, const struct vt_sv_feed *feed,
                        struct web_server *s, struct vt_err *err)
 {
@@ -152,6 +209,12 @@ static vt_status start(const struct vt_cfg *cfg, const struct vt_sv_feed *feed,
                               sv_option(cfg, KEY_CA), &s->routes.upstream, err);
     if (status == VT_OK) {
         status = make_index(cfg, feed, s, err);
+    }
+    if (status == VT_OK) {
+        status = read_branding(cfg, &s->routes.branding, err);
+    }
+    if (status == VT_OK) {
+        status = make_enrolment(cfg, s, err);
     }
     return status == VT_OK ? web_server_start(s, err) : status;
 }
@@ -195,10 +258,11 @@ static vt_status web_put(struct vt_sv *sv, const struct vt_sv_event *event)
 }
 
 static const struct vt_service web_table = {
-    .size = VT_UPTO(struct vt_service, put),
+    .size = VT_UPTO(struct vt_service, check),
     .create = web_create,
     .destroy = web_destroy,
     .put = web_put,
+    .check = web_check,
 };
 
 static const struct vt_iface web_ifaces[] = {{VT_IF_SERVICE, &web_table}};
