@@ -14,9 +14,7 @@
 #include "api/client.h"
 #include "api/endpoint.h"
 
-#define VT_CLIENT_TOKEN_MAX                                                    \
-    4096U /* a proxy's tokens may be longer than ours                          \
-           */
+#define VT_CLIENT_TOKEN_MAX 15000U /* a sign-in carries its signatures */
 
 #define VT_CLIENT_CLOSED "it closed the connection without an answer"
 #define VT_CLIENT_LATE "it did not answer in time, the node hangs or is busy"

@@ -78,6 +78,7 @@ struct vt_sub {
     uint32_t wants; /* VT_WANT_ bits */
     int wants_proof;
     int filters_accounts;
+    struct vt_contract_filter contracts;
     int has_begun;
     uint32_t ticks; /* of the clock since it subscribed */
     /* While it is being evicted: the reason, and perhaps one of these two. */

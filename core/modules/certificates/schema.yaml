@@ -96,6 +96,9 @@ queries:
   participant: {entry: participant, help: Look up the certificate and the roles of an account.}
 
 api:
+  own:
+    chain.registrars: public
+    certificates.participant: account
   methods:
     chain.revocations:
       help: Lists the node certificates that the ledger has revoked, by default the newest 1000.

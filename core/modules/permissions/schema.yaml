@@ -65,6 +65,8 @@ state:
       reason: {type: text, max: VT_MEMO_MAX, help: The governors' note.}
 
 api:
+  own:
+    permissions.get: "[address]"
   methods:
     permissions.get:
       help: Returns which certified roles may do what, and with `address` what one account may do at the node's present time.
