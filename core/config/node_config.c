@@ -35,7 +35,7 @@ static const struct vt_setting node_keys[] = {
     KEY(log_level, "log", VT_T_STRING, VT_KF_RELOAD, "info", "1..120",
         "Log level, perhaps per subsystem: info,net=debug.", "0.1"),
     KEY(workers, "workers", VT_T_UINT, 0, "0", "0..64",
-        "Worker threads for signatures; 0 is one per core.", "0.1"),
+        "Worker threads for signatures; 0 is one per usable core.", "0.1"),
     KEY(call_threads, "call_threads", VT_T_UINT, 0, "0", "0..64",
         "Workers that may run the contract calls of one block at once; 1 runs "
         "them in order, and 0 is one per usable core, up to 8.",
@@ -46,6 +46,10 @@ static const struct vt_setting node_keys[] = {
         "Folder, if it exists, of the files from `vtchain chain recover` that "
         "this node consents to follow.",
         "0.2"),
+    KEY(probes, "probes", VT_T_STRING, 0, "", "0..120",
+        "Address, host:port, that answers /health and /ready without TLS or "
+        "credentials from the first moment; empty listens nowhere.",
+        "0.3"),
 };
 
 static const struct vt_setting network_keys[] = {

@@ -76,9 +76,10 @@ struct vt_node_config {
     char *key_password_file; /* absolute, "" = the key file is plain */
     char *log_level;         /* "info" */
     uint32_t workers;        /* 0 = one per core */
-    char *recoveries;        /* absolute; it need not exist */
-    uint32_t call_threads;   /* for the contract calls of one block */
-    uint32_t miners;         /* threads per chain with proof of work */
+    char *probes;
+    char *recoveries;      /* absolute; it need not exist */
+    uint32_t call_threads; /* for the contract calls of one block */
+    uint32_t miners;       /* threads per chain with proof of work */
     /* [network] */
     char *listen; /* host:port, "" = none */
     char *cert_file, *key_tls_file, *ca_file;

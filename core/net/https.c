@@ -5,6 +5,7 @@
 #include "net/https.h"
 
 #include "base/alloc.h"
+#include "base/file_access.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "identity/password.h"
@@ -135,8 +136,8 @@ static vt_status load_key(SSL_CTX *context, const struct vt_node_config *config,
     struct stat file;
     vt_status status = VT_OK;
 
-    /* A group may read it, as Debian's ssl-cert does. */
-    if (stat(path, &file) == 0 && (file.st_mode & S_IRWXO) != 0) {
+    if (stat(path, &file) == 0 &&
+        vt_file_is_exposed(path, &file, VT_FILE_GROUP_SECRET)) {
         return vt_err_set(err, VT_E_DENIED,
                           "[api] certificate_key: %.140s is open to all users; "
                           "run chmod o= on it",
