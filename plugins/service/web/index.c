@@ -8,6 +8,8 @@
 #include "catalogue.h"
 #include "proxy.h"
 #include "query.h"
+#include "rights.h"
+#include "statements.h"
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -20,6 +22,7 @@
 #define RPC_DENIED (-32005)
 
 enum { READ_END, WRITE_END };
+enum { STATUS_ID = 1, ACCESS_ID }; /* of the two calls in a batch */
 
 struct web_index {
     struct web_upstream *upstream;
@@ -141,18 +144,45 @@ static void answer_jobs(evutil_socket_t fd, short what, void *unused)
     }
 }
 
-static void judge(struct job *job, const json_t *reply)
+static const json_t *response_to(const json_t *batch, json_int_t id)
 {
+    for (size_t i = 0; i < json_array_size(batch); i++) {
+        const json_t *response = json_array_get(batch, i);
+
+        if (json_integer_value(json_object_get(response, "id")) == id) {
+            return response;
+        }
+    }
+    return NULL;
+}
+
+static int is_allowed(const struct web_query *query, const json_t *access)
+{
+    const int is_public = query->statement == NULL ||
+                          strcmp(query->statement->name, "assets") == 0;
+
+    return web_has_right(access, "read") ||
+           (is_public && web_has_right(access, "own"));
+}
+
+static void judge(struct job *job, const json_t *batch)
+{
+    const json_t *reply = response_to(batch, STATUS_ID);
+    const json_t *access = response_to(batch, ACCESS_ID);
     const char *id = json_string_value(
         json_object_get(json_object_get(reply, "result"), "chain_id"));
     const json_int_t code = json_integer_value(
         json_object_get(json_object_get(reply, "error"), "code"));
 
-    if (id != NULL && id[0] != '\0') {
+    if (id != NULL && is_allowed(&job->query, access)) {
         (void)snprintf(job->chain_id, sizeof job->chain_id, "%s", id);
         if (!send_job(job->index->todo[WRITE_END], job)) {
             refuse(job, WEB_UNAVAILABLE, "the service is stopping");
         }
+    } else if (id != NULL && json_object_get(access, "result") != NULL) {
+        refuse(job, WEB_FORBIDDEN,
+               "this query needs the right read; with own, ask only for "
+               "status and assets");
     } else if (code == RPC_NOT_FOUND || code == RPC_DENIED) {
         refuse(job, WEB_FORBIDDEN,
                "the node has no such chain, or reading it needs a token");
@@ -161,7 +191,7 @@ static void judge(struct job *job, const json_t *reply)
     }
 }
 
-static void on_chain_status(void *ctx, const struct web_answer *answer)
+static void on_rights(void *ctx, const struct web_answer *answer)
 {
     struct job *job = ctx;
     json_t *reply;
@@ -180,17 +210,20 @@ static void on_chain_status(void *ctx, const struct web_answer *answer)
 /* Asking each time makes a revoked token or a new policy count at once. */
 static int ask_node(struct job *job)
 {
-    char call[128];
-    const int len = snprintf(call, sizeof call,
-                             "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":"
-                             "\"chain.status\",\"params\":[\"%s\"]}",
-                             job->query.chain);
+    char call[320];
+    const int len =
+        snprintf(call, sizeof call,
+                 "[{\"jsonrpc\":\"2.0\",\"id\":%d,\"method\":\"chain.status\","
+                 "\"params\":[\"%s\"]},"
+                 "{\"jsonrpc\":\"2.0\",\"id\":%d,\"method\":\"access.get\","
+                 "\"params\":{\"chain\":\"%s\"}}]",
+                 STATUS_ID, job->query.chain, ACCESS_ID, job->query.chain);
     const struct web_fetch_args args = {.browser = job->request,
                                         .target = "/rpc",
                                         .body = call,
                                         .body_type = WEB_JSON,
                                         .body_len = (size_t)len,
-                                        .on_end = on_chain_status,
+                                        .on_end = on_rights,
                                         .ctx = job};
 
     return web_fetch_start(job->index->upstream, &args) != NULL;
@@ -216,7 +249,7 @@ void web_index_serve(struct web_index *index, struct vt_http_call *request,
     if (flaw != NULL) {
         refuse(job, WEB_BAD_REQUEST, flaw);
     } else if (!ask_node(job)) {
-        refuse(job, WEB_UNAVAILABLE, "out of memory");
+        refuse(job, WEB_UNAVAILABLE, WEB_BUSY_TEXT);
     }
 }
 

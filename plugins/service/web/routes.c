@@ -115,7 +115,7 @@ static void serve(const struct web_routes *routes, enum web_site site,
     } else if (is_call) {
         web_proxy_call(routes->upstream, request);
     } else if (is_stream) {
-        web_proxy_events(routes->upstream, request, target);
+        web_viewers_serve(routes->viewers, request);
     } else if (is_faucet) {
         web_faucet_ask(request, routes->faucet,
                        path + strlen(WEB_FAUCET_PREFIX));
@@ -130,19 +130,26 @@ static void serve(const struct web_routes *routes, enum web_site site,
     }
 }
 
+int web_is_for(const struct web_routes *routes, enum web_site site,
+               const struct vt_http_call *request)
+{
+    char host[WEB_HEADER_SIZE];
+
+    (void)web_header(request, "Host", host);
+    return strcasecmp(host, strstr(routes->origins[site], "://") + 3) == 0;
+}
+
 void web_route(const struct web_routes *routes, enum web_site site,
                struct vt_http_call *request)
 {
     const char *origin = routes->origins[site];
-    const struct vt_view given = vt_http_head(request)->target;
     char host[WEB_HEADER_SIZE];
     char target[VT_HEAD_LINE_MAX];
     char path[VT_HEAD_LINE_MAX];
 
     (void)web_header(request, "Host", host);
-    (void)snprintf(target, sizeof target, "%.*s", (int)given.len,
-                   (const char *)given.ptr);
-    if (strcasecmp(host, strstr(origin, "://") + 3) == 0) {
+    (void)web_target(request, target);
+    if (web_is_for(routes, site, request)) {
         (void)snprintf(path, sizeof path, "%.*s", (int)strcspn(target, "?"),
                        target);
         serve(routes, site, request, target, path);
