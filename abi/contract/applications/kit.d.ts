@@ -53,6 +53,10 @@ declare global {
     };
     language: 'en' | 'zh';
     theme: 'light' | 'dark';
+    /** False while events do not arrive; `change` tells when it changes. */
+    readonly live: boolean;
+    /** The page's `location.hash`. Assigning to it is like following a link. */
+    route: string;
     account: string | null;
     connect(): Promise<string>;
     ask(contract: string, method: string, args?: unknown[]): Promise<unknown>;

@@ -3,6 +3,7 @@
  * source.c - one stream from a node: its request, its pace and its end.
  */
 #include "proxy.h"
+
 #include "viewers_int.h"
 
 #include <inttypes.h>

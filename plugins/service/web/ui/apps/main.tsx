@@ -30,7 +30,7 @@ function View({ wallet }: { wallet: Wallet }) {
 start(() => {
   const query = useQuery(findWallet, []);
   const back = useRoute().path.length > 1 &&
-    <a class="button quiet" href={href([])}>← {t('all')}</a>;
+    <a class="button quiet back" href={href([])}>← <span>{t('all')}</span></a>;
   return (
     <Frame name={t('name')} tools={back} withToken>
       <Loaded query={query}>{(wallet) => <View wallet={wallet} />}</Loaded>

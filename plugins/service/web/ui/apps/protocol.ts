@@ -17,17 +17,32 @@ export interface Settings {
   account: string | null;
   language: 'en' | 'zh';
   theme: 'light' | 'dark';
+  /** False while events do not arrive. */
+  live: boolean;
 }
 
 /** The content of the folder `web`, by the paths inside it. */
 export type Files = ReadonlyMap<string, Uint8Array>;
 
-/** The only window message. It carries the port for all others. */
+/** The frame's only window message: it has loaded, and waits for Start. */
+export interface Ready {
+  protocol: typeof PROTOCOL;
+  ready: true;
+}
+
+/** The client's only window message. It carries the port for all others. */
 export interface Start {
   protocol: typeof PROTOCOL;
   app: Index;
   files: Files;
   settings: Settings;
+  route: string;
+}
+
+/** The page has another route: its `location.hash`. With `isNew`, Back returns to the last. */
+export interface Moved {
+  route: string;
+  isNew: boolean;
 }
 
 export const FILE_METHODS = [
@@ -60,6 +75,7 @@ export type Answer = { id: number } & ({ result: unknown } | { error: Failure })
 
 export type Notification =
   | { type: 'change'; data: Settings }
+  | { type: 'route'; data: string }
   | { type: 'transaction'; data: { id: string | null; height: number } }
   | {
     type: 'event';
@@ -70,5 +86,7 @@ export type Notification =
       /** Null for a contract's timer. */
       transaction: string | null;
       height: number;
+      /** Of its block, in milliseconds. */
+      time: number;
     };
   };

@@ -5,6 +5,7 @@ import {
   Button, Dialog, Field, Form, IconButton, Tabs, type NavItem, type Parent,
 } from './controls.js';
 import { language, locale } from './language.js';
+import { isStale } from './liveness.js';
 import { isAway, token } from './node.js';
 import { Notice } from './notices.js';
 import { useRoute } from './router.js';
@@ -64,11 +65,20 @@ export function Frame({ name, nav, tools, width = 'normal', withToken, children 
         {nav && <Tabs label={t('navigation')} items={nav} />}
       </header>
       <main ref={main} tabIndex={-1} class="stack">
-        {useStore(isAway) && (
-          <div class="away"><Notice tone="danger" title={t('awayTitle')}>{t('away')}</Notice></div>
-        )}
+        <Outage />
         {children}
       </main>
+    </div>
+  );
+}
+
+function Outage() {
+  const [away, stale] = [useStore(isAway), useStore(isStale)];
+  return !away && !stale ? null : (
+    <div class="away">
+      <Notice tone={away ? 'danger' : 'warning'} title={t(away ? 'awayTitle' : 'staleTitle')}>
+        {t(away ? 'away' : 'stale')}
+      </Notice>
     </div>
   );
 }

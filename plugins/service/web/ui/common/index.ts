@@ -8,6 +8,7 @@ export * from './frame.js';
 export * from './holds.js';
 export * from './icons.js';
 export * from './language.js';
+export * from './liveness.js';
 export * from './node.js';
 export * from './notices.js';
 export * from './query.js';

@@ -12,6 +12,11 @@ export const t = catalogue({
     'What you see may be out of date. This page reconnects by itself when the node is back.',
     '当前内容可能已过时。节点恢复后，本页面会自动重新连接。',
   ],
+  staleTitle: ['This page is not live', '本页面未实时更新'],
+  stale: [
+    'What you see may be out of date. It catches up by itself.',
+    '当前内容可能已过时，页面会自动恢复更新。',
+  ],
   loading: ['Loading…', '加载中…'],
   empty: ['Nothing here yet', '暂无内容'],
   close: ['Close', '关闭'],
