@@ -3,7 +3,7 @@ import { formatAmount, GAS, type ApiAppStatusResult } from '@vtchain/client';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import {
   Address, Badge, Button, Card, client, ErrorNotice, Facts, Hash, href, Icon, Loading, navigate,
-  Notice, Tabs, useAsset, useQuery, useRoute, UserText,
+  Notice, setTitle, Tabs, useAsset, useQuery, useRoute, UserText,
 } from '../common/index.js';
 import { openRelease, proveRelease, type Application, type Release } from './application.js';
 import { Connection, Forms } from './forms.js';
@@ -97,7 +97,7 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
   const application: Application | undefined = useLatest(bundle.data);
   const hasPage = runs && application?.files.has('index.html');
   const isWaiting = runs && !application && !bundle.error;
-  useEffect(() => void (document.title = `${String(version.title)} · VTChain`), []);
+  useEffect(() => setTitle(String(version.title)), []);
   return (
     <>
       <div class="heading running">

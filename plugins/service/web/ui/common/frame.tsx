@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { render, type ComponentChildren, type FunctionComponent } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { brandName, config, loadConfig, setTitle } from './config.js';
 import {
   Button, Dialog, Field, Form, IconButton, Tabs, type NavItem, type Parent,
 } from './controls.js';
@@ -16,15 +17,20 @@ import './style.css';
 export const theme = stored<'light' | 'dark'>(
   'theme', matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
 
-/** Renders a page into the body, and again whenever the language or the theme changes. */
-export function start(Page: FunctionComponent): void {
+/**
+ * Renders a page into the body, and again whenever the language or the theme changes. A page that
+ * the web service does not serve has no `config`.
+ */
+export function start(Page: FunctionComponent, { hasConfig = true } = {}): void {
   const Root = () => {
     useStore(language);
     document.documentElement.lang = locale();
     document.documentElement.dataset.theme = useStore(theme);
     return <Page />;
   };
-  render(<Root />, document.body);
+  const show = () => render(<Root />, document.body);
+  if (hasConfig) void loadConfig().then(show);
+  else show();
 }
 
 interface FrameProps extends Parent {
@@ -44,6 +50,8 @@ export function Frame({ name, nav, tools, width = 'normal', withToken, children 
   // Later parts of a route are the tabs of one view.
   const view = useRoute().path.slice(0, 3).join('/');
   const firstView = useRef<string | null>(view);
+  // A view replaces this title with its own.
+  useLayoutEffect(() => setTitle(name), []);
   // As after loading a page, a keyboard or a screen reader starts at the new content.
   useLayoutEffect(() => {
     if (view === firstView.current) return;
@@ -58,7 +66,9 @@ export function Frame({ name, nav, tools, width = 'normal', withToken, children 
           {t('skip')}
         </button>
         <div class="bar">
-          <a class="brand" href="#/"><img src="icon.svg" alt="" /><b>VTChain</b> {name}</a>
+          <a class="brand" href="#/">
+            <img src={config.logo ?? 'icon.svg'} alt="" /><b>{brandName()}</b> {name}
+          </a>
           <div class="tools">{tools}</div>
           <Switches withToken={withToken} />
         </div>
@@ -124,7 +134,7 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
 /** The one `h1` of a view. It also names the browser's tab. */
 export function Heading(props: Parent & { title: string; subtitle?: ComponentChildren }) {
   const { title, subtitle, children } = props;
-  useEffect(() => void (document.title = `${title} · VTChain`), [title]);
+  useEffect(() => setTitle(title), [title]);
   return (
     <div class="heading">
       <div><h1><bdi>{title}</bdi></h1>{subtitle && <div class="muted">{subtitle}</div>}</div>

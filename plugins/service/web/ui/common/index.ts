@@ -2,6 +2,7 @@
 export * from './action.js';
 export * from './asset-controls.js';
 export * from './assets.js';
+export * from './config.js';
 export * from './contract-form.js';
 export * from './controls.js';
 export * from './frame.js';

@@ -90,4 +90,4 @@ addEventListener('beforeunload', (event) => {
   if (documents.value.some(({ isEdited }) => isEdited)) event.preventDefault();
 });
 void watchDisk();
-start(Page);
+start(Page, { hasConfig: false });

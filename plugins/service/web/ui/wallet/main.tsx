@@ -27,6 +27,7 @@ import type { ViewProps } from './parts.js';
 import { PendingList } from './pending.js';
 import { ReceiveView } from './receive.js';
 import { Asker, RequestsView } from './requests.js';
+import { hasSection } from './sections.js';
 import { SendView } from './send.js';
 import { SettingsView } from './settings.js';
 import { StakingView } from './staking.js';
@@ -72,12 +73,13 @@ function Tools({ wallet }: { wallet: Contents }) {
 function Unlocked({ wallet }: { wallet: Contents }) {
   const { path, query } = useRoute();
   const chains = useQuery(loadChains, [], useStore(clock) >> 2);
-  const name = NAMES.find((known) => known === path[0]) ?? 'overview';
+  const names = NAMES.filter(hasSection);
+  const name = names.find((known) => known === path[0]) ?? 'overview';
   const isInvoice = path[0] === 'pay';
   const account = currentAccount(wallet);
   const View: FunctionComponent<ViewProps> = isInvoice ? PayInvoiceView : VIEWS[name];
   const chain = query.get('chain') ?? undefined;
-  const nav = NAMES.map((item) => ({
+  const nav = names.map((item) => ({
     href: href([item], { chain }),
     label: t(item),
     isCurrent: item === name && !isInvoice,

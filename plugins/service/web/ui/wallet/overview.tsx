@@ -27,6 +27,7 @@ import { clock, hasFaucet, loadBalances, type Chain } from './chains.js';
 import { ExitList } from './exit-list.js';
 import { loadExits, type Exit } from './exits.js';
 import { AssetId, type ViewProps } from './parts.js';
+import { hasSection } from './sections.js';
 import { t } from './strings.js';
 import { TestFunds } from './test-funds.js';
 import type { Account } from './vault.js';
@@ -65,7 +66,8 @@ function Holdings({ chain, account, exit }: { chain: Chain; account: Account; ex
           <ul class="holdings" aria-label={t('assetsOn', { chain: chain.name })}>
             {rows.map(({ asset, amount, ...named }) => (
               <li key={asset}>
-                <a href={href(['send'], { chain: chain.name, asset })}>
+                <a
+                  href={hasSection('send') ? href(['send'], { chain: chain.name, asset }) : undefined}>
                   <span class="coin" aria-hidden="true">
                     {labelOf(named).slice(0, 1)}
                   </span>
@@ -123,10 +125,12 @@ export function Overview({ account, chains }: ViewProps) {
         </div>
         <div class="row">
           {hasTestFunds && <Button onClick={() => setFunding(true)}>{t('testFunds')}</Button>}
-          <a class="button plain" href={href(['receive'])}>
-            {t('receive')}
-          </a>
-          {account.kind !== 'watch' && (
+          {hasSection('receive') && (
+            <a class="button plain" href={href(['receive'])}>
+              {t('receive')}
+            </a>
+          )}
+          {account.kind !== 'watch' && hasSection('send') && (
             <a class="button primary" href={href(['send'])}>
               {t('send')}
             </a>
