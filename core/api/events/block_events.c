@@ -11,11 +11,14 @@
 #include "base/bytes.h"
 #include "ledger/concern.h"
 #include "ledger/timer.h"
+#include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
 
 static uint32_t topic_of(const struct vt_tx *tx)
 {
-    return vt_tx_has_flag(tx, VT_KIND_PARTICIPANT) ? VT_WANT_PARTICIPANT : 0;
+    return vt_tx_or_action_has_flag(tx, VT_KIND_PARTICIPANT)
+               ? VT_WANT_PARTICIPANT
+               : 0;
 }
 
 int vt_tx_is_wanted(uint32_t wants, const struct vt_tx *tx)
