@@ -98,6 +98,8 @@ vt_status vt_auth_identify_user(struct vt_auth *auth, struct vt_view token,
  */
 uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain);
 int vt_caller_reads(const struct vt_caller *caller, const char *chain);
+/* Whether a grant of its own names the chain, as that of staff does. */
+int vt_caller_is_granted(const struct vt_caller *caller, const char *chain);
 /* Whether it may read the chain, or at least its own part. */
 int vt_caller_sees(const struct vt_caller *caller, const char *chain);
 /* Whether the caller may read every chain of the node. Only such a caller sees

@@ -263,6 +263,7 @@ methods:
     compute: loop
     result:
       rights: name[] The rights on `chain`; none for one that is hidden, unknown or not given.
+      granted: bool Whether they come from a grant to this client, and not from what anybody may do or from a sign-in.
       account: optional_address The account that is signed in on `chain`, or without it on any chain.
       principal: string|null The token, certificate or OIDC user.
       expires_ms: number|null When the credentials expire.

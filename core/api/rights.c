@@ -131,6 +131,13 @@ int vt_caller_reads(const struct vt_caller *caller, const char *chain)
     return (vt_caller_rights(caller, chain) & VT_RIGHT_READ) != 0;
 }
 
+int vt_caller_is_granted(const struct vt_caller *caller, const char *chain)
+{
+    uint32_t unused;
+
+    return is_granted(caller, chain, &unused);
+}
+
 int vt_caller_sees(const struct vt_caller *caller, const char *chain)
 {
     return (vt_caller_rights(caller, chain) & (VT_RIGHT_READ | VT_RIGHT_OWN)) !=

@@ -84,6 +84,9 @@ void vt_compute_access_get(struct vt_answer *a, const struct vt_args *args)
         chain == NULL ? 0 : vt_caller_rights(caller, chain->name);
 
     put_rights(&a->json, args->has_asked_chain ? rights : 0);
+    vt_json_put_bool(&a->json, "granted",
+                     args->has_asked_chain && rights != 0 &&
+                         vt_caller_is_granted(caller, chain->name));
     /* A token only claims its account. The right shows that the key rules it.
      */
     if (chain != NULL && (rights & VT_RIGHT_OWN) != 0) {
