@@ -1,36 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * index.c - see index.h. Two pipes carry pointers to jobs between the threads.
- * They never fill, because few jobs exist.
+ * index.c - see index.h.
  */
 #include "index.h"
 
 #include "catalogue.h"
 #include "proxy.h"
 #include "query.h"
+#include "queue.h"
 #include "rights.h"
 #include "statements.h"
 
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#define JOBS_MAX 64u
 #define RPC_NOT_FOUND (-32001)
 #define RPC_DENIED (-32005)
 
-enum { READ_END, WRITE_END };
 enum { STATUS_ID = 1, ACCESS_ID }; /* of the two calls in a batch */
 
 struct web_index {
     struct web_upstream *upstream;
     struct web_catalogue catalogue; /* the reading thread's */
-    int todo[2], done[2];
-    struct event *on_done;
-    pthread_t thread;
-    int is_running;
+    struct web_queue *queue;
     unsigned job_count;
 };
 
@@ -44,24 +37,13 @@ struct job {
     const char *error;
 };
 
-static int send_job(int fd, struct job *job)
-{
-    return write(fd, (void *)&job, sizeof(void *)) == sizeof(void *);
-}
-
-static struct job *receive_job(int fd)
-{
-    struct job *job = NULL;
-
-    return read(fd, (void *)&job, sizeof(void *)) == sizeof(void *) ? job
-                                                                    : NULL;
-}
-
 /* ---- the reading thread -------------------------------------------------- */
 
-static void run_job(struct web_catalogue *catalogue, struct job *job)
+static void run_job(void *ctx)
 {
-    struct sql_database *db = web_catalogue_find(catalogue, job->chain_id);
+    struct job *job = ctx;
+    struct sql_database *db =
+        web_catalogue_find(&job->index->catalogue, job->chain_id);
 
     if (db == NULL) {
         job->status = WEB_NOT_FOUND;
@@ -80,18 +62,6 @@ static void run_job(struct web_catalogue *catalogue, struct job *job)
     }
 }
 
-static void *read_databases(void *index)
-{
-    struct web_index *x = index;
-    struct job *job;
-
-    while ((job = receive_job(x->todo[READ_END])) != NULL) {
-        run_job(&x->catalogue, job);
-        (void)send_job(x->done[WRITE_END], job);
-    }
-    return NULL;
-}
-
 /* ---- the loop ------------------------------------------------------------ */
 
 static void free_job(struct job *job)
@@ -107,40 +77,15 @@ static void refuse(struct job *job, int status, const char *text)
     free_job(job);
 }
 
-static int append(const char *text, size_t len, void *buffer)
+static void answer_job(void *ctx)
 {
-    return evbuffer_add(buffer, text, len);
-}
+    struct job *job = ctx;
 
-static void send_answer(struct job *job)
-{
-    struct evbuffer *body = evbuffer_new();
-
-    if (body != NULL &&
-        json_dump_callback(job->answer, append, body,
-                           JSON_COMPACT | JSON_REAL_PRECISION(15)) == 0) {
-        web_reply(job->request, WEB_OK, WEB_JSON, body);
+    if (job->answer == NULL) {
+        refuse(job, job->status, job->error);
     } else {
-        web_refuse(job->request, WEB_UNAVAILABLE, "out of memory");
-    }
-    if (body != NULL) {
-        evbuffer_free(body);
-    }
-    free_job(job);
-}
-
-static void answer_jobs(evutil_socket_t fd, short what, void *unused)
-{
-    struct job *job;
-
-    (void)what;
-    (void)unused;
-    while ((job = receive_job(fd)) != NULL) {
-        if (job->answer == NULL) {
-            refuse(job, job->status, job->error);
-        } else {
-            send_answer(job);
-        }
+        web_reply_json(job->request, job->answer);
+        free_job(job);
     }
 }
 
@@ -176,8 +121,8 @@ static void judge(struct job *job, const json_t *batch)
 
     if (id != NULL && is_allowed(&job->query, access)) {
         (void)snprintf(job->chain_id, sizeof job->chain_id, "%s", id);
-        if (!send_job(job->index->todo[WRITE_END], job)) {
-            refuse(job, WEB_UNAVAILABLE, "the service is stopping");
+        if (!web_queue_put(job->index->queue, job)) {
+            refuse(job, WEB_UNAVAILABLE, "cannot start the index's thread");
         }
     } else if (id != NULL && json_object_get(access, "result") != NULL) {
         refuse(job, WEB_FORBIDDEN,
@@ -232,9 +177,8 @@ static int ask_node(struct job *job)
 void web_index_serve(struct web_index *index, struct vt_http_call *request,
                      const char *query)
 {
-    struct job *job = index->is_running && index->job_count < JOBS_MAX
-                          ? calloc(1, sizeof *job)
-                          : NULL;
+    struct job *job =
+        index->job_count < WEB_JOBS_MAX ? calloc(1, sizeof *job) : NULL;
     const char *flaw;
 
     if (job == NULL) {
@@ -255,17 +199,6 @@ void web_index_serve(struct web_index *index, struct vt_http_call *request,
 
 /* ---- life cycle ---------------------------------------------------------- */
 
-static int open_pipes(struct web_index *x, struct event_base *base)
-{
-    if (pipe2(x->todo, O_CLOEXEC) != 0 ||
-        pipe2(x->done, O_CLOEXEC | O_NONBLOCK) != 0) {
-        return 0;
-    }
-    x->on_done = event_new(base, x->done[READ_END], EV_READ | EV_PERSIST,
-                           answer_jobs, NULL);
-    return x->on_done != NULL && event_add(x->on_done, NULL) == 0;
-}
-
 vt_status web_index_new(const struct web_index_args *args,
                         struct web_index **out, struct vt_err *err)
 {
@@ -275,11 +208,12 @@ vt_status web_index_new(const struct web_index_args *args,
     if (x == NULL) {
         return sv_error(err, VT_E_NOMEM, "out of memory");
     }
-    x->todo[0] = x->todo[1] = x->done[0] = x->done[1] = -1;
     x->upstream = args->upstream;
     x->catalogue.worker = args->worker;
     status = web_catalogue_init(&x->catalogue, args->folder, args->urls, err);
-    if (status == VT_OK && !open_pipes(x, args->base)) {
+    x->queue = web_queue_new(
+        &(struct web_queue_args){args->base, run_job, answer_job});
+    if (status == VT_OK && x->queue == NULL) {
         status = sv_error(err, VT_E_NOMEM, "cannot create a pipe");
     }
     if (status != VT_OK) {
@@ -290,30 +224,12 @@ vt_status web_index_new(const struct web_index_args *args,
     return VT_OK;
 }
 
-int web_index_start(struct web_index *index)
-{
-    index->is_running =
-        pthread_create(&index->thread, NULL, read_databases, index) == 0;
-    return index->is_running;
-}
-
 void web_index_free(struct web_index *index)
 {
     if (index == NULL) {
         return;
     }
-    if (index->is_running) {
-        (void)send_job(index->todo[WRITE_END], NULL);
-        (void)pthread_join(index->thread, NULL);
-        answer_jobs(index->done[READ_END], 0, NULL);
-    }
-    if (index->on_done != NULL) {
-        event_free(index->on_done);
-    }
-    for (int end = READ_END; end <= WRITE_END; end++) {
-        (void)close(index->todo[end]);
-        (void)close(index->done[end]);
-    }
+    web_queue_free(index->queue);
     web_catalogue_fini(&index->catalogue);
     free(index);
 }

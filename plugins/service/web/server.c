@@ -192,9 +192,6 @@ static void *run(void *server)
 {
     struct web_server *s = server;
 
-    if (!web_index_start(s->routes.index)) {
-        sv_worker_fail(&s->worker, "cannot start a thread for index queries");
-    }
     (void)event_base_dispatch(s->base);
     return NULL;
 }
