@@ -657,6 +657,8 @@ methods:
       gas_used: number The gas that it used.
       gas_estimate: number A gas limit with room for small changes of the state and for loading the code again.
       run?: run The result, if code ran.
+      postings?: posting[] The first 256 changes of balances that it would make, without those of its fee.
+      postings_omitted?: number The number of further postings.
       height? time_ms?: number The height of the state on which it ran, and the time that it saw.
   tx.fee:
     help: >-

@@ -69,6 +69,8 @@ declare global {
     ): Promise<Sent>;
     balance(address: string, asset?: string): Promise<bigint>;
     format(units: bigint, asset?: string): Promise<string>;
+    parseAmount(text: string, asset: { decimals: number; symbol?: string }): bigint;
+    parseNumber(text: string, decimals?: number): string;
     asset(asset?: string): Promise<AssetInfo>;
     quote(units: bigint, asset: string, payWith: string): Promise<bigint>;
     file(id: string): Promise<Uint8Array<ArrayBuffer>>;

@@ -7,6 +7,8 @@
 #include <vt/signature.h>
 
 #include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
 #include "cli/acting.h"
 #include "cli/common.h"
 #include "cli/extension.h"
@@ -21,6 +23,7 @@
 #include "modules/moves/moves.h"
 
 #include <string.h>
+#include <strings.h>
 
 /* Copies "none" if there is no such contract, and "" if the node cannot say. */
 static void ask_status(struct vt_cli *cli, const char *chain,
@@ -203,6 +206,7 @@ enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,
     ask_status(cli, chain, to, status);
     return strcmp(status, "none") == 0      ? VT_RECIPIENT_KEYLESS
            : strcmp(status, "retired") == 0 ? VT_RECIPIENT_RETIRED
+           : status[0] != '\0'              ? VT_RECIPIENT_CONTRACT
                                             : VT_RECIPIENT_GOOD;
 }
 
@@ -214,6 +218,9 @@ const char *vt_cli_recipient_text(enum vt_cli_recipient verdict)
         [VT_RECIPIENT_UNLISTED] =
             "the recipient cannot spend until the governors add its signature "
             "scheme to the chain",
+        [VT_RECIPIENT_CONTRACT] =
+            "the recipient is a contract, which is not told of a plain "
+            "payment and may have no way to return it",
         [VT_RECIPIENT_RETIRED] = "the recipient is a retired contract, from "
                                  "which only its last owner can collect",
         [VT_RECIPIENT_KEYLESS] = "the recipient has no key and no contract, so "
@@ -248,6 +255,40 @@ void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
                               const struct vt_address *to)
 {
     (void)check_recipient(cli, chain, to, 0);
+}
+
+static int has_subchain_prefix(const char *typed)
+{
+    char text[VT_TYPED_SIZE];
+
+    return vt_text_fold(vt_view_str(typed), text, sizeof text) &&
+           strncasecmp(text, "vs1", 3) == 0;
+}
+
+const char *vt_cli_prefix_text(const struct vt_json *status, const char *typed)
+{
+    return has_subchain_prefix(typed) &&
+                   vt_json_text_or(status, "parent", "")[0] == '\0'
+               ? "the recipient's address starts with vs1, which is for a "
+                 "subchain, so "
+                 "its owner may never look for the payment here"
+               : NULL;
+}
+
+void vt_cli_warn_of_prefix(struct vt_cli *cli, const char *typed)
+{
+    SCOPED_JSON status = NULL;
+    const char *text = NULL;
+
+    if (has_subchain_prefix(typed) &&
+        vt_cli_chain_status(cli, vt_cli_chain(cli), &status) == 0) {
+        text = vt_cli_prefix_text(status, typed);
+    }
+    vt_cli_forget_error(cli);
+    if (text != NULL) {
+        (void)fprintf(stderr, "warning: on chain %s, %s\n", vt_cli_chain(cli),
+                      text);
+    }
 }
 
 /* Every kind that pays on its own chain calls the recipient `to`. A move has

@@ -14,6 +14,7 @@ enum vt_cli_recipient {
     VT_RECIPIENT_GOOD,
     VT_RECIPIENT_BURNS,
     VT_RECIPIENT_UNLISTED, /* The chain has not added its scheme. */
+    VT_RECIPIENT_CONTRACT, /* It is not told of a plain payment. */
     /* Rule version 3 refuses payments to these two. */
     VT_RECIPIENT_RETIRED,
     VT_RECIPIENT_KEYLESS
@@ -50,6 +51,13 @@ void vt_cli_key_advice(struct vt_cli *cli, const char *from, const char *to,
 int vt_cli_refuse_other_key(struct vt_cli *cli, const char *from,
                             const char *to, const struct vt_address *account,
                             const struct vt_address *there);
+
+/* A transaction holds no prefix, so only the text of an address shows that it
+ * is a subchain's. Returns a static clause if it is, although `status` is that
+ * of a main chain; otherwise NULL. */
+const char *vt_cli_prefix_text(const struct vt_json *status, const char *typed);
+/* Prints that clause for the command's chain. */
+void vt_cli_warn_of_prefix(struct vt_cli *cli, const char *typed);
 
 /* `asset` is any object of the node that has a `symbol`. */
 void vt_cli_warn_of_closed_origin(const struct vt_json *asset);

@@ -47,6 +47,24 @@ static const struct unit {
              {"time", "time", WIDE, 0, NULL},
              {"count", "count", AMOUNTS, 0, read_labels}};
 
+/* Wallets drop wording with a format character, so a build must refuse those
+ * that editors and copying bring along. */
+int vt_wording_is_plain(struct vt_view text)
+{
+    size_t len = 0;
+
+    for (size_t at = 0; at < text.len; at += len) {
+        const uint32_t c =
+            vt_utf8_next(vt_view_of(text.ptr + at, text.len - at), &len);
+
+        if (c == 0xad || c == 0x61c || c == 0xfeff ||
+            (c >= 0x200b && c <= 0x200f) || (c >= 0x2060 && c <= 0x206f)) {
+            return 0;
+        }
+    }
+    return vt_utf8_is_plain(text);
+}
+
 vt_status vt_wording_no_member(const struct vt_declaration *owner,
                                struct vt_view name, struct vt_err *err)
 {
@@ -215,7 +233,7 @@ static vt_status read_labels(struct unit_reader *r)
         const struct vt_view label = vt_text_unquote(vt_view_of(r->rest, len));
 
         if (label.len == 0 || label.len > LABEL_MAX ||
-            !vt_utf8_is_plain(label)) {
+            !vt_wording_is_plain(label)) {
             return vt_err_set(r->err, VT_E_INVALID,
                               "a count needs an English and a Chinese label of "
                               "up to %u bytes, as in `count seat(s), 座`",

@@ -8,7 +8,6 @@
 #include "base/status.h"
 #include "base/text.h"
 #include "base/typed.h"
-#include "base/utf8.h"
 #include "config/ini.h"
 #include "modules/contracts/contracts.h"
 #include "modules/contracts/value.h"
@@ -16,6 +15,7 @@
 #include <string.h>
 
 #define LANGUAGES 2u
+#define MARK_SIZE (VT_SENTENCE_MAX + 64) /* a part of a sentence and a name */
 #define MEMORY_MAX (32u << 20)
 
 static const char *const languages[LANGUAGES] = {"en", "zh"};
@@ -150,68 +150,122 @@ static vt_status read_customers(void *ctx, const struct vt_config_row *row,
 
 /* ---- sentences ----------------------------------------------------------- */
 
-/* Sets a bit of *named for each member that the text has a placeholder for. */
-static vt_status read_placeholders(const struct vt_declaration *d,
-                                   const char *text, uint64_t *named,
-                                   int *names_sent, struct vt_err *err)
+/* A path is a member's name, and then those of fields that are always there. */
+static vt_status check_path(const struct vt_declaration *d, struct vt_view path,
+                            struct vt_err *err)
 {
-    while (*(text += strcspn(text, "{}")) != '\0') {
-        const struct vt_view name =
-            vt_view_of(text + 1, strcspn(text + 1, "{}"));
-        const struct vt_typed_name *member = vt_member_find(d, name);
+    const uint8_t *dot = memchr(path.ptr, '.', path.len);
+    const struct vt_view name =
+        vt_view_of(path.ptr, dot == NULL ? path.len : (size_t)(dot - path.ptr));
+    const struct vt_typed_name *member = vt_member_find(d, name);
 
-        if (text[0] != '{' || text[1 + name.len] != '}') {
-            return vt_err_set(
-                err, VT_E_INVALID,
-                "a brace has no partner; write a placeholder as {NAME}");
-        }
-        if (member != NULL) {
-            *named |= UINT64_C(1) << (member - d->members);
-        } else if ((d->flags & VT_METHOD_PAYABLE) &&
-                   vt_view_eq(name, vt_view_str(VT_SENTENCE_SENT))) {
-            *names_sent = 1;
-        } else {
-            (void)vt_wording_no_member(d, name, err);
-            return vt_err_wrap(err, "unknown placeholder");
-        }
-        text += name.len + 2;
+    if (member == NULL) {
+        return (d->flags & VT_METHOD_PAYABLE) &&
+                       vt_view_eq(path, vt_view_str(VT_SENTENCE_SENT))
+                   ? VT_OK
+                   : vt_wording_no_member(d, name, err);
     }
-    return VT_OK;
+    if (dot == NULL) {
+        return VT_OK;
+    }
+    return member->type->kind == VT_TYPE_RECORD
+               ? check_path(member->type->declaration,
+                            vt_view_of(dot + 1, path.len - name.len - 1), err)
+               : vt_err_set(err, VT_E_INVALID,
+                            "%.*s has the type %.*s; name it as a whole",
+                            VT_QUOTE(name), VT_QUOTE(member->type->text));
+}
+
+static vt_status check_marks(const struct vt_declaration *d, const char *text,
+                             struct vt_err *err)
+{
+    int is_in_clause = 0;
+    int has_placeholder = 0;
+
+    for (; *(text += strcspn(text, "{}[]")) != '\0'; text++) {
+        const struct vt_view path =
+            vt_view_of(text + 1, strcspn(text + 1, "{}"));
+
+        if (*text == '[' && !is_in_clause) {
+            is_in_clause = 1;
+            has_placeholder = 0;
+        } else if (*text == ']' && is_in_clause && has_placeholder) {
+            is_in_clause = 0;
+        } else if (*text != '{' || text[1 + path.len] != '}') {
+            break;
+        } else if (check_path(d, path, err) != VT_OK) {
+            (void)vt_err_wrap(err, "unknown placeholder");
+            return VT_E_INVALID;
+        } else {
+            has_placeholder = 1;
+            text += path.len + 1;
+        }
+    }
+    return *text == '\0' && !is_in_clause
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID,
+                            "a brace or a bracket is out of place; write a "
+                            "value as {NAME}, "
+                            "and words that need one as [words {NAME}]");
+}
+
+/* Returns 1, with the start of its placeholder in `mark`, if the text lacks a
+ * member. `mark` has `len` bytes of that already. */
+static int find_missing(const struct vt_declaration *d, const char *text,
+                        char mark[MARK_SIZE], size_t len)
+{
+    for (uint32_t i = 0; i < d->count; i++) {
+        const struct vt_typed_name *member = &d->members[i];
+        const size_t end = len + member->name.len;
+
+        memcpy(mark + len, member->name.ptr, member->name.len);
+        memcpy(mark + end, "}", 2);
+        if (strstr(text, mark) != NULL) {
+            continue;
+        }
+        mark[end] = '.';
+        if (member->type->kind != VT_TYPE_RECORD ||
+            strstr(text, mark) == NULL) {
+            mark[end] = '\0';
+            return 1;
+        }
+        if (find_missing(member->type->declaration, text, mark, end + 1)) {
+            return 1;
+        }
+    }
+    return 0;
 }
 
 /* People sign a method's sentence, so it must tell all that they send. */
-static vt_status check_sentence(const struct vt_declaration *d, int is_method,
-                                const char *text, struct vt_err *err)
+vt_status vt_sentence_check(const struct vt_declaration *d, int is_method,
+                            const char *text, struct vt_err *err)
 {
     const struct vt_view whole = vt_view_str(text);
-    struct vt_view missing = vt_view_str(VT_SENTENCE_SENT);
-    uint64_t named = 0;
-    int names_sent = 0;
-    int is_whole;
+    char mark[MARK_SIZE] = "{";
+    const char *missing = NULL;
 
     if (whole.len == 0 || whole.len > VT_SENTENCE_MAX ||
-        !vt_utf8_is_plain(whole)) {
+        !vt_wording_is_plain(whole)) {
         return vt_err_set(err, VT_E_INVALID,
                           "write one line of 1 to %u bytes, without tabs, "
-                          "control characters or changes of direction",
+                          "invisible characters or changes of direction",
                           VT_SENTENCE_MAX);
     }
-    if (read_placeholders(d, text, &named, &names_sent, err) != VT_OK) {
+    if (check_marks(d, text, err) != VT_OK) {
         return VT_E_INVALID;
     }
-    is_whole = names_sent || (d->flags & VT_METHOD_PAYABLE) == 0;
-    for (uint32_t i = d->count; i-- > 0;) {
-        if ((named >> i & 1) == 0) {
-            missing = d->members[i].name;
-            is_whole = 0;
-        }
+    if (is_method && find_missing(d, text, mark, 1)) {
+        missing = mark + 1;
+    } else if ((d->flags & VT_METHOD_PAYABLE) &&
+               strstr(text, "{" VT_SENTENCE_SENT "}") == NULL) {
+        missing = VT_SENTENCE_SENT;
     }
-    return is_whole || !is_method
+    return missing == NULL
                ? VT_OK
                : vt_err_set(err, VT_E_INVALID,
-                            "the sentence leaves out {%.*s}; add it, and put "
+                            "the sentence leaves out {%.100s}; add it, and put "
                             "quotes around a sentence that has ; or #",
-                            VT_QUOTE(missing));
+                            missing);
 }
 
 static vt_status read_sentence(struct wording *w,
@@ -232,7 +286,7 @@ static vt_status read_sentence(struct wording *w,
     note->where = keep(w, vt_view_str(row->where));
     return *text == NULL || note->where == NULL
                ? no_memory(err)
-               : check_sentence(d, is_method, *text, err);
+               : vt_sentence_check(d, is_method, *text, err);
 }
 
 /* ---- units and notices --------------------------------------------------- */

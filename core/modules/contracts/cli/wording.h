@@ -23,6 +23,10 @@ vt_status vt_wording_apply(struct vt_view settings, struct vt_view wording,
                            const struct vt_json *interface,
                            struct vt_json **out, struct vt_err *err);
 
+/* Checks a sentence of a method or an event. `err` may be NULL. */
+vt_status vt_sentence_check(const struct vt_declaration *d, int is_method,
+                            const char *text, struct vt_err *err);
+
 /* units.c: reads the unit of a member of `owner`, which is a method, an event
  * or a record. *view is the view that names its asset, or NULL. */
 vt_status vt_unit_parse(const struct vt_interface *interface,
@@ -30,6 +34,8 @@ vt_status vt_unit_parse(const struct vt_interface *interface,
                         const struct vt_typed_name *member, const char *text,
                         struct vt_json **out,
                         const struct vt_declaration **view, struct vt_err *err);
+/* Whether every character of the text is visible, and on one line. */
+int vt_wording_is_plain(struct vt_view text);
 /* Fails with a message that lists the members that `owner` does have. */
 vt_status vt_wording_no_member(const struct vt_declaration *owner,
                                struct vt_view name, struct vt_err *err);

@@ -288,8 +288,13 @@ static void check_recipient(struct checker *c, const struct vt_import_row *row)
 {
     struct vt_import *im = c->im;
     const uint8_t scheme = row->to.b[0];
+    const char *doubt = vt_cli_prefix_text(
+        im->status, vt_import_cell(im, row->record, VT_FIELD_TO));
     enum vt_cli_recipient verdict;
 
+    if (doubt != NULL) {
+        vt_import_warning(im, row->record, VT_FIELD_TO, "%s", doubt);
+    }
     if (scheme == im->key.file->address.b[0] || c->is_good_scheme[scheme]) {
         return;
     }

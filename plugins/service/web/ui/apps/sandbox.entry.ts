@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Runs inside the frame: it provides the global `vtchain` and starts the application's page.
 // The page can replace all of this, so the client relies on none of it.
+import { readNumber, readUnits } from '../common/numbers.js';
 import { FrameRoute } from './frame-route.js';
 import { openPage } from './loader.js';
 import {
@@ -30,6 +31,10 @@ function makeApi({ app, settings }: Start, port: MessagePort, route: FrameRoute)
     },
     app,
     ...settings,
+    parseAmount: (text: string, asset: { decimals: number; symbol?: string }): bigint =>
+      readUnits(String(text), { ...asset, language: api.language }),
+    parseNumber: (text: string, decimals?: number): string =>
+      readNumber(String(text), { decimals, language: api.language }),
     on(type: string, listener: Listener) {
       const handle = (event: Event) => listener((event as CustomEvent).detail);
       notifications.addEventListener(type, handle);

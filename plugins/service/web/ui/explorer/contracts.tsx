@@ -146,7 +146,7 @@ function Methods({ chain, contract }: ContractProps) {
   return (
     <Card>
       <ContractForms key={contract.version} description={description} onCall={call}
-        sendLabel={t('signInWallet')} />
+        chain={chain} address={address} sendLabel={t('signInWallet')} />
     </Card>
   );
 }

@@ -98,6 +98,13 @@ export async function isDeadAddress(chain: Chain, address: string): Promise<bool
   }
 }
 
+/** The name of the application that a contract belongs to, if it does and the node says so. */
+export async function applicationOf(chain: Chain, contract: string): Promise<string | undefined> {
+  const answer = client(chain.name).call('applications.of_contract', { contract });
+  const name = (await unlessRefused(answer))?.value?.name;
+  return name ? `${chain.name}/${name}` : undefined;
+}
+
 /** Undefined if the node does not offer the method, or does not know what was asked for. */
 export async function unlessRefused<T>(answer: Promise<T>): Promise<T | undefined> {
   try {

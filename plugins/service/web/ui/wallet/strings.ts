@@ -228,7 +228,6 @@ export const t = catalogue({
   ],
   sameName: ['Several entries have this name. Enter the address.', '多个条目使用此名称，请直接输入地址。'],
   badAmount: ['Enter an amount above zero, such as 12.5.', '请输入大于零的金额，例如 12.5。'],
-  tooPrecise: ['This asset has {decimals} decimal places.', '该资产最多 {decimals} 位小数。'],
   qrCode: ['QR code of the address', '地址二维码'],
   receiveHelp: [
     'This account is the same on every chain. Tell the payer which chain to use.',
@@ -420,6 +419,8 @@ export const t = catalogue({
   fromTo: ['{before} → {after}', '{before} → {after}'],
   contract: ['Contract', '合约'],
   code: ['Code', '代码'],
+  callValues: ['Contract and arguments', '合约与参数'],
+  resultAndEvents: ['Result and events', '结果与事件'],
   argument: ['Argument {number}', '参数 {number}'],
   simulated: ['The node’s simulation succeeded', '节点模拟执行成功'],
   firstSimulated: ['The simulation of the first transaction succeeded', '第一笔交易模拟执行成功'],
