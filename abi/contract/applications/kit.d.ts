@@ -75,7 +75,7 @@ declare global {
     quote(units: bigint, asset: string, payWith: string): Promise<bigint>;
     file(id: string): Promise<Uint8Array<ArrayBuffer>>;
     upload<Files extends Uint8Array | Uint8Array[]>(
-      files: Files, options?: Sponsored & { days?: number; private?: boolean },
+      files: Files, options?: Sponsored & { days?: number; private?: boolean; subject?: string },
     ): Promise<Files extends Uint8Array ? string : string[]>;
     fileInfo(id: string): Promise<FileInfo>;
     erase(id: string, options?: Sponsored): Promise<Sent>;
