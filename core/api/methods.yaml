@@ -526,6 +526,14 @@ methods:
       stage?: stage The stage of a pending transaction.
       <<: *placement
       tx?: transaction The final transaction.
+  tx.waiting:
+    help: >-
+      Finds the transaction that waits in this node's mempool under the request id `id` of the sender `address`.
+      `ledger.request` finds one that has run; ask it second, so that none slips between the two calls.
+    params: address id
+    compute: chain
+    result:
+      tx?: hash The id of the transaction, if one waits.
   tx.list:
     help: >-
       Lists the final transactions that name one `address`, `asset` id or certificate `id`, in pages of 50 and at

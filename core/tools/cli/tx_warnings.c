@@ -6,6 +6,7 @@
 
 #include <vt/signature.h>
 
+#include "api/codes.h"
 #include "base/bytes.h"
 #include "base/text.h"
 #include "base/typed.h"
@@ -77,9 +78,9 @@ void vt_cli_key_advice(struct vt_cli *cli, const char *from, const char *to,
     } else if (vt_json_text_or(status, "parent", "")[0] == '\0') {
         /* A key on a subchain is no reason to doubt the one elsewhere. */
         (void)snprintf(out, VT_KEY_ADVICE_SIZE,
-                       ". The account has been taken over on %.40s, so "
-                       "somebody else's key rules there, unless the owner "
-                       "holds both",
+                       ". Unless the owner holds that key and replaces it, the "
+                       "account has been taken over on %.40s, and somebody "
+                       "else's key rules there",
                        to);
     }
 }
@@ -88,47 +89,55 @@ int vt_cli_refuse_other_key(struct vt_cli *cli, const char *from,
                             const char *to, const struct vt_address *account,
                             const struct vt_address *there)
 {
+    const int is_keyed = vt_cli_has_request_id(cli);
     char advice[VT_KEY_ADVICE_SIZE];
 
     vt_cli_key_advice(cli, from, to, account, there, advice);
-    return vt_cli_fail(cli, VT_EXIT_FAILED, "other_key",
-                       "nothing was sent, because the recipient has another "
-                       "key on %s than on %s%s. Pay another address, or give "
-                       "--other-key if you trust the key on %s",
-                       to, from, advice, to);
+    return vt_cli_fail(
+        cli, VT_EXIT_FAILED, "other_key",
+        "%s, because the recipient has another key on %s than "
+        "on %s%s. %s give --other-key if you trust the key on %s",
+        is_keyed ? "this attempt was not sent" : "nothing was sent", to, from,
+        advice,
+        is_keyed ? "An earlier attempt may still run, so keep "
+                   "the request id;"
+                 : "Pay another address, or",
+        to);
 }
 
-/* Whether the account has left its original key on the parent, and has another
- * key, *there, on the subchain. What the node cannot tell counts as no. */
-static int keys_differ(struct vt_cli *cli, const char *parent,
-                       const char *chain, const struct vt_address *account,
-                       struct vt_address *there)
+int vt_cli_unless_withheld(struct vt_cli *cli, int code)
+{
+    int64_t refusal = 0;
+
+    (void)vt_json_get_i64(cli->details, "node.code", &refusal, NULL);
+    if (code != 0 && (refusal == VT_RPC_DENIED || refusal == VT_RPC_NOT_FOUND ||
+                      refusal == VT_RPC_METHOD)) {
+        vt_cli_forget_error(cli);
+        return 0;
+    }
+    return code;
+}
+
+int vt_cli_compare_keys(struct vt_cli *cli, const char *parent,
+                        const char *chain, const struct vt_address *account,
+                        int *differ, struct vt_address *there)
 {
     struct vt_address key;
-    int is_replaced;
-    const int differ =
-        vt_cli_ruling_key(cli, parent, account, &is_replaced, &key) == 0 &&
-        is_replaced && !vt_address_eq(&key, account) &&
-        vt_cli_owner_key(cli, chain, account, there) == 0 &&
-        !vt_address_eq(&key, there);
+    int is_replaced = 0;
+    int code = vt_cli_unless_withheld(
+        cli, vt_cli_ruling_key(cli, parent, account, &is_replaced, &key));
 
-    vt_cli_forget_error(cli);
-    return differ;
-}
-
-int vt_cli_replaced_key_rules(struct vt_cli *cli, const char *parent,
-                              const char *chain,
-                              const struct vt_address *account)
-{
-    struct vt_address there;
-
-    return keys_differ(cli, parent, chain, account, &there) &&
-           vt_address_eq(&there, account);
+    *differ = 0;
+    if (code == 0 && is_replaced) {
+        code = vt_cli_owner_key(cli, chain, account, there);
+        *differ = code == 0 && !vt_address_eq(&key, there);
+    }
+    return code;
 }
 
 /* A subchain's ledger cannot know that the parent has replaced a key. Only a
- * command that has --other-key refuses, since the user could not overrule any
- * other. A repeat must get the outcome of the first transaction. */
+ * command that has --other-key refuses or fails, since the user could not
+ * overrule any other. A repeat must get the outcome of the first attempt. */
 static int check_key(struct vt_cli *cli, const char *chain,
                      const struct vt_json *status, const struct vt_address *to)
 {
@@ -136,14 +145,29 @@ static int check_key(struct vt_cli *cli, const char *chain,
     const int may_stop = vt_options_index(cli->options, "other_key") >= 0;
     char advice[VT_KEY_ADVICE_SIZE];
     struct vt_address there;
+    int differ = 0;
+    int is_repeat = 0;
 
     if (parent[0] == '\0' || to->b[0] == 0 ||
-        (may_stop && vt_cli_flag(cli, "other_key")) ||
-        !keys_differ(cli, parent, chain, to, &there) ||
-        vt_cli_request_id_is_used(cli, chain)) {
+        (may_stop && vt_cli_flag(cli, "other_key"))) {
         return 0;
     }
-    if (may_stop && vt_address_eq(&there, to)) {
+    if (vt_cli_compare_keys(cli, parent, chain, to, &differ, &there) != 0 ||
+        (differ && vt_cli_find_attempt(cli, chain, &is_repeat) != 0)) {
+        if (may_stop) {
+            return cli->exit_code;
+        }
+        (void)fprintf(stderr,
+                      "warning: the recipient's keys on %s and %s could not be "
+                      "compared: %s\n",
+                      chain, parent, cli->message);
+        vt_cli_forget_error(cli);
+        return 0;
+    }
+    if (!differ || is_repeat) {
+        return 0;
+    }
+    if (may_stop) {
         return vt_cli_refuse_other_key(cli, parent, chain, to, &there);
     }
     vt_cli_key_advice(cli, parent, chain, to, &there, advice);

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * tx_warnings.h - warnings before a transaction that would lose or strand
- * funds. They go to stderr, also with --json or --quiet. What the node cannot
- * answer gives no warning. Arguments are borrowed. Thread: main.
+ * funds. They go to stderr, also with --json or --quiet. Except for keys, what
+ * the node cannot answer gives no warning. Arguments are borrowed. Thread:
+ * main.
  */
 #ifndef VT_CLI_TX_WARNINGS_H
 #define VT_CLI_TX_WARNINGS_H
@@ -28,16 +29,21 @@ const char *vt_cli_recipient_text(enum vt_cli_recipient verdict);
 void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
                               const struct vt_address *to);
 
-/* With this option, a command refuses to pay an account whose original key the
- * parent chain has replaced. Other commands warn. */
+/* With this option, a command refuses to pay an account that has replaced its
+ * key on the parent chain and has another one here. Other commands warn. */
 #define OTHER_KEY                                                              \
     FLAG("other_key", "send although the recipient has replaced its key only " \
                       "on the parent chain")
 
-/* Whether that is the case. What the node cannot tell counts as no. */
-int vt_cli_replaced_key_rules(struct vt_cli *cli, const char *parent,
-                              const char *chain,
-                              const struct vt_address *account);
+/* Takes the result of a request, and forgets the error if the node denies it,
+ * does not run the chain or lacks the method. */
+int vt_cli_unless_withheld(struct vt_cli *cli, int code);
+/* Sets *differ if the account has replaced its key on the parent and has
+ * another one, *there, on the subchain. A parent that the node withholds counts
+ * as no. Returns 0 or the exit code of any other failure. */
+int vt_cli_compare_keys(struct vt_cli *cli, const char *parent,
+                        const char *chain, const struct vt_address *account,
+                        int *differ, struct vt_address *there);
 
 #define VT_KEY_ADVICE_SIZE 512u
 /* Continues a message that the account has another key on `to`, namely `there`,

@@ -73,14 +73,14 @@ async function checkKeys(from: Chain, to: Chain, sender: string, recipient: stri
 }
 
 /**
- * Those who have replaced their key on the parent, while the original one still rules on the
- * subchain. A chain that cannot be read must not get in the way of a payment, so this never fails.
+ * Those who have replaced their key on the parent, while another one rules on the subchain. Keys
+ * that the node withholds count as equal; any other failure is an error.
  */
 export async function oldKeyRecipients(parent: Chain, subchain: Chain, recipients: string[]) {
-  const isExposed = async (recipient: string) =>
-    (await ownerKey(parent, recipient)) !== recipient &&
-    (await ownerKey(subchain, recipient)) === recipient;
-  const answers = await Promise.all(recipients.map((one) => isExposed(one).catch(() => false)));
+  const answers = await Promise.all(recipients.map(async (recipient) => {
+    const key = await replacedKey(parent, recipient);
+    return key && key !== ((await unlessRefused(ownerKey(subchain, recipient))) ?? key);
+  }));
   return recipients.filter((_, i) => answers[i]);
 }
 

@@ -75,12 +75,15 @@ export function OldKeyWarnings(props: Place & { sender: string; actions: AnyActi
   const recipients = [...new Set(actions.flatMap(recipientsOf)
     .flatMap(({ to, chainId }) => (chainId ? [] : [canonical(to)])))];
   const exposed = useQuery(async () => (parent ? oldKeyRecipients(parent, chain, recipients) : []),
-    [chain.id, parent?.id, ...recipients]).data ?? [];
+    [chain.id, parent?.id, ...recipients]);
   const newKeys = actions.flatMap((action) =>
     action.kind === 'key_offer' || action.kind === 'key_accept' ? [action.payload.key] : []);
   return (
     <>
-      {exposed.map((address) => (
+      {exposed.error !== undefined && (
+        <Notice tone="warning">{t('keysUnread', { parent: chain.parent })}</Notice>
+      )}
+      {exposed.data?.map((address) => (
         <Notice tone="warning">
           {fill(t('paysOldKey'), {
             recipient: <Party address={addressOn(chain, address)} />,
