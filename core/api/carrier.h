@@ -44,7 +44,7 @@ struct vt_client {
     const struct vt_carrier *carrier;
     void *handle; /* the carrier's */
     struct vt_endpoint where;
-    char endpoint[VT_ENDPOINT_MAX];
+    char endpoint[VT_ENDPOINT_MAX], own_nodes[VT_ENDPOINT_MAX];
     uint32_t connect_timeout_ms, total_timeout_ms;
     size_t answer_max;
     const _Atomic int *stop;                 /* may be NULL */

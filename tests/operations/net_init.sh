@@ -49,8 +49,8 @@ https://a.example:7201 node2 https://192.0.2.1:9100 east \
 https://[2001:db8::1]:8443" "names and URLs"
 has "$(json .next)" "not encrypted"
 same "$(cd forms/east && find . -type f | LC_ALL=C sort | xargs)" "./api.crt ./ca.crt \
-./crl.pem ./grants/token-admin.ini ./main.ini ./node.crt ./node.ini ./node.key \
-./tls.key" "a host's files"
+./crl.pem ./data.token ./grants/token-admin.ini ./grants/token-data-nodes.ini \
+./main.ini ./node.crt ./node.ini ./node.key ./tls.key" "a host's files"
 expect 1 grep -rF -e "$(cat forms/admin/api.token)" -e "$work" forms/east
 
 before=$(contents_of forms)
