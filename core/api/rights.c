@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "modules/accounts/accounts.h"
 #include "modules/channels/channels.h"
+#include "net/loop.h"
 
 #include <stdio.h>
 
@@ -77,6 +78,14 @@ static int is_granted(const struct vt_caller *caller, const char *chain,
     return has_entry;
 }
 
+/* A key that may take the account over needs the right to send that. */
+static int may_act(const struct vt_state *state, const struct vt_sign_in *as)
+{
+    return vt_key_owns(state, &as->signer, &as->account) ||
+           vt_key_may_accept(state, &as->signer, &as->account,
+                             vt_clock_wall_ms());
+}
+
 /* A sign-in ends on a chain with the block that replaces its key. */
 static uint32_t own_right(const struct vt_caller *caller,
                           struct vt_api_chain *chain)
@@ -90,8 +99,7 @@ static uint32_t own_right(const struct vt_caller *caller,
         return 0;
     }
     vt_api_snap(chain, &snap);
-    if (snap.state == NULL || !vt_key_owns(snap.state, &caller->sign_in.signer,
-                                           &caller->sign_in.account)) {
+    if (snap.state == NULL || !may_act(snap.state, &caller->sign_in)) {
         rights = 0;
     }
     vt_api_snap_fini(&snap);

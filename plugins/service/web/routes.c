@@ -7,6 +7,7 @@
 #include "faucet.h"
 #include "pages.h"
 #include "proxy.h"
+#include "sign_in.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -17,6 +18,7 @@ static const struct {
     enum web_site site;
 } pages[] = {{"/explorer/", WEB_MAIN},
              {"/wallet/", WEB_WALLET},
+             {WEB_SIGN_IN_PATH, WEB_MAIN},
              {"/checkout/", WEB_MAIN},
              {"/enrol/", WEB_MAIN},
              {"/apps/", WEB_MAIN}}; /* The first are the sites' home pages. */
@@ -31,6 +33,10 @@ static void serve_page(const struct web_routes *routes, enum web_site site,
 {
     if (strcmp(path, "/") == 0) {
         web_redirect(request, routes->origins[site], pages[site].path);
+        return;
+    }
+    if (site == WEB_MAIN && strcmp(path, WEB_SIGN_IN_PATH) == 0) {
+        web_sign_in_serve(routes->upstream, routes->pages, request);
         return;
     }
     for (size_t i = 0; i < sizeof pages / sizeof *pages; i++) {

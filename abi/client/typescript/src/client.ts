@@ -104,12 +104,15 @@ function isRejection(error: unknown, code: RejectedError['code']): boolean {
 
 /** A client of one chain. It believes its nodes; a LightClient verifies their answers. */
 export class Client {
+  /** The chain's name. */
+  readonly chain: string;
   readonly #transport: Transport;
   readonly #nonces = new Map<string, Nonces>();
   readonly #assets = new Map<string, Promise<{ id: string; decimals: number }>>();
   readonly #envelopes: Envelopes;
 
   constructor(options: ClientOptions) {
+    this.chain = options.chain ?? 'main';
     this.#transport = new Transport(options);
     this.#envelopes = new Envelopes(this.#transport, options.chainId?.toLowerCase());
   }

@@ -7,6 +7,7 @@ export type State = ApiAppStatusResult['state'];
 export const t = catalogue({
   name: ['Applications', '应用'],
   all: ['All applications', '全部应用'],
+  hidden: ['The chain {chain} is private, or is not on this node.', '链 {chain} 为私有链，或不在本节点上。'],
   intro: [
     'Each one is verified against its chain and runs in a sandbox. Only your wallet can sign.',
     '每个应用都经链上验证，并在沙箱中运行。只有您的钱包可以签名。',

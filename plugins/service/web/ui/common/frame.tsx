@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 import { render, type ComponentChildren, type FunctionComponent } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { brandName, config, loadConfig, setTitle } from './config.js';
-import {
-  Button, Dialog, Field, Form, IconButton, Tabs, type NavItem, type Parent,
-} from './controls.js';
+import { Button, IconButton, Tabs, type NavItem, type Parent } from './controls.js';
 import { language, locale } from './language.js';
 import { isStale } from './liveness.js';
-import { isAway, token } from './node.js';
+import { isAway } from './node.js';
 import { Notice } from './notices.js';
 import { useRoute } from './router.js';
+import { SessionSwitch } from './sign-in.js';
 import { stored, useStore } from './store.js';
 import { t } from './strings.js';
 import './style.css';
@@ -41,7 +40,7 @@ interface FrameProps extends Parent {
   tools?: ComponentChildren;
   /** 'narrow' suits forms; 'full' fills the window and has no padding. */
   width?: 'normal' | 'narrow' | 'full';
-  /** Offers the dialog for an access token. */
+  /** Offers signing in and out, also with an access token. */
   withToken?: boolean;
 }
 
@@ -94,40 +93,17 @@ function Outage() {
 }
 
 function Switches({ withToken }: { withToken?: boolean }) {
-  const [isOpen, setOpen] = useState(false);
   const isDark = theme.value === 'dark';
   const other = language.value === 'zh' ? 'en' : 'zh';
   return (
     <div class="switches">
-      {withToken && <IconButton icon="key" label={t('token')} onClick={() => setOpen(true)} />}
+      {withToken && <SessionSwitch />}
       <Button variant="quiet" lang={other} onClick={() => language.set(other)}>
         {t('otherLanguage')}
       </Button>
       <IconButton icon={isDark ? 'sun' : 'moon'} label={t(isDark ? 'toLight' : 'toDark')}
         onClick={() => theme.set(isDark ? 'light' : 'dark')} />
-      {isOpen && <TokenDialog onClose={() => setOpen(false)} />}
     </div>
-  );
-}
-
-export function TokenDialog({ onClose }: { onClose: () => void }) {
-  const [text, setText] = useState('');
-  const isValid = /^[!-~]*$/.test(text.trim());
-  const use = (value: string) => {
-    token.set(value);
-    onClose();
-  };
-  return (
-    <Dialog title={t('token')} onClose={onClose}>
-      <Form onSubmit={() => isValid && use(text.trim())}>
-        <Field label={t('token')} type="password" required maxLength={512} value={text}
-          onValue={setText} help={t('tokenHelp')} error={isValid ? undefined : t('tokenInvalid')} />
-        <div class="row end">
-          {token.value && <Button onClick={() => use('')}>{t('tokenForget')}</Button>}
-          <Button type="submit" variant="primary">{t('tokenUse')}</Button>
-        </div>
-      </Form>
-    </Dialog>
   );
 }
 

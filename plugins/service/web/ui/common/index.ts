@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+export * from './access.js';
 export * from './action.js';
 export * from './asset-controls.js';
 export * from './assets.js';
@@ -16,6 +17,7 @@ export * from './query.js';
 export * from './receipts.js';
 export * from './router.js';
 export * from './save.js';
+export * from './sign-in.js';
 export * from './store.js';
 export * from './tables.js';
 export * from './terms.js';

@@ -50,14 +50,11 @@ export const t = catalogue({
   errorInput: ['Check your input', '请检查输入'],
   errorOther: ['Something went wrong', '出现错误'],
 
-  token: ['Access token', '访问令牌'],
-  tokenHelp: [
-    'Private chains need a token from the node’s operator. Only this tab keeps it.',
-    '访问私有链需要节点运营方签发的令牌。令牌仅保存在当前标签页，关闭后即清除。',
+  needsStaff: ['This needs staff rights', '此内容需要员工权限'],
+  needsStaffHelp: [
+    'With your sign-in you see your own account, and what is public.',
+    '您的登录只能查看自己的账户和公开信息。',
   ],
-  tokenInvalid: ['A token has no spaces or special characters.', '令牌不能包含空格或特殊字符。'],
-  tokenUse: ['Use the token', '使用令牌'],
-  tokenForget: ['Forget the token', '清除令牌'],
 
   view: ['Read', '查询'],
   call: ['Send', '发送'],

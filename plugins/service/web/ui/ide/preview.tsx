@@ -64,7 +64,7 @@ async function send(_: Client, request: { action: Action | Action[]; sponsor?: s
 }
 
 const wallet = {
-  account: async () => ({ address: await ownAddress() }),
+  connect: async () => ({ address: await ownAddress() }),
   send,
   sendWithKey: refuseFiles,
   readFile: refuseFiles,

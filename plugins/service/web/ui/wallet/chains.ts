@@ -123,3 +123,8 @@ export async function unlessRefused<T>(answer: Promise<T>): Promise<T | undefine
 export function itemsOf<T>(answer: T[] | { items: T[] }): T[] {
   return Array.isArray(answer) ? answer : answer.items;
 }
+
+/** The number of a page's oldest item, even if the caller may not see it. Undefined for 0. */
+export function nextOf(answer: unknown[] | { next: number | string | null }): number | undefined {
+  return Array.isArray(answer) || answer.next === null ? undefined : Number(answer.next);
+}
