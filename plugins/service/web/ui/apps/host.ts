@@ -16,7 +16,7 @@ import { Store } from '../common/store.js';
 import { formatNumber } from '../common/values.js';
 import type { Application } from './application.js';
 import { fileMethods, PageFiles } from './files.js';
-import { hash, optional, text } from './input.js';
+import { hash, optional, text, typedAmount } from './input.js';
 import {
   METHODS, type Answer, type Failure, type MethodName, type Moved, type Notification,
   type Request, type Settings,
@@ -130,7 +130,7 @@ export class Host {
       const { amount, asset, sponsor, check } = Object(options) as Record<string, unknown>;
       const contract = await this.#contract(name);
       return this.signing.call(contract, text(method, 'method'), argumentsOf(args), {
-        amount: optional(amount, 'amount'),
+        amount: amount === undefined || amount === null ? undefined : typedAmount(amount),
         asset: optional(asset, 'asset'),
         sponsor: optional(sponsor, 'sponsor'),
         check: check === true,
@@ -141,7 +141,7 @@ export class Host {
       const { asset, memo, sponsor } = Object(options) as Record<string, unknown>;
       return this.signing.transfer({
         to: text(to, 'to'),
-        amount: text(amount, 'amount'),
+        amount: typedAmount(amount),
         asset: optional(asset, 'asset'),
         memo: optional(memo, 'memo'),
       }, optional(sponsor, 'sponsor'));

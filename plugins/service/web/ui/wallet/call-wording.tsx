@@ -102,7 +102,8 @@ export function claimOf(chain: Chain, wording?: Wording): ComponentChildren {
 
 export function Claim(props: Parent & { contract: string; application?: string }) {
   const { contract, application, children } = props;
-  const who = application ? <b><UserText text={application} /></b> : <Address value={contract} />;
+  const who = application ? <b><UserText text={application} /></b>
+    : <Address value={contract} full />;
   return (
     <figure class="claim">
       <figcaption class="muted small">

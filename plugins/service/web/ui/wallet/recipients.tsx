@@ -3,7 +3,9 @@
 import { parseAddress } from '@vtchain/client';
 import { Notice, UserText, type AnyAction } from '../common/index.js';
 import { canonical } from './accounts.js';
-import { applicationOf, isDeadAddress, loadChains, loadSchemes, type Chain } from './chains.js';
+import {
+  applicationOf, isDeadAddress, loadChains, loadSchemes, unlessRefused, type Chain,
+} from './chains.js';
 import { fill, Party } from './parts.js';
 import { t } from './review-strings.js';
 
@@ -45,7 +47,8 @@ async function doubtOf(chain: Chain, address: string): Promise<Doubt | undefined
     return { ...about, kind: application ? 'application' : 'contract', application };
   }
   const scheme = SCHEMES[bytes[0]!];
-  const isUnlisted = scheme && !(await loadSchemes(chain)).some((name) => name.includes(scheme));
+  const listed = scheme && await unlessRefused(loadSchemes(chain));
+  const isUnlisted = listed && !listed.some((name) => name.includes(scheme));
   return isUnlisted ? { ...about, kind: 'unlisted' } : undefined;
 }
 
