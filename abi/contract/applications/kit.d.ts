@@ -36,7 +36,15 @@ export interface FileInfo {
   isErased: boolean;
 }
 
+export interface Standing {
+  state: 'none' | 'waiting' | 'approved' | 'declined' | 'revoked' | 'expired';
+  roles: string[];
+  requested: string[];
+  reason: string | null;
+}
+
 interface Notifications {
+  enrolment: Standing;
   change: undefined;
   transaction: { id: string | null; height: number };
   event: {
@@ -59,6 +67,8 @@ declare global {
     route: string;
     account: string | null;
     connect(): Promise<string>;
+    enrol(roles?: string[]): Promise<Standing>;
+    enrolment(): Promise<Standing>;
     ask(contract: string, method: string, args?: unknown[]): Promise<unknown>;
     call(
       contract: string, method: string, args?: unknown[],

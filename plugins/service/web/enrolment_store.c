@@ -13,10 +13,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #define PAGE_ITEMS 20u
 #define TIMEOUT_MS 5000u
+#define ATTEMPTS_MAX 20u
+#define RETRY_NS 100000000
 #define CACHE_BYTES (2u << 20)
 #define SCHEMA_VERSION "1"
 
@@ -59,15 +62,11 @@ static int create_file(struct sql_database *db)
     return 1;
 }
 
-int web_store_open(struct web_store *store)
+static int try_to_open(struct sql_database *db)
 {
-    struct sql_database *db = &store->db;
     char value[SQL_VALUE_SIZE];
     int ok;
 
-    db->driver = &sql_sqlite;
-    db->timeout_ms = TIMEOUT_MS;
-    db->cache_bytes = CACHE_BYTES;
     ok = create_file(db) && db->driver->open(db) &&
          sql_query(db, "PRAGMA user_version", value);
     if (ok && strcmp(value, "0") != 0 && strcmp(value, SCHEMA_VERSION) != 0) {
@@ -78,6 +77,26 @@ int web_store_open(struct web_store *store)
         ok = sql_query(db, setup[i], value);
     }
     return ok;
+}
+
+/* Nodes that stand by for each other open one file. If two switch a new one to
+ * the write-ahead log at once, SQLite fails one of them instead of waiting. */
+int web_store_open(struct web_store *store)
+{
+    static const struct timespec pause = {0, RETRY_NS};
+    struct sql_database *db = &store->db;
+
+    db->driver = &sql_sqlite;
+    db->timeout_ms = TIMEOUT_MS;
+    db->cache_bytes = CACHE_BYTES;
+    for (unsigned attempt = 1; !try_to_open(db); attempt++) {
+        sql_close(db);
+        if (attempt == ATTEMPTS_MAX || strstr(db->error, "is locked") == NULL) {
+            return 0;
+        }
+        (void)nanosleep(&pause, NULL);
+    }
+    return 1;
 }
 
 /* ---- reading ------------------------------------------------------------- */

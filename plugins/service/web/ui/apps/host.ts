@@ -14,6 +14,7 @@ import { language } from '../common/language.js';
 import { client } from '../common/node.js';
 import { Store } from '../common/store.js';
 import { formatNumber } from '../common/values.js';
+import { membershipOf } from '../enrol/membership.js';
 import type { Application } from './application.js';
 import { fileMethods, PageFiles } from './files.js';
 import { hash, optional, text, typedAmount } from './input.js';
@@ -72,6 +73,8 @@ export class Host {
     for (const store of [language, theme, signing.account, this.isLive]) {
       signal.addEventListener('abort', store.subscribe(changed));
     }
+    signal.addEventListener('abort', membershipOf(application).standing
+      .subscribe((data) => this.#post({ type: 'enrolment', data })));
     signal.addEventListener('abort', () => port.close());
     port.onmessage = ({ data }) => this.#receive(Object(data) as Request & Moved);
   }
@@ -121,6 +124,8 @@ export class Host {
       await this.signing.connect();
       return this.#account;
     },
+    enrol: (roles) => membershipOf(this.application).enrol(roles),
+    enrolment: () => membershipOf(this.application).refresh(),
     ask: async (name, method, args) => {
       const options = { caller: this.#account ?? undefined, signal: this.signal };
       return (await this.#contract(name)).view(text(method, 'method'), argumentsOf(args), options);

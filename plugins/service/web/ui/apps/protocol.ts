@@ -11,6 +11,17 @@ export interface Index {
   chain: string;
   chain_id: string;
   contracts: Record<string, { address: string; package: string }>;
+  /** The manifest's section of that name; `termsOf` checks it. */
+  enrolment?: unknown;
+}
+
+/** Where the user stands with an application that takes requests to join. */
+export interface Standing {
+  state: 'none' | 'waiting' | 'approved' | 'declined' | 'revoked' | 'expired';
+  /** All that the account has. */
+  roles: string[];
+  requested: string[];
+  reason: string | null;
 }
 
 export interface Settings {
@@ -55,7 +66,7 @@ export type FileMethodName = (typeof FILE_METHODS)[number];
 export const METHODS = [
   ...FILE_METHODS,
   'connect', 'ask', 'call', 'balance', 'format', 'proof', 'save',
-  'asset', 'quote', 'proveStorage', 'transfer',
+  'asset', 'quote', 'proveStorage', 'transfer', 'enrol', 'enrolment',
 ] as const;
 
 export type MethodName = (typeof METHODS)[number];
@@ -76,6 +87,7 @@ export type Answer = { id: number } & ({ result: unknown } | { error: Failure })
 export type Notification =
   | { type: 'change'; data: Settings }
   | { type: 'route'; data: string }
+  | { type: 'enrolment'; data: Standing }
   | { type: 'transaction'; data: { id: string | null; height: number } }
   | {
     type: 'event';

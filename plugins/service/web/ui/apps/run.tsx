@@ -5,6 +5,8 @@ import {
   Address, Badge, Button, Card, client, ErrorNotice, Facts, Hash, href, Icon, Loading, navigate,
   Notice, setTitle, Tabs, useAsset, useQuery, useRoute, UserText,
 } from '../common/index.js';
+import { Enrolment, EnrolmentCard } from '../enrol/form.js';
+import { withSponsor } from '../enrol/sponsor.js';
 import { openRelease, proveRelease, type Application, type Release } from './application.js';
 import { Connection, Forms } from './forms.js';
 import { Emblem, isRunning, Price, StateBadge } from './parts.js';
@@ -84,8 +86,10 @@ function addressOf(path: string[], query: URLSearchParams, route: string): strin
 }
 
 function Opened(props: { release: Release; state: State; wallet: Wallet; showsDetails: boolean }) {
-  const { release, state, wallet, showsDetails } = props;
+  const { release, state, showsDetails } = props;
   const { chain, name, version } = release;
+  const loaded = useMemo<{ application?: Application }>(() => ({}), []);
+  const wallet = useMemo(() => withSponsor(props.wallet, chain, loaded), []);
   const signing = useMemo(() => new Signing(wallet, chain, release), []);
   const { query } = useRoute();
   const route = query.get('view') ? `#${query.get('view')}` : '';
@@ -95,6 +99,7 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
   const bundle = useQuery(async (signal): Promise<Application | undefined> =>
     application ?? (runs ? openRelease(release, signal) : undefined), [runs]);
   const application: Application | undefined = useLatest(bundle.data);
+  loaded.application = application;
   const hasPage = runs && application?.files.has('index.html');
   const isWaiting = runs && !application && !bundle.error;
   useEffect(() => setTitle(String(version.title)), []);
@@ -127,6 +132,7 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
           {t(state === 'retired' ? 'retired' : 'formsOnly')}
         </Notice>
       )}
+      {application && <Enrolment application={application} />}
       {hasPage && (
         <>
           <Tabs label={t('views')} items={[
@@ -142,6 +148,7 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
       )}
       {isWaiting ? <Loading /> : (showsDetails || !hasPage) && (
         <>
+          {application && <EnrolmentCard application={application} />}
           <Details release={release} />
           {version.contracts.map((address) =>
             <Forms key={address} chain={chain} address={address} signing={signing} />)}

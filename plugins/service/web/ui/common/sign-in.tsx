@@ -76,7 +76,7 @@ function TokenForm() {
   );
 }
 
-function WalletButton() {
+export function WalletButton() {
   const wallet = findWallet();
   const task = useTask(async () => signInWith((await wallet.signIn()).token));
   // While the request waits, another click brings the window back.

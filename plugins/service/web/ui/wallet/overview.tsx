@@ -32,6 +32,10 @@ import { t } from './strings.js';
 import { TestFunds } from './test-funds.js';
 import type { Account } from './vault.js';
 
+function sendRoute(chain: Chain, asset: string): string | undefined {
+  return hasSection('send') ? href(['send'], { chain: chain.name, asset }) : undefined;
+}
+
 export function useBalances(chain: Chain, address: string) {
   return useQuery(() => loadBalances(chain.name, address), [chain.name, address], useStore(clock));
 }
@@ -66,8 +70,7 @@ function Holdings({ chain, account, exit }: { chain: Chain; account: Account; ex
           <ul class="holdings" aria-label={t('assetsOn', { chain: chain.name })}>
             {rows.map(({ asset, amount, ...named }) => (
               <li key={asset}>
-                <a
-                  href={hasSection('send') ? href(['send'], { chain: chain.name, asset }) : undefined}>
+                <a href={sendRoute(chain, asset)}>
                   <span class="coin" aria-hidden="true">
                     {labelOf(named).slice(0, 1)}
                   </span>
