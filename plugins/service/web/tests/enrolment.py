@@ -35,6 +35,11 @@ def token_of(who: str) -> str:
     return token
 
 
+def appoint(registrar: str) -> None:
+    address = vtchain("key", "address", registrar)
+    vtchain("registrars", "set", "main", address, "--key", "alice")
+
+
 def stored_bytes() -> bytes:
     return b"".join(path.read_bytes() for path in Path("store").iterdir())
 
@@ -80,7 +85,8 @@ class Case(unittest.TestCase):
             answer = self.post(who, "list", stage=request["stage"])
             self.assertEqual(answer.status, status, who)
             self.assertEqual(request["contact"].encode() in answer.body, status == 200)
-        self.assertIsNone(self.done("eve", "get", account=request["account"])["request"])
+        foreign = self.done("eve", "get", account=request["account"])
+        self.assertIsNone(foreign["request"])
         for verb in DECISIONS:
             for who, status in {"": 401, "eve": 403, "lina": 403, "staff": 403}.items():
                 answer = self.post(who, verb, id=request["id"], reason="No")
@@ -99,7 +105,8 @@ class Routes(Case):
         self.addCleanup(wallet.connection.close)
         for site in self.site, wallet:
             config = site.ask("/config.json").json()
-            self.assertEqual([config[key] for key in ("name", "wallet_sections", "enrolment")],
+            keys = "name", "wallet_sections", "enrolment"
+            self.assertEqual([config[key] for key in keys],
                              ['港湾 "Bank" <b>', ["send", "history"], True])
             logo = site.ask(config["logo"])
             self.assertEqual(logo.body, Path("logo.svg").read_bytes())
@@ -125,19 +132,20 @@ class Routes(Case):
     def test_on_an_open_chain_reading_makes_nobody_staff(self) -> None:
         self.check_who_sees(self.apply("lina"))
         self.assertEqual(self.send("staff").status, 403)
-        self.assertEqual(self.post("", "apply", name="a", contact="a", roles="a").status, 401)
+        self.assertEqual(self.send("", name="Nobody").status, 401)
         foreign = {"Origin": "https://other.example"}
         self.assertEqual(self.site.ask("/enrolment/get", foreign, b"{}").status, 403)
         self.assertEqual(self.site.ask("/enrolment/get").status, 405)
 
     def test_a_former_registrar_sees_nothing(self) -> None:
-        vtchain("registrars", "set", "main", vtchain("key", "address", "bob"), "--key", "alice")
+        appoint("bob")
         statuses = [self.post(who, "list").status for who in ("alice", "bob")]
-        vtchain("registrars", "set", "main", vtchain("key", "address", "alice"), "--key", "alice")
+        appoint("alice")
         self.assertEqual(statuses, [403, 200])
 
     def test_input_has_limits_and_stays_text(self) -> None:
-        for members in ({"name": " "}, {"name": "李" * 101}, {"name": "a\nb"}, {"name": 7},
+        for members in ({"name": " "}, {"name": "李" * 101}, {"name": "a\nb"},
+                        {"name": 7}, {"roles": ""},
                         {"contact": "c" * 201}, {"contact": "\0"}, {"roles": "a,,b"},
                         {"roles": "Buyer"}, {"roles": "r" * 513}, {"chain": 'a"'},
                         {"application": ""}, {"padding": "p" * 4096}):
@@ -173,8 +181,8 @@ class Routes(Case):
         self.assertEqual(self.own("wei"), request)
         self.done("alice", "erase", id=request["id"])
         self.assertNotIn(b"second-marker", stored_bytes())
-        self.assertEqual({path.stat().st_mode & 0o777 for path in Path("store").iterdir()},
-                         {0o600})
+        modes = {path.stat().st_mode & 0o777 for path in Path("store").iterdir()}
+        self.assertEqual(modes, {0o600})
 
     def test_a_flood_displaces_only_itself(self) -> None:
         member = self.apply("wei", network="2001:db8::ffff")
@@ -184,7 +192,8 @@ class Routes(Case):
             self.apply(f"bot{number}", network=f"2001:db8::{number}")
         refusal = self.send("eve", network="2001:db8::eeee")
         self.assertEqual(refusal.status, 429)
-        self.assertIn(int(refusal.headers["Retry-After"]), range(1, 3600 // PER_HOUR + 1))
+        seconds = int(refusal.headers["Retry-After"])
+        self.assertIn(seconds, range(1, 3600 // PER_HOUR + 1))
         late = self.apply("eve", network="192.0.2.2")
         requests = self.listed()
         self.assertEqual([request["similar"] for request in requests],
@@ -206,7 +215,8 @@ class Routes(Case):
 class AfterRestart(Case):
     def test_a_decision_survives_and_stays_private(self) -> None:
         request = self.own("lina")
-        self.assertEqual([request["stage"], request["reason"]], ["declined", "Too young"])
+        self.assertEqual([request["stage"], request["reason"]],
+                         ["declined", "Too young"])
         self.check_who_sees(request)
         self.assertEqual(self.apply("lina")["stage"], "open")
 
@@ -214,7 +224,8 @@ class AfterRestart(Case):
         address = self.own("lina")["account"]
         for who, is_shown in ("alice", True), ("lina", True), ("eve", False):
             headers = {"Authorization": f"Bearer {token_of(who)}"}
-            reply = self.site.call("permissions.get", headers, chain="main", address=address)
+            reply = self.site.call("permissions.get", headers, chain="main",
+                                   address=address)
             self.assertEqual("result" in reply, is_shown, reply)
 
 

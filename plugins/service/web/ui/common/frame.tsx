@@ -66,7 +66,8 @@ export function Frame({ name, nav, tools, width = 'normal', withToken, children 
         </button>
         <div class="bar">
           <a class="brand" href="#/">
-            <img src={config.logo ?? 'icon.svg'} alt="" /><b>{brandName()}</b> {name}
+            <img src={config.logo ?? 'icon.svg'} alt="" /><b>{brandName()}</b>{' '}
+            <span class={config.name && 'page-name'}>{name}</span>
           </a>
           <div class="tools">{tools}</div>
           <Switches withToken={withToken} />
