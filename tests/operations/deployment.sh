@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # deployment.sh - runs the commands of docs/deployment.md.
+# shellcheck disable=SC2317 # `expect` calls the functions
 # shellcheck source=tests/operations/hosts_lib.sh
 . "$VT_TEST_SRC_DIR/tests/operations/hosts_lib.sh"
 

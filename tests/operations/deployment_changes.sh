@@ -80,9 +80,37 @@ sed -i '/^permissions.deploy/d' d.ini
 echo 'validators = node2' >>d.ini
 expect 0 deploy --wait 2m
 has "$(steps)" "set permissions.deploy=anybody" "remove the validator node1"
+
+# An application of one's own. Its script runs until it succeeds, and after changes.
+mkdir -p shop/web
+echo '<p>shop</p>' >shop/web/index.html
+printf '%s\n' '[application]' 'name = shop' 'version = 1' 'title = Shop' 'web = web' >shop/app.ini
+cat >shop/setup.sh <<'END'
+[ "$APP_COLOUR" != none ] || { echo "no colour"; exit 1; }
+"$VTCHAIN" asset register "$APP_COLOUR" --chain "$APP_CHAIN" --key "$APP_OPERATOR" --keys "$APP_KEYS"
+END
+printf '%s\n' '[application.shop]' 'folder = shop' 'colour = none' >>d.ini
+expect 1 deploy
+has "$(json .error.message)" "no colour"
+sed -i 's/^colour = none/colour = RED/' d.ini
+expect 0 env -u VTCHAIN_PASSWORD_FILE vtchain net init d.ini --out "$net" --json --password-file password
+same "$(steps)" "run main: run setup.sh of shop" "after a failed script"
+expect 0 vtchain asset show "$(vtchain key address governor)/RED"
+sed -i 's/^version = 1/version = 2/' shop/app.ini
+sed -i 's/^colour = RED/colour = BLUE/' d.ini
+expect 0 deploy
+same "$(steps)" "run main: upgrade shop 2; run main: run setup.sh of shop" "a new version"
+expect 0 deploy
+same "$(steps)" "" "steps after it"
+
 sed -i 's/^decimals = 3/decimals = 2/' d.ini
 expect 4 deploy
 has "$(json .error.message)" "ORE is registered"
+
+# A context with several nodes gives doctor its credentials.
+require vtchain context set net "$(api 1),$(api 2)" --token-file "$net/admin/api.token" \
+    --tls-ca "$net/admin/ca/trust.crt" --keys "$net/admin/keys"
+expect 0 vtchain doctor "$net/node2/node.ini"
 
 # Its members join a private chain with either file, and nobody else reads it.
 printf '%s\n' '[chain]' 'consensus = pbft' 'rules = 3' "genesis_time = $(date +%s)000" \

@@ -3,6 +3,7 @@
 #
 # deployment_file.sh - what `vtchain net init FILE` reads, refuses, writes and
 # changes without a running node. All hosts are on loopback.
+# shellcheck disable=SC2317 # `expect` calls the functions
 # shellcheck source=tests/operations/lib.sh
 . "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
 
@@ -144,6 +145,10 @@ same "$(contents)" "$before" "files after a conflict"
 expect 0 deploy --overwrite
 expect 0 grep -x '; mine' net/admin/edited/a/node.ini
 expect 0 grep -x 'log = debug' net/a/node.ini
+
+sed 's/^b =/B =/' first.ini >d.ini
+expect 4 deploy
+has "$(json .error.message)" "d.ini:3: this host is called b"
 
 # A host keeps its keys when it moves, and when its folder has lost them.
 mv net/b kept

@@ -15,5 +15,4 @@ static void explain_hosting(const char *dir, struct vt_buf *next)
 }
 
 const struct vt_cli_extension vt_cli_hosting_extension = {
-    .dev_poll = vt_devnet_host_files,
-    .net_explain = explain_hosting};
+    .dev_poll = vt_devnet_host_files, .net_explain = explain_hosting};

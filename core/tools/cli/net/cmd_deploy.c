@@ -20,12 +20,21 @@
 
 /* ---- the folders --------------------------------------------------------- */
 
-static void note_removed(void *ctx, const char *name)
+/* Is a host of an earlier run still in the file, and spelt as it was? */
+static void check_known_host(void *ctx, const char *name)
 {
     struct vt_deploy *run = ctx;
+    const struct vt_doc_row *row =
+        vt_doc_find(&run->file.source, "hosts", name);
     char path[PATH_MAX];
 
-    if (vt_doc_find(&run->file.source, "hosts", name) == NULL &&
+    if (row != NULL && strcmp(row->key, name) != 0) {
+        (void)vt_cli_bad_input(run->cli,
+                               "%s: this host is called %s; with other letters "
+                               "it would be a new node with new keys",
+                               row->where, name);
+    }
+    if (row == NULL &&
         vt_deploy_exists(vt_deploy_path(run, path, "%s", name))) {
         (void)vt_buf_printf(
             &run->notes,
@@ -52,14 +61,15 @@ static void end_pass(struct vt_deploy *run)
 static int pass(struct vt_deploy *run)
 {
     char path[PATH_MAX];
-    int code = vt_deploy_keys(run);
+    int code;
 
+    (void)vt_dir_each(vt_deploy_path(run, path, VT_NET_ADMIN "/hosts"), ".json",
+                      check_known_host, run);
+    code = run->cli->exit_code != 0 ? run->cli->exit_code : vt_deploy_keys(run);
     code = code != 0 ? code : vt_deploy_chains(run);
     for (size_t i = 0; i < run->file.inventory.count && code == 0; i++) {
         code = vt_deploy_host(run, i);
     }
-    (void)vt_dir_each(vt_deploy_path(run, path, VT_NET_ADMIN "/hosts"), ".json",
-                      note_removed, run);
     return code;
 }
 

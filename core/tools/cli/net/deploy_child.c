@@ -4,6 +4,7 @@
  * child processes, so that this code depends on none of their modules.
  */
 #include "cli/net/deploy.h"
+
 #include "cli/plugins.h"
 
 #include <errno.h>

@@ -4,6 +4,7 @@
  * it changes.
  */
 #include "cli/net/deploy.h"
+
 #include "cli/paths.h"
 
 #include <errno.h>

@@ -6,6 +6,7 @@
  * governors have changed by other commands therefore stays.
  */
 #include "cli/net/deploy.h"
+
 #include "net/loop.h"
 
 #include <string.h>

@@ -3,6 +3,7 @@
  * deploy_host.c - the folder of one host of a deployment.
  */
 #include "cli/config/config_file.h"
+
 #include "cli/net/deploy.h"
 #include "cli/net/net_node.h"
 

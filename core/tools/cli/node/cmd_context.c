@@ -5,7 +5,6 @@
  */
 #include "api/endpoint.h"
 #include "cli/commands.h"
-
 #include "cli/contexts.h"
 #include "cli/table.h"
 
