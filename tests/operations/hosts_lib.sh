@@ -49,13 +49,13 @@ make_host()
 }
 
 # follow PAGE HEADING: runs the commands in that section of a page of the manual,
-# with the examples of the source tree for the installed ones.
+# with the examples of the source tree, or of $examples, for the installed ones.
 follow()
 {
     awk -v heading="## $2" '/^## / { inside = $0 == heading }
         /^```/ { code = $0 == "```sh"; next }
         inside && code' "$VT_TEST_SRC_DIR/docs/$1" |
-        sed "s|/usr/share/doc/vtchain/examples|$VT_TEST_SRC_DIR|" >commands
+        sed "s|/usr/share/doc/vtchain/examples|${examples:-$VT_TEST_SRC_DIR}|" >commands
     require test -s commands
     while read -r line; do
         require eval "$line"

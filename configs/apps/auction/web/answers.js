@@ -1,6 +1,6 @@
 // Keeps the contract's answers, and applies each bid to them from its event. Thousands may watch
 // one auction, and they would otherwise all ask the node after every bid.
-import { contract } from './kit.js';
+import { contract, refresh } from './kit.js';
 
 /** @import { Contract } from './kit.js' */
 /** @import CarAuction from '../contracts/auction/contract' */
@@ -30,11 +30,11 @@ function keep(key, answer) {
 }
 
 /** @template T @param {string} key @param {() => Promise<T>} load */
-export function remembered(key, load) {
+function remembered(key, load) {
   return /** @type {Promise<T>} */ (answers.get(key) ?? keep(key, load()));
 }
 
-export function forget() {
+function forget() {
   answers.clear();
   bids.clear();
 }
@@ -85,6 +85,10 @@ if (typeof vtchain !== 'undefined') {
     isExplained = false;
   });
   vtchain.on('change', forget);
+  vtchain.on('enrolment', () => {
+    forget();
+    return refresh();
+  });
   // A certificate ends without an event of this contract.
   addEventListener('hashchange', forget);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { auditorView } from './auditor.js';
 import { borrowerView, lenderList } from './borrower.js';
-import { button, faint, page, route, t, tabs } from './kit.js';
+import { button, faint, h, page, refresh, route, t, tabs } from './kit.js';
 import { lenderView } from './lender.js';
 import { operatorView } from './operator.js';
 import { empty } from './parts.js';
@@ -21,6 +21,12 @@ function view(role) {
   return role === 'lender' ? lenderView(me) : borrowerView(me);
 }
 
+/** The client shows how an application stands. @param {string} role */
+function invitation(role) {
+  return h('footer', {}, faint(t('You need approval for this role.', '该角色须先申请并获得批准。')),
+    button(t('Apply', '申请加入'), () => vtchain.enrol([role]), 'main'));
+}
+
 async function body() {
   await loadWorld();
   const isOperator = vtchain.account === world.overview.setup.operator;
@@ -35,7 +41,7 @@ async function body() {
   const names = roles.map(([name]) => name);
   const role = [...route(), ...held].find((name) => names.includes(name)) ?? 'borrower';
   const isUncertified = vtchain.account && !held.includes(role);
-  return [tabs(role, ...roles), isUncertified && faint(errors().NotCertified), await view(role)];
+  return [tabs(role, ...roles), isUncertified && invitation(role), await view(role)];
 }
 
 page({
@@ -47,3 +53,5 @@ page({
   body,
   errors,
 });
+// An approval changes the roles, but no contract.
+if (typeof vtchain !== 'undefined') vtchain.on('enrolment', refresh);
