@@ -92,19 +92,24 @@ export function WalletButton() {
   );
 }
 
+/** Shows nothing unless the node names a provider. */
+export function StaffButton({ access }: { access: Access }) {
+  const back = new URLSearchParams({ back: location.pathname + location.search + location.hash });
+  return access.oidc && (
+    <a class={`button ${offersWallet(access) ? 'plain' : 'primary'}`}
+      href={`/sign-in/?${String(back)}`}>{t('asStaff')}</a>
+  );
+}
+
 function Ways({ access }: { access?: Access }) {
   const [wantsToken, setWantsToken] = useState(false);
   const hasExpired = useStore(ending) === 'expired';
   const isOffered = access && offersSignIn(access);
-  const back = new URLSearchParams({ back: location.pathname + location.search + location.hash });
   return (
     <div class="stack">
       {hasExpired && <Notice>{t('expired')}</Notice>}
       {isOffered && offersWallet(access) && <WalletButton />}
-      {isOffered && access.oidc && (
-        <a class={`button ${offersWallet(access) ? 'plain' : 'primary'}`}
-          href={`/sign-in/?${String(back)}`}>{t('asStaff')}</a>
-      )}
+      {isOffered && <StaffButton access={access} />}
       {wantsToken || !isOffered ? <TokenForm /> : (
         <Button variant="quiet" onClick={() => setWantsToken(true)}>{t('withToken')}</Button>
       )}

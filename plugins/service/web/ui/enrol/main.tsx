@@ -2,8 +2,8 @@
 // The registrar's page, at #/CHAIN/STAGE.
 import { useState } from 'preact/hooks';
 import {
-  Button, Card, client, Field, Frame, Heading, href, loadAccess, Loaded, navigate, Notice, start,
-  Tabs, token, useQuery, useRoute, useStore, WalletButton, type Access,
+  Button, Card, client, Field, Frame, Heading, href, loadAccess, Loaded, navigate, Notice,
+  StaffButton, start, Tabs, token, useQuery, useRoute, useStore, WalletButton, type Access,
 } from '../common/index.js';
 import { findWallet } from '../common/wallet-link.js';
 import { loadSubject, type Desk, type Subject } from './approval.js';
@@ -74,7 +74,8 @@ function Entrance({ chain }: { chain: string }) {
     return { access, desk: await openDesk(chain, access) };
   }, [chain]);
   return (
-    <Loaded query={query}>{({ access: { account, sign_in }, desk }) => {
+    <Loaded query={query}>{({ access, desk }) => {
+      const { account, sign_in } = access;
       const settings = missingSettings(chain, sign_in);
       if (settings.length > 0) return <Unavailable settings={settings} />;
       return desk ? <Lists desk={desk} /> : (
@@ -83,6 +84,7 @@ function Entrance({ chain }: { chain: string }) {
             {account && <Notice tone="warning">{t('notRegistrar', { account })}</Notice>}
             <p>{t('whoMay')}</p>
             <WalletButton />
+            <StaffButton access={access} />
           </div>
         </Card>
       );

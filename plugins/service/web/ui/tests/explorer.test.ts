@@ -224,12 +224,9 @@ test('explorer: a private chain needs a token', async ({ page, network, allowErr
       '--config', `${network.dir}/node1/node.ini`, '--rights', 'scratch:read');
     await open(page, network, 'scratch/transactions');
     await shows(page, 'This chain is not available');
-    await page.getByRole('button', { name: /^(Access token|Sign in)$/ }).click();
-    const dialog = page.getByRole('dialog');
-    const other = dialog.getByRole('button', { name: 'Enter a token' });
-    if (await other.isVisible()) await other.click();
+    await page.getByRole('button', { name: 'Enter a token' }).click();
     for (const [text, outcome] of [['wrong', 'refused access'], [token, 'Set read access']]) {
-      await dialog.getByLabel('Access token').fill(text!);
+      await page.getByLabel('Access token').fill(text!);
       await page.keyboard.press('Enter');
       await shows(page, outcome!);
     }

@@ -102,7 +102,7 @@ test('keys: a name means a key, and a guardian approves a recovery', async (sess
   await until('the recovery has ended', async () => (await keysOf(ward)).recovery_key === null);
 
   // A node that does not answer must not look like one that knows of no recovery.
-  await refuse(page, /^accounts\.get$/, rpcCodes.denied);
+  await refuse(page, /^(accounts\.get|account\.keys)$/, rpcCodes.denied);
   await page.reload();
   await page.getByLabel('Password').fill(PASSWORD);
   await press(page, 'Unlock');

@@ -226,14 +226,19 @@ test('staff use their provider', async (session, { provider, site, node }) => {
   const apps = await context.newPage();
   await apps.goto(network.urls.apps);
   await apps.locator('.tile', { hasText: 'counter' }).waitFor();
+  await apps.goto(`${site}/enrol/#/main`);
+  await shows(apps, 'Only a registrar can decide');
+  await apps.goto(network.urls.apps);
   await press(page, 'Your session');
   await shows(page, 'user auditors');
   await screenshots(page, 'sign-in-session');
   await page.keyboard.press('Escape');
 
   const other = await newPage();
-  await other.goto(network.urls.apps);
+  await other.goto(`${site}/enrol/`);
   await logIn(other, 'caterers');
+  await shows(other, 'registrars sign in with their wallet');
+  await other.goto(network.urls.apps);
   await shows(other, 'Your sign-in gives no access here');
   await screenshots(other, 'sign-in-no-rights');
   await press(other, 'Sign out');

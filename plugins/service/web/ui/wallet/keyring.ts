@@ -164,7 +164,11 @@ setKeyring({ tokenFor, forget });
 
 let storedBefore = '';
 contents.subscribe((wallet) => {
-  if (!wallet) for (const secrets of [tokens, expiries, guests]) secrets.clear();
+  if (!wallet) {
+    for (const secrets of [tokens, expiries, guests]) secrets.clear();
+    // This machine's clock may be set before the wallet is unlocked again.
+    terms = undefined;
+  }
   const stored = JSON.stringify(wallet?.tokens) ?? '';
   if (stored !== storedBefore) reloadAll();
   storedBefore = stored;
