@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * How another page asks the wallet for an account, a sign-in, signed transactions and private files.
+ * How a page asks the wallet for an account, a sign-in, signed transactions and private files.
  *
  * The page opens the wallet in a window of its own and exchanges messages with it. Each side
  * accepts messages only from that window and that origin. A request carries the bytes of the
