@@ -80,9 +80,10 @@ static int read_new_hosts(struct vt_cli *cli, struct vt_net *net)
         add_requests(net, vt_cli_text(cli, "requests"), &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
+    /* Without any coordinator, a wallet could show no history. */
     for (size_t i = net->first_new; i < net->inventory.count; i++) {
         net->inventory.hosts[i].is_coordinator =
-            vt_cli_flag(cli, "coordinator");
+            i == 0 || vt_cli_flag(cli, "coordinator");
     }
     return net->inventory.count > net->first_new
                ? 0
@@ -469,8 +470,8 @@ static int vt_cmd_net_request(struct vt_cli *cli)
            "[NAME=]ADDRESS[:PORT[:API_PORT]], separated by commas"),           \
         TEXT("requests", "", "FILES", VT_COMPLETE_FILE,                        \
              "files from `net request`, separated by commas"),                 \
-        FLAG("coordinator",                                                    \
-             "these hosts also keep the index by account, for statements"),    \
+        FLAG("coordinator", "all these hosts, not only the first, keep the "   \
+                            "index for statements"),                           \
         ORGANISATION, VALID("365d", "how long the certificates are valid")
 
 const struct vt_cli_command vt_cli_net_commands[] = {

@@ -441,9 +441,8 @@ int vt_deploy_certificates(struct vt_deploy *run, size_t host)
     const struct vt_net_host *node = &d->inventory.hosts[host];
     char claims[4096];
 
-    (void)snprintf(claims, sizeof claims, "%s; %s; %s%s\n", node->organisation,
-                   node->address, node->is_coordinator ? "coordinator\n" : "\n",
-                   node->csr);
+    (void)snprintf(claims, sizeof claims, "%s; %s; \n%s\n", node->organisation,
+                   node->address, node->csr);
     if (refresh(run, host, "trust.crt", "ca.crt") != 0 ||
         refresh(run, host, "crl.pem", "crl.pem") != 0 ||
         certify(run, host, "node.crt", claims) != 0) {

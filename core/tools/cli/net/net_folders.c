@@ -104,12 +104,12 @@ static vt_status new_key(struct vt_registry *registry, const char *path,
     return status == VT_OK ? vt_keyfile_read(path, out, err) : status;
 }
 
+/* A node can become a coordinator later without a new certificate. */
 static struct vt_subject subject_of(const struct vt_net_host *host)
 {
-    return (struct vt_subject){
-        host->name, host->organisation,
-        VT_ROLE_CONSENSUS | VT_ROLE_DATA |
-            (host->is_coordinator ? VT_ROLE_COORDINATOR : 0u)};
+    return (struct vt_subject){host->name, host->organisation,
+                               VT_ROLE_CONSENSUS | VT_ROLE_DATA |
+                                   VT_ROLE_COORDINATOR};
 }
 
 vt_status vt_net_host_keys(struct vt_registry *registry, const char *dir,
