@@ -33,7 +33,7 @@ require vtchain key new locked --password-file "$node/password"
 set_option "$node/node.ini" network certificate_password password
 set_option "$node/node.ini" plugins trusted trusted
 mkdir "$node/..data" "$node/trusted"
-for file in $secrets; do
+for file in $secrets node.ini; do
     mv "$node/$file" "$node/..data"
     ln -s "..data/$file" "$node/$file"
 done
