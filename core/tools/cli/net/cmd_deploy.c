@@ -70,7 +70,7 @@ static int pass(struct vt_deploy *run)
     for (size_t i = 0; i < run->file.inventory.count && code == 0; i++) {
         code = vt_deploy_host(run, i);
     }
-    return code;
+    return code != 0 ? code : vt_deploy_kubernetes(run);
 }
 
 static int lock_admin(struct vt_deploy *run, int *lock)

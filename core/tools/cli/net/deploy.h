@@ -124,6 +124,15 @@ int vt_deploy_check(struct vt_deploy *run, const struct vt_doc *doc,
 /* Writes a host's folder. Needs the keys and the chains. */
 int vt_deploy_host(struct vt_deploy *run, size_t host);
 
+/* ---- deploy_kubernetes.c ------------------------------------------------- */
+
+/* Adds what a host's node.ini needs if it runs in a pod. */
+void vt_deploy_pod_rows(const struct vt_deployment *d, size_t host,
+                        struct vt_doc *ini);
+/* Checks [kubernetes], and writes the chart's values and the Secrets. Needs the
+ * hosts' folders. */
+int vt_deploy_kubernetes(struct vt_deploy *run);
+
 /* ---- deploy_child.c ------------------------------------------------------ */
 
 /* Runs a command of this program against run->node, if that is set. `out` may

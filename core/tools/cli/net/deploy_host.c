@@ -323,6 +323,7 @@ static int fill(struct folder *f)
     vt_net_node_peers(&node, &f->ini);
     (void)snprintf(section, sizeof section, "host.%s", f->name);
     vt_deployment_pass_on(d, section, "node", &f->ini);
+    vt_deploy_pod_rows(d, f->index, &f->ini);
     (void)vt_buf_printf(&text, "; `vtchain net init` wrote this file; change "
                                "the deployment instead.\n" VT_NET_NODE_HEAD);
     vt_doc_print(&f->ini, &text);

@@ -209,7 +209,7 @@ static int is_known_section(const char *section)
         }
     }
     return vt_list_has("deployment hosts nodes pages index data_nodes archive "
-                       "oidc groups",
+                       "oidc groups kubernetes",
                        section);
 }
 
@@ -224,8 +224,8 @@ static void check_rows(struct parser *p)
                    "a deployment has no section [%.60s]; it has [deployment], "
                    "[hosts], [host.NAME], [nodes], [chain.NAME], "
                    "[funds.CHAIN], [asset.SYMBOL], [application.NAME], "
-                   "[pages], [index], [data_nodes], [archive], [oidc] and "
-                   "[groups]",
+                   "[pages], [index], [data_nodes], [archive], [oidc], "
+                   "[groups] and [kubernetes]",
                    row->section);
         } else if (first != row && strncmp(row->section, "funds.", 6) != 0) {
             refuse(p, row->where,
@@ -462,6 +462,9 @@ static void read_services(struct parser *p)
     read_pages(p);
     d->data_hosts = take_own_hosts(p, "data_nodes", d->own_hosts);
     d->index_hosts = take_own_hosts(p, "index", 0) | d->pages.hosts;
+    if (first_of(p, "kubernetes") != NULL) {
+        d->kubernetes_hosts = take_own_hosts(p, "kubernetes", d->own_hosts);
+    }
     d->archive_hosts = take_own_hosts(p, "archive", 0);
     if (index != NULL && d->index_hosts == 0 &&
         take(p, "index", "hosts") == NULL) {

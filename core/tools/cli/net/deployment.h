@@ -58,7 +58,7 @@ struct vt_deployment {
     struct vt_net_inventory inventory;
     uint64_t all_hosts;
     uint64_t own_hosts; /* those that sent no request */
-    uint64_t index_hosts, data_hosts, archive_hosts;
+    uint64_t index_hosts, data_hosts, archive_hosts, kubernetes_hosts;
     struct vt_deployment_pages pages;
     size_t chain_count, asset_count, application_count;
     struct vt_deployment_chain chains[VT_DEPLOYMENT_LIST_MAX]; /* main first */
