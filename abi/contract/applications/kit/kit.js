@@ -143,7 +143,8 @@ function input({ label, type = 'text', options, optional, value, hint }) {
         return element.value.trim() === '' ? null : parse(element.value.trim(), element);
       } catch (error) {
         element.focus();
-        throw new Error(t(`${label}: ${error.message}`, `${label}：${error.message}`), { cause: error });
+        const { message } = /** @type {Error} */ (error);
+        throw new Error(t(`${label}: ${message}`, `${label}：${message}`), { cause: error });
       }
     },
   };

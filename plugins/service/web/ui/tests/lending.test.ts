@@ -81,8 +81,9 @@ class User {
 
   async submit(scope: Frame | Locator, name: string, fields: Record<string, string> = {}) {
     const dialog = await this.fill(scope, name, fields);
-    await approve(this.page.context());
+    const review = await approve(this.page.context());
     await dialog.waitFor({ state: 'detached' });
+    return review.replace(/\s+/g, ' ');
   }
 
   async isRefused(scope: Frame | Locator, name: string, fields: Record<string, string>,
@@ -123,9 +124,11 @@ async function join(maria: User): Promise<void> {
   await maria.reads(record, /María Pérez.*21000\.00/);
   await maria.isRefused(maria.frame, 'Ask for a loan', { Amount: '150000.01' },
     /exceeds your limit/);
-  await maria.submit(maria.frame, 'Ask for a loan', {
+  const review = await maria.submit(maria.frame, 'Ask for a loan', {
     Amount: '6000', Months: '6', Collateral: '10', 'Its asset': 'DGOLD', 'Its value': '5000',
   });
+  assert.match(review, /Ask to borrow 6,000 \w+ over 6 months at up to 15 % a year\. After 3 days/);
+  assert.match(review, /Pledge 10 DGOLD as collateral.* You pay 10 DGOLD/);
 }
 
 async function share(maria: User, pine: User): Promise<void> {
