@@ -58,7 +58,7 @@ export class Person {
     const person = new Person(await newPhone(deployment), deployment.site);
     const { page } = person;
     await page.goto(`${deployment.wallet}/wallet/`);
-    await press(page, 'Start with a key file');
+    await page.getByRole('button', { name: 'Start with a key file' }).click();
     await page.getByLabel('Choose a key file').setInputFiles(file);
     await page.getByLabel(/password of the (key )?file/i).fill(password);
     await choosePassword(page);
@@ -74,9 +74,16 @@ export class Person {
     return approve(this.page.context());
   }
 
-  async open(application: string, view: string): Promise<void> {
+  /** A new page opens its own wallet window, which an old one must not be taken for. */
+  private async visit(path: string): Promise<void> {
+    const others = this.page.context().pages().filter((page) => page !== this.page);
+    await Promise.all(others.map((page) => page.close()));
     await this.page.goto('about:blank');
-    await this.page.goto(`${this.site}/apps/#/market/${application}?view=/${view}`);
+    await this.page.goto(this.site + path);
+  }
+
+  open(application: string, view: string): Promise<void> {
+    return this.visit(`/apps/#/market/${application}?view=/${view}`);
   }
 
   async address(): Promise<string> {
@@ -122,8 +129,7 @@ export class Person {
     for (const role of others) await this.page.getByRole('checkbox', { name: role }).check();
     await press(this.page, 'Apply');
     await this.page.getByRole('button', { name: 'Your request' }).waitFor();
-    await registrar.page.goto('about:blank');
-    await registrar.page.goto(`${this.site}/enrol/#/market`);
+    await registrar.visit('/enrol/#/market');
     await registrar.page.getByRole('heading', { name }).waitFor();
     await press(registrar.page, 'Approve');
     await registrar.approve();
