@@ -162,14 +162,19 @@ static int send_tx(struct vt_sub *sub, uint32_t index)
     return is_there;
 }
 
+static int is_chosen(const struct vt_sub *sub, const struct vt_address *contract)
+{
+    return sub->contracts.count == 0 ||
+           vt_address_find(sub->contracts.items, sub->contracts.count,
+                           contract) != UINT32_MAX;
+}
+
 /* Takes the next event of a contract that the subscriber has chosen. */
 static int take_chosen(const struct vt_sub *sub, struct vt_view *events,
                        struct vt_run_event *out)
 {
     while (vt_run_event_take(events, out)) {
-        if (sub->contracts.count == 0 ||
-            vt_address_find(sub->contracts.items, sub->contracts.count,
-                            &out->contract) != UINT32_MAX) {
+        if (is_chosen(sub, &out->contract)) {
             return 1;
         }
     }
@@ -185,10 +190,14 @@ static int send_emitted(struct vt_sub *sub, uint32_t index,
     struct vt_run_result run;
     struct vt_run_event event;
     struct vt_json_maker m;
+    int has_event;
     int is_there;
 
-    if (result.len == 0 || vt_run_result_decode(result, &run) != VT_OK ||
-        !take_chosen(sub, &run.events, &event)) {
+    if (result.len == 0 || vt_run_result_decode(result, &run) != VT_OK) {
+        return 1;
+    }
+    has_event = take_chosen(sub, &run.events, &event);
+    if (!has_event && !(sub->wants_calls && is_chosen(sub, &run.contract))) {
         return 1;
     }
     begin_event(&m, sub, index);
@@ -198,9 +207,9 @@ static int send_emitted(struct vt_sub *sub, uint32_t index,
         vt_json_put_hash(&m, "id", tx);
     }
     vt_json_open_array(&m, "events");
-    do {
+    for (; has_event; has_event = take_chosen(sub, &run.events, &event)) {
         vt_show_run_event(&m, sub->chain->rules, &event);
-    } while (take_chosen(sub, &run.events, &event));
+    }
     vt_json_close(&m);
     vt_show_line(&m, &data);
     is_there = send_event(sub, "contract", &data, &behind);

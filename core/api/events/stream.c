@@ -69,15 +69,16 @@ static void on_drained(void *ctx)
 /* The id dispatches no event, but a client that reconnects before its first
  * event sends it back and misses nothing. It precedes the first empty line,
  * which would otherwise clear the id that an EventSource already has. */
-static void send_greeting(const struct stream *s)
+static void send_place(const struct stream *s, const char *comment,
+                       const struct vt_place *place)
 {
     char plain[VT_EVENT_ID_MAX + 1];
     char id[LONG_ID_SIZE];
     char text[LONG_ID_SIZE + 32];
 
-    vt_place_id(&s->sub->sent, plain);
+    vt_place_id(place, plain);
     write_id(s, plain, id);
-    (void)snprintf(text, sizeof text, ": here you are\nid: %s\n\n", id);
+    (void)snprintf(text, sizeof text, ":%s\nid: %s\n\n", comment, id);
     (void)vt_http_put(s->http, vt_view_str(text));
 }
 
@@ -95,7 +96,7 @@ static void answer(struct stream *s)
         vt_http_answer_text(s->http, 505, "/events needs HTTP/1.1");
     } else {
         s->is_open = 1;
-        send_greeting(s);
+        send_place(s, " here you are", &sub->sent);
         return;
     }
     s->http = NULL;
@@ -189,7 +190,12 @@ static void heartbeat(void *ctx)
 {
     const struct stream *s = ctx;
 
-    if (s->is_open && vt_http_backlog(s->http) == 0) {
+    if (!s->is_open || vt_http_backlog(s->http) > 0) {
+        return;
+    }
+    if ((s->sub->wants & VT_WANT_CONTRACT) != 0 && s->sub->told == NULL) {
+        send_place(s, "", &s->sub->next);
+    } else {
         (void)vt_http_put(s->http, vt_view_str(":\n\n"));
     }
 }

@@ -122,10 +122,16 @@ static const char *read_pair(const char *key, const char *value,
                    ? NULL
                    : "shared: give true or false";
     }
+    if (strcmp(key, "calls") == 0) {
+        wish->wants_calls = strcmp(value, "true") == 0;
+        return wish->wants_calls || strcmp(value, "false") == 0
+                   ? NULL
+                   : "calls: give true or false";
+    }
     return strcmp(key, "contracts") == 0
                ? read_contracts(value, &wish->contracts)
                : "unknown parameter: /events takes chain, types, from, cursor, "
-                 "ids, proof, contracts and shared";
+                 "ids, proof, contracts, calls and shared";
 }
 
 /* Nodes of release 0.2.0 refuse a longer id, but ignore a second header. */

@@ -43,6 +43,7 @@ struct vt_wish {
     struct vt_seen seen; /* the block of that event, if the client names it */
     int wants_block_ids; /* each event id ends with its block's */
     struct vt_contract_filter contracts;
+    int wants_calls; /* of those contracts, also if they emit nothing */
     int is_shared; /* only what every customer may see */
 };
 

@@ -64,7 +64,10 @@ static void on_comment(struct web_feed *feed, const struct web_position *at)
         feed->start = feed->end = *at;
     } else if (feed->is_open) {
         feed->has_keep_alive = 1;
-        feed->end = web_position_cmp(at, &feed->end) > 0 ? *at : feed->end;
+        if (web_position_cmp(at, &feed->end) > 0) {
+            feed->end = *at;
+            feed->is_confirmed = 1;
+        }
     }
     feed->is_open = 1;
 }
