@@ -57,7 +57,7 @@ END
 # measure PART PID_OR_API
 measure()
 {
-    VTCHAIN_NODE=$api_1 VTCHAIN_KEY=$net/keys/alice.key
+    VTCHAIN_NODE=$api_1 VTCHAIN_KEY=$net/keys/carol.key # alice pays the load
     export VTCHAIN_NODE VTCHAIN_KEY
     expect 0 vtchain contract deploy auction --key "$VTCHAIN_KEY" --json
     contract=$(json .contract)
@@ -83,7 +83,7 @@ for part; do
         [ "$api_1" = 127.0.0.1:7201 ] || fail "vtchain bench needs the ports 7101 and 7201"
         measure rate "$api_1"
         kill -TERM "$bench_pid"
-        wait "$bench_pid"
+        wait "$bench_pid" 2>/dev/null
     fi
 done
 finish
