@@ -30,7 +30,7 @@ type Event = Emission['events'][number];
 async function declaredEvents(chain: string, contracts: string[]) {
   const found = await Promise.all(contracts.map((address) => Contract.at(client(chain), address)));
   return found.flatMap(({ address, description }) => (description.events ?? [])
-    .map((event) => ({ address, name: event.name, isShared: 'customers' in event && !!event.customers })));
+    .map(({ name, customers }) => ({ address, name, isShared: customers === true })));
 }
 
 /** All customers share one stream. Each has one more only if there are private events. */
@@ -42,6 +42,7 @@ async function plan(chain: string, contracts: string[], audience: Audience, list
   const streams: Partial<Follower>[] = [{ isShared: shared.length > 0 }];
   if (shared.length > 0 && shared.length < declared.length) {
     streams.push({
+      isPatient: true,
       onLive: (isLive) => listener.onDelay(!isLive),
       onEmission: async (emission) => {
         const events = emission.events.filter(isPrivate);
@@ -63,7 +64,7 @@ export const nodeFeed: Feed = async ({ chain, index, height }, listener) => {
       const streams = await plan(chain, contracts, audience, listener);
       const heights = streams.map(() => height);
       await Promise.all(streams.map((stream, i) => followEmissions({
-        ...listener, chain, contracts, audience, from: height + 1, ...stream,
+        ...listener, chain, contracts, audience, from: height + 1, withCalls: true, ...stream,
         onHeight(reached) {
           [heights[i], hasBeenLive] = [reached, true];
           listener.onHeight(Math.min(...heights));

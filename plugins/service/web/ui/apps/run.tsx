@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 import { formatAmount, GAS, type ApiAppStatusResult } from '@vtchain/client';
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { Bell } from '../common/bell.js';
 import {
   Address, Badge, Button, Card, client, ErrorNotice, Facts, Hash, href, Icon, Loading, navigate,
-  Notice, setTitle, Tabs, useAsset, useQuery, useRoute, UserText,
+  Notice, setTitle, Tabs, useAsset, useQuery, useRoute, UserText, useStore,
 } from '../common/index.js';
 import { Enrolment, EnrolmentCard } from '../enrol/form.js';
 import { withSponsor } from '../enrol/sponsor.js';
 import { openRelease, proveRelease, type Application, type Release } from './application.js';
 import { Connection, Forms } from './forms.js';
+import { useNotices } from './notices.js';
 import { Emblem, isRunning, Price, StateBadge } from './parts.js';
 import { Sandbox } from './sandbox.js';
 import { Signing, type Wallet } from './signing.js';
@@ -91,6 +93,7 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
   const loaded = useMemo<{ application?: Application }>(() => ({}), []);
   const wallet = useMemo(() => withSponsor(props.wallet, chain, loaded), []);
   const signing = useMemo(() => new Signing(wallet, chain, release), []);
+  const { inboxes, ...listeners } = useNotices(release, useStore(signing.account));
   const { query } = useRoute();
   const route = query.get('view') ? `#${query.get('view')}` : '';
   const addressFor = (inner: string, withDetails: boolean) =>
@@ -124,6 +127,7 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
             <Icon name={showsDetails ? 'close' : 'info'} />
           </a>
         )}
+        {inboxes.length > 0 && <Bell inboxes={inboxes} />}
         <Connection signing={signing} />
       </div>
       <ErrorNotice error={bundle.error} onRetry={bundle.reload} />
@@ -140,7 +144,7 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
             { href: addressFor(route, true), label: t('about'), isCurrent: showsDetails },
           ]} />
           <div class="stage" hidden={showsDetails}>
-            <Sandbox application={application!} wallet={wallet} route={route}
+            <Sandbox application={application!} wallet={wallet} route={route} {...listeners}
               onMoved={({ route: next, isNew }) =>
                 navigate(addressFor(next, showsDetails), { replace: !isNew })} />
           </div>

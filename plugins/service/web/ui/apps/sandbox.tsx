@@ -18,7 +18,7 @@ interface SandboxProps {
   /** The page's `location.hash`, as the browser's address has it. */
   route?: string;
   onMoved?: (moved: Moved) => void;
-  onEmission?: (emission: Emission) => void;
+  onEmission?: (emission: Emission) => Promise<void>;
   onHeight?: (height: number) => void;
 }
 
@@ -54,7 +54,7 @@ export function Sandbox(props: SandboxProps) {
       onHeight: (height) => latest.props.onHeight?.(height),
       async onEmission(emission) {
         await host.announce(emission);
-        latest.props.onEmission?.(emission);
+        await latest.props.onEmission?.(emission);
       },
     }).catch((error: unknown) => signal.aborted || console.warn(error));
     const { index: app, files } = application;

@@ -26,7 +26,7 @@ export type Audience =
   | { kind: 'public' | 'staff' | 'old' }
   | { kind: 'customer'; account: string };
 
-export interface Follower extends Pick<Subscription, 'from' | 'signal' | 'onHeight' | 'onLive'> {
+export interface Follower extends Omit<Subscription, 'query' | 'isAnonymous' | 'onEvent'> {
   chain: string;
   /** None means all. */
   contracts: string[];

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 const paths = {
+  bell: 'M6 17v-6a6 6 0 0112 0v6l2 1H4zM10 21h4',
   check: 'M5 12.5l4.5 4.5L19 7.5',
   close: 'M6 6l12 12M18 6L6 18',
   copy: 'M9 9h11v11H9zM5 15H4V4h11v1',

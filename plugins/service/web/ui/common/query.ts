@@ -6,6 +6,8 @@ import { checkNode, isAway, session } from './node.js';
 import { useStore } from './store.js';
 
 const RETRY_MS = 3000;
+/** The client repeats a refused call for much longer than this. */
+const LATE_MS = 10_000;
 
 export interface Query<T> {
   data?: T;
@@ -40,6 +42,7 @@ export function useQuery<T>(
       if (isRunning) return;
       for (isRunning = true; isWanted && !signal.aborted;) {
         isWanted = false;
+        const late = setTimeout(() => setStale(controller, hasData && !signal.aborted), LATE_MS);
         try {
           const data = await latest.load(signal);
           if (!signal.aborted) setState({ key, data });
@@ -55,6 +58,8 @@ export function useQuery<T>(
             retry = setTimeout(() => isAway.value || latest.request(), RETRY_MS);
           }
           setState((old) => isOutage && old.key === key && old.data ? old : { key, error });
+        } finally {
+          clearTimeout(late);
         }
       }
       isRunning = false;

@@ -13,6 +13,7 @@ const SILENCE_MS = 40_000;
 const RETRY_MS = { min: 250, max: 10_000 };
 /** A shorter interruption is not worth a warning. */
 const GRACE_MS = 3000;
+const PATIENCE = 6;
 /** The statuses for a position on another history, and for pruned blocks. */
 const GAPS = [409, 410];
 
@@ -20,6 +21,8 @@ export interface Subscription {
   query: Record<string, string>;
   /** Streams without a token are the same for all, so the service needs only one from the node. */
   isAnonymous: boolean;
+  /** It waits longer before it tries again or warns, because it may have to share its turn. */
+  isPatient?: boolean;
   from: number;
   signal: AbortSignal;
   onEvent(type: string, data: unknown): Promise<void> | void;
@@ -99,15 +102,19 @@ class Stream {
         this.#expectNews();
         // The random part keeps a crowd from returning at once.
         await pause(this.#retryMs * (0.5 + Math.random()), signal);
-        this.#retryMs = Math.min(2 * this.#retryMs, RETRY_MS.max);
+        this.#retryMs = Math.min(2 * this.#retryMs, RETRY_MS.max * this.#patience);
       }
     } finally {
       clearTimeout(this.#warning);
     }
   }
 
+  get #patience(): number {
+    return this.wish.isPatient ? PATIENCE : 1;
+  }
+
   #expectNews(): void {
-    this.#warning ??= setTimeout(() => this.wish.onLive?.(false), GRACE_MS);
+    this.#warning ??= setTimeout(() => this.wish.onLive?.(false), GRACE_MS * this.#patience);
   }
 
   /** Returns true if the stream has made way, and false if it has failed. */

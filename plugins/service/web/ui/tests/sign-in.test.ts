@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { AccessError, Client, decodeSignIn, Key, signIn, verifySignIn } from '@vtchain/client';
 import { generateWords, keyFromWords } from '@vtchain/client/recovery';
 import type { Page } from 'playwright-core';
+import { bid, openSale, sees } from './live.js';
 import { bankOf, buildShop, type Bank } from './sign-in/bank.js';
 import {
   checkAccessibility, screenshots, test as anyTest, until, type Session,
@@ -312,4 +313,26 @@ test('an outside site runs the ten lines of the manual', async (session, bank) =
     const declined = press(again, 'Decline').catch(() => undefined);
     return (await Promise.race([answer, declined.then(() => answer)])).error === 'declined';
   });
+});
+
+test('customers share the public events, and get only their own', async (session, bank) => {
+  const { network } = session;
+  const open = async (key: string) => {
+    const page = await session.newPage();
+    const token = await network.output('access', 'sign-in', '--key', key, '--audience', bank.site);
+    await page.goto(network.urls.apps);
+    await page.evaluate((text) => localStorage.setItem('vtchain.token', text), token.trim());
+    await page.reload();
+    return { page, frame: await openSale(network, page) };
+  };
+  const [carol, dave] = [await open('carol'), await open('dave')];
+  await bid(network, 7, 'dave');
+  await sees(carol.frame, 'Bid7 .');
+  await dave.page.getByText('Somebody has bid 7').waitFor();
+  assert.deepEqual(await dave.frame.evaluate('seen.toSorted()'), ['.', '.', 'Bid7', 'Outbid7']);
+  await carol.page.getByRole('button', { name: 'Notices', exact: true }).waitFor();
+
+  const wallet = await session.newPage();
+  await openWallet({ network, page: wallet }, 'dave');
+  await wallet.getByRole('button', { name: 'Notices: 1 new' }).waitFor();
 });

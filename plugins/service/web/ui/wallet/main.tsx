@@ -23,6 +23,7 @@ import { GovernanceView } from './governance.js';
 import { HistoryView } from './history.js';
 import { KeysView, RecoveryWarnings } from './keys.js';
 import { asked, isLinked } from './link.js';
+import { Notices } from './notices.js';
 import { Overview } from './overview.js';
 import type { ViewProps } from './parts.js';
 import { PendingList } from './pending.js';
@@ -64,7 +65,7 @@ function ChainView(props: ViewProps & { View: FunctionComponent<ViewProps>; read
   return readable.length > 0 ? <View account={account} chains={readable} /> : <NeedsStaff />;
 }
 
-function Tools({ wallet }: { wallet: Contents }) {
+function Tools({ wallet, chains }: { wallet: Contents; chains: Chain[] }) {
   return (
     <>
       <select
@@ -75,6 +76,7 @@ function Tools({ wallet }: { wallet: Contents }) {
           <option value={address}>{name}</option>
         ))}
       </select>
+      <Notices account={currentAccount(wallet).address} chains={chains} />
       <Button variant="quiet" icon="lock" onClick={lock}>
         {t('lock')}
       </Button>
@@ -109,7 +111,8 @@ function Unlocked({ wallet }: { wallet: Contents }) {
     );
   }
   return (
-    <Frame name={t('wallet')} nav={nav} tools={<Tools wallet={wallet} />} withToken>
+    <Frame name={t('wallet')} nav={nav} withToken
+      tools={<Tools wallet={wallet} chains={chains.data ?? []} />}>
       <RecoveryWarnings chains={chains.data ?? []} />
       <PendingList chains={chains.data ?? []} />
       {/* Keys can be backed up without a node. */}
