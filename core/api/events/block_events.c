@@ -162,7 +162,8 @@ static int send_tx(struct vt_sub *sub, uint32_t index)
     return is_there;
 }
 
-static int is_chosen(const struct vt_sub *sub, const struct vt_address *contract)
+static int is_chosen(const struct vt_sub *sub,
+                     const struct vt_address *contract)
 {
     return sub->contracts.count == 0 ||
            vt_address_find(sub->contracts.items, sub->contracts.count,

@@ -82,7 +82,7 @@ struct vt_sub {
     int wants_calls; /* see struct vt_wish */
     int has_begun;
     int has_caught_up; /* with the chain, at some tick of the clock */
-    uint32_t ticks; /* of the clock since it subscribed */
+    uint32_t ticks;    /* of the clock since it subscribed */
     /* While it is being evicted: the reason, and perhaps one of these two. */
     const char *eviction;
     const struct vt_fork *fork;

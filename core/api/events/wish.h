@@ -44,7 +44,7 @@ struct vt_wish {
     int wants_block_ids; /* each event id ends with its block's */
     struct vt_contract_filter contracts;
     int wants_calls; /* of those contracts, also if they emit nothing */
-    int is_shared; /* only what every customer may see */
+    int is_shared;   /* only what every customer may see */
 };
 
 /* "final,transaction" to bits; 0: it is none of them. */

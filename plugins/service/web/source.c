@@ -79,7 +79,7 @@ static void distribute(struct source *s, struct web_event *fresh, int was_open)
         } else {
             web_viewer_begin(v, &s->feed.start);
         }
-        if (v->next != NULL && v->next->number < kept->number) {
+        if (v->next != NULL && kept != NULL && v->next->number < kept->number) {
             web_viewer_evict(
                 v, "too slow: reconnect with Last-Event-ID to continue");
         } else if (s->feed.has_keep_alive) {

@@ -24,7 +24,8 @@ WARM_UP_BIDS = 5
 GROUP = 100  # viewers that arrive together
 # The header fields are those of Chromium, because the service keeps them.
 REQUEST = (
-    f"GET /events?chain=main&types=contract&contracts={CONTRACT}&shared=true HTTP/1.1\r\n"
+    f"GET /events?chain=main&types=contract&contracts={CONTRACT}&shared=true "
+    "HTTP/1.1\r\n"
     f"Host: apps.example\r\nConnection: keep-alive\r\nAuthorization: Bearer {TOKEN}\r\n"
     "Pragma: no-cache\r\nCache-Control: no-cache\r\nAccept: text/event-stream\r\n"
     'sec-ch-ua: "Chromium";v="140", "Not=A?Brand";v="24"\r\nsec-ch-ua-mobile: ?1\r\n'
@@ -118,13 +119,13 @@ def measure_rate() -> bool:
     check_and_leave(viewers)
     after = rate_while_bidding()
     ratio = watched / ((before + after) / 2)
-    print(f"transfers a second: {before:.0f} before, {watched:.0f} with {VIEWERS} viewers "
-          f"over TLS, {after:.0f} after; ratio {ratio:.2f}")
+    print(f"transfers a second: {before:.0f} before, {watched:.0f} with {VIEWERS} "
+          f"viewers over TLS, {after:.0f} after; ratio {ratio:.2f}")
     return ratio > RATIO_MIN
 
 
 files_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
 if files_max < VIEWERS + 4200:
-    sys.exit(f"{VIEWERS} viewers need `ulimit -Hn` of {VIEWERS + 4200}, not {files_max}")
+    sys.exit(f"{VIEWERS} viewers need `ulimit -Hn` of {VIEWERS + 4200}")
 resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
 sys.exit(not (measure_memory() if PART == "memory" else measure_rate()))

@@ -13,7 +13,8 @@
 set +e
 need_runtime
 viewers=${1:-10000}
-[ $# -gt 1 ] && shift || set -- memory rate
+[ $# -gt 1 ] || set -- "$viewers" memory rate
+shift
 ini=$net/node1/node.ini
 nodes=1
 net_vms=wasm

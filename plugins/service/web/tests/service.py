@@ -394,7 +394,7 @@ class Proxy(Case):
         pruned.check(lambda _, method: str(site.call(method, token)), node)
         archive = pruned.Node(pruned.FOUND)
         node.answer = pruned.pruned(archive.url)
-        for node.access in {"result": {"rights": ["own"]}}, pruned.error(-32000, "busy"):
+        for node.access in {"result": {"rights": ["own"]}}, pruned.error(-32000, ""):
             self.assertEqual(site.call("tx.get", token)["error"], node.answer["error"])
         self.assertEqual(archive.tokens, [])
         node.access = pruned.error(-32601, "release 0.2.0 has no such method")

@@ -63,13 +63,16 @@ class Node(http.server.BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         calls = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        answers = {"chain.status": {"result": {"chain_id": "ab"}}, "access.get": self.access}
-        self.answer(200, [{"id": call["id"], **answers[call["method"]]} for call in calls])
+        answers = {"chain.status": {"result": {"chain_id": "ab"}},
+                   "access.get": self.access}
+        self.answer(200, [{"id": call["id"], **answers[call["method"]]}
+                          for call in calls])
 
     def do_GET(self) -> None:
         last = self.headers["Last-Event-ID"]
         first = self.path.partition("from=")[2]
-        sent = int(float(last)) if last else int(first) - 1 if first else len(self.sizes)
+        start = int(first) - 1 if first else len(self.sizes)
+        sent = int(float(last)) if last else start
         if not self.path.startswith("/events"):
             self.answer(200, dict(self.headers))
         elif self.token in self.refused:
@@ -89,13 +92,16 @@ class Node(http.server.BaseHTTPRequestHandler):
             while not self.is_cut and self.token not in self.refused:
                 if sent < len(self.sizes):
                     sent += 1
-                    data = json.dumps({"block": block(sent), "x": "x" * self.sizes[sent - 1]},
+                    padding = "x" * self.sizes[sent - 1]
+                    data = json.dumps({"block": block(sent), "x": padding},
                                       separators=(",", ":"))
-                    self.wfile.write(f"event: contract\nid: {sent}.1\ndata: {data}\n\n".encode())
+                    self.wfile.write(
+                        f"event: contract\nid: {sent}.1\ndata: {data}\n\n".encode())
                 elif self.has_left():
                     return
             if not self.is_cut:
-                self.wfile.write(b'event: evicted\nid: %d\ndata: {"reason":"ended"}\n\n' % sent)
+                self.wfile.write(
+                    b'event: evicted\nid: %d\ndata: {"reason":"ended"}\n\n' % sent)
         except BrokenPipeError:
             pass
         finally:
@@ -118,7 +124,8 @@ class Node(http.server.BaseHTTPRequestHandler):
 
 def connect(authority: str = "server") -> http.client.HTTPSConnection:
     context = ssl.create_default_context(cafile=f"{authority}/ca.crt")
-    return http.client.HTTPSConnection("127.0.0.1", PORT, timeout=PATIENCE_S, context=context)
+    return http.client.HTTPSConnection("127.0.0.1", PORT, timeout=PATIENCE_S,
+                                       context=context)
 
 
 class Case(unittest.TestCase):
@@ -136,9 +143,11 @@ class Case(unittest.TestCase):
         self.addCleanup(server.shutdown)
         return server
 
-    def get(self, target: str, headers: Headers | None = None) -> http.client.HTTPResponse:
+    def get(self, target: str,
+            headers: Headers | None = None) -> http.client.HTTPResponse:
         connection = connect()
-        connection.request("GET", target, headers={"Host": "apps.example", **(headers or {})})
+        connection.request("GET", target,
+                           headers={"Host": "apps.example", **(headers or {})})
         response = connection.getresponse()
         self.addCleanup(connection.close)
         self.addCleanup(response.close)
@@ -159,7 +168,8 @@ class Site(Case):
 
     def test_the_node_gets_a_long_token_and_the_true_address(self) -> None:
         token = bearer("a" * 15000)
-        seen = json.load(self.get("/files/a", {**token, "X-Forwarded-For": "192.0.2.1"}))
+        seen = json.load(
+            self.get("/files/a", {**token, "X-Forwarded-For": "192.0.2.1"}))
         self.assertEqual(seen["Authorization"], token["Authorization"])
         self.assertEqual(seen["X-Forwarded-For"], "127.0.0.1")
 
@@ -180,7 +190,8 @@ class Site(Case):
         self.assertEqual(heights(stream, 1), [11])
 
     def test_the_index_is_for_readers(self) -> None:
-        owner, reader = {"result": {"rights": ["own"]}}, {"result": {"rights": ["read"]}}
+        owner = {"result": {"rights": ["own"]}}
+        reader = {"result": {"rights": ["read"]}}
         # A query that is allowed finds no index of this chain.
         for Node.access, statuses in (
                 (reader, [200, 404, 404, 404]), (owner, [200, 404, 403, 403]),
@@ -188,7 +199,8 @@ class Site(Case):
                 ({"error": {"code": -32601}}, [200, 404, 404, 404]),
                 ({"error": {"code": -32000}}, [503] * 4)):
             self.assertEqual([self.get(f"/index/main/{query}").status for query
-                              in ("status", "assets", "transactions", "events")], statuses)
+                              in ("status", "assets", "transactions", "events")],
+                             statuses)
 
 
 def message(stream: http.client.HTTPResponse) -> dict[str, str]:
@@ -219,7 +231,8 @@ class Sharing(Case):
         self.assertEqual(Node.opened, 4)
 
     def test_an_ambiguous_query_is_not_shared(self) -> None:
-        for query in SHARED + "&shared=false", SHARED + "&%73hared=false", PLAIN + "&cursor=a":
+        for query in (SHARED + "&shared=false", SHARED + "&%73hared=false",
+                      PLAIN + "&cursor=a"):
             Node.opened = 0
             for token in "ann", "ann", "bob":
                 self.assertEqual(self.get(query, bearer(token)).status, 200)
@@ -232,10 +245,12 @@ class Sharing(Case):
         wishes = [("&from=11", {}, 11), ("&from=15", {}, 15), ("", {}, 14),
                   ("&from=1", {"Last-Event-ID": f"12.1@{block(12)}"}, 13),
                   ("", {"Last-Event-ID": "11.1", "Last-Event-Block": block(11)}, 12)]
-        streams = [(self.get(PLAIN + query, headers), start) for query, headers, start in wishes]
+        streams = [(self.get(PLAIN + query, headers), start)
+                   for query, headers, start in wishes]
         self.assertEqual(Node.opened, 1)
         streams.append((self.get(PLAIN + "&from=3"), 3))
-        self.assertEqual(self.get(PLAIN, {"Last-Event-ID": f"12.1@{block(1)}"}).status, 409)
+        self.assertEqual(
+            self.get(PLAIN, {"Last-Event-ID": f"12.1@{block(1)}"}).status, 409)
         until(lambda: len(Node.streams) == 1)
         Node.sizes += [1, 1]
         for stream, start in streams:
@@ -267,13 +282,15 @@ class Sharing(Case):
         until(lambda: [node.connection.getsockname() for node in Node.streams] == ["d"])
 
     def test_a_token_ends_only_its_own_stream(self) -> None:
-        opener, other, kept = [self.get(SHARED, bearer(name)) for name in ("ann", "bob", "eve")]
+        opener, other, kept = [self.get(SHARED, bearer(name))
+                               for name in ("ann", "bob", "eve")]
         Node.refused = {"ann", "bob"}
         for stream in opener, other:
             self.assertIn(message(stream).get("event"), ("evicted", None))
             self.assertEqual(message(stream), {})
         refusal = self.get(SHARED, bearer("bob"))
-        self.assertEqual((refusal.status, json.load(refusal)), (401, "the token has ended"))
+        self.assertEqual((refusal.status, json.load(refusal)),
+                         (401, "the token has ended"))
         Node.sizes.append(1)
         self.assertEqual(heights(kept, 1), [11])
         late = self.get(SHARED + "&from=12", bearer("joe"))

@@ -99,7 +99,8 @@ export class Host {
     for (const [contract, emitter] of loaded) {
       try {
         for (const event of emitter.eventsOf({ events } as ApiRun)) {
-          this.#post({ type: 'event', data: { contract, ...event, transaction: id, height, time } });
+          const data = { contract, ...event, transaction: id, height, time };
+          this.#post({ type: 'event', data });
         }
       } catch (error) {
         console.warn(error);

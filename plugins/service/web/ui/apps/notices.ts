@@ -15,7 +15,8 @@ export function useNotices({ chain, chainId, name, version }: Release, account: 
   const scope = { name, contracts: [...version.contracts] };
   const state = useMemo(() => ({ isWhole: false }), [inbox]);
   const { data: height } = useQuery(async (signal) =>
-    inbox && Number((await client(chain).call('app.status', { name }, { signal })).height), [account]);
+    inbox && Number((await client(chain).call('app.status', { name }, { signal })).height),
+  [account]);
   useEffect(() => {
     const controller = new AbortController();
     if (inbox && height !== undefined && !state.isWhole) {

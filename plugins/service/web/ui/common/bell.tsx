@@ -17,7 +17,8 @@ const t = catalogue({
   unread: ['Notices: {count} new', '通知：{count} 条未读'],
   none: ['You have no notices.', '暂无通知。'],
   gap: [
-    'You were away for long, so older notices may be missing. The applications show how things stand.',
+    'You were away for long, so older notices may be missing. '
+      + 'The applications show how things stand.',
     '您离开时间较长，较早的通知可能缺失。请在应用中查看最新情况。',
   ],
   open: ['Open {application}', '打开 {application}'],
@@ -94,7 +95,8 @@ export function Bell({ inboxes, origin }: BellProps) {
         <Dialog title={t('notices')} onClose={close}>
           {inboxes.some(({ saved }) => saved.hasGap) && <Notice tone="warning">{t('gap')}</Notice>}
           {entries.length === 0 ? <p class="muted">{t('none')}</p> : (
-            <ul class="notes" onClick={({ target }) => target instanceof HTMLAnchorElement && close()}>
+            <ul class="notes"
+              onClick={({ target }) => target instanceof HTMLAnchorElement && close()}>
               {entries.map((entry) => (
                 <li key={entry.note.key} class={entry.note.isRead ? '' : 'unread'}>
                   <NoteView {...entry} origin={origin} />

@@ -64,7 +64,8 @@ export class Inbox {
   }
 
   markRead(): void {
-    this.#save({ notes: this.saved.notes.map((note) => ({ ...note, isRead: true })), hasGap: false });
+    const notes = this.saved.notes.map((note) => ({ ...note, isRead: true }));
+    this.#save({ notes, hasGap: false });
   }
 
   /** Records that nothing up to this height is missing. */
@@ -133,7 +134,8 @@ export class Inbox {
 
   async #replay(scope: Scope, height: number, signal: AbortSignal): Promise<boolean> {
     const audience = await audienceOf(this.chain, signal);
-    const isAnother = audience.kind === 'customer' && !isSameAddress(audience.account, this.account);
+    const isAnother =
+      audience.kind === 'customer' && !isSameAddress(audience.account, this.account);
     if (audience.kind === 'old' || isAnother) return false;
     const done = new AbortController();
     await followEmissions({

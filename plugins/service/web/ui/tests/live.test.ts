@@ -132,7 +132,8 @@ test('live: a customer gets her notices, also those that she has missed', async 
   await wallet.getByRole('button', { name: 'Notices: 4 new' }).click();
   const note = wallet.getByRole('listitem').filter({ hasText: 'Somebody has bid 45' });
   const [opened] = await Promise.all([
-    wallet.context().waitForEvent('page'), note.getByRole('link', { name: 'Open main/sale' }).click(),
+    wallet.context().waitForEvent('page'),
+    note.getByRole('link', { name: 'Open main/sale' }).click(),
   ]);
   await frameOf(opened);
 });
