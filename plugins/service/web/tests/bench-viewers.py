@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
-"""bench-viewers.py memory PID | rate API, then VIEWERS SITE PORT CONTRACT TOKEN.
+"""bench-viewers.py memory|rate PID VIEWERS SITE PORT CONTRACT TOKEN
 
-The viewers and the bidder of bench-viewers.sh.
+The viewers and the bidder of bench-viewers.sh. PID is that of the node for `memory`,
+and that of `vtchain bench` for `rate`.
 """
 import os
 import re
 import resource
+import signal
 import socket
 import ssl
 import subprocess
@@ -15,12 +17,14 @@ from pathlib import Path
 
 from client import Site
 
-PART, NODE, COUNT, SITE, PORT, CONTRACT, TOKEN = sys.argv[1:]
+PART, PID, COUNT, SITE, PORT, CONTRACT, TOKEN = sys.argv[1:]
 VIEWERS = int(COUNT)
 BYTES_MAX = 32 << 10
 RATIO_MIN = 0.8
-BIDS = 20  # in each phase
-WARM_UP_BIDS = 5
+PHASE_S = 20
+SETTLE_S = 4
+LOADED_RATE = 100  # transfers a second; less means that the load does not run
+SIGNING_S = 900
 GROUP = 100  # viewers that arrive together
 # The header fields are those of Chromium, because the service keeps them.
 REQUEST = (
@@ -62,66 +66,89 @@ def arrive(count: int) -> list[socket.socket]:
     return viewers
 
 
-def bid(count: int) -> None:
-    """One each second, or as fast as they become final."""
-    for price in range(1, count + 1):
-        due = time.monotonic() + 1
+def bid(seconds: int) -> int:
+    """One each second, or as fast as they become final. Returns how many."""
+    end, price = time.monotonic() + seconds, 0
+    while (now := time.monotonic()) < end:
+        price += 1
         subprocess.run(["vtchain", "contract", "call", CONTRACT, "bid", str(price),
                         "--key", os.environ["VTCHAIN_KEY"]],
                        check=True, stdout=subprocess.DEVNULL)
-        time.sleep(max(0, due - time.monotonic()))
+        time.sleep(max(0, now + 1 - time.monotonic()))
+    return price
 
 
-def check_and_leave(viewers: list[socket.socket]) -> None:
+def check(viewers: list[socket.socket], bids: int) -> None:
     """The viewers read only now, so that they take no processor from the node."""
     for viewer in viewers:
-        text = read_until(viewer, b'"price":%d' % BIDS)
+        text = read_until(viewer, b'"price":%d' % bids)
         prices = [int(price) for price in re.findall(rb'"price":(\d+)', text)]
-        assert prices == list(range(1, BIDS + 1)), f"a viewer got the bids {prices}"
+        assert prices == list(range(1, bids + 1)), f"a viewer got the bids {prices}"
         viewer.close()
 
 
 def resident_bytes() -> int:
-    pages = int(Path(f"/proc/{NODE}/statm").read_text().split()[1])
+    pages = int(Path(f"/proc/{PID}/statm").read_text().split()[1])
     return pages * resource.getpagesize()
 
 
 def measure_memory() -> bool:
     first = arrive(1)
-    bid(WARM_UP_BIDS)
+    bid(SETTLE_S)
     before = resident_bytes()
     viewers = arrive(VIEWERS)
-    bid(BIDS)
+    bids = bid(PHASE_S)
     each = (resident_bytes() - before) / VIEWERS
-    check_and_leave(viewers)
+    check(viewers, bids)
     first[0].close()
-    print(f"{SITE.partition(':')[0]}: {VIEWERS} viewers each got {BIDS} bids, "
+    print(f"{SITE.partition(':')[0]}: {VIEWERS} viewers each got {bids} bids, "
           f"for {each / 1024:.1f} KiB of the node's memory each")
     return each <= BYTES_MAX
 
 
-def rate_while_bidding() -> float:
-    def sample() -> tuple[int, float]:
-        status = Site(int(NODE.split(":")[1])).call("chain.status", chain="main")
-        return int(status["result"]["txs_total"]), time.monotonic()
+def sample() -> tuple[int, float]:
+    port = os.environ["VTCHAIN_NODE"].split(":")[1]
+    status = Site(int(port)).call("chain.status", chain="main")
+    return int(status["result"]["txs_total"]), time.monotonic()
 
-    first, began = sample()
-    bid(BIDS)
-    last, ended = sample()
-    return (last - first) / (ended - began)
+
+def rate_since(first: tuple[int, float]) -> float:
+    count, now = sample()
+    return (count - first[0]) / (now - first[1])
+
+
+def is_loaded() -> bool:
+    first = sample()
+    time.sleep(2)
+    return rate_since(first) > LOADED_RATE
 
 
 def measure_rate() -> bool:
-    bid(WARM_UP_BIDS)
-    before = rate_while_bidding()
-    viewers = arrive(VIEWERS)
-    watched = rate_while_bidding()
-    check_and_leave(viewers)
-    after = rate_while_bidding()
-    ratio = watched / ((before + after) / 2)
-    print(f"transfers a second: {before:.0f} before, {watched:.0f} with {VIEWERS} "
-          f"viewers over TLS, {after:.0f} after; ratio {ratio:.2f}")
-    return ratio > RATIO_MIN
+    # The load lasts a fixed time, so its signing is held up while the viewers arrive.
+    os.kill(int(PID), signal.SIGSTOP)
+    try:
+        bid(SETTLE_S)
+        viewers = arrive(VIEWERS)
+    finally:
+        os.kill(int(PID), signal.SIGCONT)
+    deadline = time.monotonic() + SIGNING_S
+    while not (is_loaded() and is_loaded()):
+        assert time.monotonic() < deadline, "the load does not start"
+    first = sample()
+    bids = bid(PHASE_S)
+    watched = rate_since(first)
+    time.sleep(SETTLE_S)
+    for viewer in viewers:  # It leaves, and can still read what it has got.
+        socket.socket.shutdown(viewer, socket.SHUT_WR)
+    time.sleep(SETTLE_S)
+    first = sample()
+    bid(PHASE_S)
+    alone = rate_since(first)
+    assert is_loaded(), "the load has ended too soon"
+    check(viewers, bids)
+    print(f"transfers a second: {watched:.0f} while {VIEWERS} viewers each got {bids} "
+          f"bids over TLS, {alone:.0f} without them; ratio {watched / alone:.2f}")
+    return watched / alone > RATIO_MIN
 
 
 files_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]

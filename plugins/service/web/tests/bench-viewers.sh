@@ -55,7 +55,7 @@ END
             "$work/server/tls.key" >>"$ini"
 }
 
-# measure PART PID_OR_API
+# measure PART PID
 measure()
 {
     VTCHAIN_NODE=$api_1 VTCHAIN_KEY=$net/keys/carol.key # alice pays the load
@@ -80,10 +80,10 @@ for part; do
     else
         # `vtchain bench` takes the default ports if they are free.
         configure https 127.0.0.1:7201
-        BENCH_ARGS='--nodes 1 --seconds 900' start_bench
+        BENCH_ARGS='--nodes 1 --seconds 70' start_bench
         [ "$api_1" = 127.0.0.1:7201 ] || fail "vtchain bench needs the ports 7101 and 7201"
-        measure rate "$api_1"
-        kill -TERM "$bench_pid"
+        measure rate "$bench_pid"
+        kill -TERM "$bench_pid" 2>/dev/null
         wait "$bench_pid" 2>/dev/null
     fi
 done
