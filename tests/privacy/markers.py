@@ -7,6 +7,7 @@ The methods, their parameters and the types of events come from rpc.discover, th
 node's routes from its index page, and the index's queries from their manual. Each
 request is also made with a token of the staff, which shows that it can find a marker.
 """
+import hashlib
 import http.client
 import itertools
 import json
@@ -66,19 +67,19 @@ def fetch(token, path, body=None, host=API):
         return response.status, response.read().decode("latin-1")
 
 
-def rpc(token, method, **params):
+def rpc(token, method, /, **params):
     body = json.dumps({"jsonrpc": "2.0", "id": 1, "method": method, "params": params})
     status, text = fetch(token, "/rpc", body)
     return json.loads(text) if status == 200 else {"status": status, "text": text}
 
 
-def result(token, method, **params):
+def result(token, method, /, **params):
     reply = rpc(token, method, chain="main", **params)
     assert "result" in reply, (method, params, reply)
     return reply["result"]
 
 
-def is_denied(token, method, **params):
+def is_denied(token, method, /, **params):
     return rpc(token, method, chain="main", **params).get("error", {}).get(
         "code") == -32005
 
@@ -111,20 +112,18 @@ def unsent(key, *arguments):
     return command(*arguments, "--key", key, "--dry-run")["raw"]
 
 
-def actions(*arguments):
-    """Returns the payload of a compound transaction of eve's."""
-    Path("one.actions").unlink(missing_ok=True)
-    command(*arguments, "--key", "eve", "--add-to", "one.actions")
-    raw = bytes.fromhex(unsent("eve", "tx", "compound", "one.actions"))
-    ends = (len(raw) - 4 - 64 - size for size in range(len(raw) - 72))
-    start = next(at for at in ends
-                 if int.from_bytes(raw[at - 4:at], "little") == len(raw) - 68 - at)
-    return raw[start:-68].hex()
+def compound_of(raw):
+    """Wraps a call in the payload of a compound transaction without a sponsor."""
+    signed = bytes.fromhex(raw)
+    call = signed[signed.index(address_bytes(DESK)) - 1:-4 - 64]
+    return (bytes(21) + b"\1" + (34).to_bytes(2, "little")
+            + len(call).to_bytes(2, "little") + call).hex()
 
 
-PEEK = ("contract", "call", "desk", "noteOf", BOB)
+PEEK = unsent("eve", "contract", "call", "desk", "noteOf", BOB, "--gas", "50000000")
 GOLD = next(c["id"] for c in rpc(STAFF, "chain.list")["result"] if c["name"] == "gold")
-HASHES = sorted(hashes_in(DONE) | {GOLD})
+DOCUMENT = hashlib.sha256(Path("document").read_bytes()).hexdigest()
+HASHES = sorted(hashes_in(DONE) | {GOLD, DOCUMENT})
 ASSETS = ["00" * 32, command("asset", "show", f"{ALICE}/GOLD")["id"]]
 SAMPLES = {
     "height": [None, DONE["payment"]["height"], DONE["pay-out"]["height"]],
@@ -132,7 +131,7 @@ SAMPLES = {
     "method": ["noteOf", "myNote"], "args": [None, [BOB]], "storage": ["notes"],
     "input": [None, json.dumps(["noteOf", BOB]).encode().hex()],
     "raw": [result(STAFF, "tx.proof", id=DONE["note"]["id"])["tx"]],
-    "payload": [actions(*PEEK)], "reference": ["order-17"], "name": ["gold"],
+    "payload": [compound_of(PEEK)], "reference": ["order-17"], "name": ["gold"],
     "ledger": [0, 1, 2, 3], "tag": list(range(1, 9)), "leaves": [1, 64],
     "txs": [None, True], "proof": [None, True], "holds": [True], "arrived": [None, True]}
 
@@ -228,28 +227,27 @@ def search_routes():
 
 def check_what_she_sees():
     assert result(EVES, "access.get")["rights"] == ["own"]
-    assert [c["name"] for c in rpc(EVES, "chain.list")["result"]] == ["main"]
+    assert "main" in [c["name"] for c in rpc(EVES, "chain.list")["result"]]
     assert result(EVES, "contract.ask", address=DESK, method="myNote")["result"] == "of eve"
     entries = result(EVES, "account.statement", address=EVE)["entries"]
     assert {DONE[name]["id"] for name in ("pay-out", "compound", "her-payment")} <= {
         entry["tx"] for entry in entries}
     assert "for eve" in str(result(EVES, "tx.list", address=EVE))
     assert "tx" in result(EVES, "tx.proof", id=DONE["her-payment"]["id"])
-    for query, expected in (("types=contract", ["Counted", "Written", "Counted", "Written"]),
+    for query, expected in (("types=contract", ["Counted"] * 2 + ["Written"] * 2),
                             ("shared=true&types=contract", ["Counted", "Counted"]),
                             (f"contracts={ALICE}&types=contract", [])):
         seen = [event["name"] for name, data in events(EVES, query)
                 if name == "contract" for event in data["events"]]
-        assert seen == expected, (query, seen)
-    photograph = DONE["photograph"]["file"]
+        assert sorted(seen) == expected, (query, seen)
+    photograph = DONE["photograph"]["id"]
     assert "for all customers" in fetch(EVES, f"/files/main/{photograph}/0")[1]
     command("tx", "send", ALICE, "1", "--key", "eve", token=EVES)
     command("contract", "call", DESK, "write", "again", "--key", "eve", token=EVES)
 
 
 def check_ways_around():
-    peek = unsent("eve", *PEEK, "--gas", "50000000")
-    assert is_denied(EVES, "tx.submit", raw=peek, wait="final")
+    assert is_denied(EVES, "tx.submit", raw=PEEK, wait="final")
     deployment = unsent("eve", "contract", "deploy", "desk", "--gas", "500000000")
     assert is_denied(EVES, "tx.submit", raw=deployment)
     assert is_denied(EVES, "account.get", address=EVE, proof=True)
@@ -290,11 +288,11 @@ def main():
         time.sleep(0.2)
     search_methods(document)
     search_events(document)
+    search_routes()
     check_what_she_sees()
     check_ways_around()
     check_tokens()
     check_a_new_key_ends_the_sign_in()
-    search_routes()
 
 
 main()

@@ -73,8 +73,8 @@ echo 'the MARKER of a document' >document
 echo 'the MARKER of a private file' >record
 echo 'a photograph for all customers' >photograph
 act payment victim tx send "$alice" 7.319041 --memo MARKER
-act note victim contract call desk write MARKER
 act her-note eve contract call desk write 'of eve'
+act note victim contract call desk write MARKER
 act pay-out alice contract call desk payOut "$bob" "$eve" 7319041 --value 1
 act her-payment alice tx send "$eve" 2 --memo 'for eve'
 expect 0 vtchain tx send "$bob" 1 --memo MARKER --key alice --add-to both.actions
@@ -91,7 +91,7 @@ act invoice alice invoices create 7.319041 BVC --reference order-17
 act invoice-paid victim invoices pay "$alice" order-17
 act move victim move send "$bob" 7.319041 --to-chain gold
 act other-move alice move send "$alice" 3.333333 --to-chain gold # The total is public.
-act order victim exchange sell 7.319041 BVC --for BVG --price 2 --id 0
+act order victim exchange sell 5 BVC --for BVG --price 2 --id 7319041
 act asset alice asset register GOLD --name Gold --controls freeze
 act freeze alice asset freeze "$bob" "$alice/GOLD" --reason MARKER
 act policy alice read-policy set main --access listed
