@@ -7,7 +7,6 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/file_access.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "plugin/loader.h"
@@ -49,7 +48,7 @@ static vt_status check_mode(const struct vt_registry_policy *policy,
 {
     int sticky = S_ISDIR(st->st_mode) && (st->st_mode & S_ISVTX) != 0;
 
-    if (!sticky && vt_file_is_exposed(path, st, VT_FILE_CODE)) {
+    if ((st->st_mode & (S_IWGRP | S_IWOTH)) != 0 && !sticky) {
         return vt_refuse(err, VT_E_DENIED, path, "mode",
                          "others may write to it (%04o): chmod go-w",
                          (unsigned)(st->st_mode & 07777));
@@ -180,15 +179,17 @@ static int same_bytes(const char *path, const uint8_t *bytes, size_t len)
  */
 static vt_status own_dir(const char *dir, struct vt_err *err)
 {
-    const int error = vt_dir_claim(dir);
+    struct stat st;
 
-    if (error == EPERM) {
-        return vt_refuse(err, VT_E_DENIED, dir, "copy",
-                         "not a folder of this user alone: delete it");
+    if (mkdir(dir, 0700) != 0 && errno != EEXIST) {
+        return vt_refuse(err, VT_E_IO, dir, "copy", "%s", strerror(errno));
     }
-    return error == 0
+    return lstat(dir, &st) == 0 && S_ISDIR(st.st_mode) &&
+                   st.st_uid == geteuid() &&
+                   (st.st_mode & (S_IWGRP | S_IWOTH)) == 0
                ? VT_OK
-               : vt_refuse(err, VT_E_IO, dir, "copy", "%s", strerror(error));
+               : vt_refuse(err, VT_E_DENIED, dir, "copy",
+                           "not a folder of this user alone: delete it");
 }
 
 static vt_status make_copy(const char *cache_dir, const char *stem,

@@ -2,8 +2,7 @@
 # shellcheck shell=sh
 #
 # `vtchain dev --app` runs this. It creates the subchain `cars`, publishes the
-# application, runs setup.sh, and adds sample data. All people, cars and prices are
-# invented.
+# application, and adds sample data. All people, cars and prices are invented.
 #
 # alice is the operator, bob and carol sell and bid, dave bids, and erin
 # provides the exchange with orders.
@@ -90,7 +89,7 @@ enrol()
     id=$("$VTCHAIN" ca issue "$1" --ca ca --roles ordinary --out issued --unencrypted-key --json |
         member id)
     as alice tx certify "issued/$1/node.crt"
-    as alice certificates grant "$(address "$1")" "$id" --roles "$2,customer"
+    as alice certificates grant "$(address "$1")" "$id" --roles "$2"
     call alice admit "$1" "$3 (invented · 虚构)"
 }
 
@@ -118,6 +117,7 @@ bring()
 # offer ASSET AMOUNT HIGHEST LOWEST: erin trades it at 0.2 % from the rate.
 offer()
 {
+    call alice accept "$1" true
     as erin exchange buy "$2" "$1" --with YUAN --spread 0.2 --price "$3"
     as erin exchange sell "$2" "$1" --for YUAN --spread 0.2 --price "$4"
 }
@@ -129,7 +129,6 @@ open_exchange()
     else
         ltc=$(invent XLTC 2000) eth=$(invent XETH 100) ltc_amount=2000 eth_amount=100
     fi
-    APP_SOURCE=$PWD/app APP_CHAIN=$chain APP_OPERATOR=alice APP_ASSETS=$ltc,$eth sh app/setup.sh
     echo "YUAN=1 $ltc=560 $eth=17000" >rates
     as alice rates feeders "$(address erin)" --max-age 1d
     as erin rates feed YUAN=1 "$ltc=560" "$eth=17000"

@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=sh
 #
-# Publishes the marketplace on a subchain of `vtchain dev --app`, runs setup.sh, and
-# adds sample data.
+# Publishes the marketplace on a subchain of `vtchain dev --app`, with sample data.
 # All people, firms, assets and prices here are invented.
 set -eu
 chain=lending
@@ -62,7 +61,7 @@ enrol()
     id=$("$VTCHAIN" ca issue member-$members --roles ordinary --ca ca --out certificates \
         --unencrypted-key --password-file password --json | pick 'answer[0]["id"]')
     as alice tx certify certificates/member-$members/node.crt
-    as alice certificates grant "$(address "$1")" "$id" --roles "$2,customer"
+    as alice certificates grant "$(address "$1")" "$id" --roles "$2"
 }
 
 enrol_everybody()
@@ -118,12 +117,9 @@ open_exchange()
     as dealer rates feed $(cat prices)
     deal "$yuan" 1000000 0.12 0.16
     deal "$dollar" 100000 0.9 1.1
-}
-
-set_up()
-{
-    APP_SOURCE=$PWD/app APP_CHAIN=$chain APP_OPERATOR=alice APP_CURRENCY=DCNY \
-        APP_ASSETS=DUSD,DGOLD sh app/setup.sh
+    call alice setCurrency "$yuan" 2
+    call alice acceptAsset "$dollar"
+    call alice acceptAsset "$gold"
 }
 
 # bring ASSET AMOUNT PRICE: moves some of alice's deposit from the main chain to pine.
@@ -193,7 +189,6 @@ lend()
     publish
     enrol_everybody
     open_exchange
-    set_up
     if [ -n "${APP_SETTLEMENT:-}" ]; then
         bring LTC 50 80
         bring ETH 2 2400

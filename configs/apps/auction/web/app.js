@@ -20,22 +20,16 @@ async function myView(me) {
     carList(`cars/${account}`, (after) => house.ask('listCarsOf', account, after)),
     lotList(`lots/${account}`, (after) => house.ask('listAuctionsOf', account, after), true),
   ]);
-  const apply = me.name && !me.roles.includes('seller')
-    && button(t('Apply to sell', '申请成为卖方'), () => vtchain.enrol(['seller']));
-  return [
-    h('header', {}, h('h2', {}, t('My cars', '我的车辆')), apply), cars,
-    h('h2', {}, t('My auctions', '我的拍卖')), lots,
-  ];
+  return [h('h2', {}, t('My cars', '我的车辆')), cars, h('h2', {}, t('My auctions', '我的拍卖')), lots];
 }
 
 /** Says why the user cannot take part, before they try. @param {Standing} me */
-function obstacle({ name, roles, isSuspended, isOperator }) {
+function obstacle({ name, roles, isSuspended, isOperator, account }) {
   const texts = errorTexts();
   const text = isSuspended ? texts.Suspended
-    : !name ? t('To bid or sell, apply to the operator.', '出价或送拍前，请先向运营方申请。')
+    : !name ? [texts.NotAdmitted, ' ', h('code', {}, account)]
       : roles.length === 0 && texts.NotCertified;
-  return !isOperator && text && h('p', { className: 'notice' }, text, ' ',
-    !isSuspended && button(t('Apply', '申请加入'), () => vtchain.enrol(['bidder']), 'main'));
+  return !isOperator && text && h('p', { className: 'notice' }, text);
 }
 
 /** @param {string} view @param {string} id @param {Standing | undefined} me

@@ -1,10 +1,14 @@
 // The contract, and the pieces that several views show.
-import { house, PAGE_SIZE } from './answers.js';
-import { h, paged, short, t, time } from './kit.js';
+import { contract, h, paged, short, t, time } from './kit.js';
 
-/** @import { AssetInfo, Child } from './kit.js' */
+/** @import { AssetInfo, Child, Contract } from './kit.js' */
+/** @import CarAuction from '../contracts/auction/contract' */
 
-export { house };
+/** As in the contract. */
+const PAGE_SIZE = 24;
+
+/** @type {Contract<CarAuction>} */
+export const house = contract('auction');
 
 /** @type {Map<string, Promise<AssetInfo>>} */
 const assets = new Map();

@@ -1,5 +1,4 @@
 // The bidder's views: lists of auctions, and one auction.
-import { bidsBelow } from './answers.js';
 import {
   assetInfo, countdown, currencyOptions, empty, house, list, money, party,
 } from './house.js';
@@ -126,7 +125,7 @@ async function lotFacts({ auction, car, sellerName, minimum }) {
 async function bidTable({ id, auction }) {
   let cursor = auction.bids + 1;
   const { rows, more } = await list(`bids/${id}`, async () => {
-    const page = await bidsBelow(id, cursor);
+    const page = await house.ask('listBids', id, cursor);
     cursor -= page.length;
     return page;
   });

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Replaces the sandbox's document with the index.html of a bundle.
 import { init } from 'es-module-lexer';
-import type { FrameRoute } from './frame-route.js';
 import type { Files } from './protocol.js';
 import { META, Resources, ROOT } from './resources.js';
 
@@ -104,18 +103,13 @@ function localizeChanges(resources: Resources): void {
   });
 }
 
-/** A link to anything but a route would only lead to the browser's error page. */
-function followLink(event: MouseEvent, route: FrameRoute): void {
+/** Following a link would only replace the application with the browser's error page. */
+function keepPage(event: MouseEvent): void {
   const link = event.target instanceof Element && event.target.closest('a[href]');
-  if (!link || event.defaultPrevented) return;
-  event.preventDefault();
-  const target = link.getAttribute('href')!;
-  if (target.startsWith('#')) route.go(target);
+  if (link && !link.getAttribute('href')!.startsWith('#')) event.preventDefault();
 }
 
-export async function openPage(
-  files: Files, route: FrameRoute, adjust: (page: Document) => void,
-): Promise<void> {
+export async function openPage(files: Files, adjust: (page: Document) => void): Promise<void> {
   await init;
   const resources = new Resources(files);
   const text = new TextDecoder().decode(files.get('index.html'));
@@ -128,8 +122,7 @@ export async function openPage(
   // Unlike adopted nodes, a written document runs its scripts and events in the usual order.
   document.open();
   localizeChanges(resources);
-  route.watch();
-  addEventListener('click', (event) => followLink(event, route));
+  addEventListener('click', keepPage);
   // eslint-disable-next-line no-restricted-syntax -- This is the application's own document.
   document.write(`<!doctype html>${page.documentElement.outerHTML}`);
   document.close();

@@ -4,9 +4,7 @@ import {
   type ApiBlockGetResult, type ApiRun, type ApiTransaction,
 } from '@vtchain/client';
 import { useEffect } from 'preact/hooks';
-import {
-  client, isCustomer, isNotFound, loadAccess, nodeFetch, session, useQuery, type Query,
-} from '../common/index.js';
+import { client, isNotFound, nodeFetch, session, useQuery, type Query } from '../common/index.js';
 import { useHeight } from './live.js';
 
 export const PAGE_SIZE = 25;
@@ -114,8 +112,7 @@ export async function history(
   { from, count = PAGE_SIZE }: { from?: string; count?: number },
   signal: AbortSignal,
 ): Promise<Page<TransactionRow>> {
-  // Only the node can cut transactions down to a customer's part.
-  if ((await hasIndex(chain, signal)) && !isCustomer(await loadAccess(client(chain), signal))) {
+  if (await hasIndex(chain, signal)) {
     const parameters = { subject: Object.values(subject)[0], from, count };
     return askIndex(chain, 'transactions', parameters, signal);
   }

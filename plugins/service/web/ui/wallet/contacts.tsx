@@ -3,7 +3,6 @@ import { InputError } from '@vtchain/client';
 import { Address, Button, Card, Field, Heading, href, Table, UserText } from '../common/index.js';
 import { fold, readAddress } from './input.js';
 import { NameField, TaskForm, useFields } from './parts.js';
-import { hasSection } from './sections.js';
 import { t } from './strings.js';
 import { update, useContents, type Contact } from './vault.js';
 
@@ -25,11 +24,9 @@ function actions({ address }: Contact) {
     update(({ contacts }) => ({ contacts: contacts.filter((other) => other.address !== address) }));
   return (
     <div class="row end">
-      {hasSection('send') && (
-        <a class="button plain" href={href(['send'], { to: address })}>
-          {t('send')}
-        </a>
-      )}
+      <a class="button plain" href={href(['send'], { to: address })}>
+        {t('send')}
+      </a>
       <Button variant="quiet" onClick={remove}>
         {t('remove')}
       </Button>

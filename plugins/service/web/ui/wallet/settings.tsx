@@ -33,7 +33,6 @@ import {
   useFields,
   Words,
 } from './parts.js';
-import { Sites } from './sign-in.js';
 import { t } from './strings.js';
 import {
   changePassword,
@@ -262,7 +261,6 @@ export function SettingsView() {
           ]}
         />
       </Card>
-      <Sites />
       <Card title={t('security')}>
         <div class="row between bottom">
           <Field
