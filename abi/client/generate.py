@@ -109,7 +109,8 @@ def context(schemas: list[Path]) -> Spec:
         "receipt_codes": [error for module in modules for error in module.errors],
         "rpc_errors": api.errors,
         "methods": [{"name": m.name, "help": m.help,
-                     "on_chain": m.access in methods.CHAIN_RIGHTS,
+                     "on_chain": (m.access in methods.CHAIN_RIGHTS
+                                  or any(p.name == "chain" for p in m.params)),
                      "params": [p for p in m.params if p.name != "chain"],
                      "result": named.refer(f"{m.name}_result", m.result)}
                     for m in api.methods],

@@ -101,6 +101,13 @@ struct vt_sv_feed {
  * put      copies what it needs. One call at a time. Returns VT_OK; VT_E_LIMIT
  *          when it has no room: the event comes again, with another number,
  *          after a while. Thread: chain.
+ *
+ * Since ABI 1.2, and optional:
+ *
+ * check    tells whether create would accept the options. It may read files,
+ *          but changes and starts nothing. The node calls it before create, and
+ *          `vtchain config check` in place of it. Returns VT_OK, or
+ *          VT_E_INVALID with the cure. Thread: init.
  */
 struct vt_service {
     uint32_t size;
@@ -111,6 +118,7 @@ struct vt_service {
     void (*destroy)(struct vt_sv *sv) VT_INIT;
     vt_status (*put)(struct vt_sv *sv,
                      const struct vt_sv_event *event) VT_CHAIN;
+    vt_status (*check)(const struct vt_cfg *cfg, struct vt_err *err) VT_INIT;
 };
 
 VT_END_DECLS

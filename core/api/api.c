@@ -133,9 +133,7 @@ static void on_clock(evutil_socket_t fd, short what, void *ctx)
     (void)what;
     vt_hops_drain(&api->node.hops);
     vt_api_refresh(&api->node);
-    if (api->auth.https != NULL) {
-        vt_https_refresh(api->auth.https);
-    }
+    vt_auth_on_clock(&api->auth);
     vt_events_on_clock(api->events);
     vt_feeds_on_clock(&api->feeds);
     vt_service_links_on_clock(&api->rpc);

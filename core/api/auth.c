@@ -5,10 +5,13 @@
 #include "api/auth.h"
 
 #include "api/allowlist.h"
+#include "api/oidc.h"
+#include "api/own/own.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "identity/jwt.h"
 #include "modules/certificates/certificates.h"
 #include "net/https.h"
 #include "plugin/host.h"
@@ -73,12 +76,18 @@ vt_status vt_auth_init(struct vt_auth *auth,
                         &auth->anonymous_rights, err) != VT_OK) {
         return vt_err_wrap(err, "[api] anonymous");
     }
+    if ((auth->anonymous_rights & VT_RIGHT_OWN) != 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "[api] anonymous cannot include own; give it in "
+                          "sign_in_rights");
+    }
     if ((auth->anonymous_rights & VT_RIGHT_ADMINISTER) != 0) {
         return vt_err_set(err, VT_E_INVALID,
                           "[api] anonymous cannot include administer; create a "
                           "token with `vtchain access token`");
     }
-    if (vt_allowlists_check(config, err) != VT_OK) {
+    if (vt_allowlists_check(config, err) != VT_OK ||
+        vt_auth_init_sign_in(auth, config, err) != VT_OK) {
         return VT_E_INVALID;
     }
     auth->metric_unauthenticated =
@@ -96,6 +105,19 @@ void vt_auth_fini(struct vt_auth *auth)
     vt_https_free(auth->https);
     vt_rate_fini(&auth->by_address);
     vt_rate_fini(&auth->by_credential);
+    vt_free(auth->sign_ins);
+    vt_oidc_free(auth->oidc);
+    vt_interfaces_free(auth->interfaces);
+}
+
+void vt_auth_on_clock(struct vt_auth *auth)
+{
+    if (auth->https != NULL) {
+        vt_https_refresh(auth->https);
+    }
+    if (auth->oidc != NULL) {
+        vt_oidc_on_clock(auth->oidc);
+    }
 }
 
 /* ---- credentials --------------------------------------------------------- */
@@ -168,9 +190,9 @@ static vt_status check_certificate(struct vt_auth *auth,
 }
 
 /* The cause names a file, so it goes to the log and not to the client. */
-static vt_status unreadable_grant(struct vt_auth *auth,
-                                  const struct vt_err *cause,
-                                  struct vt_err *err)
+vt_status vt_auth_unreadable_grant(struct vt_auth *auth,
+                                   const struct vt_err *cause,
+                                   struct vt_err *err)
 {
     const uint64_t now_ns = vt_clock_mono_ns();
 
@@ -195,7 +217,6 @@ static vt_status find_grant(struct vt_auth *auth,
     vt_status status;
 
     if (client->has_token) {
-        caller->has_certificate = 0;
         status = vt_grant_of_token(dir, client->token, grant, &cause);
         if (status == VT_E_NOTFOUND) {
             return vt_err_set(err, VT_E_DENIED,
@@ -209,7 +230,7 @@ static vt_status find_grant(struct vt_auth *auth,
         status = vt_grant_load(dir, grant, &cause);
     }
     if (status != VT_OK && status != VT_E_NOTFOUND) {
-        return unreadable_grant(auth, &cause, err);
+        return vt_auth_unreadable_grant(auth, &cause, err);
     }
     caller->has_grant = status == VT_OK;
     (void)snprintf(caller->principal, sizeof caller->principal, "%.11s %s",
@@ -221,6 +242,38 @@ static vt_status find_grant(struct vt_auth *auth,
                           caller->principal);
     }
     return VT_OK;
+}
+
+/* The gate keeps only the short tokens of grants. It has checked the scheme. */
+static struct vt_view long_token(const struct vt_http_call *http)
+{
+    struct vt_view token = vt_http_field(http, "authorization");
+    size_t start = token.len;
+
+    while (start > 0 && token.ptr[start - 1] > ' ') {
+        start--;
+    }
+    return start == 0 ? vt_view_of(NULL, 0)
+                      : vt_view_of(token.ptr + start, token.len - start);
+}
+
+static vt_status check_credentials(struct vt_auth *auth,
+                                   const struct vt_http_call *http,
+                                   struct vt_caller *caller, struct vt_err *err)
+{
+    const struct vt_gate_client *client = vt_http_client(http);
+    const struct vt_view token =
+        client->has_token ? long_token(http) : vt_view_of(NULL, 0);
+
+    caller->has_certificate &= !client->has_token;
+    if (vt_is_sign_in_token(token)) {
+        return vt_auth_identify_account(auth, token, caller, err);
+    }
+    /* The name in a grant's token may have dots, too. */
+    if (auth->oidc != NULL && vt_is_jwt(token) && token.ptr[0] != 'v') {
+        return vt_auth_identify_user(auth, token, caller, err);
+    }
+    return find_grant(auth, client, caller, err);
 }
 
 vt_status vt_auth_identify(struct vt_auth *auth,
@@ -239,7 +292,7 @@ vt_status vt_auth_identify(struct vt_auth *auth,
         status = check_certificate(auth, client->tls, out, err);
     }
     if (status == VT_OK && (client->has_token || out->has_certificate)) {
-        status = find_grant(auth, client, out, err);
+        status = check_credentials(auth, http, out, err);
     }
     if (status != VT_OK) {
         *out = (struct vt_caller){.auth = auth};

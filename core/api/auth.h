@@ -13,13 +13,19 @@
 #include "api/grants.h"
 #include "api/rate.h"
 #include "api/server.h"
+#include "api/sign_in.h"
 #include "config/node_config.h"
 #include "identity/certs.h"
+
+#define VT_GROUPS_MAX 4U /* of one user that have a grant */
 
 struct vt_auth {
     struct vt_api_node *node;  /* borrowed; set before the first request */
     uint32_t anonymous_rights; /* on open chains */
     struct vt_https *https;    /* owned; NULL without TLS */
+    struct vt_sign_in_cache *sign_ins; /* owned; NULL without [api] sign_in */
+    struct vt_oidc *oidc;              /* owned; NULL without an issuer */
+    struct vt_interfaces *interfaces;  /* owned; see own/own.h */
     /* Separate, so that many addresses cannot crowd out known clients. */
     struct vt_rate by_address, by_credential;
     uint64_t quiet_until_ns; /* of the log of unreadable grants */
@@ -34,7 +40,15 @@ struct vt_caller {
     int has_certificate; /* and presented no token */
     struct vt_grant grant;
     struct vt_cert_info certificate;
-    char principal[80];            /* "token NAME", "certificate NAME" or "" */
+    /* Anybody can make a key, so for rates and cursors this one is anonymous.
+     */
+    int is_signed_in;
+    struct vt_sign_in sign_in;
+    char groups[VT_GROUPS_MAX]
+               [VT_GRANT_RIGHTS_MAX + 1]; /* an OIDC user's grants */
+    uint32_t group_count;
+    /* "token NAME", "certificate NAME", "user SUBJECT" or "" */
+    char principal[80];
     char address[VT_ADDRESS_TEXT]; /* set if its rate is limited */
 };
 
@@ -59,6 +73,23 @@ int vt_auth_admit(struct vt_auth *auth, struct vt_http_call *http,
                   struct vt_caller *out);
 /* Counts a further call. Returns 0 if it exceeds the caller's rate. */
 int vt_auth_charge(const struct vt_caller *caller);
+/* Reloads what has changed. Call it every second. */
+void vt_auth_on_clock(struct vt_auth *auth);
+/* Logs the cause, and returns VT_E_STATE with a text for the client. */
+vt_status vt_auth_unreadable_grant(struct vt_auth *auth,
+                                   const struct vt_err *cause,
+                                   struct vt_err *err);
+
+/* ---- identify.c: parts of vt_auth_init and vt_auth_identify -------------- */
+
+vt_status vt_auth_init_sign_in(struct vt_auth *auth,
+                               const struct vt_node_config *config,
+                               struct vt_err *err);
+vt_status vt_auth_identify_account(struct vt_auth *auth, struct vt_view token,
+                                   struct vt_caller *caller,
+                                   struct vt_err *err);
+vt_status vt_auth_identify_user(struct vt_auth *auth, struct vt_view token,
+                                struct vt_caller *caller, struct vt_err *err);
 
 /* ---- rights.c ------------------------------------------------------------ */
 
@@ -67,6 +98,10 @@ int vt_auth_charge(const struct vt_caller *caller);
  */
 uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain);
 int vt_caller_reads(const struct vt_caller *caller, const char *chain);
+/* Whether a grant of its own names the chain, as that of staff does. */
+int vt_caller_is_granted(const struct vt_caller *caller, const char *chain);
+/* Whether it may read the chain, or at least its own part. */
+int vt_caller_sees(const struct vt_caller *caller, const char *chain);
 /* Whether the caller may read every chain of the node. Only such a caller sees
  * data that mixes all chains, such as peers and traffic counters. */
 int vt_caller_reads_all(const struct vt_caller *caller);

@@ -14,9 +14,7 @@
 #include "api/client.h"
 #include "api/endpoint.h"
 
-#define VT_CLIENT_TOKEN_MAX                                                    \
-    4096U /* a proxy's tokens may be longer than ours                          \
-           */
+#define VT_CLIENT_TOKEN_MAX 15000U /* a sign-in carries its signatures */
 
 #define VT_CLIENT_CLOSED "it closed the connection without an answer"
 #define VT_CLIENT_LATE "it did not answer in time, the node hangs or is busy"
@@ -46,7 +44,7 @@ struct vt_client {
     const struct vt_carrier *carrier;
     void *handle; /* the carrier's */
     struct vt_endpoint where;
-    char endpoint[VT_ENDPOINT_MAX];
+    char endpoint[VT_ENDPOINT_MAX], own_nodes[VT_ENDPOINT_MAX];
     uint32_t connect_timeout_ms, total_timeout_ms;
     size_t answer_max;
     const _Atomic int *stop;                 /* may be NULL */

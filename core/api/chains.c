@@ -468,3 +468,35 @@ void vt_api_trouble(struct vt_api_node *node, char out[400])
         (void)snprintf(out, 400, "the node is stopping");
     }
 }
+
+struct scheme_search {
+    const struct vt_chain_config *config;
+    struct vt_schemes *found;
+};
+
+static void add_scheme(void *ctx, const struct vt_module *module)
+{
+    const struct scheme_search *s = ctx;
+    const size_t most = sizeof s->found->scheme / sizeof s->found->scheme[0];
+
+    for (uint32_t i = 0; i < s->config->scheme_count; i++) {
+        if (module->signature != NULL && s->found->count < most &&
+            strcmp(module->stem, s->config->schemes[i]) == 0 &&
+            vt_schemes_by_code(s->found, module->signature->code) == NULL) {
+            s->found->scheme[s->found->count++] = module->signature;
+        }
+    }
+}
+
+void vt_api_add_schemes(struct vt_api_chain *chain, struct vt_schemes *schemes)
+{
+    struct scheme_search search = {.found = schemes};
+    struct vt_snap snap;
+
+    vt_api_snap(chain, &snap);
+    search.config = snap.status.config; /* with those added since genesis */
+    vt_api_snap_fini(&snap);
+    if (search.config != NULL) {
+        vt_registry_each(add_scheme, &search);
+    }
+}

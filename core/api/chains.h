@@ -109,6 +109,9 @@ struct vt_api_chain *vt_api_chain_find(struct vt_api_node *node,
 /* A copy with its own references. */
 void vt_api_snap(struct vt_api_chain *chain, struct vt_snap *out);
 void vt_api_snap_fini(struct vt_snap *snap);
+struct vt_schemes;
+/* Adds the signature schemes that the chain lists now and `schemes` lacks. */
+void vt_api_add_schemes(struct vt_api_chain *chain, struct vt_schemes *schemes);
 /* Reads only that flag of the last recorded status. Thread: any. */
 int vt_api_is_halted(struct vt_api_chain *chain);
 /* Looks at the chain. Thread: the chain's. */

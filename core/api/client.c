@@ -37,6 +37,8 @@ vt_status vt_client_make(const struct vt_client_args *args,
     c->carrier = carrier;
     c->where = where;
     (void)snprintf(c->endpoint, sizeof c->endpoint, "%s", args->endpoint);
+    (void)snprintf(c->own_nodes, sizeof c->own_nodes, "%s",
+                   args->own_nodes == NULL ? "" : args->own_nodes);
     c->connect_timeout_ms = args->connect_timeout_ms == 0
                                 ? CONNECT_TIMEOUT_MS
                                 : args->connect_timeout_ms;

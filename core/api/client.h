@@ -32,8 +32,10 @@ struct vt_client_args {
     size_t answer_max_bytes;     /* 0 = 64 MiB */
     const _Atomic int *stop;     /* plain: not 0 ends a call; may be NULL */
     const char *files[VT_CLIENT_FILES]; /* copied; NULL or "": none */
-    const char *token; /* copied; used without a token file; may be NULL */
-    int is_embedded;   /* errors name no options of the command `vtchain` */
+    const char *token;     /* copied; used without a token file; may be NULL */
+    const char *own_nodes; /* copied; archives in this list get the token; may
+                              be NULL */
+    int is_embedded;       /* errors name no options of the command `vtchain` */
 };
 
 /* Connects nothing yet. Returns VT_OK; VT_E_INVALID for an endpoint that is

@@ -72,7 +72,8 @@ static void add_archives(const struct vt_client *c, struct trail *trail)
     }
 }
 
-/* It has the same CA and certificate, but never the token. */
+/* It has the same CA and certificate, but the token only for a node that the
+ * user has listed. */
 static vt_status connect_to(const struct vt_client *c, const char *url,
                             struct vt_client **out, struct vt_err *err)
 {
@@ -84,6 +85,9 @@ static vt_status connect_to(const struct vt_client *c, const char *url,
 
     for (size_t i = 0; i < VT_CLIENT_FILES; i++) {
         args.files[i] = i == VT_CLIENT_TOKEN ? NULL : c->files[i];
+    }
+    if (vt_endpoint_is_among(url, c->own_nodes)) {
+        args.token = c->token;
     }
     return c->carrier->open_other(&args, out, err);
 }

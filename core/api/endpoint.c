@@ -140,3 +140,32 @@ vt_status vt_endpoint_parse(const char *text, struct vt_endpoint *out,
     }
     return status;
 }
+
+int vt_endpoint_is_list(const char *nodes)
+{
+    return strchr(nodes, ',') != NULL && strncmp(nodes, "unix:", 5) != 0;
+}
+
+int vt_endpoint_is_among(const char *node, const char *nodes)
+{
+    const char *separators = vt_endpoint_is_list(nodes) ? ", \t" : "";
+    struct vt_endpoint wanted;
+    struct vt_endpoint listed;
+    char item[sizeof listed.url];
+
+    if (vt_endpoint_parse(node, &wanted, NULL) != VT_OK) {
+        return 0;
+    }
+    while (*nodes != '\0') {
+        const size_t len = strcspn(nodes, separators);
+
+        if (snprintf(item, sizeof item, "%.*s", (int)len, nodes) <
+                (int)sizeof item &&
+            vt_endpoint_parse(item, &listed, NULL) == VT_OK &&
+            strcmp(listed.url, wanted.url) == 0) {
+            return 1;
+        }
+        nodes += len + strspn(nodes + len, separators);
+    }
+    return 0;
+}

@@ -20,4 +20,9 @@ struct vt_endpoint {
 vt_status vt_endpoint_parse(const char *text, struct vt_endpoint *out,
                             struct vt_err *err);
 
+/* Returns 1 for several nodes with commas between them. */
+int vt_endpoint_is_list(const char *nodes);
+/* Returns 1 if `nodes`, one or a list, has that node in any spelling. */
+int vt_endpoint_is_among(const char *node, const char *nodes);
+
 #endif

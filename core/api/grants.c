@@ -24,7 +24,8 @@
 #define TOKEN_PREFIX "vtc_"
 #define CHAIN_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789-"
 
-const char *const vt_grant_kinds[VT_GRANT_KINDS] = {"token", "certificate"};
+const char *const vt_grant_kinds[VT_GRANT_KINDS] = {"token", "certificate",
+                                                    "group"};
 
 /* ---- rights -------------------------------------------------------------- */
 
@@ -35,6 +36,7 @@ static const struct {
                    {"submit", VT_RIGHT_SUBMIT},
                    {"subscribe", VT_RIGHT_SUBSCRIBE},
                    {"administer", VT_RIGHT_ADMINISTER},
+                   {"own", VT_RIGHT_OWN},
                    {"all", VT_RIGHTS_ALL},
                    {"none", 0}};
 #define RIGHT_NAMES (sizeof right_names / sizeof right_names[0])
@@ -87,7 +89,12 @@ vt_status vt_rights_parse(struct vt_view text, uint32_t *out,
 vt_status vt_grant_rights(const struct vt_grant *grant, const char *chain,
                           uint32_t *out, struct vt_err *err)
 {
-    const char *list = grant->rights;
+    return vt_rights_on(grant->rights, chain, out, err);
+}
+
+vt_status vt_rights_on(const char *list, const char *chain, uint32_t *out,
+                       struct vt_err *err)
+{
     const char *item;
     size_t len;
     uint32_t named = 0;
@@ -109,7 +116,7 @@ vt_status vt_grant_rights(const struct vt_grant *grant, const char *chain,
                             &rights, err) != VT_OK) {
             return VT_E_INVALID;
         }
-        if (item[0] == '*') {
+        if (item[0] == '*' || chain == NULL) {
             wildcard |= rights;
             has_wildcard = 1;
         } else if (vt_view_eq(vt_view_of(item, colon), vt_view_str(chain))) {
@@ -339,7 +346,7 @@ vt_status vt_grant_save(const char *dir, const struct vt_grant *grant,
                         struct vt_err *err)
 {
     char path[PATH_MAX];
-    uint32_t unused;
+    uint32_t rights = 0;
     vt_status status;
     int folder;
 
@@ -354,8 +361,13 @@ vt_status vt_grant_save(const char *dir, const struct vt_grant *grant,
                           "the rights name no chain; write them like "
                           "'main:read+submit, *:read'");
     }
-    if (vt_grant_rights(grant, "", &unused, err) == VT_E_INVALID) {
+    if (vt_grant_rights(grant, NULL, &rights, err) == VT_E_INVALID) {
         return VT_E_INVALID;
+    }
+    if ((rights & VT_RIGHT_OWN) != 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "the right own is for accounts that sign in; give it "
+                          "in [api] sign_in_rights");
     }
     /* The node's user must be able to read what root writes, whatever the
      * umask. */

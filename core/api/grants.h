@@ -2,11 +2,10 @@
  *
  * grants.h - the rights that an operator has granted to API clients.
  *
- * Each grant is a small INI file, DIR/token-NAME.ini or
- * DIR/certificate-NAME.ini. The node reads it when a client presents that
- * credential, so there is no cache to invalidate and a damaged file affects one
- * client only. A token's file holds its hash, never the token. Nothing here
- * keeps a pointer. Thread: any.
+ * Each grant is a small INI file, DIR/KIND-NAME.ini. The node reads it when a
+ * client presents that credential, so there is no cache to invalidate and a
+ * damaged file affects one client only. A token's file holds its hash, never
+ * the token. Nothing here keeps a pointer. Thread: any.
  */
 #ifndef VT_API_GRANTS_H
 #define VT_API_GRANTS_H
@@ -24,11 +23,17 @@ enum vt_right {
     VT_RIGHT_SUBMIT = 2,
     VT_RIGHT_SUBSCRIBE = 4,
     VT_RIGHT_ADMINISTER = 8,
+    VT_RIGHT_OWN = 16, /* only for an account that has signed in */
     VT_RIGHTS_CLIENT = VT_RIGHT_READ | VT_RIGHT_SUBMIT | VT_RIGHT_SUBSCRIBE,
     VT_RIGHTS_ALL = VT_RIGHTS_CLIENT | VT_RIGHT_ADMINISTER
 };
 
-enum vt_grant_kind { VT_GRANT_TOKEN, VT_GRANT_CERTIFICATE, VT_GRANT_KINDS };
+enum vt_grant_kind {
+    VT_GRANT_TOKEN,
+    VT_GRANT_CERTIFICATE,
+    VT_GRANT_GROUP,
+    VT_GRANT_KINDS
+};
 extern const char *const vt_grant_kinds[VT_GRANT_KINDS];
 
 struct vt_grant {
@@ -51,6 +56,9 @@ vt_status vt_rights_parse(struct vt_view text, uint32_t *out,
  */
 vt_status vt_grant_rights(const struct vt_grant *grant, const char *chain,
                           uint32_t *out, struct vt_err *err);
+/* The same for any such list. A NULL chain gets the rights of all entries. */
+vt_status vt_rights_on(const char *list, const char *chain, uint32_t *out,
+                       struct vt_err *err);
 
 /* Generates a token for grant->name and sets grant->hash. Returns VT_OK, or
  * VT_E_IO if the system has no random numbers. */

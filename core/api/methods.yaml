@@ -54,6 +54,7 @@ formats:
 
 params:
   chain: {type: string, member: chain_name, help: "the name of a chain of this node, see chain.list"}
+  asked_chain: {type: string, wire: chain, help: the name of a chain}
   height: {type: integer, help: a block height}
   id: {type: hash, help: an id of 64 hexadecimal digits}
   key: {type: hash, help: a storage key of 64 hexadecimal digits}
@@ -255,6 +256,21 @@ methods:
       plugins[]:
         kind stem: string The kind and name of a plugin that a chain or the node uses.
         <<: *plugin_state
+  access.get:
+    help: Tells who the client is, what it may do on a chain, and how one signs in at this node.
+    access: public
+    params: "[asked_chain]"
+    compute: loop
+    result:
+      rights: name[] The rights on `chain`; none for one that is hidden, unknown or not given.
+      granted: bool Whether they come from a grant to this client, and not from what anybody may do or from a sign-in.
+      account: optional_address The account that is signed in on `chain`, or without it on any chain.
+      principal: string|null The token, certificate or OIDC user.
+      expires_ms: number|null When the credentials expire.
+      sign_in: string[] The origins for which an account may sign in.
+      sign_in_max_ms: number The longest lifetime of a sign-in.
+      oidc|null:
+        issuer client_id: string The provider whose tokens are accepted, and the audience that they must name.
   peer.list:
     help: Lists the peers.
     access: all_chains
@@ -510,6 +526,14 @@ methods:
       stage?: stage The stage of a pending transaction.
       <<: *placement
       tx?: transaction The final transaction.
+  tx.waiting:
+    help: >-
+      Finds the transaction that waits in this node's mempool under the request id `id` of the sender `address`.
+      `ledger.request` finds one that has run; ask it second, so that none slips between the two calls.
+    params: address id
+    compute: chain
+    result:
+      tx?: hash The id of the transaction, if one waits.
   tx.list:
     help: >-
       Lists the final transactions that name one `address`, `asset` id or certificate `id`, in pages of 50 and at
@@ -641,6 +665,8 @@ methods:
       gas_used: number The gas that it used.
       gas_estimate: number A gas limit with room for small changes of the state and for loading the code again.
       run?: run The result, if code ran.
+      postings?: posting[] The first 256 changes of balances that it would make, without those of its fee.
+      postings_omitted?: number The number of further postings.
       height? time_ms?: number The height of the state on which it ran, and the time that it saw.
   tx.fee:
     help: >-
@@ -741,6 +767,20 @@ methods:
     compute: loop
     result: subscription[]
 
+# What the right `own` allows. Every other method is refused to it.
+own:
+  chain.status chain.epochs chain.params chain.genesis chain.borders tx.fee asset.get: public
+  account.get account.holds balance.get: address
+  ledger.request: sender
+  block.get: check:block trim:block
+  tx.submit: check:submit trim:outcome proofs:never
+  tx.get: trim:transaction
+  tx.list: address trim:history
+  tx.proof: trim:proof
+  tx.simulate: caller check:actions trim:outcome
+  contract.ask: "[caller] check:call trim:answer"
+  contract.simulate: "[caller] check:call trim:outcome"
+
 events:
   final:
     help: A block is final. Its id is `HEIGHT`, and it follows the block's other events.
@@ -805,6 +845,20 @@ events:
       block?: *block
       tx: hash|null The transaction that is the origin.
       include: posting
+  contract:
+    help: >-
+      Contracts have emitted events, in a transaction or a timer whose id this event has. The parameter `contracts` selects
+      among them. A subscriber that gets the transaction or the timer itself finds them there instead.
+    fields:
+      chain: *chain
+      height index: number The block, and the position in it.
+      block: *block
+      time_ms: integer The time of the block.
+      id: hash|null The transaction; null for a timer.
+      events[]:
+        include: run_event
+        name?: string With an interface, the event's name.
+        fields?: value Its fields.
   evicted:
     help: The node has ended the subscription.
     always: true

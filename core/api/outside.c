@@ -133,13 +133,14 @@ vt_status vt_outside_ask_with(const struct vt_outside *outside,
                                             ? outside->limit_ms
                                             : DEFAULT_LIMIT_MS,
                             .stop = outside->stop,
+                            .ca_file = outside->ca_file,
                             .answer = &body};
     vt_status status = find_target(request->url, &to, err);
 
     if (status != VT_OK) {
         return status;
     }
-    if (!is_named(outside->hosts, to.name)) {
+    if (outside->hosts != NULL && !is_named(outside->hosts, to.name)) {
         return vt_err_set(
             err, VT_E_DENIED,
             "%s is not among the allowed hosts; add it to `hosts`", to.name);

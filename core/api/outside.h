@@ -11,9 +11,10 @@
 /* All borrowed. */
 struct vt_outside {
     const char *hosts; /* "a.example, b.example:8443"; a port when it is not the
-                          scheme's own */
+                          scheme's own; NULL allows all */
     const _Atomic int *stop; /* not 0: nobody waits for answers any more */
     uint32_t limit_ms;       /* of one request; 0 for half a minute */
+    const char *ca_file;     /* trusted besides the system's CAs; or NULL */
 };
 
 /* As ask of struct vt_svc_net; ctx is the struct vt_outside. Thread: any. */

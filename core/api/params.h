@@ -41,9 +41,36 @@ enum vt_method_access {
     VT_ACCESS_SUBSCRIBE = VT_RIGHT_SUBSCRIBE,
     VT_ACCESS_ADMINISTER = VT_RIGHT_ADMINISTER,
     /* a caller that may read all chains; others get an empty array */
-    VT_ACCESS_ALL_CHAINS = 16,
+    VT_ACCESS_ALL_CHAINS = 64,
     /* anybody: the method leaves out what the caller may not read */
     VT_ACCESS_PUBLIC = 32
+};
+
+/* Which proofs of the state a method gives. */
+enum vt_own_proofs {
+    VT_OWN_PROOFS_ON_REQUEST, /* with the parameter `proof` */
+    VT_OWN_PROOFS_ALWAYS,
+    VT_OWN_PROOFS_OF_ENTRIES, /* everybody may have those of entries that exist
+                               */
+    VT_OWN_PROOFS_NEVER       /* its `proof` is another kind */
+};
+
+struct vt_own;
+/* Returns NULL, or a static text that says why the call is refused. */
+typedef const char *vt_own_check(const struct vt_own *own,
+                                 struct vt_args *args);
+/* Adds "result" to a response, and may leave it open. Returns 0 to refuse. */
+typedef int vt_own_trim(const struct vt_own *own, const struct vt_json *result,
+                        struct vt_json_maker *m);
+
+/* What the right `own` allows of a method; see README.md. Any may be NULL. */
+struct vt_own_rule {
+    const char *param;  /* it must be the caller's address */
+    const char *member; /* or else this path in the result, unless it is null */
+    int param_is_optional;
+    enum vt_own_proofs proofs;
+    vt_own_check *check;
+    vt_own_trim *trim;
 };
 
 struct vt_call;
@@ -51,6 +78,7 @@ struct vt_method {
     const char *name;
     enum vt_method_access access;
     int reads_state;
+    const struct vt_own_rule *own; /* NULL: that right does not allow it */
     void (*fn)(struct vt_call *call, struct vt_args *args);
     const struct vt_param
         *params; /* in positional order; the last has no name */

@@ -6,7 +6,9 @@
 #include "api/auth.h"
 
 #include "base/bytes.h"
+#include "modules/accounts/accounts.h"
 #include "modules/channels/channels.h"
+#include "net/loop.h"
 
 #include <stdio.h>
 
@@ -61,8 +63,47 @@ static enum standing standing_on(struct vt_api_chain *chain,
 static int is_granted(const struct vt_caller *caller, const char *chain,
                       uint32_t *rights)
 {
-    return caller->has_grant &&
-           vt_grant_rights(&caller->grant, chain, rights, NULL) == VT_OK;
+    uint32_t all = 0;
+    int has_entry = caller->has_grant &&
+                    vt_grant_rights(&caller->grant, chain, &all, NULL) == VT_OK;
+
+    for (uint32_t i = 0; i < caller->group_count; i++) {
+        uint32_t of_group = 0;
+
+        has_entry |=
+            vt_rights_on(caller->groups[i], chain, &of_group, NULL) == VT_OK;
+        all |= of_group;
+    }
+    *rights = all & VT_RIGHTS_ALL;
+    return has_entry;
+}
+
+/* A key that may take the account over needs the right to send that. */
+static int may_act(const struct vt_state *state, const struct vt_sign_in *as)
+{
+    return vt_key_owns(state, &as->signer, &as->account) ||
+           vt_key_may_accept(state, &as->signer, &as->account,
+                             vt_clock_wall_ms());
+}
+
+/* A sign-in ends on a chain with the block that replaces its key. */
+static uint32_t own_right(const struct vt_caller *caller,
+                          struct vt_api_chain *chain)
+{
+    uint32_t rights = 0;
+    struct vt_snap snap;
+
+    if (!caller->is_signed_in || chain == NULL ||
+        vt_rights_on(chain->node->args.config->api_sign_in_rights, chain->name,
+                     &rights, NULL) != VT_OK) {
+        return 0;
+    }
+    vt_api_snap(chain, &snap);
+    if (snap.state == NULL || !may_act(snap.state, &caller->sign_in)) {
+        rights = 0;
+    }
+    vt_api_snap_fini(&snap);
+    return rights & VT_RIGHT_OWN;
 }
 
 uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain)
@@ -89,12 +130,26 @@ uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain)
     if (caller->has_certificate && !caller->has_grant) {
         return VT_RIGHTS_CLIENT;
     }
-    return standing == STANDING_OPEN ? caller->auth->anonymous_rights : 0;
+    return own_right(caller, running) |
+           (standing == STANDING_OPEN ? caller->auth->anonymous_rights : 0);
 }
 
 int vt_caller_reads(const struct vt_caller *caller, const char *chain)
 {
     return (vt_caller_rights(caller, chain) & VT_RIGHT_READ) != 0;
+}
+
+int vt_caller_is_granted(const struct vt_caller *caller, const char *chain)
+{
+    uint32_t unused;
+
+    return is_granted(caller, chain, &unused);
+}
+
+int vt_caller_sees(const struct vt_caller *caller, const char *chain)
+{
+    return (vt_caller_rights(caller, chain) & (VT_RIGHT_READ | VT_RIGHT_OWN)) !=
+           0;
 }
 
 int vt_caller_reads_all(const struct vt_caller *caller)

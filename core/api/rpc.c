@@ -6,6 +6,7 @@
  */
 #include "api/rpc.h"
 
+#include "api/own/own.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
@@ -178,12 +179,16 @@ static void deliver_trouble(struct vt_call *call, vt_status status)
     vt_call_begin(call, &m);
     vt_json_open_object(&m, "error");
     vt_json_put_i64(&m, "code",
-                    status == VT_E_LIMIT ? VT_RPC_BUSY : VT_RPC_INTERNAL);
-    vt_json_put_text(&m, "message",
-                     status == VT_E_LIMIT
-                         ? "the response is too large, or too many large "
-                           "responses are queued; request fewer items"
-                         : "the response cannot be built");
+                    status == VT_E_DENIED  ? VT_RPC_DENIED
+                    : status == VT_E_LIMIT ? VT_RPC_BUSY
+                                           : VT_RPC_INTERNAL);
+    vt_json_put_text(
+        &m, "message",
+        status == VT_E_DENIED  ? "a signed-in account cannot have this result; "
+                                 "that needs the right read"
+        : status == VT_E_LIMIT ? "the response is too large, or too many large "
+                                 "responses are queued; request fewer items"
+                               : "the response cannot be built");
     vt_json_close(&m);
     if (vt_json_end(&m, &json) == VT_OK) {
         (void)deliver(call, json, vt_view_of(NULL, 0));
@@ -198,8 +203,12 @@ static void end_with(struct vt_call *call, struct vt_json_maker *m,
     struct vt_json *json = NULL;
     vt_status status = vt_json_end(m, &json);
 
+    if (status == VT_OK) {
+        status = vt_own_trim_response(call, &json);
+    }
     if (batch->receiver != NULL) {
-        batch->receiver(batch->receiver_ctx, json, result);
+        batch->receiver(batch->receiver_ctx, status == VT_OK ? json : NULL,
+                        result);
     } else if (!is_silent(call)) {
         if (status == VT_OK) {
             status = deliver(call, json, result);

@@ -67,6 +67,12 @@ struct vt_call {
     /* May be NULL. Tells a handler without a hop that the call has ended. */
     void (*on_end)(void *ctx);
     void *ctx;
+    /* Set if the caller has only the right `own`; see own/own.h. */
+    struct {
+        const struct vt_own_rule *rule;
+        char chain[33];
+        int is_named; /* by the rule's parameter */
+    } own;
 };
 
 /* Sends a job as vt_hop_send does. Its tell ends the call, and runs only while

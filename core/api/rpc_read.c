@@ -7,6 +7,7 @@
 #include "api/forked.h"
 #include "api/methods.h"
 #include "api/methods/far.h"
+#include "api/own/own.h"
 #include "api/services/mount.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -108,12 +109,16 @@ static int authorize(struct vt_call *call, struct vt_args *args)
     struct vt_json_maker m;
 
     if (name != NULL) {
+        const uint32_t rights = vt_caller_rights(caller, name);
+
         args->chain = vt_api_chain_find(call->node, name);
-        if (args->chain == NULL || vt_caller_rights(caller, name) == 0) {
+        if (args->chain == NULL || rights == 0) {
             vt_call_fail_no_chain(call, name);
             return 0;
         }
-        return vt_call_require(call, method->access, name);
+        return (rights & (method->access | VT_RIGHT_OWN)) == VT_RIGHT_OWN
+                   ? vt_own_admit(call, args)
+                   : vt_call_require(call, method->access, name);
     }
     if (method->access == VT_ACCESS_PUBLIC) {
         return 1;

@@ -29,6 +29,10 @@ void vt_show_run(struct vt_json_maker *m, const char *key,
 /* The same, into the object that is open. */
 void vt_show_run_members(struct vt_json_maker *m, const struct vt_rules *rules,
                          struct vt_view result);
+struct vt_run_event;
+/* One of those events, into the array that is open. */
+void vt_show_run_event(struct vt_json_maker *m, const struct vt_rules *rules,
+                       const struct vt_run_event *event);
 /* "result" or "error", from the output of a contract with an interface. */
 void vt_show_output(struct vt_json_maker *m, uint32_t outcome,
                     struct vt_view output);

@@ -131,6 +131,31 @@ void vt_show_postings_of(const struct vt_describe *d,
     }
 }
 
+void vt_show_trial_postings(const struct vt_describe *d, struct vt_rd *rd)
+{
+    const uint32_t count = vt_rd_u32(rd);
+    struct vt_view rest = vt_rd_bytes(rd, rd->left);
+    struct vt_posting posting;
+    struct vt_asset asset;
+    uint32_t shown = 0;
+
+    vt_json_open_array(d->json, "postings");
+    while (rest.len > sizeof asset) {
+        memcpy(&asset, rest.ptr, sizeof asset);
+        rest = vt_view_of(rest.ptr + sizeof asset, rest.len - sizeof asset);
+        if (!vt_posting_take(&rest, &posting)) {
+            break;
+        }
+        vt_json_open_object(d->json, NULL);
+        put_posting(d, &posting, &asset, shown++, 1, "");
+        vt_json_close(d->json);
+    }
+    vt_json_close(d->json);
+    if (count > shown) {
+        vt_describe_number(d, "postings_omitted", count - shown);
+    }
+}
+
 static void add_account(const struct vt_describe *d, struct vt_buf *shown,
                         const struct vt_party *party)
 {

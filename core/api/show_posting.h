@@ -28,6 +28,10 @@ void vt_show_accounts_of(const struct vt_describe *d,
                          struct vt_posting_reader *reader,
                          struct vt_posting_origin origin);
 
+/* Adds `postings` and `postings_omitted` from the end of a simulation's answer
+ * (vt_chain_ask). `d` needs the state. */
+void vt_show_trial_postings(const struct vt_describe *d, struct vt_rd *rd);
+
 /* Adds the posting that the reader has read last, with its block and its
  * transaction. `d` needs the state. */
 void vt_show_block_posting(const struct vt_describe *d,

@@ -71,9 +71,11 @@ void vt_show_output(struct vt_json_maker *m, uint32_t outcome,
     vt_json_free(error);
 }
 
-static void put_event(const struct vt_describe *d,
-                      const struct vt_run_event *event)
+void vt_show_run_event(struct vt_json_maker *m, const struct vt_rules *rules,
+                       const struct vt_run_event *event)
 {
+    const struct vt_describe *d =
+        &(struct vt_describe){.json = m, .rules = rules};
     struct vt_json *data =
         event->topic_count == 1 ? parse_value(event->data) : NULL;
     const char *name = vt_json_text_or(vt_json_item(data, 0), "", "");
@@ -119,7 +121,7 @@ void vt_show_run_members(struct vt_json_maker *m, const struct vt_rules *rules,
     vt_run_result_describe(&d, &run);
     vt_json_open_array(m, "events");
     while (vt_run_event_take(&events, &event)) {
-        put_event(&d, &event);
+        vt_show_run_event(m, rules, &event);
     }
     vt_json_close(m);
     vt_json_put_text(m, "text", vt_outcome_text(run.outcome));

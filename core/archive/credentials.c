@@ -6,6 +6,7 @@
 #include "archive/credentials.h"
 
 #include "base/bytes.h"
+#include "base/file_access.h"
 #include "base/status.h"
 #include "base/text.h"
 #include "identity/secret.h"
@@ -102,7 +103,7 @@ static vt_status read_file(const char *path, struct vt_s3_credentials *out,
 
     if (text == NULL || fd < 0 || fstat(fd, &info) != 0) {
         status = vt_err_set(err, VT_E_INVALID, "%s", strerror(errno));
-    } else if ((info.st_mode & S_IRWXO) != 0) {
+    } else if (vt_file_is_exposed(path, &info, VT_FILE_GROUP_SECRET)) {
         status = vt_err_set(err, VT_E_INVALID,
                             "every user can read it; run `chmod o=` on it");
     } else {

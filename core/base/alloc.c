@@ -11,7 +11,6 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 /* 0: off; n: the n-th allocation from now fails. */
 static _Atomic uint64_t fail_countdown;
@@ -93,16 +92,16 @@ void vt_free(void *ptr)
     free(ptr);
 }
 
-void vt_alloc_tune(void)
+void vt_alloc_tune(unsigned cores)
 {
 #ifdef __GLIBC__
-    const long processors = sysconf(_SC_NPROCESSORS_ONLN);
-
-    if (processors > 0 && getenv("MALLOC_ARENA_MAX") == NULL) {
-        (void)mallopt(M_ARENA_MAX, (int)processors);
+    if (getenv("MALLOC_ARENA_MAX") == NULL) {
+        (void)mallopt(M_ARENA_MAX, (int)cores);
     }
     (void)mallopt(M_MMAP_THRESHOLD, 4 << 20);
     (void)mallopt(M_TRIM_THRESHOLD, 8 << 20);
+#else
+    (void)cores;
 #endif
 }
 

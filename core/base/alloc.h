@@ -30,13 +30,13 @@ void vt_free_secret(void *ptr, size_t len);
 /* Sets up the C library's heaps for a node. Call it before any other thread
  * starts.
  *
- * There is one heap for each processor, unless MALLOC_ARENA_MAX says otherwise.
+ * There is one heap for each core, unless MALLOC_ARENA_MAX says otherwise.
  * By default nearly every thread has its own, and the caches, which all threads
  * fill, leave gaps in each of them that grow for hours.
  *
  * Each heap keeps up to 8 MiB of freed memory. A block needs that much for a
  * moment, and the kernel would clear it again each time. */
-void vt_alloc_tune(void);
+void vt_alloc_tune(unsigned cores);
 /* Returns freed memory to the kernel, where the C library would keep it. Other
  * threads may wait for it when they allocate. Thread: any. */
 void vt_alloc_trim(void);

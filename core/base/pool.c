@@ -5,6 +5,7 @@
 #include "base/pool.h"
 
 #include "base/alloc.h"
+#include "base/cgroup.h"
 #include "base/queue.h"
 
 #include <pthread.h>
@@ -108,14 +109,13 @@ static struct vt_pool *make(const char *name, uint32_t threads,
                             uint32_t jobs_max, int is_low)
 {
     struct vt_pool *pool = vt_alloc(sizeof *pool);
-    long cores = sysconf(_SC_NPROCESSORS_ONLN);
     sigset_t before;
 
     if (pool == NULL) {
         return NULL;
     }
     if (threads == 0) {
-        threads = cores < 1 ? 1 : (uint32_t)cores;
+        threads = vt_usable_cores();
     }
     if (threads > THREADS_MAX) {
         threads = THREADS_MAX;

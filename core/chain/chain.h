@@ -329,8 +329,12 @@ vt_status vt_chain_run_result(struct vt_chain *chain, const struct vt_hash *id,
  *
  * If question->kind is not 0, this simulates the caller's transaction of that
  * kind with the payload question->input. `done` then gets the u32 receipt code,
- * the u64 gas used, a u64 estimate for the gas limit, and the run's result if
- * code ran. */
+ * the u64 gas used, a u64 estimate for the gas limit, a u32 length and the
+ * run's result, and the u32 number of postings. The first of those follow, each
+ * after its struct vt_asset. */
+#define VT_TRIAL_POSTINGS_MAX 256u
+#define VT_TRIAL_POSTINGS_BYTES                                                \
+    (VT_TRIAL_POSTINGS_MAX * (sizeof(struct vt_asset) + VT_POSTING_MAX))
 struct vt_contract_question;
 typedef void (*vt_answer_fn)(void *ctx, vt_status status,
                              struct vt_view result);

@@ -5,6 +5,7 @@
 #include "chain/setup.h"
 
 #include "base/alloc.h"
+#include "base/log.h"
 #include "base/status.h"
 #include "chain/genesis.h"
 #include "chain/params.h"
@@ -12,6 +13,8 @@
 
 #include <stdio.h>
 #include <string.h>
+
+#define MIB (UINT64_C(1) << 20)
 
 vt_status vt_setup_options(const struct vt_setup *setup,
                            enum vt_plugin_kind kind, const char *stem,
@@ -160,6 +163,38 @@ static vt_status make_canonical(struct vt_setup *s, const char *path,
                             path);
 }
 
+/* Scales down the sizes that the file leaves at their defaults, by the factor
+ * that would fit all three into the budget. The least is 1 MiB, so that the
+ * mempool still takes the largest transaction. */
+static void fit_memory(struct vt_chain_config *config, uint64_t budget)
+{
+    const struct {
+        const char *section, *key;
+        uint64_t *bytes;
+    } sizes[] = {{"chain", "mempool_bytes", &config->mempool_max_bytes},
+                 {"chain", "state_cache", &config->state_cache_bytes},
+                 {"contracts", "cache", &config->code_cache_bytes}};
+    const uint64_t total_mib = config->mempool_max_bytes / MIB +
+                               config->state_cache_bytes / MIB +
+                               config->code_cache_bytes / MIB;
+
+    if (budget == 0 || budget / MIB >= total_mib) {
+        return;
+    }
+    for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
+        if (vt_sections_row(&config->sections, sizes[i].section,
+                            sizes[i].key) == NULL) {
+            uint64_t mib = *sizes[i].bytes / MIB * (budget / MIB) / total_mib;
+
+            mib = mib > 0 ? mib : 1;
+            *sizes[i].bytes = mib * MIB;
+            vt_log("chain", VT_LOG_INFO,
+                   "%s: [%s] %s is %u MiB, to fit the memory limit",
+                   config->name, sizes[i].section, sizes[i].key, (unsigned)mib);
+        }
+    }
+}
+
 static vt_status load(struct vt_setup *s, const struct vt_setup_args *args,
                       struct vt_err *err)
 {
@@ -171,6 +206,7 @@ static vt_status load(struct vt_setup *s, const struct vt_setup_args *args,
                                         args->config_text.len, &s->config, err);
 
     if (status == VT_OK) {
+        fit_memory(s->config, args->memory_bytes);
         s->parts_args.chain_name = s->config->name;
         status = vt_rules_new(s->config, &s->rules, err);
     }

@@ -21,6 +21,7 @@ struct vt_setup_args {
     /* Governors may have changed [publishers], so the chain checks them once it
      * has read its stored epochs. */
     int defers_pins;
+    uint64_t memory_bytes; /* for its caches and mempool; 0 is no limit */
     uint64_t (*mono_ns)(void *ctx);
     int64_t (*wall_ms)(void *ctx);
 };

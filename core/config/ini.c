@@ -13,6 +13,7 @@
 
 #include <ini.h>
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -135,12 +136,32 @@ vt_status vt_ini_read_text(const char *name, const char *text, size_t len,
     return feed.status;
 }
 
+/* Kubernetes makes FOLDER/NAME a link to FOLDER/..VERSION/NAME, and deletes
+ * that version at each update. So the file is taken to lie in FOLDER. */
+static void leave_version_folder(char *real)
+{
+    const char *version = strstr(real, "/..");
+    const char *name = version == NULL ? NULL : strchr(version + 1, '/');
+    char link[PATH_MAX];
+    char target[PATH_MAX];
+
+    if (name == NULL) {
+        return;
+    }
+    (void)snprintf(link, sizeof link, "%.*s%s", (int)(version - real), real,
+                   name);
+    if (realpath(link, target) != NULL && strcmp(target, real) == 0) {
+        memcpy(real, link, strlen(link) + 1);
+    }
+}
+
 vt_status vt_ini_locate(const char *path, char *real, char *dir,
                         struct vt_err *err)
 {
     if (realpath(path, real) == NULL) {
         return vt_err_set(err, VT_E_IO, "%s: no such file", path);
     }
+    leave_version_folder(real);
     memcpy(dir, real, strlen(real) + 1);
     dir[strrchr(real, '/') - real] = '\0';
     return VT_OK;

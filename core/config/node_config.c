@@ -35,7 +35,7 @@ static const struct vt_setting node_keys[] = {
     KEY(log_level, "log", VT_T_STRING, VT_KF_RELOAD, "info", "1..120",
         "Log level, perhaps per subsystem: info,net=debug.", "0.1"),
     KEY(workers, "workers", VT_T_UINT, 0, "0", "0..64",
-        "Worker threads for signatures; 0 is one per core.", "0.1"),
+        "Worker threads for signatures; 0 is one per usable core.", "0.1"),
     KEY(call_threads, "call_threads", VT_T_UINT, 0, "0", "0..64",
         "Workers that may run the contract calls of one block at once; 1 runs "
         "them in order, and 0 is one per usable core, up to 8.",
@@ -46,6 +46,10 @@ static const struct vt_setting node_keys[] = {
         "Folder, if it exists, of the files from `vtchain chain recover` that "
         "this node consents to follow.",
         "0.2"),
+    KEY(probes, "probes", VT_T_STRING, 0, "", "0..120",
+        "Address, host:port, that answers /health and /ready without TLS or "
+        "credentials from the first moment; empty listens nowhere.",
+        "0.3"),
 };
 
 static const struct vt_setting network_keys[] = {
@@ -135,6 +139,34 @@ static const struct vt_setting api_keys[] = {
         "IP addresses of proxies whose X-Forwarded-For identifies the client "
         "for the rate limit.",
         "0.1"),
+    KEY(api_sign_in, "sign_in", VT_T_STRING, 0, "", "0..1024",
+        "Origins of the sites for which accounts may sign in with their keys; "
+        "empty for none.",
+        "0.3"),
+    KEY(api_sign_in_rights, "sign_in_rights", VT_T_STRING, 0, "", "0..1024",
+        "The chains on which such accounts have the right own, as in main:own.",
+        "0.3"),
+    KEY(api_sign_in_max_ns, "sign_in_max", VT_T_DURATION_NS, 0, "12h",
+        "60s..30d", "Longest lifetime of a sign-in.", "0.3"),
+    KEY(api_own_files, "own_files", VT_T_STRING, 0, "operator", "0..1024",
+        "Roles whose public files every signed-in account may fetch, besides "
+        "those of publishers.",
+        "0.3"),
+    KEY(api_own_proofs, "own_proofs", VT_T_BOOL, 0, "off", NULL,
+        "Give signed-in accounts proofs of their state, from whose hashes "
+        "other balances can be guessed.",
+        "0.3"),
+    KEY(api_oidc_issuer, "oidc_issuer", VT_T_STRING, 0, "", "0..400",
+        "URL of the OpenID Connect provider whose tokens are accepted; empty "
+        "for none.",
+        "0.3"),
+    KEY(api_oidc_audience, "oidc_audience", VT_T_STRING, 0, "", "0..200",
+        "Client id that those tokens must name.", "0.3"),
+    KEY(api_oidc_claim, "oidc_claim", VT_T_STRING, 0, "groups", "1..200",
+        "Claim that lists a user's groups; see `vtchain access group`.", "0.3"),
+    KEY(api_oidc_ca, "oidc_ca", VT_T_PATH, 0, "", NULL,
+        "CA of the provider's certificate, besides those of the system.",
+        "0.3"),
 };
 
 static const struct vt_setting plugin_keys[] = {

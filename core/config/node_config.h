@@ -76,9 +76,10 @@ struct vt_node_config {
     char *key_password_file; /* absolute, "" = the key file is plain */
     char *log_level;         /* "info" */
     uint32_t workers;        /* 0 = one per core */
-    char *recoveries;        /* absolute; it need not exist */
-    uint32_t call_threads;   /* for the contract calls of one block */
-    uint32_t miners;         /* threads per chain with proof of work */
+    char *probes;
+    char *recoveries;      /* absolute; it need not exist */
+    uint32_t call_threads; /* for the contract calls of one block */
+    uint32_t miners;       /* threads per chain with proof of work */
     /* [network] */
     char *listen; /* host:port, "" = none */
     char *cert_file, *key_tls_file, *ca_file;
@@ -102,6 +103,10 @@ struct vt_node_config {
     uint32_t api_rate;         /* calls per second and client, 0 = unlimited */
     char *api_grants_dir;
     char *api_anonymous, *api_hosts, *api_origins, *api_proxies; /* lists */
+    char *api_sign_in, *api_sign_in_rights, *api_own_files;      /* lists */
+    uint64_t api_sign_in_max_ns;
+    uint32_t api_own_proofs;
+    char *api_oidc_issuer, *api_oidc_audience, *api_oidc_claim, *api_oidc_ca;
     /* [plugins] */
     char *plugin_path;         /* extra folder, "" = none */
     uint32_t plugin_signature; /* 0 off, 1 warn, 2 enforce */

@@ -10,9 +10,9 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/file_access.h"
 #include "base/status.h"
 #include "base/text.h"
-#include "identity/credential.h"
 #include "identity/keyfile_form.h"
 
 #include <errno.h>
@@ -175,16 +175,13 @@ static vt_status read_lines(struct vt_keyfile *file, struct vt_key_seal *seal,
 static vt_status check_access(const char *path, const struct stat *st,
                               struct vt_err *err)
 {
-    if (vt_is_credential(path, st)) {
-        return VT_OK;
-    }
-    if ((st->st_mode & 077) != 0) {
+    if (vt_file_is_exposed(path, st, VT_FILE_SECRET)) {
         return vt_err_set(err, VT_E_DENIED,
                           "%s: others may use this key (mode %04o): chmod 600 "
                           "%s",
                           path, (unsigned)(st->st_mode & 07777), path);
     }
-    if (geteuid() != 0 && st->st_uid != geteuid()) {
+    if (geteuid() != 0 && st->st_uid != 0 && st->st_uid != geteuid()) {
         return vt_err_set(err, VT_E_DENIED,
                           "%s: belongs to user %lu, not to you: copy it with "
                           "`vtchain key import`",

@@ -5,9 +5,9 @@
 #include "identity/password.h"
 
 #include "base/bytes.h"
+#include "base/file_access.h"
 #include "base/log.h"
 #include "base/text.h"
-#include "identity/credential.h"
 #include "identity/pem_file.h"
 
 #include <errno.h>
@@ -215,8 +215,7 @@ static vt_status from_file(const struct vt_password_args *args,
         return vt_err_set(err, VT_E_IO, "password file %s: %s", path,
                           strerror(why));
     }
-    if (S_ISREG(st.st_mode) && (st.st_mode & 077) != 0 &&
-        !vt_is_credential(path, &st)) {
+    if (S_ISREG(st.st_mode) && vt_file_is_exposed(path, &st, VT_FILE_SECRET)) {
         (void)close(fd);
         return vt_err_set(err, VT_E_DENIED,
                           "%s: others may read this password (mode %04o): "

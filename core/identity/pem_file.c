@@ -8,9 +8,9 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/file.h"
+#include "base/file_access.h"
 #include "base/status.h"
 #include "base/text.h"
-#include "identity/credential.h"
 
 #include <openssl/err.h>
 #include <openssl/pem.h>
@@ -32,7 +32,7 @@ static vt_status failed(struct vt_err *err, const char *path)
 }
 
 /* The whole file into buf. */
-static vt_status read_file(const char *path, mode_t forbidden, uint8_t *buf,
+static vt_status read_file(const char *path, int is_secret, uint8_t *buf,
                            size_t *out_len, struct vt_err *err)
 {
     int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -43,8 +43,8 @@ static vt_status read_file(const char *path, mode_t forbidden, uint8_t *buf,
     if (fd < 0) {
         return failed(err, path);
     }
-    if (fstat(fd, &st) == 0 && (st.st_mode & forbidden) != 0 &&
-        !vt_is_credential(path, &st)) {
+    if (fstat(fd, &st) == 0 && is_secret &&
+        vt_file_is_exposed(path, &st, VT_FILE_SECRET)) {
         (void)close(fd);
         return vt_err_set(err, VT_E_DENIED,
                           "%.120s: a key that others may read (mode %04o) is "
@@ -198,7 +198,7 @@ static vt_status parse_key(const char *path, struct vt_view bytes,
                             path);
 }
 
-static vt_status read_key(const char *path, mode_t forbidden,
+static vt_status read_key(const char *path, int is_secret,
                           struct vt_view password, EVP_PKEY **out,
                           struct vt_err *err)
 {
@@ -209,7 +209,7 @@ static vt_status read_key(const char *path, mode_t forbidden,
     if (bytes == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory to read %.120s", path);
     }
-    status = read_file(path, forbidden, bytes, &len, err);
+    status = read_file(path, is_secret, bytes, &len, err);
     if (status == VT_OK) {
         status = parse_key(path, vt_view_of(bytes, len), password, out, err);
     }
@@ -220,7 +220,7 @@ static vt_status read_key(const char *path, mode_t forbidden,
 vt_status vt_pem_read_key(const char *path, struct vt_view password,
                           EVP_PKEY **out, struct vt_err *err)
 {
-    return read_key(path, S_IRWXG | S_IRWXO, password, out, err);
+    return read_key(path, 1, password, out, err);
 }
 
 vt_status vt_pem_read_shared_key(const char *path, struct vt_view password,

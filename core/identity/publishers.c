@@ -6,6 +6,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/file_access.h"
 #include "base/hash.h"
 #include "base/log.h"
 #include "base/status.h"
@@ -84,7 +85,7 @@ static int ends_with(const char *name, const char *suffix)
 static vt_status check_owner(const char *path, const struct stat *st,
                              struct vt_err *err)
 {
-    if ((st->st_mode & (S_IWGRP | S_IWOTH)) != 0) {
+    if (vt_file_is_exposed(path, st, VT_FILE_CODE)) {
         return vt_err_set(err, VT_E_DENIED,
                           "%.120s: others may write to it (%04o), so it says "
                           "nothing about publishers: chmod go-w",

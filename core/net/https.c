@@ -5,6 +5,7 @@
 #include "net/https.h"
 
 #include "base/alloc.h"
+#include "base/file_access.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "identity/password.h"
@@ -14,24 +15,20 @@
 #include "net/tls.h"
 #include "plugin/host.h"
 
-#include <event2/buffer.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 
 #include <errno.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
 
-#define RECORD_BYTES 16384
 #define CLIENT_CHAIN_BYTES_MAX 32768
-#define WATCHED_MAX 3U
 
 /* Files that are loaded together. */
 struct file_set {
     const char *what;
-    const char *paths[WATCHED_MAX];
+    const char *paths[VT_HTTPS_FILES_MAX];
     vt_status (*load)(struct vt_https *https, struct vt_err *err);
-    struct vt_hash loaded, reported; /* versions of the files */
+    struct vt_https_version loaded, reported;
 };
 
 struct vt_https {
@@ -44,10 +41,9 @@ struct vt_https {
     int64_t expires_ms;  /* of the certificate; 0 once the expiry is logged */
 };
 
-struct vt_https_session {
+struct judged_session {
+    struct vt_https_session tls; /* first, so that the pointers convert */
     struct vt_https *https;
-    SSL *ssl;
-    struct evbuffer *plain;
     uint64_t generation; /* of client and refusal */
     struct vt_cert_info client;
     int is_valid;
@@ -66,23 +62,10 @@ static int defer_verification(X509_STORE_CTX *store, void *unused)
 
 static SSL_CTX *new_context(int asks_for_certificate)
 {
-    SSL_CTX *context = SSL_CTX_new(TLS_server_method());
+    SSL_CTX *context = vt_https_context_new();
 
-    if (context == NULL ||
-        SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION) != 1 ||
-        SSL_CTX_set_cipher_list(context, "ECDHE+AESGCM:ECDHE+CHACHA20") != 1 ||
-        SSL_CTX_set_num_tickets(context, 0) != 1) {
-        SSL_CTX_free(context);
-        return NULL;
-    }
-    /* A resumed session would lack the client's intermediate certificates. */
-    (void)SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
-    (void)SSL_CTX_set_options(context,
-                              SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);
-    (void)SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS);
-    (void)SSL_CTX_set_max_cert_list(context, CLIENT_CHAIN_BYTES_MAX);
-    SSL_CTX_set_security_level(context, 2);
-    if (asks_for_certificate) {
+    if (context != NULL && asks_for_certificate) {
+        (void)SSL_CTX_set_max_cert_list(context, CLIENT_CHAIN_BYTES_MAX);
         SSL_CTX_set_verify(context, SSL_VERIFY_PEER, NULL);
         SSL_CTX_set_cert_verify_callback(context, defer_verification, NULL);
     }
@@ -135,8 +118,8 @@ static vt_status load_key(SSL_CTX *context, const struct vt_node_config *config,
     struct stat file;
     vt_status status = VT_OK;
 
-    /* A group may read it, as Debian's ssl-cert does. */
-    if (stat(path, &file) == 0 && (file.st_mode & S_IRWXO) != 0) {
+    if (stat(path, &file) == 0 &&
+        vt_file_is_exposed(path, &file, VT_FILE_GROUP_SECRET)) {
         return vt_err_set(err, VT_E_DENIED,
                           "[api] certificate_key: %.140s is open to all users; "
                           "run chmod o= on it",
@@ -191,39 +174,19 @@ static vt_status load_authorities(struct vt_https *https, struct vt_err *err)
     return vt_trust_load_node(https->trust, https->config, err);
 }
 
-static struct vt_hash version_of(const struct file_set *set)
-{
-    struct {
-        int64_t inode, size, seconds, nanoseconds;
-    } marks[WATCHED_MAX] = {{0}};
-    struct vt_hash version;
-    struct stat file;
-
-    for (size_t i = 0; i < WATCHED_MAX && set->paths[i] != NULL; i++) {
-        if (stat(set->paths[i], &file) == 0) {
-            marks[i].inode = (int64_t)file.st_ino;
-            marks[i].size = file.st_size;
-            marks[i].seconds = file.st_ctim.tv_sec;
-            marks[i].nanoseconds = file.st_ctim.tv_nsec;
-        }
-    }
-    vt_hash_plain(marks, sizeof marks, &version);
-    return version;
-}
-
 /* A failed load is retried, because its cause may lie outside the files. */
 static void reload_if_changed(struct vt_https *https, struct file_set *set)
 {
-    const struct vt_hash version = version_of(set);
+    const struct vt_https_version version = vt_https_version_of(set->paths);
     struct vt_err err = VT_ERR_INIT;
 
-    if (vt_hash_eq(&version, &set->loaded)) {
+    if (vt_https_version_eq(&version, &set->loaded)) {
         return;
     }
     if (set->load(https, &err) == VT_OK) {
         set->loaded = version;
         vt_log("api", VT_LOG_INFO, "reloaded the %s", set->what);
-    } else if (!vt_hash_eq(&version, &set->reported)) {
+    } else if (!vt_https_version_eq(&version, &set->reported)) {
         set->reported = version;
         vt_log("api", VT_LOG_ERROR, "keeping the previous %s: %s", set->what,
                err.text);
@@ -266,8 +229,8 @@ vt_status vt_https_new(const struct vt_node_config *config,
         (struct file_set){.what = "CA and CRL for API clients",
                           .paths = {config->ca_file, config->crl_file},
                           .load = load_authorities};
-    https->identity.loaded = version_of(&https->identity);
-    https->authorities.loaded = version_of(&https->authorities);
+    https->identity.loaded = vt_https_version_of(https->identity.paths);
+    https->authorities.loaded = vt_https_version_of(https->authorities.paths);
     if (config->api_client_certs != VT_CLIENT_CERTS_OFF) {
         https->trust = vt_trust_new();
         status = https->trust == NULL
@@ -332,119 +295,29 @@ vt_status vt_https_revoke(struct vt_https *https, const struct vt_hash *id)
 
 /* ---- sessions ------------------------------------------------------------ */
 
-void vt_https_session_free(struct vt_https_session *session)
-{
-    if (session == NULL) {
-        return;
-    }
-    if (session->plain != NULL) {
-        evbuffer_free(session->plain);
-    }
-    SSL_free(session->ssl);
-    vt_free(session);
-}
-
 struct vt_https_session *vt_https_accept(struct vt_https *https)
 {
-    struct vt_https_session *session = vt_alloc(sizeof *session);
+    struct judged_session *session = vt_alloc(sizeof *session);
 
     if (session == NULL) {
         return NULL;
     }
     session->https = https;
-    session->plain = evbuffer_new();
-    session->ssl = SSL_new(https->context);
-    if (session->plain != NULL && session->ssl != NULL) {
-        SSL_set_bio(session->ssl, BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
-        SSL_set_accept_state(session->ssl);
-        if (SSL_get_rbio(session->ssl) != NULL &&
-            SSL_get_wbio(session->ssl) != NULL) {
-            return session;
-        }
-    }
-    vt_https_session_free(session);
-    return NULL;
-}
-
-static int move_records(SSL *ssl, struct evbuffer *wire)
-{
-    char bytes[RECORD_BYTES];
-    int len;
-
-    while ((len = BIO_read(SSL_get_wbio(ssl), bytes, sizeof bytes)) > 0) {
-        if (evbuffer_add(wire, bytes, (size_t)len) != 0) {
-            return 0;
-        }
-    }
-    return 1;
-}
-
-struct evbuffer *vt_https_decrypt(struct vt_https_session *session,
-                                  struct evbuffer *received,
-                                  struct evbuffer *wire)
-{
-    char bytes[RECORD_BYTES];
-    int len;
-    int is_open;
-
-    ERR_clear_error();
-    while ((len = evbuffer_remove(received, bytes, sizeof bytes)) > 0) {
-        if (BIO_write(SSL_get_rbio(session->ssl), bytes, len) != len) {
-            return NULL;
-        }
-    }
-    while ((len = SSL_read(session->ssl, bytes, sizeof bytes)) > 0) {
-        if (evbuffer_add(session->plain, bytes, (size_t)len) != 0) {
-            return NULL;
-        }
-    }
-    is_open = SSL_get_error(session->ssl, len) == SSL_ERROR_WANT_READ;
-    ERR_clear_error();
-    return move_records(session->ssl, wire) && is_open ? session->plain : NULL;
-}
-
-vt_status vt_https_encrypt(struct vt_https_session *session,
-                           struct vt_view plain, struct evbuffer *wire)
-{
-    /* One record at a time, because a memory BIO never shrinks. */
-    for (size_t done = 0; done < plain.len; done += RECORD_BYTES) {
-        const size_t left = plain.len - done;
-        const int len = left < RECORD_BYTES ? (int)left : RECORD_BYTES;
-
-        if (SSL_write(session->ssl, plain.ptr + done, len) != len ||
-            !move_records(session->ssl, wire)) {
-            ERR_clear_error();
-            return VT_E_IO;
-        }
-    }
-    return VT_OK;
-}
-
-void vt_https_shutdown(struct vt_https_session *session, int fd)
-{
-    char alert[128];
-    int len;
-
-    (void)SSL_shutdown(session->ssl);
-    ERR_clear_error();
-    len = BIO_read(SSL_get_wbio(session->ssl), alert, sizeof alert);
-    if (len > 0) {
-        (void)send(fd, alert, (size_t)len, MSG_NOSIGNAL);
-    }
+    return vt_https_session_start(&session->tls, https->context);
 }
 
 /* ---- client certificates ------------------------------------------------- */
 
 static int on_chain_step(int is_good, X509_STORE_CTX *store)
 {
-    struct vt_https_session *session = X509_STORE_CTX_get_app_data(store);
+    struct judged_session *session = X509_STORE_CTX_get_app_data(store);
 
     return vt_trust_step(session->https->trust, is_good, store,
                          vt_clock_wall_ms(), session->refusal,
                          sizeof session->refusal);
 }
 
-static int verify_client(struct vt_https_session *session, X509 *certificate)
+static int verify_client(struct judged_session *session, X509 *certificate)
 {
     X509_STORE_CTX *store = X509_STORE_CTX_new();
     int is_valid = 0;
@@ -452,7 +325,7 @@ static int verify_client(struct vt_https_session *session, X509 *certificate)
     if (store != NULL &&
         X509_STORE_CTX_init(store, vt_trust_store(session->https->trust),
                             certificate,
-                            SSL_get_peer_cert_chain(session->ssl)) == 1 &&
+                            SSL_get_peer_cert_chain(session->tls.ssl)) == 1 &&
         X509_STORE_CTX_set_default(store, "ssl_client") == 1 &&
         X509_STORE_CTX_set_app_data(store, session) == 1) {
         X509_VERIFY_PARAM_set_auth_level(X509_STORE_CTX_get0_param(store), 2);
@@ -464,10 +337,11 @@ static int verify_client(struct vt_https_session *session, X509 *certificate)
     return is_valid;
 }
 
-vt_status vt_https_client(struct vt_https_session *session,
+vt_status vt_https_client(struct vt_https_session *tls,
                           struct vt_cert_info *out, struct vt_err *err)
 {
-    X509 *certificate = SSL_get0_peer_certificate(session->ssl);
+    struct judged_session *session = (struct judged_session *)tls;
+    X509 *certificate = SSL_get0_peer_certificate(tls->ssl);
 
     if (certificate == NULL) {
         return VT_E_NOTFOUND;

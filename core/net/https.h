@@ -9,13 +9,12 @@
 #ifndef VT_NET_HTTPS_H
 #define VT_NET_HTTPS_H
 
+#include "../../plugins/common/http/tls_session.h"
 #include "base/hash.h"
 #include "config/node_config.h"
 #include "identity/certs.h"
 
-struct evbuffer;
 struct vt_https;
-struct vt_https_session;
 
 /* Loads [api] certificate and, for client certificates, [network] ca and crl.
  * Borrows config. Returns VT_OK, or an error that names the file. */
@@ -36,23 +35,9 @@ vt_status vt_https_revoke(struct vt_https *https, const struct vt_hash *id);
 
 /* Returns NULL if out of memory. */
 struct vt_https_session *vt_https_accept(struct vt_https *https);
-/* Accepts NULL. */
-void vt_https_session_free(struct vt_https_session *session);
-/* Consumes received, and appends handshake records and alerts to wire. Returns
- * the session's buffer of plaintext, which the caller drains, or NULL if the
- * connection must be closed. */
-struct evbuffer *vt_https_decrypt(struct vt_https_session *session,
-                                  struct evbuffer *received,
-                                  struct evbuffer *wire);
-/* Appends records to wire. Returns VT_OK, or VT_E_IO, also before the end of
- * the handshake. */
-vt_status vt_https_encrypt(struct vt_https_session *session,
-                           struct vt_view plain, struct evbuffer *wire);
-/* Sends close_notify if the socket, to which all else was written, takes it. */
-void vt_https_shutdown(struct vt_https_session *session, int fd);
 /* Returns VT_OK and the client's certificate if it is valid now; VT_E_NOTFOUND
  * if the client sent none; VT_E_DENIED with the reason. */
-vt_status vt_https_client(struct vt_https_session *session,
+vt_status vt_https_client(struct vt_https_session *tls,
                           struct vt_cert_info *out, struct vt_err *err);
 
 #endif

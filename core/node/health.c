@@ -5,7 +5,11 @@
  */
 #include "node/health.h"
 
+#include "api/chains.h"
+#include "api/module_service.h"
+#include "api/probes.h"
 #include "base/alloc.h"
+#include "base/cgroup.h"
 #include "base/log.h"
 #include "base/pool.h"
 #include "base/status.h"
@@ -25,6 +29,8 @@
 #define INTERVAL_MS 1000u
 #define TRIM_EVERY 15u /* intervals */
 #define CLOCK_STEP_MS 1000
+/* A loop that misses its ticks for this long fails the liveness probe. */
+#define STALL_NS UINT64_C(120000000000)
 /* Held back so that status and metrics can be served when the rest is gone. */
 #define RESERVE 4u
 #define SPARE_MIN 12u
@@ -33,6 +39,8 @@ struct vt_health {
     const struct vt_node_config *config;
     struct vt_units *units;
     struct vt_external_key *signer; /* may be NULL */
+    struct vt_probes *probes;       /* may be NULL */
+    struct vt_api *api;
     struct vt_pool *disk_thread;
     _Atomic int is_checking_disk;
     _Atomic int needs_review; /* a shortage has ended */
@@ -182,6 +190,41 @@ void vt_health_watch_signer(struct vt_health *health,
     health->signer = signer;
 }
 
+/* ---- the probes ---------------------------------------------------------- */
+
+vt_status vt_health_open_probes(const struct vt_node_config *config,
+                                int check_only, struct vt_probes **out,
+                                struct vt_err *err)
+{
+    if (config->probes[0] == '\0') {
+        return VT_OK;
+    }
+    if (config->api_listen[0] == '\0') {
+        return vt_err_set(err, VT_E_INVALID,
+                          "[node] probes reports whether the API is ready: set "
+                          "[api] listen too, for example to 127.0.0.1:7201");
+    }
+    return check_only ? vt_probes_check(config->probes, err)
+                      : vt_probes_new(config->probes, out, err);
+}
+
+void vt_health_report_to(struct vt_health *health, struct vt_probes *probes,
+                         struct vt_api *api)
+{
+    health->probes = probes;
+    health->api = api;
+}
+
+static void report_to_probes(struct vt_health *m)
+{
+    char trouble[400];
+
+    vt_api_trouble(vt_api_node_of(m->api), trouble);
+    vt_probes_report(m->probes,
+                     trouble[0] == '\0' ? VT_PROBE_READY : VT_PROBE_NOT_READY,
+                     vt_clock_mono_ns() + STALL_NS);
+}
+
 /* ---- life cycle ---------------------------------------------------------- */
 
 static void on_tick(void *arg)
@@ -191,6 +234,9 @@ static void on_tick(void *arg)
     check_descriptors(m);
     check_clock_step(m);
     check_api_address(m->config->api_listen);
+    if (m->probes != NULL) {
+        report_to_probes(m);
+    }
     if (m->signer != NULL) {
         check_signer(m->signer, m->units);
     }
@@ -221,6 +267,12 @@ vt_status vt_health_new(const struct vt_node_config *config,
     m->metric_steps =
         vt_metric_counter("clock_steps_total", NULL,
                           "Jumps of the system clock by a second or more.");
+    vt_metric_set(vt_metric_gauge("usable_cores", NULL,
+                                  "Processors that the node may use."),
+                  vt_usable_cores());
+    vt_metric_set(vt_metric_gauge("memory_limit_bytes", NULL,
+                                  "Memory limit of its cgroup; 0 is none."),
+                  (int64_t)vt_memory_limit());
     vt_problems_init();
     fill_reserve(m);
     return VT_OK;

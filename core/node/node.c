@@ -7,7 +7,9 @@
 #include "node/node.h"
 
 #include "api/api.h"
+#include "api/probes.h"
 #include "base/alloc.h"
+#include "base/cgroup.h"
 #include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
@@ -69,6 +71,7 @@ struct node {
     struct vt_light *lights[VT_CHAINS_MAX]; /* instead, in an ordinary node */
     size_t light_count;
     struct vt_health *health;
+    struct vt_probes *probes;
     struct vt_reload reload;
     struct vt_scratch scratch; /* a check runs on a copy of the data */
     char real_data_dir[PATH_LEN];
@@ -456,6 +459,10 @@ static vt_status make_units(struct node *n, struct vt_err *err)
     }
     args.unit.keeps_postings =
         (roles & VT_ROLE_DATA) != 0 || vt_node_has_service(n->config);
+    /* Half is left for blocks, stores, clients and subchains. */
+    args.unit.memory_bytes =
+        vt_memory_limit() / 2 /
+        (n->config->chain_count > 0 ? n->config->chain_count : 1);
     args.unit.services = &n->services;
     args.unit.may_wait = !n->run.check_only;
     args.unit.is_dry_run = n->run.check_only;
@@ -537,6 +544,10 @@ static vt_status make(struct node *n, struct vt_err *err)
     vt_status status = load_config(n, err);
 
     if (status == VT_OK) {
+        status = vt_health_open_probes(n->config, n->run.check_only, &n->probes,
+                                       err);
+    }
+    if (status == VT_OK) {
         status = n->run.check_only
                      ? use_copy_of_data(n, err)
                      : vt_node_lock(n->config->data_dir, &n->lock_fd, err);
@@ -595,6 +606,8 @@ static void on_signal(void *arg)
 
     vt_log("node", VT_LOG_INFO, "stopping");
     vt_notify("STOPPING=1");
+    vt_health_report_to(n->health, NULL, NULL);
+    vt_probes_report(n->probes, VT_PROBE_STOPPING, 0);
     if (n->api != NULL) {
         vt_api_stop(n->api);
     }
@@ -638,6 +651,7 @@ static vt_status start(struct node *n, struct vt_err *err)
         status = vt_module_services[i]->start(n->modules[i], n->api, err);
     }
     if (status == VT_OK) {
+        vt_health_report_to(n->health, n->probes, n->api);
         status = vt_health_start(n->health, n->loop,
                                  is_ordinary(n) ? NULL : &n->units, err);
     }
@@ -690,9 +704,15 @@ static void unmake(struct node *n)
     if (n->lock_fd >= 0) {
         (void)close(n->lock_fd);
     }
+    vt_probes_free(n->probes);
     vt_reload_fini(&n->reload);
     vt_scratch_free(&n->scratch);
     vt_node_config_free(n->config);
+}
+
+static void end_at_once(int number)
+{
+    _exit(128 + number);
 }
 
 vt_status vt_node_main(const struct vt_node_run *run, struct vt_err *err)
@@ -702,11 +722,17 @@ vt_status vt_node_main(const struct vt_node_run *run, struct vt_err *err)
 
     vt_log_set_clock(vt_clock_wall_ms);
     vt_crash_watch();
-    vt_alloc_tune();
+    vt_alloc_tune(vt_usable_cores());
     /* A write beyond the limit on file sizes must fail like any other. */
     (void)signal(SIGXFSZ, SIG_IGN);
     if (!run->check_only) {
         (void)signal(SIGHUP, SIG_IGN); /* until the loop takes it */
+    }
+    /* The first process of a container gets only the signals that it handles.
+     */
+    if (getpid() == 1) {
+        (void)signal(SIGTERM, end_at_once);
+        (void)signal(SIGINT, end_at_once);
     }
     status = make(&n, err);
     if (status == VT_OK && run->check_only) {

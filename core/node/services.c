@@ -261,6 +261,11 @@ static vt_status make_one(struct vt_services *services,
         return vt_err_wrap(err, "%s", entry->where);
     }
     status = vt_service_configure(run, entry, args->config, err);
+    if (status == VT_OK && run->module->service->check != NULL &&
+        run->module->service->check(&run->rows.cfg, err) != VT_OK) {
+        (void)vt_err_wrap(err, "%s: [service.%s]", entry->where, entry->name);
+        status = VT_E_INVALID;
+    }
     if (status != VT_OK || is_group(run)) {
         return status;
     }

@@ -7,6 +7,7 @@
 #include "archive/history.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/cgroup.h"
 #include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
@@ -28,7 +29,6 @@
 #include "node/vote_file.h"
 
 #include <errno.h>
-#include <sched.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
@@ -59,7 +59,7 @@ struct vt_unit {
     struct vt_disk_share disk;
     struct vt_fork_watch forks;
     int is_started;
-    uint64_t started_at;      /* the executed height then */
+    uint64_t started_at; /* the executed height then */
     _Atomic int is_halted;
     _Atomic int wants_reopen; /* halted or closed for a cause that may pass */
     uint64_t reopened_ns, pause_ns;
@@ -250,14 +250,13 @@ static void on_event(void *ctx, const struct vt_chain_event *event)
 static uint32_t call_threads(const struct vt_node_config *node)
 {
     uint32_t threads;
-    cpu_set_t usable;
 
     if (node == NULL) {
         return 1;
     }
     threads = node->call_threads;
-    if (threads == 0 && sched_getaffinity(0, sizeof usable, &usable) == 0) {
-        threads = (uint32_t)CPU_COUNT(&usable);
+    if (threads == 0) {
+        threads = vt_usable_cores();
         threads = threads < CALL_THREADS_AUTO ? threads : CALL_THREADS_AUTO;
     }
     return node->workers > 0 && node->workers < threads ? node->workers
@@ -444,6 +443,7 @@ static vt_status load_setup(struct vt_unit *unit, struct vt_err *err)
                                  .config_path = unit->args.config_path,
                                  .host_name = unit->args.host_name,
                                  .registry = unit->args.registry,
+                                 .memory_bytes = unit->args.memory_bytes,
                                  .defers_pins = vt_pins_have_changed(unit->dir),
                                  .mono_ns = vt_clock_host_mono_ns,
                                  .wall_ms = vt_clock_host_wall_ms};

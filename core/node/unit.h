@@ -35,6 +35,7 @@ struct vt_unit_args {
     struct vt_registry *registry;
     const struct vt_node_key *key;   /* NULL: the node observes */
     struct vt_pool *pool, *low_pool; /* the second for a subchain */
+    uint64_t memory_bytes;           /* see struct vt_setup_args */
     uint32_t miners;
     int may_wait;       /* without disk space or descriptors, begin closed */
     int is_dry_run;     /* data_dir is a copy, and nothing else may change */

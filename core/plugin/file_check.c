@@ -7,6 +7,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/file_access.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "plugin/loader.h"
@@ -48,7 +49,7 @@ static vt_status check_mode(const struct vt_registry_policy *policy,
 {
     int sticky = S_ISDIR(st->st_mode) && (st->st_mode & S_ISVTX) != 0;
 
-    if ((st->st_mode & (S_IWGRP | S_IWOTH)) != 0 && !sticky) {
+    if (!sticky && vt_file_is_exposed(path, st, VT_FILE_CODE)) {
         return vt_refuse(err, VT_E_DENIED, path, "mode",
                          "others may write to it (%04o): chmod go-w",
                          (unsigned)(st->st_mode & 07777));
@@ -179,17 +180,15 @@ static int same_bytes(const char *path, const uint8_t *bytes, size_t len)
  */
 static vt_status own_dir(const char *dir, struct vt_err *err)
 {
-    struct stat st;
+    const int error = vt_dir_claim(dir);
 
-    if (mkdir(dir, 0700) != 0 && errno != EEXIST) {
-        return vt_refuse(err, VT_E_IO, dir, "copy", "%s", strerror(errno));
+    if (error == EPERM) {
+        return vt_refuse(err, VT_E_DENIED, dir, "copy",
+                         "not a folder of this user alone: delete it");
     }
-    return lstat(dir, &st) == 0 && S_ISDIR(st.st_mode) &&
-                   st.st_uid == geteuid() &&
-                   (st.st_mode & (S_IWGRP | S_IWOTH)) == 0
+    return error == 0
                ? VT_OK
-               : vt_refuse(err, VT_E_DENIED, dir, "copy",
-                           "not a folder of this user alone: delete it");
+               : vt_refuse(err, VT_E_IO, dir, "copy", "%s", strerror(error));
 }
 
 static vt_status make_copy(const char *cache_dir, const char *stem,

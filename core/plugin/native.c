@@ -10,6 +10,7 @@
 
 #include "base/alloc.h"
 #include "base/file.h"
+#include "base/file_access.h"
 #include "base/status.h"
 #include "plugin/loader.h"
 #include "plugin/validate.h"
@@ -48,6 +49,11 @@ static vt_status native_folder(const struct vt_host *host, const char **out,
     status = vt_dir_make(parent, err);
     if (status == VT_OK) {
         status = vt_dir_make(folder, err);
+    }
+    /* The plugin cannot tell a volume from a shared folder. It reports a folder
+     * that remains open to others. */
+    if (status == VT_OK) {
+        (void)vt_dir_claim(folder);
     }
     *out = status == VT_OK ? folder : NULL;
     return status;

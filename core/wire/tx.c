@@ -10,6 +10,7 @@
 #include "base/hash_batch.h"
 #include "base/status.h"
 #include "wire/listed.h"
+#include "wire/request_queue.h"
 
 #include <string.h>
 
@@ -91,15 +92,16 @@ void vt_tx_intent(const struct vt_tx *tx, struct vt_hash *out)
     vt_hash_tagged("VTC/intent/1", parts, 2, out);
 }
 
-static void derive_queue(struct vt_tx *tx)
+void vt_request_queue(const struct vt_address *sender, const struct vt_hash *id,
+                      struct vt_address *out)
 {
-    const struct vt_view parts[] = {{tx->sender.b, VT_ADDRESS_LEN},
-                                    {tx->request_id.b, VT_HASH_LEN}};
+    const struct vt_view parts[] = {{sender->b, VT_ADDRESS_LEN},
+                                    {id->b, VT_HASH_LEN}};
     struct vt_hash hash;
 
     vt_hash_tagged("VTC/requestqueue/1", parts, 2, &hash);
-    tx->request_queue.b[0] = QUEUE_SCHEME;
-    memcpy(tx->request_queue.b + 1, hash.b, VT_ADDRESS_LEN - 1);
+    out->b[0] = QUEUE_SCHEME;
+    memcpy(out->b + 1, hash.b, VT_ADDRESS_LEN - 1);
 }
 
 static void read_guard(struct vt_rd *rd, struct vt_tx *tx)
@@ -208,7 +210,7 @@ vt_status vt_tx_parse(struct vt_view bytes, struct vt_tx *out,
                           "key; use form 0");
     }
     if (vt_tx_has_request_id(out)) {
-        derive_queue(out);
+        vt_request_queue(&out->sender, &out->request_id, &out->request_queue);
     }
     return VT_OK;
 }

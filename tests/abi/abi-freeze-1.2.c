@@ -632,7 +632,8 @@ MEMBER(vt_service, flags, 4, 4, 4, 4, 4, 4, uint32_t);
 MEMBER(vt_service, create, 8, 8, 8, 4, 8, 4, vt_status (*)(const struct vt_host *host, const struct vt_cfg *cfg, const struct vt_sv_feed *feed, struct vt_sv **out, struct vt_err *err));
 MEMBER(vt_service, destroy, 16, 8, 12, 4, 12, 4, void (*)(struct vt_sv *sv));
 MEMBER(vt_service, put, 24, 8, 16, 4, 16, 4, vt_status (*)(struct vt_sv *sv, const struct vt_sv_event *event));
-STRUCT(vt_service, put, 32, 32, 20, 20, 20, 20);
+MEMBER(vt_service, check, 32, 8, 20, 4, 20, 4, vt_status (*)(const struct vt_cfg *cfg, struct vt_err *err));
+STRUCT(vt_service, check, 40, 40, 24, 24, 24, 24);
 
 MEMBER(vt_net_request, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_net_request, answer_max, 4, 4, 4, 4, 4, 4, uint32_t);

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * interface.c - the fuzz target for contract interfaces and their values. The
- * first line of the input is an interface, and the rest is JSON.
+ * first line of the input is an interface, and the rest is JSON or a
+ * wording.ini.
  */
 #include "base/bytes.h"
 #include "base/status.h"
 #include "fuzz/targets.h"
 #include "ledger/rules.h"
-#include "modules/contracts/interface.h"
+#include "modules/contracts/cli/wording.h"
 
 static const struct vt_rules rules = {.token_name = "BVC", .gas_name = "BVG"};
 
@@ -55,6 +56,34 @@ static void check_key(const struct vt_declaration *storage, struct vt_view json)
     vt_buf_fini(&again);
 }
 
+static void check_wording(const struct vt_interface *plain,
+                          struct vt_view settings, struct vt_view wording)
+{
+    struct vt_buf text = VT_BUF_INIT(1u << 20);
+    struct vt_json *json = NULL;
+    struct vt_json *out = NULL;
+    struct vt_interface *worded = NULL;
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_json_parse(plain->text, plain->text.len, &json, NULL) != VT_OK) {
+        return;
+    }
+    if (vt_wording_apply(settings, wording, json, &out, &err) == VT_OK) {
+        vt_fuzz_must(
+            vt_json_print(out, 0, &text) == VT_OK &&
+                vt_interface_parse(vt_buf_view(&text), &worded, &err) ==
+                    VT_OK &&
+                vt_interface_check_upgrade(plain, worded, &err) == VT_OK,
+            "wording gives a valid and compatible interface");
+    } else {
+        vt_fuzz_must(err.text[0] != '\0', "a refusal has a reason");
+    }
+    vt_interface_free(worded);
+    vt_json_free(json);
+    vt_json_free(out);
+    vt_buf_fini(&text);
+}
+
 void vt_fuzz_interface(const struct vt_fuzz_target *self, struct vt_view bytes)
 {
     const uint8_t *end =
@@ -74,6 +103,8 @@ void vt_fuzz_interface(const struct vt_fuzz_target *self, struct vt_view bytes)
                      VT_OK,
                  "an interface is compatible with itself");
     check_input(interface, bytes);
+    check_wording(interface, vt_view_str(""), bytes);
+    check_wording(interface, bytes, vt_view_str(""));
     for (uint32_t i = 0; i < interface->storage.count; i++) {
         check_key(&interface->storage.items[i], bytes);
     }

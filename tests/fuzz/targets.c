@@ -94,6 +94,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"http_head", vt_fuzz_http_head},
     {"backup", vt_fuzz_backup},
     {"grant", vt_fuzz_grant},
+    {"token", vt_fuzz_token},
     {"page", vt_fuzz_page},
     {"postings", vt_fuzz_postings},
     {"statement", vt_fuzz_statement},

@@ -102,6 +102,7 @@ void vt_fuzz_switch_list(const struct vt_fuzz_target *self,
 void vt_fuzz_json(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_http_head(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_backup(const struct vt_fuzz_target *self, struct vt_view bytes);
+void vt_fuzz_token(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_grant(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_postings(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_statement(const struct vt_fuzz_target *self, struct vt_view bytes);

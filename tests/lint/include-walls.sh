@@ -5,7 +5,8 @@
 # rooms below it; a plugin sees <vt/>, its own folder, its library and the
 # common folders above it; the ABI sees <stddef.h>, <stdint.h> and
 # itself. A part of core/chain sees the parts below it, through one header each.
-# The HTTP server in plugins/common is for core/api and the service plugins.
+# The HTTP server in plugins/common is for core/api and the service plugins,
+# and its TLS sessions also for core/net/https.h.
 # Contracts and their SDKs see nothing of the node. The C client library sits on
 # top of the core, like the command line, but sees only what a client needs; its
 # public header sees nothing of it. Tests see everything.
@@ -110,6 +111,9 @@ function in_core(name, line,    part, room)
     if (part[2] == "api" && name ~ /^\.\.\/\.\.\/plugins\/common\/http\/(head|http)\.h$/) {
         return
     }
+    if (FILENAME == "core/net/https.h" && name == "../../plugins/common/http/tls_session.h") {
+        return
+    }
     if (name !~ /^[a-z]+\//) {
         report("say \"" part[2] "/" name "\": includes in core start with their room")
         return
@@ -137,7 +141,7 @@ function in_plugin(name, line,    part)
     if (line !~ /"/ || name == "config.h" || name ~ /^\.\.\/\.\.\/common\/[a-z0-9_]+\.h$/) {
         return
     }
-    if (part[2] == "service" && name == "../../common/http/http.h") {
+    if (part[2] == "service" && name ~ /^\.\.\/\.\.\/common\/http\/(http|tls_session)\.h$/) {
         return
     }
     if (part[2] == "consensus" && name ~ /^(\.\.\/)?common\/[a-z0-9_]+\.h$/) {

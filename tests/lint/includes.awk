@@ -73,11 +73,12 @@ function doors(name)
             "plugins/common/http/ plugins/service/web/"
     }
     if (name == "openssl/ssl.h") {
-        return "core/net/"
+        return "core/net/ plugins/common/http/tls_session.c plugins/service/web/certificate.c"
     }
     if (name ~ /^openssl\/(x509|x509v3|x509_vfy|pem|asn1|bio|bn|ec|err|objects)\.h$/) {
         return "core/identity/ core/net/ plugins/settlement/timestamp/ " \
-            "plugins/signature/common/ plugins/signature/mldsa/"
+            "plugins/signature/common/ plugins/signature/mldsa/ " \
+            "plugins/common/http/tls_session.c plugins/service/web/certificate.c"
     }
     if (name ~ /^openssl\//) {
         return "core/base/ core/identity/ plugins/signature/ed25519/ " \

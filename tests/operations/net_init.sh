@@ -37,9 +37,12 @@ expect 2 vtchain net init --out refused
 expect 4 vtchain net add --hosts a --out refused
 has "$err" "vtchain net init"
 
-require vtchain net init --out books --hosts a=127.0.0.1 --coordinator
-has "$(cat books/a/node.ini)" "roles = consensus, data, coordinator"
-expect 0 vtchain node books/a/node.ini --check
+require vtchain net init --out books --hosts a=127.0.0.1,b=127.0.0.2
+require vtchain net add --out books --hosts c=127.0.0.3 --coordinator
+same "$(grep -l '^roles.*coordinator' books/?/node.ini | xargs)" \
+    "books/a/node.ini books/c/node.ini" "coordinators"
+sed -i 's/^roles.*/&, coordinator/' books/b/node.ini
+expect 0 vtchain node books/b/node.ini --check
 
 # These folders are only inspected; no node dials their addresses.
 require vtchain net init --out forms --json \
@@ -49,8 +52,8 @@ https://a.example:7201 node2 https://192.0.2.1:9100 east \
 https://[2001:db8::1]:8443" "names and URLs"
 has "$(json .next)" "not encrypted"
 same "$(cd forms/east && find . -type f | LC_ALL=C sort | xargs)" "./api.crt ./ca.crt \
-./crl.pem ./grants/token-admin.ini ./main.ini ./node.crt ./node.ini ./node.key \
-./tls.key" "a host's files"
+./crl.pem ./data.token ./grants/token-admin.ini ./grants/token-data-nodes.ini \
+./main.ini ./node.crt ./node.ini ./node.key ./tls.key" "a host's files"
 expect 1 grep -rF -e "$(cat forms/admin/api.token)" -e "$work" forms/east
 
 before=$(contents_of forms)

@@ -1,63 +1,10 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# network.sh - runs the commands of docs/network.md. Each host is a network
-# namespace with its own home folder, on a bridge that leads nowhere else.
-# shellcheck disable=SC2317 # the page and `eventually` call the functions
-if [ "${1:-}" != isolated ]; then
-    [ "$(id -u)" = 0 ] || set -- --map-root-user
-    exec unshare "$@" --net --mount "$0" isolated
-fi
-PATH=$PATH:/usr/sbin:/sbin
-# shellcheck source=tests/operations/lib.sh
-. "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
-
-trap 'cat "$work"/hosts/*/node.pid | xargs -r kill -KILL; end_all' EXIT
-
-# ssh HOST COMMAND... and scp [-rp] FROM TO stand in for the real programs.
-ssh()
-(
-    cd "$work/hosts/$1" || exit
-    shift
-    nsenter --net --target "$(cat namespace.pid)" env -u XDG_CONFIG_HOME \
-        -u XDG_DATA_HOME -u VTCHAIN_PASSWORD_FILE HOME="$PWD" sh -c "$*"
-)
-
-scp()
-{
-    for word; do
-        shift
-        set -- "$@" "$(echo "$word" | sed 's|^\([a-z]\):|hosts/\1/|')"
-    done
-    cp "$@"
-}
-
-# make_host NAME ADDRESS
-make_host()
-{
-    mkdir -p "hosts/$1"
-    unshare --net sh -c "echo \$\$ >hosts/$1/namespace.pid; exec sleep 3600" &
-    eventually 60 test -s "hosts/$1/namespace.pid"
-    require ip link add name "to-$1" type veth peer name eth0 netns "$!"
-    require ip link set dev "to-$1" master lan up
-    require ssh "$1" "ip address add $2/24 dev eth0 && ip link set eth0 up &&
-        ip link set lo up"
-    mkdir -p "$net"
-    ln -s "$work/hosts/$1" "$net/node-$1" # where `eventually` finds logs
-    echo "$2 $1" >>etc-hosts
-}
-
-# follow HEADING: runs the commands in that section of the page.
-follow()
-{
-    awk -v heading="## $1" '/^## / { inside = $0 == heading }
-        /^```/ { code = $0 == "```sh"; next }
-        inside && code' "$VT_TEST_SRC_DIR/docs/network.md" >commands
-    require test -s commands
-    while read -r line; do
-        require eval "$line"
-    done <commands
-}
+# network.sh - runs the commands of docs/network.md.
+# shellcheck disable=SC2317 # `eventually` calls the functions
+# shellcheck source=tests/operations/hosts_lib.sh
+. "$VT_TEST_SRC_DIR/tests/operations/hosts_lib.sh"
 
 # holds HOST FILTER COMMAND...: whether a jq filter holds for the host's answer.
 holds()
@@ -75,22 +22,11 @@ has_payment()
     holds "$1" 'any(.balances[]; .amount == "24.99975")' account show "$bob"
 }
 
-require ip link set lo up
-require ip link add name lan type bridge
-require ip address add 192.0.2.100/24 dev lan
-require ip link set dev lan up
-number=0
-for name in a b c d e f; do
-    number=$((number + 1))
-    make_host "$name" "192.0.2.$number"
-done
-require mount --bind etc-hosts /etc/hosts
-(umask 077 && echo 'correct horse' >password)
-export VTCHAIN_PASSWORD_FILE="$work/password" no_proxy='*'
+make_hosts a b c d e f
 token=net/admin/api.token
 roots=net/admin/ca/trust.crt
 
-follow "Set up four hosts"
+follow network.md "Set up four hosts"
 expect 0 test "$(wc -l <commands)" -le 6
 expect 0 grep ENCRYPTED net/admin/ca/roots/1.key
 expect 0 grep scrypt net/admin/keys/governor.key
@@ -99,11 +35,20 @@ for name in a b c d; do
     eventually 90 holds "$name" .ready status
 done
 
-follow Pay
+follow network.md Pay
 bob=$(vtchain key address bob)
 for name in a b c d; do
     eventually 60 has_payment "$name" || finish
 done
+
+# Data nodes copy files among themselves although the chain is listed, and the
+# context's token reaches whichever of them holds one.
+expect 0 vtchain data-node add hosts/b/b/node.crt hosts/c/c/node.crt --key governor
+eventually 60 holds a 'length == 2' data-node list
+echo 'a deed' >deed.txt
+expect 0 vtchain file put deed.txt --copies 2 --key governor --json
+expect 0 vtchain file get "$(json .id)" copy.txt
+expect 0 cmp deed.txt copy.txt
 
 # Without the token there is no such chain, not even on the node's own host.
 for from in a b; do
@@ -116,12 +61,12 @@ done
 expect 0 curl -sS --cacert "$roots" https://a:7201/metrics
 same "$(grep -c '"main"' out.txt)" 0 "metrics of the listed chain"
 
-follow "Add a host"
+follow network.md "Add a host"
 eventually 90 has_payment e
-follow "Make it a validator"
+follow network.md "Make it a validator"
 eventually 300 holds e '.[0].role == "member"' chain list
 
-follow "Organisations that keep their own keys"
+follow network.md "Organisations that keep their own keys"
 expect 0 holds a '.certificates == ["e", "f"]' channel show main
 token=hosts/f/bank.token
 eventually 90 has_payment f

@@ -55,4 +55,21 @@ for n in 1 4; do
 done
 start_node 2
 ready 1 4
+
+echo "== a waiting transaction is found by its request id"
+make_chain raft 1 2
+sed -i 's/^name = main$/&\nrules = 3/' "$net/main.ini"
+start_all
+ready 1 2
+require on_node 2 tx send "$bob" 1 --key alice --request-id order --json
+require on_node 2 rpc tx.get "{\"chain\": \"main\", \"id\": \"$(json .id)\"}"
+request=$(json .tx.request_id)
+kill -STOP "$(pid_of 1)"
+require on_node 2 tx send "$bob" 1 --key carol --request-id order --wait received --json
+for pair in "$carol $(json .id)" "$alice null"; do
+    expect 0 on_node 2 rpc tx.waiting \
+        "{\"chain\": \"main\", \"address\": \"${pair% *}\", \"id\": \"$request\"}"
+    same "$(json .tx)" "${pair#* }" "what waits under the request id"
+done
+kill -CONT "$(pid_of 1)"
 finish

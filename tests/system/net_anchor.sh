@@ -37,7 +37,7 @@ s/^\[consensus.pbft\]/[consensus.pow]\ninterval = 250ms\nfirst = 4096\nlimit = 2
 /^view_timeout /d' "$net/chains/trade.ini"
 i=1
 while [ "$i" -le "$nodes" ]; do
-    sed -i 's/^key     = node.key/&\nminers = 1/' "$net/node$i/node.ini"
+    sed -i 's/^key = node.key/&\nminers = 1/' "$net/node$i/node.ini"
     rm -rf "$net/node$i/data" # made with the other parameters
     i=$((i + 1))
 done

@@ -70,7 +70,7 @@ expect 0 vtchain ca init bank --no-password
 expect 0 vtchain ca issue node1 node2 node3 node4 --plain-key --out good
 for n in 1 2 3 4; do
     wear "$n" "good/node$n"
-    sed -i 's/^ca  .*/ca = ca.crt\ncrl = crl.pem/' "$net/node$n/node.ini"
+    sed -i 's/^ca .*/ca = ca.crt\ncrl = crl.pem/' "$net/node$n/node.ini"
 done
 start_all
 ready 1 2 3 4

@@ -130,7 +130,7 @@ for n in 1 2 3 4; do
     rm -rf "$net/node$n/data" # made with the other parameters
     cp "certs/node$n/node.crt" "certs/node$n/tls.key" "certs/node$n/ca.crt" \
         "$net/node$n"
-    sed -i 's/^ca  .*/ca = ca.crt/' "$net/node$n/node.ini"
+    sed -i 's/^ca .*/ca = ca.crt/' "$net/node$n/node.ini"
 done
 
 # ---- who is not on the list ---------------------------------------------------

@@ -117,7 +117,7 @@ checks=$((checks + 1))
 kill "$server"
 for n in 1 2 3 4; do
     wear "$n" "got/node$n"
-    sed -i 's/^ca  .*/ca = ca.crt\ncrl = crl.pem/' "$net/node$n/node.ini"
+    sed -i 's/^ca .*/ca = ca.crt\ncrl = crl.pem/' "$net/node$n/node.ini"
 done
 rm "$net/node4/tls.key"
 cp pin "$net/node4/pin"

@@ -305,8 +305,8 @@ static void on_taken(const struct vt_sv_feed *feed, uint64_t number)
 
 static void run_service(enum mood m, const char *rule)
 {
-    static const struct vt_service own = {VT_UPTO(struct vt_service, put), 0,
-                                          s_create, s_destroy, s_put};
+    static const struct vt_service own = {
+        VT_UPTO(struct vt_service, put), 0, s_create, s_destroy, s_put, NULL};
     static const struct vt_sv_feed feed = {
         .size = VT_UPTO(struct vt_sv_feed, taken), .taken = on_taken};
     const struct vt_sv_event event = {.size = VT_UPTO(struct vt_sv_event, data),

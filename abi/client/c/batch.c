@@ -129,60 +129,6 @@ static void settle(vtc_tx *tx, vtc_error *failure, vtc_error *result)
     }
 }
 
-struct many {
-    vtc_tx **txs;
-    size_t count;
-};
-
-static void check_keys(struct sdk_connection *c, void *context,
-                       vtc_error *error)
-{
-    const struct many *m = context;
-    struct sdk_key_check check = {.connection = c};
-
-    if (!sdk_known_parent(c->client, &check.parent)) {
-        SDK_JSON status = sdk_call(c, "chain.status", error, "{}");
-
-        if (sdk_ok(error)) {
-            sdk_learn_parent(c->client, status);
-            (void)sdk_known_parent(c->client, &check.parent);
-        } else if (error->kind == VTC_ACCESS || error->kind == VTC_RPC) {
-            /* The client may have only the right to submit. */
-            *error = (vtc_error){0};
-        }
-    }
-    for (size_t i = 0; i < m->count && sdk_ok(error); i++) {
-        sdk_check_signed_keys(&check, m->txs[i], error);
-        if (error->kind == VTC_REJECTED) {
-            sdk_wrap(error, VTC_REJECTED, "transaction %zu of %zu", i + 1,
-                     m->count);
-            (void)snprintf(error->code, sizeof error->code, "other_key");
-        }
-    }
-    vt_map_free(check.verdicts);
-}
-
-/* A refusal fails the whole call, because the others would wait behind a gap.
- * The failure of a request becomes the result of each. */
-static int may_send(vtc_client *client, struct many *m, vtc_error *results,
-                    vtc_error *error)
-{
-    vtc_error failure = {0};
-    vtc_text parent;
-
-    if (!sdk_known_parent(client, &parent) || parent.text[0] != '\0') {
-        sdk_run(client, SDK_SUBMISSION, 0, check_keys, m, &failure);
-    }
-    if (failure.kind == VTC_REJECTED) {
-        *error = failure;
-        return 0;
-    }
-    for (size_t i = 0; i < m->count && !sdk_ok(&failure); i++) {
-        results[i] = failure;
-    }
-    return sdk_ok(&failure);
-}
-
 static void deliver_many(vtc_client *client, vtc_tx *const *txs, size_t count,
                          vtc_error *results)
 {
@@ -204,6 +150,40 @@ static void deliver_many(vtc_client *client, vtc_tx *const *txs, size_t count,
     }
 }
 
+/* A refusal fails the whole call, because the others would wait behind a gap.
+ * But what the node has already must get its own result. The failure of a
+ * request becomes the result of each. */
+static void deliver_checked(vtc_client *client, vtc_tx *const *txs,
+                            size_t count, vtc_error *results, vtc_error *error)
+{
+    uint8_t *is_known = vt_alloc_array(count, 1);
+    vtc_error refusal = {0};
+    vtc_error failure = {0};
+
+    if (is_known == NULL) {
+        sdk_fail_status(error, VTC_SYSTEM, VT_E_NOMEM, NULL);
+        return;
+    }
+    memset(is_known, 0, count);
+    sdk_check_batch(client, txs, count, is_known, &refusal);
+    if (sdk_ok(&refusal)) {
+        deliver_many(client, txs, count, results);
+    } else if (refusal.kind == VTC_REJECTED &&
+               memchr(is_known, 1, count) == NULL) {
+        *error = refusal;
+    } else {
+        for (size_t i = 0; i < count; i++) {
+            results[i] = refusal;
+            if (refusal.kind == VTC_REJECTED && is_known[i]) {
+                results[i] = (vtc_error){0};
+                txs[i]->may_be_held = 1;
+                settle(txs[i], &failure, &results[i]);
+            }
+        }
+    }
+    vt_free(is_known);
+}
+
 static void submit_many(vtc_client *client, const char *const *raws,
                         size_t count, int is_checked, vtc_error *results,
                         vtc_error *error)
@@ -223,12 +203,10 @@ static void submit_many(vtc_client *client, const char *const *raws,
     for (size_t i = 0; i < count; i++) {
         txs[i] = vtc_tx_restore(client, raws[i], error);
     }
-    if (sdk_ok(error)) {
-        struct many m = {txs, count};
-
-        if (!is_checked || may_send(client, &m, results, error)) {
-            deliver_many(client, txs, count, results);
-        }
+    if (sdk_ok(error) && is_checked) {
+        deliver_checked(client, txs, count, results, error);
+    } else if (sdk_ok(error)) {
+        deliver_many(client, txs, count, results);
     }
     for (size_t i = 0; i < count; i++) {
         vtc_tx_free(txs[i]);

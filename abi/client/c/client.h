@@ -175,12 +175,14 @@ void sdk_account_free(struct sdk_account *account);
 
 /* ---- recipients.c -------------------------------------------------------- */
 
-/* Asks one node, once for each recipient. Its owner sets the first two members,
- * zeroes the others, and frees `verdicts` in the end. */
+/* Asks once for each recipient. Its owner sets the first three members, zeroes
+ * the others, and frees `verdicts` in the end. */
 struct sdk_key_check {
+    vtc_client *client;
+    /* With NULL, each question is retried on any node. */
     struct sdk_connection *connection;
     vtc_text parent;
-    int is_unreadable;
+    int is_withheld;
     struct vt_map *verdicts;
 };
 
@@ -188,12 +190,13 @@ struct sdk_key_check {
 void sdk_learn_parent(vtc_client *client, const struct vt_json *status);
 /* Returns whether a node has reported it. Until then *out is empty. */
 int sdk_known_parent(vtc_client *client, vtc_text *out);
-/* These fail with VTC_REJECTED if a recipient has replaced its key only on the
- * parent chain. Any other error is that of a request. */
+/* These fail with VTC_REJECTED if a recipient has replaced its key on the
+ * parent chain and has another one here. Any other error is that of a request.
+ * After a rejection, `is_known` marks the transactions that the node has. */
 void sdk_check_keys(struct sdk_key_check *check, const struct vt_tx *tx,
                     vtc_error *error);
-void sdk_check_signed_keys(struct sdk_key_check *check, const vtc_tx *tx,
-                           vtc_error *error);
+void sdk_check_batch(vtc_client *client, vtc_tx *const *txs, size_t count,
+                     uint8_t *is_known, vtc_error *error);
 
 /* ---- draft.c ------------------------------------------------------------- */
 

@@ -355,7 +355,7 @@ static void ask_nonce(struct sdk_connection *c, struct sdk_draft *d,
 static void check_recipients(struct sdk_connection *c,
                              const struct sdk_draft *d, vtc_error *error)
 {
-    struct sdk_key_check check = {.connection = c};
+    struct sdk_key_check check = {.client = c->client, .connection = c};
     struct vt_tx tx = d->envelope;
 
     if (d->options->other_key == 0 &&

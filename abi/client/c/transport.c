@@ -31,6 +31,7 @@ static void fail_rpc(const struct sdk_connection *c, vtc_error *error)
         sdk_fail(error, VTC_ACCESS, "%s", message);
         vt_utf8_clean(vt_view_str(vt_json_text_or(answer, "data.reason", "")),
                       error->reason, sizeof error->reason);
+        error->rpc_code = VT_RPC_DENIED;
         break;
     case VT_RPC_BUSY:
     case VT_RPC_TIME_OVER:

@@ -70,7 +70,7 @@ typedef enum {
 
 typedef struct {
     vtc_error_kind kind;
-    int rpc_code;    /* The JSON-RPC code of VTC_RPC. */
+    int rpc_code;    /* The JSON-RPC code of VTC_RPC or of a denial. */
     char code[64];   /* The receipt code, such as "no_funds", or empty. */
     char reason[64]; /* A contract's error, or why a node denied access. */
     char message[512];
@@ -298,8 +298,10 @@ const vtc_value *vtc_tx_outcome(const vtc_tx *tx);
 /* Submits signed transactions that no node has seen yet, in binary batches, and
  * does not wait for finality. It fills `count` results, with VTC_OK for each
  * that a node has received. Nothing more is sent after a result other than
- * VTC_OK or VTC_REJECTED. If it sets `error`, nothing was sent or filled. One
- * recipient with a replaced key does so, with the code "other_key". */
+ * VTC_OK or VTC_REJECTED. If it sets `error`, this call has sent and filled
+ * nothing. One recipient with a replaced key does so, with the code
+ * "other_key". But if the node has some of the transactions already, those get
+ * their own results, and the others get that rejection. */
 void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
                      vtc_error *results, vtc_error *error);
 /* The same, with the effect of the option `other_key`. */

@@ -24,6 +24,8 @@ class Gateway:
     `on_statement` gets the parameters and the result of each account.statement, and may
     change the result. `error_message` replaces the message of the node's errors.
     Each contract.get takes the first of `contracts`, which replaces its members.
+    A method takes the first of its `failures`: an HTTP status, the code of a JSON-RPC
+    error, or 0 for a lost connection. `results` replaces the result of a method.
     """
 
     def __init__(self, target: str, **status: Any) -> None:
@@ -32,6 +34,8 @@ class Gateway:
         self.contracts: list[dict[str, Any]] = []
         self.on_submit: Callable[[str], str | None] = lambda _: None
         self.on_statement: Callable[[Any, Any], object] = lambda _, __: None
+        self.failures: dict[str, list[int]] = {}
+        self.results: dict[str, Any] = {}
         self.clock_offset = 0.0
         self.error_message = ""
         self.methods: list[str] = []
@@ -53,12 +57,8 @@ class Gateway:
                 request = self.rfile.read(int(self.headers["Content-Length"]))
                 call = json.loads(request) if path == "/rpc" else {"method": path}
                 method = call["method"]
-                if method == "tx.submit" and (
-                        code := gateway.on_submit(call["params"]["raw"])):
-                    error = {"code": REFUSED, "message": code, "data": {"code": code}}
-                    reply = {"jsonrpc": "2.0", "id": call["id"], "error": error}
-                else:
-                    reply = self.forward(path, request)
+                status, reply = gateway.intercept(call)
+                reply = reply or self.forward(path, request)
                 gateway.methods.append(method)
                 if method == "chain.status" and "result" in reply:
                     reply["result"] |= gateway.status
@@ -71,7 +71,7 @@ class Gateway:
                 if gateway.error_message and "error" in reply:
                     reply["error"]["message"] = gateway.error_message
                 body = json.dumps(reply).encode()
-                self.send_response_only(200)
+                self.send_response_only(status)
                 self.send_header("Date", formatdate(time.time() + gateway.clock_offset,
                                                     usegmt=True))
                 self.send_header("Content-Length", str(len(body)))
@@ -97,3 +97,19 @@ class Gateway:
         server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
         self.url = f"http://127.0.0.1:{server.server_port}{PREFIX}/"
         threading.Thread(target=server.serve_forever, daemon=True).start()
+
+    def intercept(self, call: dict[str, Any]) -> tuple[int, Any]:
+        """Returns the HTTP status, and a reply in the node's place or None."""
+        method = call["method"]
+        reply = {"jsonrpc": "2.0", "id": call.get("id")}
+        if failures := self.failures.get(method):
+            if not (failure := failures.pop(0)):
+                raise ConnectionResetError
+            error = {"code": failure, "message": "it has failed"}
+            return max(200, failure), reply | {"error": error}
+        if method in self.results:
+            return 200, reply | {"result": self.results[method]}
+        if method == "tx.submit" and (code := self.on_submit(call["params"]["raw"])):
+            error = {"code": REFUSED, "message": code, "data": {"code": code}}
+            return 200, reply | {"error": error}
+        return 200, None

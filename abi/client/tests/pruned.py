@@ -24,19 +24,23 @@ Ask = Callable[[str, str], str]
 
 
 class Node:
-    """Gives one answer to every call, and notes each call's Authorization header."""
+    """Gives one answer to every call but access.get, and notes its Authorization."""
 
     def __init__(self, answer: dict[str, Any], unix_path: str = "",
                  tls: bool = False) -> None:
         self.answer = answer
+        self.access: dict[str, Any] = {"result": {"rights": ["read"]}}
         self.tokens: list[str | None] = []
         node = self
 
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 call = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-                node.tokens.append(self.headers["Authorization"])
-                body = json.dumps({"jsonrpc": "2.0", "id": call["id"], **node.answer})
+                answer = node.access
+                if call["method"] != "access.get":
+                    node.tokens.append(self.headers["Authorization"])
+                    answer = node.answer
+                body = json.dumps({"jsonrpc": "2.0", "id": call["id"], **answer})
                 self.send_response(200)
                 self.send_header("Content-Type", "application/json")
                 self.send_header("Content-Length", str(len(body)))

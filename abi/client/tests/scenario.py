@@ -39,6 +39,7 @@ FEE = Decimal("0.001") + CHARGE
 # The driver asks this node, which is never killed. The last one serves TLS.
 WITNESS = 2
 # The offset of the nonce in a transaction with a key of 32 bytes.
+DENIED, BUSY, NO_METHOD, BAD_PARAMS = -32005, -32002, -32601, -32602
 NONCE_AT = 71
 # The offsets of the guard and the expiry in such a transaction of version 3.
 GUARD_AT, EXPIRY_AT = 72, 105
@@ -1551,8 +1552,10 @@ class Scenario:
             same((reply.get("error"), reply.get("code")),
                  ("RejectedError", "other_key"))
             for words in (account, "on main",
-                          "account rotate --chain trade --key ORIGINAL --to NEW`"):
+                          "account rotate --chain trade --key OLD --to NEW`"):
                 assert words in reply["message"], reply
+        message = pay(request_id="after the theft")["message"]
+        assert "keep the request id" in message and "nothing" not in message, message
         same(pay(request_id="before the theft")["result"],
              first | {"repeated": True})
         # On a subchain with older rules, only original keys rule.
@@ -1566,7 +1569,8 @@ class Scenario:
         # Go has no exceptions, so there each result is the refusal.
         for error in reply["result"] if sys.argv[2].endswith(".go") else [reply]:
             same((error["error"], error["code"]), ("RejectedError", "other_key"))
-            for words in ("transaction 2 of 3", account, "if you trust that key"):
+            for words in ("transaction 2 of 3", "do not sign it again", account,
+                          "if you trust that key"):
                 assert words in error["message"], error
         if sys.argv[2].endswith((".js", ".py")):
             same(pay(other_key="false")["error"], "InputError")
@@ -1576,8 +1580,14 @@ class Scenario:
                            chain="trade", allow_stale="false")
         for unsent in (refused, *good):
             same(self.rpc("tx.get", id=unsent["id"])["where"], "unknown")
+        self.failed_questions_pay_nobody(account, refused)
         same(self.submit_many([good[0], ran, ran_with_nonce]), [None] * 3)
         self.sdk.ok("wait", **good[0])
+        # After a crash, what has run is no rejection, even in other bytes.
+        again = self.signed_payment(self.carol, "row 2")
+        same(self.submit_many([good[0], refused, ran_with_nonce, good[1], again]),
+             [None, "other_key", None, "other_key", None])
+        same(self.rpc("tx.get", id=good[1]["id"])["where"], "unknown")
         same(self.balance(account), 2)
 
         same(self.submit_many([refused], other_key=True), [None])
@@ -1590,11 +1600,48 @@ class Scenario:
             assert "result" in pay()
             same(gateway.methods.count("moves.key"), 1 if parent else 0)
 
+        for code in (DENIED, NO_METHOD):
+            gateway = Gateway(self.nodes[WITNESS])
+            gateway.failures["moves.key"] = [code]
+            self.connect(gateway.url)
+            assert "result" in pay()
+        # A retry joins the attempt that waits at the node.
+        gateway.results["tx.waiting"] = {"tx": refused["id"]}
+        assert "result" in pay(request_id="pending")
+        gateway.failures["tx.waiting"] = [NO_METHOD]
+        same(pay(request_id="at an older node").get("code"), "other_key")
+
         self.connect()
         self.cli("tx", "send", account, "1", "TGAS", "--other-key")
         self.cli(*rotate, key="./stolen.key")
         assert "result" in pay()
-        same(self.balance(account), 7)
+        # A second replacement counts too, and so does a return to the original key.
+        vtchain("key", "new", "./third.key", "--no-password")
+        for old, new in (("./spare.key", "./third.key"),
+                         ("./third.key", "./stolen.key")):
+            vtchain("account", "rotate", "--to", new, "--key", old, *on_main)
+            same(pay().get("code"), "other_key")
+        same(self.balance(account), 10)
+
+    def failed_questions_pay_nobody(self, account: str, signed: dict[str, str]) -> None:
+        gateway = Gateway(self.nodes[WITNESS])
+        for method in ("chain.status", "moves.key", "accounts.get"):
+            for failure, error in ((403, "AccessError"), (BAD_PARAMS, "RpcError"),
+                                   (BUSY, "UnavailableError")):
+                self.connect(gateway.url, timeout_ms=1)
+                gateway.failures = {method: [failure] * 100}
+                [reply] = self.sdk.ok("submit_many", transactions=[signed])
+                same(reply.get("error"), error)
+                [reply] = self.sdk.ok("pay", key=ALICE, to=account, amounts=["1"])
+                same(reply.get("error"), error)
+            # An outage is ridden out, and then the answer counts.
+            self.connect(gateway.url)
+            gateway.failures = {method: [0, 503, BUSY]}
+            reply = self.sdk.ask("submit_many", transactions=[signed])
+            same(reply.get("result", [reply])[0].get("code"), "other_key")
+            same(gateway.failures[method], [])
+        assert not {"tx.submit", "/submit/trade"} & {*gateway.methods}, gateway.methods
+        self.connect()
 
     def errors_name_their_cause(self) -> None:
         self.connect()

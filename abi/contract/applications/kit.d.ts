@@ -36,7 +36,15 @@ export interface FileInfo {
   isErased: boolean;
 }
 
+export interface Standing {
+  state: 'none' | 'waiting' | 'approved' | 'declined' | 'revoked' | 'expired';
+  roles: string[];
+  requested: string[];
+  reason: string | null;
+}
+
 interface Notifications {
+  enrolment: Standing;
   change: undefined;
   transaction: { id: string | null; height: number };
   event: {
@@ -53,8 +61,14 @@ declare global {
     };
     language: 'en' | 'zh';
     theme: 'light' | 'dark';
+    /** False while events do not arrive; `change` tells when it changes. */
+    readonly live: boolean;
+    /** The page's `location.hash`. Assigning to it is like following a link. */
+    route: string;
     account: string | null;
     connect(): Promise<string>;
+    enrol(roles?: string[]): Promise<Standing>;
+    enrolment(): Promise<Standing>;
     ask(contract: string, method: string, args?: unknown[]): Promise<unknown>;
     call(
       contract: string, method: string, args?: unknown[],
@@ -65,11 +79,13 @@ declare global {
     ): Promise<Sent>;
     balance(address: string, asset?: string): Promise<bigint>;
     format(units: bigint, asset?: string): Promise<string>;
+    parseAmount(text: string, asset: { decimals: number; symbol?: string }): bigint;
+    parseNumber(text: string, decimals?: number): string;
     asset(asset?: string): Promise<AssetInfo>;
     quote(units: bigint, asset: string, payWith: string): Promise<bigint>;
     file(id: string): Promise<Uint8Array<ArrayBuffer>>;
     upload<Files extends Uint8Array | Uint8Array[]>(
-      files: Files, options?: Sponsored & { days?: number; private?: boolean },
+      files: Files, options?: Sponsored & { days?: number; private?: boolean; subject?: string },
     ): Promise<Files extends Uint8Array ? string : string[]>;
     fileInfo(id: string): Promise<FileInfo>;
     erase(id: string, options?: Sponsored): Promise<Sent>;

@@ -2,7 +2,8 @@
 # shellcheck shell=sh
 #
 # `vtchain dev --app` runs this. It creates the subchain `cars`, publishes the
-# application, and adds sample data. All people, cars and prices are invented.
+# application, runs setup.sh, and adds sample data. All people, cars and prices are
+# invented.
 #
 # alice is the operator, bob and carol sell and bid, dave bids, and erin
 # provides the exchange with orders.
@@ -89,7 +90,7 @@ enrol()
     id=$("$VTCHAIN" ca issue "$1" --ca ca --roles ordinary --out issued --unencrypted-key --json |
         member id)
     as alice tx certify "issued/$1/node.crt"
-    as alice certificates grant "$(address "$1")" "$id" --roles "$2"
+    as alice certificates grant "$(address "$1")" "$id" --roles "$2,customer"
     call alice admit "$1" "$3 (invented · 虚构)"
 }
 
@@ -117,7 +118,6 @@ bring()
 # offer ASSET AMOUNT HIGHEST LOWEST: erin trades it at 0.2 % from the rate.
 offer()
 {
-    call alice accept "$1" true
     as erin exchange buy "$2" "$1" --with YUAN --spread 0.2 --price "$3"
     as erin exchange sell "$2" "$1" --for YUAN --spread 0.2 --price "$4"
 }
@@ -129,6 +129,7 @@ open_exchange()
     else
         ltc=$(invent XLTC 2000) eth=$(invent XETH 100) ltc_amount=2000 eth_amount=100
     fi
+    APP_SOURCE=$PWD/app APP_CHAIN=$chain APP_OPERATOR=alice APP_ASSETS=$ltc,$eth sh app/setup.sh
     echo "YUAN=1 $ltc=560 $eth=17000" >rates
     as alice rates feeders "$(address erin)" --max-age 1d
     as erin rates feed YUAN=1 "$ltc=560" "$eth=17000"

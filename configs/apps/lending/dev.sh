@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=sh
 #
-# Publishes the marketplace on a subchain of `vtchain dev --app`, with sample data.
+# Publishes the marketplace on a subchain of `vtchain dev --app`, runs setup.sh, and
+# adds sample data.
 # All people, firms, assets and prices here are invented.
 set -eu
 chain=lending
@@ -61,7 +62,7 @@ enrol()
     id=$("$VTCHAIN" ca issue member-$members --roles ordinary --ca ca --out certificates \
         --unencrypted-key --password-file password --json | pick 'answer[0]["id"]')
     as alice tx certify certificates/member-$members/node.crt
-    as alice certificates grant "$(address "$1")" "$id" --roles "$2"
+    as alice certificates grant "$(address "$1")" "$id" --roles "$2,customer"
 }
 
 enrol_everybody()
@@ -117,9 +118,12 @@ open_exchange()
     as dealer rates feed $(cat prices)
     deal "$yuan" 1000000 0.12 0.16
     deal "$dollar" 100000 0.9 1.1
-    call alice setCurrency "$yuan" 2
-    call alice acceptAsset "$dollar"
-    call alice acceptAsset "$gold"
+}
+
+set_up()
+{
+    APP_SOURCE=$PWD/app APP_CHAIN=$chain APP_OPERATOR=alice APP_CURRENCY=DCNY \
+        APP_ASSETS=DUSD,DGOLD sh app/setup.sh
 }
 
 # bring ASSET AMOUNT PRICE: moves some of alice's deposit from the main chain to pine.
@@ -189,6 +193,7 @@ lend()
     publish
     enrol_everybody
     open_exchange
+    set_up
     if [ -n "${APP_SETTLEMENT:-}" ]; then
         bring LTC 50 80
         bring ETH 2 2400

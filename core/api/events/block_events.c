@@ -11,16 +11,25 @@
 #include "base/bytes.h"
 #include "ledger/concern.h"
 #include "ledger/timer.h"
+#include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
 
 static uint32_t topic_of(const struct vt_tx *tx)
 {
-    return vt_tx_has_flag(tx, VT_KIND_PARTICIPANT) ? VT_WANT_PARTICIPANT : 0;
+    return vt_tx_or_action_has_flag(tx, VT_KIND_PARTICIPANT)
+               ? VT_WANT_PARTICIPANT
+               : 0;
 }
 
 int vt_tx_is_wanted(uint32_t wants, const struct vt_tx *tx)
 {
     return (wants & (VT_WANT_TRANSACTION | topic_of(tx))) != 0;
+}
+
+int vt_tx_may_emit(uint32_t wants, const struct vt_tx *tx)
+{
+    return (wants & VT_WANT_CONTRACT) != 0 &&
+           vt_tx_has_flag(tx, VT_KIND_METERED);
 }
 
 int vt_told_ends_block(const struct vt_told *told)
@@ -153,6 +162,62 @@ static int send_tx(struct vt_sub *sub, uint32_t index)
     return is_there;
 }
 
+static int is_chosen(const struct vt_sub *sub,
+                     const struct vt_address *contract)
+{
+    return sub->contracts.count == 0 ||
+           vt_address_find(sub->contracts.items, sub->contracts.count,
+                           contract) != UINT32_MAX;
+}
+
+/* Takes the next event of a contract that the subscriber has chosen. */
+static int take_chosen(const struct vt_sub *sub, struct vt_view *events,
+                       struct vt_run_event *out)
+{
+    while (vt_run_event_take(events, out)) {
+        if (is_chosen(sub, &out->contract)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* `tx` is NULL for a timer. */
+static int send_emitted(struct vt_sub *sub, uint32_t index,
+                        const struct vt_hash *tx, struct vt_view result)
+{
+    const struct vt_place behind = {sub->told->block->header.height, index + 1};
+    struct vt_buf data = VT_BUF_INIT(VT_SHOW_TX_MAX);
+    struct vt_run_result run;
+    struct vt_run_event event;
+    struct vt_json_maker m;
+    int has_event;
+    int is_there;
+
+    if (result.len == 0 || vt_run_result_decode(result, &run) != VT_OK) {
+        return 1;
+    }
+    has_event = take_chosen(sub, &run.events, &event);
+    if (!has_event && !(sub->wants_calls && is_chosen(sub, &run.contract))) {
+        return 1;
+    }
+    begin_event(&m, sub, index);
+    if (tx == NULL) {
+        vt_json_put_null(&m, "id");
+    } else {
+        vt_json_put_hash(&m, "id", tx);
+    }
+    vt_json_open_array(&m, "events");
+    for (; has_event; has_event = take_chosen(sub, &run.events, &event)) {
+        vt_show_run_event(&m, sub->chain->rules, &event);
+    }
+    vt_json_close(&m);
+    vt_show_line(&m, &data);
+    is_there = send_event(sub, "contract", &data, &behind);
+    vt_buf_fini(&data);
+    return is_there;
+}
+
 /* Timers continue the numbers of the block's transactions. */
 static int send_timer(struct vt_sub *sub, const struct vt_timer_result *timer)
 {
@@ -168,6 +233,9 @@ static int send_timer(struct vt_sub *sub, const struct vt_timer_result *timer)
         return 1; /* The subscriber has resumed after this one. */
     }
     sub->next = behind;
+    if ((sub->wants & VT_WANT_TIMER) == 0) {
+        return send_emitted(sub, index, NULL, timer->run);
+    }
     begin_event(&m, sub, index);
     vt_show_u64(&m, "timer", timer->id);
     vt_show_run(&m, "run", sub->chain->rules, timer->run);
@@ -261,9 +329,14 @@ int vt_sub_send_next(struct vt_sub *sub)
         take_postings(sub, &told->postings);
     }
     if (has_txs && index < told->end) {
+        const struct vt_tx *tx = &told->block->txs[index];
+
         sub->next.txs++;
-        return !vt_tx_is_wanted(sub->wants, &told->block->txs[index]) ||
-               send_tx(sub, index);
+        return vt_tx_is_wanted(sub->wants, tx)
+                   ? send_tx(sub, index)
+                   : !vt_tx_may_emit(sub->wants, tx) ||
+                         send_emitted(sub, index, &tx->id,
+                                      run_of(told, index - told->first));
     }
     if (vt_timer_result_take(&told->timers_unsent, &timer)) {
         return send_timer(sub, &timer);

@@ -11,6 +11,8 @@
 
 /* Thread: any, for these two. */
 int vt_tx_is_wanted(uint32_t wants, const struct vt_tx *tx);
+/* Whether it can cause a wanted event of the type `contract`. */
+int vt_tx_may_emit(uint32_t wants, const struct vt_tx *tx);
 int vt_told_ends_block(const struct vt_told *told);
 
 /* Sends the next event of sub->told, and frees that after its last one. Returns

@@ -252,6 +252,22 @@ static void watch_chains(struct vt_events *events)
     }
 }
 
+/* Few blocks have events of contracts, so the heartbeat of such a stream tells
+ * how far it is, and comes at every tick of its replay. */
+static void beat(struct vt_sub *sub)
+{
+    const int is_replaying =
+        (sub->wants & VT_WANT_CONTRACT) != 0 && !sub->has_caught_up;
+
+    if (sub->taker->heartbeat != NULL &&
+        (is_replaying || sub->events->ticks % HEARTBEAT_TICKS == 0)) {
+        sub->taker->heartbeat(sub->ctx);
+    }
+    if (is_replaying) {
+        sub->has_caught_up = sub->next.height > vt_events_newest(sub->chain);
+    }
+}
+
 void vt_events_on_clock(struct vt_events *events)
 {
     VT_LIST_FOR_SAFE (item, next, &events->subs) {
@@ -267,14 +283,9 @@ void vt_events_on_clock(struct vt_events *events)
     advance_all(events);
     move_idle(events);
     watch_chains(events);
-    if (++events->ticks % HEARTBEAT_TICKS == 0) {
-        VT_LIST_FOR (item, &events->subs) {
-            const struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);
-
-            if (sub->taker->heartbeat != NULL) {
-                sub->taker->heartbeat(sub->ctx);
-            }
-        }
+    events->ticks++;
+    VT_LIST_FOR (item, &events->subs) {
+        beat(VT_CONTAINER(item, struct vt_sub, list));
     }
 }
 

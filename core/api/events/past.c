@@ -97,7 +97,9 @@ static vt_status read_codes(const struct vt_past *p, uint32_t first,
     while (status == VT_OK && told->end < count &&
            told->end - told->first < VT_TOLD_WINDOW &&
            told->runs.len < RUNS_MAX - VT_RUN_RESULT_MAX) {
-        if (vt_tx_is_wanted(p->wants, &told->block->txs[told->end])) {
+        const struct vt_tx *tx = &told->block->txs[told->end];
+
+        if (vt_tx_is_wanted(p->wants, tx) || vt_tx_may_emit(p->wants, tx)) {
             status = read_receipt(p, told->end, told);
         }
         told->run_end[told->end - told->first] = (uint32_t)told->runs.len;
@@ -114,7 +116,8 @@ static int shows_postings(uint32_t wants, const struct vt_told *told)
             return 1;
         }
     }
-    return told->timers.len > 0 || (wants & VT_WANT_POSTING) != 0;
+    return (told->timers.len > 0 && (wants & VT_WANT_TIMER) != 0) ||
+           (wants & VT_WANT_POSTING) != 0;
 }
 
 static vt_status read_postings(const struct vt_past *p, struct vt_told *told)
@@ -171,7 +174,7 @@ static vt_status read_window(const struct vt_past *p, struct vt_place at,
     if (status == VT_OK && (p->wants & VT_WANT_TXS) != 0) {
         status = read_codes(p, at.txs, told);
     }
-    if (status == VT_OK && (p->wants & VT_WANT_TIMER) != 0 &&
+    if (status == VT_OK && (p->wants & VT_WANT_TIMERS) != 0 &&
         vt_told_ends_block(told)) {
         status = p->old != NULL
                      ? put_view(&told->timers, p->old->timers)
@@ -312,13 +315,13 @@ static int needs_postings(const struct vt_sub *sub)
         return 0;
     }
     return (sub->wants & VT_WANT_POSTING) != 0 ||
-           ((sub->wants & VT_WANT_TXS) != 0 &&
+           ((sub->wants & VT_WANT_TXS & ~(uint32_t)VT_WANT_CONTRACT) != 0 &&
             (sub->wants & VT_WANT_INDEX) == 0 && keeps_journal(sub->chain));
 }
 
 static uint32_t effects_for(const struct vt_sub *sub)
 {
-    return ((sub->wants & VT_WANT_TIMER) != 0 ? VT_BLOCK_TIMERS : 0U) |
+    return ((sub->wants & VT_WANT_TIMERS) != 0 ? VT_BLOCK_TIMERS : 0U) |
            ((sub->wants & VT_WANT_INDEX) != 0 ? VT_BLOCK_BALANCES : 0U) |
            (needs_postings(sub) ? VT_BLOCK_POSTINGS : 0U);
 }

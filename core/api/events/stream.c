@@ -8,6 +8,7 @@
 #include "api/events/past.h"
 #include "api/events/seen.h"
 #include "api/forked.h"
+#include "api/own/own.h"
 #include "api/pruned.h"
 #include "api/show.h"
 #include "base/alloc.h"
@@ -16,6 +17,9 @@
 #include <stdio.h>
 
 #define SUBS_MAX 128u
+/* Anybody can sign in, so those streams are counted apart from the others. */
+#define OWN_SUBS_MAX 1024u
+#define OWN_SUBS_PER_ACCOUNT 16u
 /* A burst of events shares one check of the credentials. */
 #define RECHECK_NS UINT64_C(10000000)
 
@@ -25,6 +29,8 @@ struct stream {
     struct vt_http_call *http; /* NULL once the request has been refused */
     int is_open;
     int wants_block_ids;
+    int is_own;    /* it was opened with only that right */
+    int is_shared; /* see struct vt_wish */
     struct vt_sub *sub;
     struct vt_caller caller;
     uint64_t recheck_at_ns;
@@ -63,15 +69,16 @@ static void on_drained(void *ctx)
 /* The id dispatches no event, but a client that reconnects before its first
  * event sends it back and misses nothing. It precedes the first empty line,
  * which would otherwise clear the id that an EventSource already has. */
-static void send_greeting(const struct stream *s)
+static void send_place(const struct stream *s, const char *comment,
+                       const struct vt_place *place)
 {
     char plain[VT_EVENT_ID_MAX + 1];
     char id[LONG_ID_SIZE];
     char text[LONG_ID_SIZE + 32];
 
-    vt_place_id(&s->sub->sent, plain);
+    vt_place_id(place, plain);
     write_id(s, plain, id);
-    (void)snprintf(text, sizeof text, ": here you are\nid: %s\n\n", id);
+    (void)snprintf(text, sizeof text, ":%s\nid: %s\n\n", comment, id);
     (void)vt_http_put(s->http, vt_view_str(text));
 }
 
@@ -89,25 +96,19 @@ static void answer(struct stream *s)
         vt_http_answer_text(s->http, 505, "/events needs HTTP/1.1");
     } else {
         s->is_open = 1;
-        send_greeting(s);
+        send_place(s, " here you are", &sub->sent);
         return;
     }
     s->http = NULL;
 }
 
-static vt_status put(void *ctx, const struct vt_event_text *event)
+static vt_status write_event(const struct stream *s,
+                             const struct vt_event_text *event)
 {
-    struct stream *s = ctx;
     struct vt_buf text = VT_BUF_INIT(event->data.len + 256);
     char id[LONG_ID_SIZE];
     vt_status status;
 
-    if (!s->is_open) { /* This is its eviction. */
-        answer(s);
-    }
-    if (!s->is_open) {
-        return VT_E_STATE;
-    }
     write_id(s, event->id, id);
     (void)vt_buf_printf(&text, "event: %s\nid: %s\ndata: ", event->name, id);
     (void)vt_buf_put(&text, event->data.ptr, event->data.len);
@@ -116,6 +117,43 @@ static vt_status put(void *ctx, const struct vt_event_text *event)
                                   : vt_http_put(s->http, vt_buf_view(&text));
     vt_buf_fini(&text);
     return status;
+}
+
+static vt_status write_part(const struct stream *s, struct vt_event_text event)
+{
+    struct vt_buf part = VT_BUF_INIT(VT_SHOW_TX_MAX);
+    struct vt_snap snap;
+    vt_status status;
+
+    vt_api_snap(s->sub->chain, &snap);
+    status = vt_own_trim_event(
+        &(struct vt_own){.account =
+                             s->is_shared ? NULL : &s->caller.sign_in.account,
+                         .state = snap.state,
+                         .config = s->caller.auth->node->args.config,
+                         .interfaces = s->caller.auth->interfaces},
+        event.name, event.data, &part);
+    vt_api_snap_fini(&snap);
+    event.data = vt_buf_view(&part);
+    if (status == VT_OK && part.len > 0) {
+        status = write_event(s, &event);
+    }
+    vt_buf_fini(&part);
+    return status;
+}
+
+static vt_status put(void *ctx, const struct vt_event_text *event)
+{
+    struct stream *s = ctx;
+
+    if (!s->is_open) { /* This is its eviction. */
+        answer(s);
+    }
+    if (!s->is_open) {
+        return VT_E_STATE;
+    }
+    return s->is_own || s->is_shared ? write_part(s, *event)
+                                     : write_event(s, event);
 }
 
 static void end(void *ctx)
@@ -143,8 +181,8 @@ static int is_allowed(void *ctx)
         }
         s->recheck_at_ns = now_ns + RECHECK_NS;
     }
-    return (vt_caller_rights(&s->caller, chain->name) & VT_RIGHT_SUBSCRIBE) !=
-           0;
+    return (vt_caller_rights(&s->caller, chain->name) &
+            (s->is_own ? VT_RIGHT_OWN : VT_RIGHT_SUBSCRIBE)) != 0;
 }
 
 /* A sign of life to those who have nothing to read. */
@@ -152,7 +190,12 @@ static void heartbeat(void *ctx)
 {
     const struct stream *s = ctx;
 
-    if (s->is_open && vt_http_backlog(s->http) == 0) {
+    if (!s->is_open || vt_http_backlog(s->http) > 0) {
+        return;
+    }
+    if ((s->sub->wants & VT_WANT_CONTRACT) != 0 && s->sub->told == NULL) {
+        send_place(s, "", &s->sub->next);
+    } else {
         (void)vt_http_put(s->http, vt_view_str(":\n\n"));
     }
 }
@@ -202,6 +245,35 @@ static const struct vt_taker over_http = {.backlog = backlog,
                                           .heartbeat = heartbeat,
                                           .begin = begin};
 
+static int has_only_own(const struct vt_caller *caller, const char *chain)
+{
+    return (vt_caller_rights(caller, chain) & VT_RIGHT_SUBSCRIBE) == 0;
+}
+
+static int has_room(const struct vt_events *events,
+                    const struct vt_caller *caller, int is_own)
+{
+    const uint32_t clients = events->node->args.config->api_clients_max;
+    const uint32_t most = is_own ? OWN_SUBS_MAX : SUBS_MAX;
+    const uint32_t share = is_own ? clients / 4 : clients / 2;
+    uint32_t of_account = 0;
+    uint32_t alike = 0;
+
+    for (struct vt_list *at = events->subs.next; at != &events->subs;
+         at = at->next) {
+        const struct vt_sub *sub = VT_CONTAINER(at, struct vt_sub, list);
+        const struct stream *s = sub->taker == &over_http ? sub->ctx : NULL;
+        const int is_other_own = s != NULL && s->is_own;
+
+        alike += is_other_own == is_own;
+        of_account +=
+            is_own && is_other_own &&
+            vt_address_eq(&s->caller.sign_in.account, &caller->sign_in.account);
+    }
+    return alike < most && (alike == 0 || alike < share) &&
+           of_account < OWN_SUBS_PER_ACCOUNT;
+}
+
 static struct vt_sub *stream_new(struct vt_events *events,
                                  const struct vt_caller *caller,
                                  struct vt_api_chain *chain,
@@ -214,6 +286,8 @@ static struct vt_sub *stream_new(struct vt_events *events,
         s->http = http;
         s->caller = *caller;
         s->wants_block_ids = wish->wants_block_ids;
+        s->is_own = has_only_own(caller, chain->name);
+        s->is_shared = wish->is_shared;
         s->sub = vt_sub_new(events, chain, wish, &over_http, s);
     }
     if (s == NULL || s->sub == NULL) {
@@ -257,9 +331,14 @@ static struct vt_api_chain *authorize(struct vt_events *events,
         vt_http_answer_later(http, 404, unknown);
     } else if (chain == NULL || rights == 0) {
         vt_http_answer_text(http, 404, unknown);
-    } else if ((rights & VT_RIGHT_SUBSCRIBE) == 0) {
+    } else if ((rights & (VT_RIGHT_SUBSCRIBE | VT_RIGHT_OWN)) == 0) {
         vt_http_answer_text(http, 403,
                             "events need the right subscribe on the chain");
+    } else if ((rights & VT_RIGHT_SUBSCRIBE) == 0 &&
+               (wish->cursor[0] != '\0' ||
+                (wish->wants & VT_WANT_FINDING) != 0)) {
+        vt_http_answer_text(http, 403,
+                            "cursors and findings need the right subscribe");
     } else if (vt_fork_of_chain(chain->name, &fork)) {
         vt_http_answer_fork(http, chain->name, &fork);
     } else {
@@ -271,7 +350,6 @@ static struct vt_api_chain *authorize(struct vt_events *events,
 void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
                        struct vt_http_call *http)
 {
-    uint32_t max = events->node->args.config->api_clients_max / 2;
     struct vt_cursor_access access;
     struct vt_api_chain *chain;
     struct vt_wish wish;
@@ -298,8 +376,9 @@ void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
             "a light node stores no blocks; subscribe at a full node");
         return;
     }
-    max = max == 0 ? 1 : max > SUBS_MAX ? SUBS_MAX : max;
-    if (events->count >= max) {
+    /* The viewers of a shared stream only ask whether they may have it. */
+    if ((!wish.is_shared || vt_http_method(http) != VT_HTTP_HEAD) &&
+        !has_room(events, caller, has_only_own(caller, chain->name))) {
         vt_http_answer_later(http, 503, "too many subscribers");
         return;
     }

@@ -351,6 +351,8 @@ struct vt_sub *vt_sub_new(struct vt_events *events, struct vt_api_chain *chain,
     sub->wants = wish->wants;
     sub->wants_proof = wish->wants_proof;
     sub->filters_accounts = wish->filters_accounts;
+    sub->contracts = wish->contracts;
+    sub->wants_calls = wish->wants_calls;
     sub->claim = wish->seen;
     sub->has_begun = taker->begin == NULL;
     /* counted first, looked then: a block between is either seen by the look

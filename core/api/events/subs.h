@@ -78,8 +78,11 @@ struct vt_sub {
     uint32_t wants; /* VT_WANT_ bits */
     int wants_proof;
     int filters_accounts;
+    struct vt_contract_filter contracts;
+    int wants_calls; /* see struct vt_wish */
     int has_begun;
-    uint32_t ticks; /* of the clock since it subscribed */
+    int has_caught_up; /* with the chain, at some tick of the clock */
+    uint32_t ticks;    /* of the clock since it subscribed */
     /* While it is being evicted: the reason, and perhaps one of these two. */
     const char *eviction;
     const struct vt_fork *fork;

@@ -51,6 +51,36 @@ static const char *read_from(const char *value, struct vt_wish *wish)
                : "from: give a height";
 }
 
+static const char *read_contracts(const char *list,
+                                  struct vt_contract_filter *out)
+{
+    const char *item;
+    char text[91];
+    size_t len;
+
+    while ((len = vt_item_next(&list, &item)) > 0) {
+        (void)snprintf(text, sizeof text, "%.*s", (int)len, item);
+        if (out->count == VT_WISH_CONTRACTS_MAX ||
+            vt_address_parse(text, &out->items[out->count++], NULL) != VT_OK) {
+            return "contracts: give at most 32 addresses, with commas between";
+        }
+    }
+    return NULL;
+}
+
+static const char *conflict_in(const struct vt_wish *wish)
+{
+    const uint32_t shared = VT_WANT_CONTRACT | VT_WANT_FINAL | VT_WANT_HALTED;
+
+    if (wish->contracts.count > 0 && (wish->wants & VT_WANT_CONTRACT) == 0) {
+        return "contracts: it selects only events of the type contract";
+    }
+    return wish->is_shared && (wish->wants & ~shared) != 0
+               ? "shared: such a stream has only the types contract, final and "
+                 "halted"
+               : NULL;
+}
+
 /* NULL, or what is wrong. */
 static const char *read_pair(const char *key, const char *value,
                              struct vt_wish *wish)
@@ -69,7 +99,7 @@ static const char *read_pair(const char *key, const char *value,
         return read_from(value, wish);
     }
     if (strcmp(key, "cursor") == 0) {
-        (void)snprintf(wish->cursor, sizeof wish->cursor, "%s", value);
+        (void)snprintf(wish->cursor, sizeof wish->cursor, "%.63s", value);
         return vt_cursor_name_ok(value)
                    ? NULL
                    : "cursor: give a name, 1..63 of A-Z a-z 0-9 . _ -";
@@ -86,8 +116,22 @@ static const char *read_pair(const char *key, const char *value,
                    ? NULL
                    : "ids: give plain or block";
     }
-    return "unknown parameter: /events takes chain, types, from, cursor, ids "
-           "and proof";
+    if (strcmp(key, "shared") == 0) {
+        wish->is_shared = strcmp(value, "true") == 0;
+        return wish->is_shared || strcmp(value, "false") == 0
+                   ? NULL
+                   : "shared: give true or false";
+    }
+    if (strcmp(key, "calls") == 0) {
+        wish->wants_calls = strcmp(value, "true") == 0;
+        return wish->wants_calls || strcmp(value, "false") == 0
+                   ? NULL
+                   : "calls: give true or false";
+    }
+    return strcmp(key, "contracts") == 0
+               ? read_contracts(value, &wish->contracts)
+               : "unknown parameter: /events takes chain, types, from, cursor, "
+                 "ids, proof, contracts, calls and shared";
 }
 
 /* Nodes of release 0.2.0 refuse a longer id, but ignore a second header. */
@@ -111,8 +155,8 @@ static const char *read_last_event(const struct vt_http_call *http,
 
 const char *vt_wish_read(const struct vt_http_call *http, struct vt_wish *wish)
 {
-    char key[64];
-    char value[64];
+    char key[2048];
+    char value[2048];
     const char *why = NULL;
     vt_status status = VT_OK;
 
@@ -133,5 +177,6 @@ const char *vt_wish_read(const struct vt_http_call *http, struct vt_wish *wish)
     if (wish->wants == 0) {
         wish->wants = VT_WANT_FINAL | VT_WANT_HALTED;
     }
+    why = why != NULL ? why : conflict_in(wish);
     return why != NULL ? why : read_last_event(http, wish);
 }

@@ -8,18 +8,27 @@
 #include "api/cursors.h"
 #include "api/event_types.h"
 #include "api/server.h"
+#include "wire/tx.h"
 
 /* The events of VT_SV_INDEX; not over HTTP. */
 #define VT_WANT_INDEX VT_WANT_UNUSED
 /* These are read from a block's contents. */
 #define VT_WANT_TXS                                                            \
     (VT_WANT_TRANSACTION | VT_WANT_PARTICIPANT | VT_WANT_TIMER |               \
-     VT_WANT_POSTING)
+     VT_WANT_POSTING | VT_WANT_CONTRACT)
+#define VT_WANT_TIMERS (VT_WANT_TIMER | VT_WANT_CONTRACT)
+#define VT_WISH_CONTRACTS_MAX 32u
 
 static inline int vt_wants_blocks(uint32_t wants)
 {
     return (wants & (VT_WANT_FINAL | VT_WANT_TXS)) != 0;
 }
+
+/* Those whose events `contract` selects; none means all. */
+struct vt_contract_filter {
+    struct vt_address items[VT_WISH_CONTRACTS_MAX];
+    uint32_t count;
+};
 
 struct vt_wish {
     char chain[64];
@@ -33,6 +42,9 @@ struct vt_wish {
     struct vt_place from;
     struct vt_seen seen; /* the block of that event, if the client names it */
     int wants_block_ids; /* each event id ends with its block's */
+    struct vt_contract_filter contracts;
+    int wants_calls; /* of those contracts, also if they emit nothing */
+    int is_shared;   /* only what every customer may see */
 };
 
 /* "final,transaction" to bits; 0: it is none of them. */

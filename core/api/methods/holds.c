@@ -21,8 +21,17 @@ struct peers {
     size_t count;
 };
 
+static int may_search(const struct vt_caller *caller, const char *chain,
+                      const struct vt_address *account)
+{
+    return caller->is_signed_in &&
+                   vt_address_eq(&caller->sign_in.account, account)
+               ? vt_caller_sees(caller, chain)
+               : vt_caller_reads(caller, chain);
+}
+
 static void find_peers(struct vt_call *call, const struct vt_api_chain *own,
-                       struct peers *out)
+                       const struct vt_address *account, struct peers *out)
 {
     out->count = 0;
     for (uint32_t i = 0; i < call->node->chain_count; i++) {
@@ -30,7 +39,7 @@ static void find_peers(struct vt_call *call, const struct vt_api_chain *own,
         struct vt_snap snap;
 
         if (chain == own ||
-            !vt_caller_reads(&call->batch->caller, chain->name)) {
+            !may_search(&call->batch->caller, chain->name, account)) {
             continue;
         }
         vt_api_snap(chain, &snap);
@@ -66,7 +75,7 @@ void vt_hold_page_read(struct vt_call *call, struct vt_hold_page *page)
     }
     vt_buf_init(&page->holds,
                 page->reads * VT_ENTRY_HOLDS_MAX * sizeof(struct vt_hold));
-    find_peers(call, page->chain, &peers);
+    find_peers(call, page->chain, &page->owner, &peers);
     search.peer_count = peers.count;
     vt_store_init(&store, page->state, (const uint8_t[16]){0});
     if (vt_holds_list(&search)) {

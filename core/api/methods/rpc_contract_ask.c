@@ -6,6 +6,7 @@
 #include "api/methods.h"
 
 #include "api/methods/rpc_account.h"
+#include "api/show_posting.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "modules/compound/compound.h"
@@ -75,6 +76,7 @@ static void put_answer(struct vt_json_maker *m, const struct ask_hop *a)
 
 static void put_simulation(struct vt_json_maker *m, const struct ask_hop *a)
 {
+    struct vt_snap snap;
     struct vt_rd rd;
     uint32_t code;
 
@@ -85,7 +87,14 @@ static void put_simulation(struct vt_json_maker *m, const struct ask_hop *a)
     vt_json_put_text(m, "text", vt_tx_code_text(code));
     vt_show_u64(m, "gas_used", vt_rd_u64(&rd));
     vt_show_u64(m, "gas_estimate", vt_rd_u64(&rd));
-    vt_show_run(m, "run", a->hop.chain->rules, vt_rd_bytes(&rd, rd.left));
+    vt_show_run(m, "run", a->hop.chain->rules,
+                vt_rd_bytes(&rd, vt_rd_u32(&rd)));
+    vt_api_snap(a->hop.chain, &snap);
+    vt_show_trial_postings(&(struct vt_describe){.json = m,
+                                                 .rules = a->hop.chain->rules,
+                                                 .state = snap.state},
+                           &rd);
+    vt_api_snap_fini(&snap);
     put_moment(m, a);
     vt_json_close(m);
 }
@@ -144,7 +153,8 @@ static void send(struct vt_call *call, const struct vt_args *args,
                      .kind = kind,
                      .gas = gas},
         .input = vt_memdup(input.ptr, input.len),
-        .result = VT_BUF_INIT(2 * (size_t)VT_RUN_RESULT_MAX)};
+        .result = VT_BUF_INIT(2 * (size_t)VT_RUN_RESULT_MAX +
+                              VT_TRIAL_POSTINGS_BYTES)};
 
     if (job.input == NULL) {
         vt_call_fail(call, VT_RPC_BUSY, "no memory for a request");

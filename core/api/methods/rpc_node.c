@@ -146,7 +146,7 @@ void vt_compute_chain_list(struct vt_answer *a, const struct vt_args *args)
 
     (void)args;
     for (uint32_t i = 0; i < node->chain_count; i++) {
-        if (vt_caller_reads(&a->call->batch->caller, node->chains[i]->name)) {
+        if (vt_caller_sees(&a->call->batch->caller, node->chains[i]->name)) {
             put_chain(node->chains[i], &a->json);
         }
     }

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_tx.c - tx.get: where a transaction is.
+ * rpc_tx.c - tx.get and tx.waiting: where a transaction is.
  */
 #include "api/methods.h"
 
 #include "api/archived.h"
+#include "chain/waiting.h"
 #include "modules/contracts/contracts.h"
 
 struct get_hop {
@@ -120,4 +121,14 @@ void vt_rpc_tx_get(struct vt_call *call, struct vt_args *args)
         .run = VT_BUF_INIT(VT_RUN_RESULT_MAX)};
 
     vt_call_send_read(call, args->chain, &job.hop, sizeof job);
+}
+
+void vt_compute_tx_waiting(struct vt_answer *a, const struct vt_args *args)
+{
+    const struct vt_hash *id =
+        vt_chain_waiting(args->chain->chain, &args->address, &args->id);
+
+    if (id != NULL) {
+        vt_json_put_hash(&a->json, "tx", id);
+    }
 }

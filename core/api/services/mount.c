@@ -274,7 +274,7 @@ void vt_mount_expire(struct vt_mount *mount)
 static int is_visible(const struct vt_mount *mount,
                       const struct vt_caller *caller)
 {
-    return vt_caller_rights(caller, mount->chain) != 0;
+    return (vt_caller_rights(caller, mount->chain) & VT_RIGHTS_ALL) != 0;
 }
 
 static int find_endpoint(const struct vt_mount *mount, uint32_t kind,

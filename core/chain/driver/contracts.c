@@ -11,7 +11,7 @@
 #include "modules/contracts/contracts.h"
 
 #define QUESTIONS_MAX 16u /* that wait; one at a time is asked */
-#define HEAD_MAX 36u      /* bytes before the result; see chain.h */
+#define HEAD_MAX 44u      /* bytes of the numbers in an answer; see chain.h */
 
 struct question {
     struct vt_list list; /* in chain->questions; the first one runs */
@@ -50,6 +50,41 @@ static void answer(struct question *q)
     question_free(q);
 }
 
+/* The fee is that of the trial's gas limit, so its postings would mislead. */
+static int take_posting(struct vt_view *list, struct vt_posting *out)
+{
+    while (vt_posting_take(list, out)) {
+        if (out->cause.reason != VT_REASON_FEE &&
+            out->from.kind != VT_PARTY_FEES) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* The assets go along, because the trial may have registered them. */
+static void put_postings(struct vt_exec *x, struct vt_buf *out)
+{
+    struct vt_view list = vt_exec_postings(x);
+    struct vt_posting posting;
+    uint32_t count = 0;
+
+    while (take_posting(&list, &posting)) {
+        count++;
+    }
+    (void)vt_buf_put_u32(out, count);
+    list = vt_exec_postings(x);
+    for (count = 0;
+         count < VT_TRIAL_POSTINGS_MAX && take_posting(&list, &posting);
+         count++) {
+        struct vt_asset asset = {0};
+
+        (void)vt_bank_asset(x, &posting.asset, &asset);
+        (void)vt_buf_put(out, &asset, sizeof asset);
+        vt_posting_put(out, &posting);
+    }
+}
+
 /* The caller is lent the fee, because a fee for the highest gas limit may be
  * more than it owns. */
 static vt_status execute(struct question *q, struct vt_exec *x)
@@ -85,7 +120,9 @@ static vt_status execute(struct question *q, struct vt_exec *x)
     (void)vt_buf_put_u64(&q->result, x->receipt.gas_used);
     (void)vt_buf_put_u64(&q->result,
                          estimate < block_gas ? estimate : block_gas);
+    (void)vt_buf_put_u32(&q->result, (uint32_t)x->result.len);
     (void)vt_buf_put(&q->result, x->result.data, x->result.len);
+    put_postings(x, &q->result);
     vt_buf_fini(&trace.steps);
     /* If a module is missing, the code names it. */
     return status != VT_OK && x->missing == NULL ? status : q->result.failed;
@@ -183,7 +220,8 @@ vt_status vt_chain_ask(struct vt_chain *chain,
         return VT_E_LIMIT;
     }
     vt_list_init(&q->list);
-    vt_buf_init(&q->result, VT_RUN_RESULT_MAX + HEAD_MAX);
+    vt_buf_init(&q->result,
+                VT_RUN_RESULT_MAX + HEAD_MAX + VT_TRIAL_POSTINGS_BYTES);
     q->chain = chain;
     q->about = *question;
     q->input = vt_memdup(question->input.ptr, question->input.len);

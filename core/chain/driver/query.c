@@ -7,10 +7,12 @@
 #include "chain/attest.h"
 #include "chain/driver/driver.h"
 #include "chain/params.h"
+#include "chain/waiting.h"
 #include "modules/bank/bank.h"
 #include "modules/bank/changes.h"
 #include "modules/governance/governance.h"
 #include "modules/moves/moves.h"
+#include "wire/request_queue.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -253,6 +255,18 @@ vt_status vt_chain_tx(struct vt_chain *chain, const struct vt_hash *id,
         out->where = VT_TX_FINAL;
     }
     return status == VT_E_NOTFOUND ? VT_OK : status;
+}
+
+const struct vt_hash *vt_chain_waiting(const struct vt_chain *chain,
+                                       const struct vt_address *sender,
+                                       const struct vt_hash *request_id)
+{
+    const struct vt_pooled *p;
+    struct vt_address queue;
+
+    vt_request_queue(sender, request_id, &queue);
+    p = vt_mempool_at(chain->intake.pool, &queue, VT_TX_NO_NONCE);
+    return p == NULL ? NULL : &p->tx.id;
 }
 
 vt_status vt_chain_history(const struct vt_chain *chain,

@@ -33,6 +33,11 @@ uint32_t vt_key_accept_check(struct vt_exec *x, const struct vt_tx *tx,
 void vt_keys_of(struct vt_ledger_store *store, const struct vt_address *account,
                 struct vt_account_keys *out);
 
+/* Whether this key could take the account over at that time. */
+int vt_key_may_accept(const struct vt_state *state,
+                      const struct vt_address *key,
+                      const struct vt_address *account, int64_t now_ms);
+
 /* Whether this is the owner's key. It is 0 after a failed read, too. */
 int vt_key_owns(const struct vt_state *state, const struct vt_address *key,
                 const struct vt_address *account);

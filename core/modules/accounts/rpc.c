@@ -3,6 +3,7 @@
  * rpc.c - the method account.keys.
  */
 #include "api/methods.h"
+#include "api/own/own.h"
 #include "modules/accounts/accounts.h"
 
 void vt_compute_account_keys(struct vt_answer *a, const struct vt_args *args)
@@ -21,4 +22,21 @@ void vt_compute_account_keys(struct vt_answer *a, const struct vt_args *args)
         VT_ANSWER_RECORD(a, NULL, limited_key, &terms);
     }
     vt_json_close(&a->json);
+}
+
+/* Guardians and new keys must see what they approve or accept. */
+const char *vt_own_check_keys(const struct vt_own *own, struct vt_args *args)
+{
+    struct vt_account_keys keys = {0};
+    int has_part = vt_own_is(own, &args->address);
+
+    (void)vt_account_keys_get(own->state, &args->address, &keys);
+    for (uint32_t i = 0; i < keys.guardian_count; i++) {
+        has_part |= vt_own_is(own, &keys.guardians[i].address);
+    }
+    return has_part || vt_own_is(own, &keys.key) ||
+                   vt_own_is(own, &keys.offered) ||
+                   vt_own_is(own, &keys.recovery_key)
+               ? NULL
+               : VT_OWN_OTHER_ACCOUNT;
 }

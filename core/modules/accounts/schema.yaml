@@ -103,6 +103,9 @@ queries:
   limited: {entry: limited_key, help: Look up the expiry and the remaining budgets of a limited key.}
 
 api:
+  own:
+    account.keys: check:keys
+    accounts.get accounts.limited: account
   methods:
     account.keys:
       help: Returns the key, the guardians and the limited keys of an account.

@@ -26,6 +26,18 @@ int vt_key_owns(const struct vt_state *state, const struct vt_address *key,
                : status == VT_E_NOTFOUND && vt_address_eq(key, account);
 }
 
+int vt_key_may_accept(const struct vt_state *state,
+                      const struct vt_address *key,
+                      const struct vt_address *account, int64_t now_ms)
+{
+    struct vt_account_keys keys;
+
+    return vt_account_keys_get(state, account, &keys) == VT_OK &&
+           (vt_address_eq(key, &keys.offered) ||
+            (vt_address_eq(key, &keys.recovery_key) &&
+             now_ms >= (int64_t)keys.recovery_ms));
+}
+
 /* Returns NULL for an asset without a budget. */
 static struct vt_amount *budget_of(struct vt_tx_key_limit *terms,
                                    const struct vt_hash *asset)

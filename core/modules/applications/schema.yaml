@@ -118,6 +118,10 @@ queries:
   pass: {entry: app_pass, help: Look up what an account has bought of an application.}
 
 api:
+  own:
+    app.status applications.list applications.of_contract: public
+    applications.get applications.version: proofs:of_entries
+    applications.pass: account
   methods:
     app.status:
       help: >-

@@ -212,6 +212,10 @@ queries:
   holders: {entry: asset_holder, scan: [asset], help: List the accounts that were ever frozen or allowed.}
 
 api:
+  own:
+    account.statement account.postings account.assets bank.holder: address
+    account.anchor account.prove_postings: address proofs:always
+    bank.controls: public
   params:
     from_ms: {type: integer, help: "the beginning of a period, in milliseconds since 1970"}
     to_ms: {type: integer, help: "the first millisecond after a period"}

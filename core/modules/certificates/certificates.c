@@ -6,6 +6,7 @@
 #include "modules/certificates/certificates.h"
 
 #include "base/bytes.h"
+#include "base/items.h"
 #include "config/roles.h"
 #include "modules/certificates/internal.h"
 #include "modules/governance/governance.h"
@@ -311,4 +312,16 @@ uint32_t vt_account_revocation_execute(struct vt_exec *x,
     /* Nodes keep only so many revocations, and no peer can have this id. */
     return set_state(x, tx, &revocation,
                      !vt_hash_eq(&enrolled, &revocation.id));
+}
+
+int vt_roles_have_any(struct vt_view held, const char *list)
+{
+    const char *item;
+
+    for (size_t len; (len = vt_item_next(&list, &item)) > 0;) {
+        if (vt_list_has_name(held, vt_view_of(item, len))) {
+            return 1;
+        }
+    }
+    return 0;
 }

@@ -35,5 +35,7 @@ int vt_participant_certificate(struct vt_ledger_store *store,
                                int64_t time_ms, uint32_t role,
                                struct vt_hash *out);
 int vt_roles_are_good(struct vt_view roles);
+/* Whether the roles of an account include one from the list of an option. */
+int vt_roles_have_any(struct vt_view held, const char *list);
 
 #endif

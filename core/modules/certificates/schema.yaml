@@ -50,7 +50,7 @@ transactions:
     since: 3
     kind: 130
     permit: vt_certificate_permit
-    flags: [participant, rehearsed]
+    flags: [action, participant, rehearsed]
     fields:
       account: {type: address, history: address, help: The account.}
       roles: {type: text, min: 1, max: VT_ROLES_MAX, check: vt_roles_are_good, help: 'Names in a-z, 0-9, _ and -, separated by commas.'}
@@ -96,6 +96,9 @@ queries:
   participant: {entry: participant, help: Look up the certificate and the roles of an account.}
 
 api:
+  own:
+    chain.registrars: public
+    certificates.participant: account
   methods:
     chain.revocations:
       help: Lists the node certificates that the ledger has revoked, by default the newest 1000.

@@ -176,6 +176,8 @@ events:
       state: (offered|sending|paid|failed|cancelled) The state of the refund.
 
 api:
+  own:
+    checkout.get checkout.list: merchant
   params:
     shop_account: {type: address, wire: merchant, help: the address of the merchant}
     shop_reference: {type: string, wire: reference, min: 1, max: 64, help: the merchant's name for the checkout}

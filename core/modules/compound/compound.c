@@ -39,6 +39,23 @@ int vt_tx_is_sponsored(const struct vt_tx *tx)
            !is_nobody(&p.sponsor);
 }
 
+int vt_tx_or_action_has_flag(const struct vt_tx *tx, uint32_t flag)
+{
+    struct vt_tx_compound p;
+    struct vt_tx action;
+
+    if (tx->kind == VT_TX_COMPOUND &&
+        vt_tx_compound_decode(tx->payload, &p) == VT_OK) {
+        while (vt_compound_take(tx, &p.actions, &action)) {
+            if (vt_tx_has_flag(&action, VT_KIND_ACTION) &&
+                vt_tx_has_flag(&action, flag)) {
+                return 1;
+            }
+        }
+    }
+    return vt_tx_has_flag(tx, flag);
+}
+
 struct vt_amount vt_compound_charge(const struct vt_rules *rules,
                                     const struct vt_tx *tx)
 {

@@ -14,6 +14,8 @@
 int vt_compound_take(const struct vt_tx *tx, struct vt_view *actions,
                      struct vt_tx *out);
 int vt_tx_is_sponsored(const struct vt_tx *tx);
+/* Whether its kind has the flag, or that of one of its actions. */
+int vt_tx_or_action_has_flag(const struct vt_tx *tx, uint32_t flag);
 
 /* The formats and histories of the schema. */
 void vt_describe_action(const struct vt_describe *d, const char *key,

@@ -219,12 +219,21 @@ static int read_type(struct reader *r, const struct vt_token *token,
 
 /* ---- declarations -------------------------------------------------------- */
 
+/* The chain checks only the shape of wording, so that a new unit or language
+ * needs no rule version. Whoever shows it must treat it as foreign text. */
+static int read_wording(struct reader *r, const struct vt_token *token)
+{
+    return token == NULL || token->kind == VT_TOKEN_OBJECT ||
+           refuse(r, token, "an object");
+}
+
 static int read_member(struct reader *r, const struct vt_token *item,
                        struct vt_declaration *d, struct vt_typed_name *m)
 {
     if (d->flags & VT_DECLARATION_ENUM
             ? !read_name(r, item, &m->name)
-            : !read_object(r, item, " type ", &m->name)) {
+            : !read_object(r, item, r->allows_data ? " type unit " : " type ",
+                           &m->name)) {
         return 0;
     }
     for (const struct vt_typed_name *other = d->members; other < m; other++) {
@@ -233,7 +242,9 @@ static int read_member(struct reader *r, const struct vt_token *item,
         }
     }
     return (d->flags & VT_DECLARATION_ENUM) != 0 ||
-           read_type(r, member(item, "type"), &m->type) || in_place(r, m->name);
+           (read_type(r, member(item, "type"), &m->type) &&
+            read_wording(r, member(item, "unit"))) ||
+           in_place(r, m->name);
 }
 
 static int read_members(struct reader *r, const struct vt_token *list,
@@ -259,11 +270,38 @@ static int read_fields(struct reader *r, const struct vt_token *object,
     return read_members(r, member(object, "fields"), d);
 }
 
+static int read_flag(struct reader *r, const struct vt_token *token,
+                     uint32_t flag, struct vt_declaration *d)
+{
+    if (token != NULL && token->kind != VT_TOKEN_BOOL) {
+        return refuse(r, token, "true or false");
+    }
+    d->flags |= token != NULL && token->text.ptr[0] == 't' ? flag : 0;
+    return 1;
+}
+
+static int read_notify(struct reader *r, const struct vt_token *name,
+                       const struct vt_declaration *d)
+{
+    const struct vt_typed_name *field =
+        name->kind == VT_TOKEN_STRING ? vt_member_find(d, name->text) : NULL;
+
+    return (field != NULL &&
+            vt_type_required(field->type)->kind == VT_TYPE_ADDRESS) ||
+           refuse(r, name, "the name of a field that holds an address");
+}
+
 static int read_event(struct reader *r, const struct vt_token *object,
                       struct vt_declaration *d)
 {
+    const struct vt_token *notify = member(object, "notify");
+
     vt_event_topic(d->name, &d->topic);
-    return read_fields(r, object, d);
+    return read_fields(r, object, d) &&
+           read_flag(r, member(object, "customers"), VT_DECLARATION_CUSTOMERS,
+                     d) &&
+           read_wording(r, member(object, "sentence")) &&
+           (notify == NULL || read_notify(r, notify, d));
 }
 
 static int read_named_type(struct reader *r, const struct vt_token *object,
@@ -286,16 +324,6 @@ static int can_be_key(enum vt_type_kind kind)
     return kind == VT_TYPE_ENUM ||
            (kind < VT_TYPE_OPTIONAL && kind != VT_TYPE_BIGINT &&
             kind != VT_TYPE_DECIMAL);
-}
-
-static int read_flag(struct reader *r, const struct vt_token *token,
-                     uint32_t flag, struct vt_declaration *d)
-{
-    if (token != NULL && token->kind != VT_TOKEN_BOOL) {
-        return refuse(r, token, "true or false");
-    }
-    d->flags |= token != NULL && token->text.ptr[0] == 't' ? flag : 0;
-    return 1;
 }
 
 /* Without a name, the field is the value itself. */
@@ -429,7 +457,15 @@ static int read_method(struct reader *r, const struct vt_token *object,
     if ((d->flags & VT_METHOD_VIEW) && (d->flags & VT_METHOD_PAYABLE)) {
         return refuse(r, object, "either \"view\" or \"payable\"");
     }
-    return read_members(r, member(object, "params"), d) &&
+    if (!read_flag(r, member(object, "customers"), VT_DECLARATION_CUSTOMERS,
+                   d)) {
+        return 0;
+    }
+    if ((d->flags & VT_DECLARATION_CUSTOMERS) && !(d->flags & VT_METHOD_VIEW)) {
+        return refuse(r, object, "\"customers\" only on a view");
+    }
+    return read_wording(r, member(object, "sentence")) &&
+           read_members(r, member(object, "params"), d) &&
            (returns == NULL || returns->kind == VT_TOKEN_NULL ||
             read_type(r, returns, &d->result));
 }
@@ -486,9 +522,14 @@ static int read_interface(struct reader *r, const struct vt_token *root)
         {"types", " fields values ", &i->types, read_named_type},
         {"storage", r->allows_data ? " key value indexes " : " key value ",
          &i->storage, read_storage},
-        {"methods", " params returns view payable reentrant internal ",
+        {"methods",
+         r->allows_data ? " params returns view payable reentrant internal "
+                          "customers sentence "
+                        : " params returns view payable reentrant internal ",
          &i->methods, read_method},
-        {"events", " fields ", &i->events, read_event},
+        {"events",
+         r->allows_data ? " fields customers sentence notify " : " fields ",
+         &i->events, read_event},
         {"errors", " ", &i->errors, read_fields}};
 
     if (!read_object(r, root,
@@ -563,6 +604,17 @@ const struct vt_declaration *vt_declaration_find(
     for (uint32_t i = 0; i < list->count; i++) {
         if (vt_view_eq(list->items[i].name, name)) {
             return &list->items[i];
+        }
+    }
+    return NULL;
+}
+
+const struct vt_typed_name *vt_member_find(const struct vt_declaration *d,
+                                           struct vt_view name)
+{
+    for (uint32_t i = 0; i < d->count; i++) {
+        if (vt_view_eq(d->members[i].name, name)) {
+            return &d->members[i];
         }
     }
     return NULL;

@@ -15,7 +15,7 @@
 #include "base/arena.h"
 #include "ledger/ledger.h"
 
-/* Ranges, indexes and migrations with a version. */
+/* Ranges, indexes, migrations with a version, and wording. */
 #define VT_RULES_CONTRACT_DATA 3u
 
 #define VT_KEY_PARTS_MAX 4u
@@ -58,7 +58,9 @@ enum vt_declaration_flag {
     VT_METHOD_REENTRANT = 4,
     VT_METHOD_INTERNAL = 8,
     VT_DECLARATION_ENUM = 16,
-    VT_INDEX_UNIQUE = 32
+    VT_INDEX_UNIQUE = 32,
+    /* A view or an event that is open to callers with the right `own`. */
+    VT_DECLARATION_CUSTOMERS = 64
 };
 
 /* A type, a storage, a method, an event, an error or an index. An index is
@@ -103,6 +105,14 @@ void vt_interface_free(struct vt_interface *interface);
 /* Returns NULL if there is none of that name. */
 const struct vt_declaration *vt_declaration_find(
     const struct vt_declarations *list, struct vt_view name);
+/* Returns the parameter or field of that name, or NULL. */
+const struct vt_typed_name *vt_member_find(const struct vt_declaration *d,
+                                           struct vt_view name);
+/* The type without its question mark, if it has one. */
+static inline const struct vt_type *vt_type_required(const struct vt_type *type)
+{
+    return type->kind == VT_TYPE_OPTIONAL ? type->item : type;
+}
 /* Takes the index's own name. Returns NULL if there is none. */
 const struct vt_declaration *vt_storage_find_index(
     const struct vt_declaration *storage, struct vt_view name);

@@ -434,6 +434,9 @@ queries:
   garbage: {entry: garbage, scan: [], help: List what waits for the garbage collector.}
 
 api:
+  own:
+    contract.get: check:contract trim:contract
+    contract.package: public
   methods:
     contract.get:
       help: Describes a contract, by default with its newest 1000 versions.

@@ -4,6 +4,7 @@
  * the time and on many entries, so they are computed.
  */
 #include "api/methods/rpc_account.h"
+#include "api/own/own.h"
 #include "base/bech32.h"
 #include "ledger/rules.h"
 #include "modules/custody/waits.h"
@@ -233,4 +234,18 @@ void vt_compute_custody_waiting(struct vt_answer *a, const struct vt_args *args)
     } else {
         vt_json_put_null(&a->json, "next");
     }
+}
+
+const char *vt_own_check_slot(const struct vt_own *own, struct vt_args *args)
+{
+    const uint64_t network = vt_json_u64_or(args->json, "network", UINT64_MAX);
+    const uint64_t number = vt_json_u64_or(args->json, "slot", UINT64_MAX);
+    struct vt_deposit_slot slot;
+
+    return network <= UINT32_MAX && number <= UINT32_MAX &&
+                   vt_deposit_slot_get(own->state, (uint32_t)network,
+                                       (uint32_t)number, &slot) == VT_OK &&
+                   vt_own_is(own, &slot.account)
+               ? NULL
+               : VT_OWN_OTHER_ACCOUNT;
 }

@@ -764,6 +764,12 @@ queries:
   recent_deposits: {entry: recent_deposit, scan: [network], help: List the deposits that arrived lately.}
 
 api:
+  own:
+    custody.networks custody.assets custody.asset custody.costs custody.quote: public
+    custody.address custody.deposits custody.own_strays: account
+    custody.payout custody.payouts: owner
+    custody.waiting: address
+    custody.slot_address: check:slot
   params:
     balance_units: {type: string, max: 39, help: "a balance in the asset's smallest units, as a string"}
     scan_count: {type: integer, wire: count, min: 1, max: 200, default: 50, help: "the size of a page, 1 to 200"}

@@ -268,6 +268,10 @@ queries:
   candles: {entry: candle, scan: [market, seconds], help: "List the candles of 60, 3600 or 86400 seconds of the market with this number, newest first."}
 
 api:
+  own:
+    exchange.ticker exchange.depth exchange.trades exchange.market exchange.markets exchange.candles: public
+    exchange.quote: "[caller]"
+    exchange.order exchange.orders: owner
   params:
     base: &asset {type: string, help: "the symbol of the token or the gas asset, a label, or an asset id of 64 hexadecimal digits"}
     quote: *asset

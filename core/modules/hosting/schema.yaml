@@ -187,6 +187,10 @@ queries:
   grants: {entry: read_grant, scan: [file], help: List the readers of a file.}
 
 api:
+  own:
+    hosting.nodes hosting.node hosting.reader_key: public
+    hosting.file: check:file
+    hosting.grant hosting.grants: check:grants
   methods:
     chain.data_service:
       help: Returns the state of this node's data service, which keeps hosted files.

@@ -80,3 +80,8 @@ errors:
   invoice_cancelled: {code: 193, text: the merchant has cancelled the invoice}
   invoice_expired: {code: 194, text: the invoice's expiry is in the past}
   invoice_differs: {code: 195, text: "the invoice has another asset or amount; see `vtchain invoices show`"}
+
+api:
+  own:
+    invoices.get: merchant member:value.payer
+    invoices.list: merchant

@@ -4,6 +4,7 @@
  * another one, which is named by its id.
  */
 #include "api/methods.h"
+#include "api/own/own.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "chain/attest.h"
@@ -54,6 +55,33 @@ void vt_compute_move_list(struct vt_answer *a, const struct vt_args *args)
             put_moved(&a->d, &args->id, i, &moved);
         }
     }
+}
+
+int vt_own_trim_moves(const struct vt_own *own, const struct vt_json *result,
+                      struct vt_json_maker *m)
+{
+    if (vt_json_is_array(result)) {
+        vt_own_put_items(own, m, "result", result, "sender", "to");
+    } else {
+        vt_json_open_object(m, "result");
+        vt_own_put_items(own, m, "items", vt_json_at(result, "items"), "sender",
+                         "to");
+        vt_own_put_except(m, result, (const char *const[]){"items", NULL});
+    }
+    return 1;
+}
+
+/* The proof of an outgoing transfer contains it. */
+const char *vt_own_check_move(const struct vt_own *own, struct vt_args *args)
+{
+    struct vt_moved moved;
+
+    return args->arrived || (vt_moved_get(own->state, &args->id, args->number,
+                                          &moved) == VT_OK &&
+                             (vt_own_is(own, &moved.sender) ||
+                              vt_own_is(own, &moved.to)))
+               ? NULL
+               : VT_OWN_OTHER_ACCOUNT;
 }
 
 void vt_compute_move_get(struct vt_answer *a, const struct vt_args *args)

@@ -372,6 +372,13 @@ queries:
   payout: {entry: exit_payout, help: Look up to whom an entry of a closed subchain was paid.}
 
 api:
+  own:
+    move.get move.prove_controls moves.key moves.destination moves.destinations exit.get: public
+    move.list: trim:moves
+    move.proof: check:move
+    exit.proofs: address
+    moves.free_sends: account
+    moves.payout: owner
   params:
     destination: {type: hash, help: the id of the chain that is to get the proofs}
   methods:

@@ -55,3 +55,8 @@ commands:
 
 errors:
   already_recorded: {code: 100, text: "this document is recorded already and the first record stands; see `vtchain notary show`"}
+
+api:
+  own:
+    notary.get: member:value.sender
+    notary.list: sender

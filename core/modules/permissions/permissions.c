@@ -124,18 +124,6 @@ const char *vt_permissions_exemption(struct vt_policy policy,
     return vt_is_registrar(store, policy.rules, account) ? "registrar" : NULL;
 }
 
-static int has_any_role(struct vt_view held, const char *list)
-{
-    const char *item;
-
-    for (size_t len; (len = vt_item_next(&list, &item)) > 0;) {
-        if (vt_list_has_name(held, vt_view_of(item, len))) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
 uint32_t vt_permissions_lacking(struct vt_policy policy,
                                 struct vt_ledger_store *store, int64_t time_ms,
                                 const struct vt_address *account,
@@ -152,7 +140,7 @@ uint32_t vt_permissions_lacking(struct vt_policy policy,
     }
     held = vt_participant_roles(store, account, time_ms);
     for (uint32_t i = 0; i < VT_PERMISSION_COUNT; i++) {
-        if (has_any_role(held, vt_permission_roles(policy.rules, i))) {
+        if (vt_roles_have_any(held, vt_permission_roles(policy.rules, i))) {
             lacking &= ~(1u << i);
         }
     }

@@ -3,6 +3,8 @@
  * rpc.c - permissions.get: the policy, and what one account may do.
  */
 #include "api/methods/rpc_account.h"
+#include "api/own/own.h"
+#include "config/roles.h"
 #include "modules/certificates/certificates.h"
 #include "modules/permissions/permissions.h"
 
@@ -25,6 +27,8 @@ static void put_certificate(struct vt_answer *a, int64_t time_ms,
     vt_json_put_hash(&a->json, "certificate", &binding.certificate);
     vt_json_put_view(&a->json, "roles", binding.roles);
     vt_describe_number(&a->d, "not_after_ms", c.not_after_ms);
+    vt_json_put_bool(&a->json, "publisher",
+                     (c.roles & VT_ROLE_APPLICATION) != 0);
 }
 
 static void put_account(struct vt_answer *a, struct vt_policy policy,
@@ -71,4 +75,20 @@ void vt_compute_permissions_get(struct vt_answer *a, const struct vt_args *args)
     if (args->has_address) {
         put_account(a, policy, time_ms, &args->address);
     }
+}
+
+/* A registrar must know an account's roles, or an approval would drop them. */
+const char *vt_own_check_permissions(const struct vt_own *own,
+                                     struct vt_args *args)
+{
+    struct vt_tx_registrars set;
+
+    if (!args->has_address || vt_own_is(own, &args->address)) {
+        return NULL;
+    }
+    return vt_registrars_get(args->chain->rules, own->state, &set) == VT_OK &&
+                   vt_address_find(vt_address_list(set.list), set.count,
+                                   own->account) != UINT32_MAX
+               ? NULL
+               : VT_OWN_OTHER_ACCOUNT;
 }

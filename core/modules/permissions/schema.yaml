@@ -65,6 +65,8 @@ state:
       reason: {type: text, max: VT_MEMO_MAX, help: The governors' note.}
 
 api:
+  own:
+    permissions.get: check:permissions
   methods:
     permissions.get:
       help: Returns which certified roles may do what, and with `address` what one account may do at the node's present time.
@@ -81,6 +83,7 @@ api:
           certificate?: hash The id of that certificate.
           roles?: string The roles that it has while the certificate is valid.
           not_after_ms?: number The expiry of the certificate.
+          publisher?: bool Whether the certificate also serves to publish applications.
           exempt_as?: (governor|registrar|validator|contract) Why it may transact without a role.
           return?: return_order The governors' decision to return its funds, while that lasts.
         height: number The height of the state that was read.

@@ -67,3 +67,7 @@ errors:
   bad_price: {code: 141, text: a price must be above zero and have at most 8 significant digits}
   report_time: {code: 142, text: "the report's time is too far from the chain's; check the feeder's clock"}
   stale_rate: {code: 143, text: "the rate is stale, or paused after a jump; see `vtchain rates list`"}
+
+api:
+  own:
+    rates.feeders rates.get rates.list: public

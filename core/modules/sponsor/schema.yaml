@@ -57,3 +57,8 @@ errors:
   not_sponsored: {code: 110, void: true, text: "the sponsor does not pay for this sender or these actions; `vtchain sponsor show` has its terms"}
   sponsor_limit: {code: 111, void: true, text: "the fee exceeds the sponsor's limit for one transaction or one account; `vtchain sponsor show` has both"}
   sponsor_budget: {code: 112, void: true, text: "the sponsor's budget or balance does not cover the fee; pay it yourself, or ask the sponsor"}
+
+api:
+  own:
+    sponsor.get: public
+    sponsor.list: sponsor

@@ -145,6 +145,9 @@ state:
       number: {type: u64, help: The number of the offence.}
 
 api:
+  own:
+    stake.get: address
+    stake.candidates: public
   methods:
     stake.get:
       help: Returns the stake of an account.

@@ -43,7 +43,7 @@ static void put_here(const struct vt_call *call, struct vt_json_maker *m,
                      const char *name, const struct vt_subchain *s)
 {
     struct vt_api_node *node = call->node;
-    const int is_visible = vt_caller_reads(&call->batch->caller, name);
+    const int is_visible = vt_caller_sees(&call->batch->caller, name);
     const struct vt_api_chain *own = vt_api_chain_find(node, name);
     const char *here = "no";
     char why[256] = "";

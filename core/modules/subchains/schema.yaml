@@ -69,6 +69,8 @@ state:
   subchain_count: {help: The number of subchains., tag: 34, domain: VTC/subchains/1, default_zero: true, like: counter}
 
 api:
+  own:
+    subchain.list: public
   types:
     hosting:
       name: string The subchain.

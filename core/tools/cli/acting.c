@@ -150,6 +150,19 @@ static int recall(struct vt_cli *cli, const char *name,
                                   path);
 }
 
+/* Only an --account that takes a key's name is the account to sign for. That of
+ * `data-node add` is the node's. */
+static int names_signer(const struct vt_cli *cli)
+{
+    const struct vt_cli_option *option = cli->command->options;
+
+    while (option->key.name != NULL &&
+           strcmp(option->key.name, "account") != 0) {
+        option++;
+    }
+    return option->key.name == NULL || option->complete == VT_COMPLETE_KEY;
+}
+
 int vt_cli_acting_account(struct vt_cli *cli, const char *name,
                           const struct vt_address *key, struct vt_address *out)
 {
@@ -157,7 +170,7 @@ int vt_cli_acting_account(struct vt_cli *cli, const char *name,
     const char *text;
 
     if (cli->options == NULL || vt_options_index(cli->options, "account") < 0 ||
-        !vt_cli_given(cli, "account") ||
+        !vt_cli_given(cli, "account") || !names_signer(cli) ||
         strcmp(name, vt_cli_text(cli, "key")) != 0) {
         return recall(cli, name, key, out);
     }

@@ -45,9 +45,8 @@ struct vt_cli_extension {
     void (*dev_poll)(const struct vt_cli *cli, const struct vt_devnet *net,
                      uint64_t *state);
 
-    /* For `net init` and `net add`: appends sections to the INI of a node whose
-     * API is at HOST:PORT, and further steps for the network in `dir`. */
-    void (*net_configure)(const char *endpoint, struct vt_buf *ini);
+    /* For `net init` and `net add`: appends further steps for the network in
+     * `dir`. */
     void (*net_explain)(const char *dir, struct vt_buf *steps);
 
     /* Before a transaction is signed for a chain below rule version 3: warns if

@@ -86,21 +86,6 @@ static int environment_applies(const struct vt_cli *cli,
            (named[0] == '\0' && context->name[0] == '\0');
 }
 
-static int is_same_node(const char *a, const char *b)
-{
-    struct vt_endpoint one;
-    struct vt_endpoint other;
-
-    return vt_endpoint_parse(a, &one, NULL) == VT_OK &&
-           vt_endpoint_parse(b, &other, NULL) == VT_OK &&
-           strcmp(one.url, other.url) == 0;
-}
-
-static int is_list(const char *nodes)
-{
-    return strchr(nodes, ',') != NULL && strncmp(nodes, "unix:", 5) != 0;
-}
-
 static int next_node(const char **nodes, char out[VT_ENDPOINT_MAX])
 {
     const char *item = "";
@@ -110,26 +95,11 @@ static int next_node(const char **nodes, char out[VT_ENDPOINT_MAX])
     return len > 0;
 }
 
-static int is_among(const char *node, const char *nodes)
-{
-    char listed[VT_ENDPOINT_MAX];
-
-    if (!is_list(nodes)) {
-        return is_same_node(node, nodes);
-    }
-    while (next_node(&nodes, listed)) {
-        if (is_same_node(node, listed)) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
 int vt_cli_has_node_list(struct vt_cli *cli)
 {
     struct vt_context context = {.name = ""};
 
-    return choose_node(cli, &context) == 0 && is_list(context.node);
+    return choose_node(cli, &context) == 0 && vt_endpoint_is_list(context.node);
 }
 
 /* Returns NULL for a healthy node. */
@@ -227,6 +197,7 @@ static int connect_to(struct vt_cli *cli, struct vt_client_args args,
         "VTCHAIN_TLS_KEY", "VTCHAIN_TLS_PASSWORD_FILE"};
     struct vt_context context = {.name = ""};
     struct vt_err err = VT_ERR_INIT;
+    char first[VT_ENDPOINT_MAX];
     const int code = choose_node(cli, &context);
     const int uses_environment = environment_applies(cli, &context);
 
@@ -248,14 +219,24 @@ static int connect_to(struct vt_cli *cli, struct vt_client_args args,
     }
     /* Unlike a certificate, a token can be reused by whoever is shown it. */
     if (args.endpoint != context.node &&
-        !is_among(args.endpoint, context.node)) {
+        !vt_endpoint_is_among(args.endpoint, context.node)) {
         args.token = NULL;
         args.files[VT_CLIENT_TOKEN] =
             is_named ? vt_cli_text(cli, vt_context_file_keys[VT_CLIENT_TOKEN])
                      : NULL;
     }
-    if (args.endpoint == context.node && is_list(context.node)) {
-        return connect_to_healthy(cli, args, out);
+    args.own_nodes = context.node;
+    if (args.endpoint == context.node && vt_endpoint_is_list(context.node)) {
+        const char *nodes = context.node;
+        const int failure = connect_to_healthy(cli, args, out);
+
+        /* A context also serves to find out what is wrong with its nodes. */
+        if (failure != VT_EXIT_UNREACHABLE || context.name[0] == '\0' ||
+            !next_node(&nodes, first)) {
+            return failure;
+        }
+        vt_cli_forget_error(cli);
+        args.endpoint = first;
     }
     return vt_cli_check(cli, vt_client_new_lazy(&args, out, &err), &err);
 }

@@ -4,6 +4,7 @@
  */
 #include "cli/request_id.h"
 
+#include "api/codes.h"
 #include "base/bytes.h"
 #include "cli/acting.h"
 #include "cli/multisig/multisig.h"
@@ -165,6 +166,36 @@ static int find_step(struct vt_cli *cli, const char *chain, const char *step,
     }
     vt_cli_request_id_of(cli, step, &id);
     return find_run(cli, chain, &id, out);
+}
+
+int vt_cli_find_attempt(struct vt_cli *cli, const char *chain, int *is_found)
+{
+    SCOPED_JSON waiting = NULL;
+    SCOPED_JSON ran = NULL;
+    struct vt_address sender;
+    struct vt_hash id;
+    int64_t refusal = 0;
+    int code;
+
+    *is_found = 0;
+    if (!vt_cli_has_request_id(cli) ||
+        !vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender)) {
+        return 0;
+    }
+    vt_cli_request_id_of(cli, VT_CLI_MAIN_STEP, &id);
+    /* In this order, an attempt that becomes final meanwhile is not missed. */
+    code = vt_cli_query(cli, "tx.waiting", &waiting, AS_TEXT("chain", chain),
+                        AS_ADDRESS("address", &sender), AS_HASH("id", &id));
+    (void)vt_json_get_i64(cli->details, "node.code", &refusal, NULL);
+    /* An older node or a light node cannot tell. */
+    if (code == 0 || refusal == VT_RPC_METHOD || refusal == VT_RPC_ELSEWHERE) {
+        vt_cli_forget_error(cli);
+        code =
+            vt_cli_look_up(cli, "ledger.request", &ran, AS_TEXT("chain", chain),
+                           AS_ADDRESS("sender", &sender), AS_HASH("id", &id));
+    }
+    *is_found = vt_json_at(waiting, "tx") != NULL || ran != NULL;
+    return code;
 }
 
 int vt_cli_request_id_is_used(struct vt_cli *cli, const char *chain)

@@ -33,6 +33,9 @@ int vt_cli_request_complete(struct vt_cli *cli, const char *chain,
 /* Whether --key has used --request-id on this chain already. Such a repeat must
  * not be simulated, because the first transaction has changed the state. */
 int vt_cli_request_id_is_used(struct vt_cli *cli, const char *chain);
+/* Asks whether an attempt under --request-id has run or waits at the node.
+ * Returns 0 or the exit code of a failed request. */
+int vt_cli_find_attempt(struct vt_cli *cli, const char *chain, int *is_found);
 
 /*
  * If this step has run already, and is of this kind or has such an action,

@@ -6,7 +6,10 @@
 
 #include <vt/signature.h>
 
+#include "api/codes.h"
 #include "base/bytes.h"
+#include "base/text.h"
+#include "base/typed.h"
 #include "cli/acting.h"
 #include "cli/common.h"
 #include "cli/extension.h"
@@ -21,6 +24,7 @@
 #include "modules/moves/moves.h"
 
 #include <string.h>
+#include <strings.h>
 
 /* Copies "none" if there is no such contract, and "" if the node cannot say. */
 static void ask_status(struct vt_cli *cli, const char *chain,
@@ -74,9 +78,9 @@ void vt_cli_key_advice(struct vt_cli *cli, const char *from, const char *to,
     } else if (vt_json_text_or(status, "parent", "")[0] == '\0') {
         /* A key on a subchain is no reason to doubt the one elsewhere. */
         (void)snprintf(out, VT_KEY_ADVICE_SIZE,
-                       ". The account has been taken over on %.40s, so "
-                       "somebody else's key rules there, unless the owner "
-                       "holds both",
+                       ". Unless the owner holds that key and replaces it, the "
+                       "account has been taken over on %.40s, and somebody "
+                       "else's key rules there",
                        to);
     }
 }
@@ -85,47 +89,55 @@ int vt_cli_refuse_other_key(struct vt_cli *cli, const char *from,
                             const char *to, const struct vt_address *account,
                             const struct vt_address *there)
 {
+    const int is_keyed = vt_cli_has_request_id(cli);
     char advice[VT_KEY_ADVICE_SIZE];
 
     vt_cli_key_advice(cli, from, to, account, there, advice);
-    return vt_cli_fail(cli, VT_EXIT_FAILED, "other_key",
-                       "nothing was sent, because the recipient has another "
-                       "key on %s than on %s%s. Pay another address, or give "
-                       "--other-key if you trust the key on %s",
-                       to, from, advice, to);
+    return vt_cli_fail(
+        cli, VT_EXIT_FAILED, "other_key",
+        "%s, because the recipient has another key on %s than "
+        "on %s%s. %s give --other-key if you trust the key on %s",
+        is_keyed ? "this attempt was not sent" : "nothing was sent", to, from,
+        advice,
+        is_keyed ? "An earlier attempt may still run, so keep "
+                   "the request id;"
+                 : "Pay another address, or",
+        to);
 }
 
-/* Whether the account has left its original key on the parent, and has another
- * key, *there, on the subchain. What the node cannot tell counts as no. */
-static int keys_differ(struct vt_cli *cli, const char *parent,
-                       const char *chain, const struct vt_address *account,
-                       struct vt_address *there)
+int vt_cli_unless_withheld(struct vt_cli *cli, int code)
+{
+    int64_t refusal = 0;
+
+    (void)vt_json_get_i64(cli->details, "node.code", &refusal, NULL);
+    if (code != 0 && (refusal == VT_RPC_DENIED || refusal == VT_RPC_NOT_FOUND ||
+                      refusal == VT_RPC_METHOD)) {
+        vt_cli_forget_error(cli);
+        return 0;
+    }
+    return code;
+}
+
+int vt_cli_compare_keys(struct vt_cli *cli, const char *parent,
+                        const char *chain, const struct vt_address *account,
+                        int *differ, struct vt_address *there)
 {
     struct vt_address key;
-    int is_replaced;
-    const int differ =
-        vt_cli_ruling_key(cli, parent, account, &is_replaced, &key) == 0 &&
-        is_replaced && !vt_address_eq(&key, account) &&
-        vt_cli_owner_key(cli, chain, account, there) == 0 &&
-        !vt_address_eq(&key, there);
+    int is_replaced = 0;
+    int code = vt_cli_unless_withheld(
+        cli, vt_cli_ruling_key(cli, parent, account, &is_replaced, &key));
 
-    vt_cli_forget_error(cli);
-    return differ;
-}
-
-int vt_cli_replaced_key_rules(struct vt_cli *cli, const char *parent,
-                              const char *chain,
-                              const struct vt_address *account)
-{
-    struct vt_address there;
-
-    return keys_differ(cli, parent, chain, account, &there) &&
-           vt_address_eq(&there, account);
+    *differ = 0;
+    if (code == 0 && is_replaced) {
+        code = vt_cli_owner_key(cli, chain, account, there);
+        *differ = code == 0 && !vt_address_eq(&key, there);
+    }
+    return code;
 }
 
 /* A subchain's ledger cannot know that the parent has replaced a key. Only a
- * command that has --other-key refuses, since the user could not overrule any
- * other. A repeat must get the outcome of the first transaction. */
+ * command that has --other-key refuses or fails, since the user could not
+ * overrule any other. A repeat must get the outcome of the first attempt. */
 static int check_key(struct vt_cli *cli, const char *chain,
                      const struct vt_json *status, const struct vt_address *to)
 {
@@ -133,14 +145,29 @@ static int check_key(struct vt_cli *cli, const char *chain,
     const int may_stop = vt_options_index(cli->options, "other_key") >= 0;
     char advice[VT_KEY_ADVICE_SIZE];
     struct vt_address there;
+    int differ = 0;
+    int is_repeat = 0;
 
     if (parent[0] == '\0' || to->b[0] == 0 ||
-        (may_stop && vt_cli_flag(cli, "other_key")) ||
-        !keys_differ(cli, parent, chain, to, &there) ||
-        vt_cli_request_id_is_used(cli, chain)) {
+        (may_stop && vt_cli_flag(cli, "other_key"))) {
         return 0;
     }
-    if (may_stop && vt_address_eq(&there, to)) {
+    if (vt_cli_compare_keys(cli, parent, chain, to, &differ, &there) != 0 ||
+        (differ && vt_cli_find_attempt(cli, chain, &is_repeat) != 0)) {
+        if (may_stop) {
+            return cli->exit_code;
+        }
+        (void)fprintf(stderr,
+                      "warning: the recipient's keys on %s and %s could not be "
+                      "compared: %s\n",
+                      chain, parent, cli->message);
+        vt_cli_forget_error(cli);
+        return 0;
+    }
+    if (!differ || is_repeat) {
+        return 0;
+    }
+    if (may_stop) {
         return vt_cli_refuse_other_key(cli, parent, chain, to, &there);
     }
     vt_cli_key_advice(cli, parent, chain, to, &there, advice);
@@ -203,6 +230,7 @@ enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,
     ask_status(cli, chain, to, status);
     return strcmp(status, "none") == 0      ? VT_RECIPIENT_KEYLESS
            : strcmp(status, "retired") == 0 ? VT_RECIPIENT_RETIRED
+           : status[0] != '\0'              ? VT_RECIPIENT_CONTRACT
                                             : VT_RECIPIENT_GOOD;
 }
 
@@ -214,6 +242,9 @@ const char *vt_cli_recipient_text(enum vt_cli_recipient verdict)
         [VT_RECIPIENT_UNLISTED] =
             "the recipient cannot spend until the governors add its signature "
             "scheme to the chain",
+        [VT_RECIPIENT_CONTRACT] =
+            "the recipient is a contract, which is not told of a plain "
+            "payment and may have no way to return it",
         [VT_RECIPIENT_RETIRED] = "the recipient is a retired contract, from "
                                  "which only its last owner can collect",
         [VT_RECIPIENT_KEYLESS] = "the recipient has no key and no contract, so "
@@ -248,6 +279,40 @@ void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
                               const struct vt_address *to)
 {
     (void)check_recipient(cli, chain, to, 0);
+}
+
+static int has_subchain_prefix(const char *typed)
+{
+    char text[VT_TYPED_SIZE];
+
+    return vt_text_fold(vt_view_str(typed), text, sizeof text) &&
+           strncasecmp(text, "vs1", 3) == 0;
+}
+
+const char *vt_cli_prefix_text(const struct vt_json *status, const char *typed)
+{
+    return has_subchain_prefix(typed) &&
+                   vt_json_text_or(status, "parent", "")[0] == '\0'
+               ? "the recipient's address starts with vs1, which is for a "
+                 "subchain, so "
+                 "its owner may never look for the payment here"
+               : NULL;
+}
+
+void vt_cli_warn_of_prefix(struct vt_cli *cli, const char *typed)
+{
+    SCOPED_JSON status = NULL;
+    const char *text = NULL;
+
+    if (has_subchain_prefix(typed) &&
+        vt_cli_chain_status(cli, vt_cli_chain(cli), &status) == 0) {
+        text = vt_cli_prefix_text(status, typed);
+    }
+    vt_cli_forget_error(cli);
+    if (text != NULL) {
+        (void)fprintf(stderr, "warning: on chain %s, %s\n", vt_cli_chain(cli),
+                      text);
+    }
 }
 
 /* Every kind that pays on its own chain calls the recipient `to`. A move has

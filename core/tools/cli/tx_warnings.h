@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * tx_warnings.h - warnings before a transaction that would lose or strand
- * funds. They go to stderr, also with --json or --quiet. What the node cannot
- * answer gives no warning. Arguments are borrowed. Thread: main.
+ * funds. They go to stderr, also with --json or --quiet. Except for keys, what
+ * the node cannot answer gives no warning. Arguments are borrowed. Thread:
+ * main.
  */
 #ifndef VT_CLI_TX_WARNINGS_H
 #define VT_CLI_TX_WARNINGS_H
@@ -14,6 +15,7 @@ enum vt_cli_recipient {
     VT_RECIPIENT_GOOD,
     VT_RECIPIENT_BURNS,
     VT_RECIPIENT_UNLISTED, /* The chain has not added its scheme. */
+    VT_RECIPIENT_CONTRACT, /* It is not told of a plain payment. */
     /* Rule version 3 refuses payments to these two. */
     VT_RECIPIENT_RETIRED,
     VT_RECIPIENT_KEYLESS
@@ -27,16 +29,21 @@ const char *vt_cli_recipient_text(enum vt_cli_recipient verdict);
 void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
                               const struct vt_address *to);
 
-/* With this option, a command refuses to pay an account whose original key the
- * parent chain has replaced. Other commands warn. */
+/* With this option, a command refuses to pay an account that has replaced its
+ * key on the parent chain and has another one here. Other commands warn. */
 #define OTHER_KEY                                                              \
     FLAG("other_key", "send although the recipient has replaced its key only " \
                       "on the parent chain")
 
-/* Whether that is the case. What the node cannot tell counts as no. */
-int vt_cli_replaced_key_rules(struct vt_cli *cli, const char *parent,
-                              const char *chain,
-                              const struct vt_address *account);
+/* Takes the result of a request, and forgets the error if the node denies it,
+ * does not run the chain or lacks the method. */
+int vt_cli_unless_withheld(struct vt_cli *cli, int code);
+/* Sets *differ if the account has replaced its key on the parent and has
+ * another one, *there, on the subchain. A parent that the node withholds counts
+ * as no. Returns 0 or the exit code of any other failure. */
+int vt_cli_compare_keys(struct vt_cli *cli, const char *parent,
+                        const char *chain, const struct vt_address *account,
+                        int *differ, struct vt_address *there);
 
 #define VT_KEY_ADVICE_SIZE 512u
 /* Continues a message that the account has another key on `to`, namely `there`,
@@ -50,6 +57,13 @@ void vt_cli_key_advice(struct vt_cli *cli, const char *from, const char *to,
 int vt_cli_refuse_other_key(struct vt_cli *cli, const char *from,
                             const char *to, const struct vt_address *account,
                             const struct vt_address *there);
+
+/* A transaction holds no prefix, so only the text of an address shows that it
+ * is a subchain's. Returns a static clause if it is, although `status` is that
+ * of a main chain; otherwise NULL. */
+const char *vt_cli_prefix_text(const struct vt_json *status, const char *typed);
+/* Prints that clause for the command's chain. */
+void vt_cli_warn_of_prefix(struct vt_cli *cli, const char *typed);
 
 /* `asset` is any object of the node that has a `symbol`. */
 void vt_cli_warn_of_closed_origin(const struct vt_json *asset);

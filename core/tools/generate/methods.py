@@ -65,6 +65,32 @@ class Param:
             self.schema = self.schema | {k: v for k, v in limits.items() if v}
 
 
+@dataclass
+class OwnRule:
+    """What the right `own` allows of a method, as in struct vt_own_rule."""
+
+    param: str = ""
+    param_is_optional: bool = False
+    member: str = ""
+    proofs: str = "on_request"
+    check: str = ""
+    trim: str = ""
+
+    def read(self, word: str, params: list[str]) -> None:
+        key, _, value = word.partition(":")
+        if key in ("member", "proofs", "check", "trim") and value:
+            setattr(self, key, value)
+        elif word.strip("[]") in params:
+            self.param, self.param_is_optional = word.strip("[]"), word[0] == "["
+        elif word != "public":
+            raise SchemaError(f"{word} is neither a parameter nor a rule")
+
+    def __str__(self) -> str:
+        if self.check or self.trim or self.member:
+            return "restricted"
+        return "account" if self.param else "public"
+
+
 @dataclass(kw_only=True)
 class Method:
     """`handler` names a C function, which is generated for a computed query."""
@@ -81,6 +107,7 @@ class Method:
     compute: str = ""
     guard: str = ""
     shape: str = field(init=False, default="")
+    own: OwnRule | None = field(init=False, default=None)
 
     def __post_init__(self) -> None:
         self.c_name = self.name.replace(".", "_")
@@ -112,7 +139,7 @@ def merge(spec: Spec, module: Module) -> None:
     """Adds the `api` section of a module to the declarations of the core."""
     place = f"{module.folder}/schema.yaml: api"
     for section, items in module.api.items():
-        if section not in ("params", "types", "methods"):
+        if section not in ("params", "types", "methods", "own"):
             raise SchemaError(f"{place}: unknown section {section}")
         for name in items.keys() & spec[section].keys():
             raise SchemaError(f"{place}: {name} is declared already; rename it")
@@ -147,6 +174,9 @@ class Api:
                 raise SchemaError(f"{place}: {error}") from error
         for query in (query for module in modules for query in module.queries):
             self.add_query(query)
+        for names, rule in spec["own"].items():
+            for name in names.split():
+                self.allow_own(name, rule)
         try:
             self.events = build(self.parse_event, spec["events"])
         except SchemaError as error:
@@ -169,6 +199,17 @@ class Api:
         else:
             raise SchemaError(f"{method.name}: unknown access {method.access}")
         self.methods.append(method)
+
+    def allow_own(self, name: str, rule: str) -> None:
+        method = next((m for m in self.methods if m.name == name), None)
+        if method is None or method.own:
+            raise SchemaError(f"own: {name} is no method, or has two rules")
+        method.own = OwnRule()
+        try:
+            for word in rule.split():
+                method.own.read(word, [param.name for param in method.params])
+        except SchemaError as error:
+            raise SchemaError(f"own: {name}: {error}") from error
 
     def shape(self, result: Spec) -> str:
         name = result.get("$ref", "").split("/")[-1]
@@ -308,7 +349,8 @@ class Api:
                 "result": {"name": "result", "schema": method.result},
                 "errors": [{"$ref": f"#/components/errors/{name}"}
                            for name in method.errors],
-                "x-access": method.access, "x-light-node": method.light}
+                "x-access": method.access, "x-light-node": method.light,
+                "x-own": str(method.own or "none")}
 
     def document(self, version: str) -> Spec:
         formats = {name: {k: v for k, v in schema.items() if k != "or"}

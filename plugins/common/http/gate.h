@@ -46,7 +46,7 @@ struct vt_gate_client {
     char forwarded_for[VT_ADDRESS_TEXT];
 };
 
-/* Server-side TLS from buffer to buffer; core/net/https.h has the contracts. */
+/* Server-side TLS from buffer to buffer; tls_session.h has the contracts. */
 struct vt_gate_tls {
     struct vt_https_session *(*accept)(struct vt_https *https);
     struct evbuffer *(*decrypt)(struct vt_https_session *session,

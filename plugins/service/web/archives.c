@@ -4,9 +4,10 @@
  */
 #include "archives.h"
 
-#include <jansson.h>
+#include "rights.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define ERROR_MAX 16384u /* bytes; a longer answer is a result */
@@ -57,6 +58,8 @@ static void add_archives(struct web_trail *trail, const char *source,
     const json_t *archives = json_object_get(data, "archives");
     const json_t *height = json_object_get(data, "height");
 
+    (void)snprintf(trail->chain, sizeof trail->chain, "%s",
+                   text_of(data, "chain"));
     for (size_t i = 0;
          i < json_array_size(archives) && trail->count < WEB_HOPS_MAX; i++) {
         const json_t *archive = json_array_get(archives, i);
@@ -96,4 +99,29 @@ enum web_verdict web_trail_add(struct web_trail *trail, const char *source,
     }
     json_decref(reply);
     return verdict;
+}
+
+char *web_trail_question(const struct web_trail *trail)
+{
+    json_t *call =
+        json_pack("{s:s, s:i, s:s, s:{s:s}}", "jsonrpc", "2.0", "id", 1,
+                  "method", "access.get", "params", "chain", trail->chain);
+    const size_t len = json_dumpb(call, NULL, 0, JSON_COMPACT);
+    char *text = len == 0 ? NULL : calloc(1, len + 1);
+
+    if (text != NULL) {
+        (void)json_dumpb(call, text, len, JSON_COMPACT);
+    }
+    json_decref(call);
+    return text;
+}
+
+int web_may_follow(struct evbuffer *answer)
+{
+    json_t *response = json_loadb((const char *)evbuffer_pullup(answer, -1),
+                                  evbuffer_get_length(answer), 0, NULL);
+    const int may_read = web_has_right(response, "read");
+
+    json_decref(response);
+    return may_read;
 }

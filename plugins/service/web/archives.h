@@ -16,6 +16,7 @@
 struct web_trail {
     char urls[WEB_HOPS_MAX][WEB_URL_SIZE];
     size_t count;
+    char chain[WEB_URL_SIZE]; /* as the newest pruned answer names it */
 };
 
 enum web_verdict {
@@ -29,5 +30,11 @@ int web_is_followed(const char *request, size_t len);
 /* Judges the answer of the node at `source`, and adds the archives it names. */
 enum web_verdict web_trail_add(struct web_trail *trail, const char *source,
                                struct evbuffer *answer);
+/* Returns the call that asks for the browser's rights on the trail's chain, for
+ * free(), or NULL if there is no memory. */
+char *web_trail_question(const struct web_trail *trail);
+/* Judges the node's answer to it. An archive cannot cut its answers down to one
+ * account, so only a browser that may read everything is taken there. */
+int web_may_follow(struct evbuffer *answer);
 
 #endif

@@ -1,33 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * index.c - see index.h. Two pipes carry pointers to jobs between the threads.
- * They never fill, because few jobs exist.
+ * index.c - see index.h.
  */
 #include "index.h"
 
 #include "catalogue.h"
 #include "proxy.h"
 #include "query.h"
+#include "queue.h"
+#include "rights.h"
+#include "statements.h"
 
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#define JOBS_MAX 64u
 #define RPC_NOT_FOUND (-32001)
 #define RPC_DENIED (-32005)
 
-enum { READ_END, WRITE_END };
+enum { STATUS_ID = 1, ACCESS_ID }; /* of the two calls in a batch */
 
 struct web_index {
     struct web_upstream *upstream;
     struct web_catalogue catalogue; /* the reading thread's */
-    int todo[2], done[2];
-    struct event *on_done;
-    pthread_t thread;
-    int is_running;
+    struct web_queue *queue;
     unsigned job_count;
 };
 
@@ -41,24 +37,13 @@ struct job {
     const char *error;
 };
 
-static int send_job(int fd, struct job *job)
-{
-    return write(fd, (void *)&job, sizeof(void *)) == sizeof(void *);
-}
-
-static struct job *receive_job(int fd)
-{
-    struct job *job = NULL;
-
-    return read(fd, (void *)&job, sizeof(void *)) == sizeof(void *) ? job
-                                                                    : NULL;
-}
-
 /* ---- the reading thread -------------------------------------------------- */
 
-static void run_job(struct web_catalogue *catalogue, struct job *job)
+static void run_job(void *ctx)
 {
-    struct sql_database *db = web_catalogue_find(catalogue, job->chain_id);
+    struct job *job = ctx;
+    struct sql_database *db =
+        web_catalogue_find(&job->index->catalogue, job->chain_id);
 
     if (db == NULL) {
         job->status = WEB_NOT_FOUND;
@@ -77,18 +62,6 @@ static void run_job(struct web_catalogue *catalogue, struct job *job)
     }
 }
 
-static void *read_databases(void *index)
-{
-    struct web_index *x = index;
-    struct job *job;
-
-    while ((job = receive_job(x->todo[READ_END])) != NULL) {
-        run_job(&x->catalogue, job);
-        (void)send_job(x->done[WRITE_END], job);
-    }
-    return NULL;
-}
-
 /* ---- the loop ------------------------------------------------------------ */
 
 static void free_job(struct job *job)
@@ -104,55 +77,57 @@ static void refuse(struct job *job, int status, const char *text)
     free_job(job);
 }
 
-static int append(const char *text, size_t len, void *buffer)
+static void answer_job(void *ctx)
 {
-    return evbuffer_add(buffer, text, len);
-}
+    struct job *job = ctx;
 
-static void send_answer(struct job *job)
-{
-    struct evbuffer *body = evbuffer_new();
-
-    if (body != NULL &&
-        json_dump_callback(job->answer, append, body,
-                           JSON_COMPACT | JSON_REAL_PRECISION(15)) == 0) {
-        web_reply(job->request, WEB_OK, WEB_JSON, body);
+    if (job->answer == NULL) {
+        refuse(job, job->status, job->error);
     } else {
-        web_refuse(job->request, WEB_UNAVAILABLE, "out of memory");
+        web_reply_json(job->request, job->answer);
+        free_job(job);
     }
-    if (body != NULL) {
-        evbuffer_free(body);
-    }
-    free_job(job);
 }
 
-static void answer_jobs(evutil_socket_t fd, short what, void *unused)
+static const json_t *response_to(const json_t *batch, json_int_t id)
 {
-    struct job *job;
+    for (size_t i = 0; i < json_array_size(batch); i++) {
+        const json_t *response = json_array_get(batch, i);
 
-    (void)what;
-    (void)unused;
-    while ((job = receive_job(fd)) != NULL) {
-        if (job->answer == NULL) {
-            refuse(job, job->status, job->error);
-        } else {
-            send_answer(job);
+        if (json_integer_value(json_object_get(response, "id")) == id) {
+            return response;
         }
     }
+    return NULL;
 }
 
-static void judge(struct job *job, const json_t *reply)
+static int is_allowed(const struct web_query *query, const json_t *access)
 {
+    const int is_public = query->statement == NULL ||
+                          strcmp(query->statement->name, "assets") == 0;
+
+    return web_has_right(access, "read") ||
+           (is_public && web_has_right(access, "own"));
+}
+
+static void judge(struct job *job, const json_t *batch)
+{
+    const json_t *reply = response_to(batch, STATUS_ID);
+    const json_t *access = response_to(batch, ACCESS_ID);
     const char *id = json_string_value(
         json_object_get(json_object_get(reply, "result"), "chain_id"));
     const json_int_t code = json_integer_value(
         json_object_get(json_object_get(reply, "error"), "code"));
 
-    if (id != NULL && id[0] != '\0') {
+    if (id != NULL && is_allowed(&job->query, access)) {
         (void)snprintf(job->chain_id, sizeof job->chain_id, "%s", id);
-        if (!send_job(job->index->todo[WRITE_END], job)) {
-            refuse(job, WEB_UNAVAILABLE, "the service is stopping");
+        if (!web_queue_put(job->index->queue, job)) {
+            refuse(job, WEB_UNAVAILABLE, "cannot start the index's thread");
         }
+    } else if (id != NULL && json_object_get(access, "result") != NULL) {
+        refuse(job, WEB_FORBIDDEN,
+               "this query needs the right read; with own, ask only for "
+               "status and assets");
     } else if (code == RPC_NOT_FOUND || code == RPC_DENIED) {
         refuse(job, WEB_FORBIDDEN,
                "the node has no such chain, or reading it needs a token");
@@ -161,7 +136,7 @@ static void judge(struct job *job, const json_t *reply)
     }
 }
 
-static void on_chain_status(void *ctx, const struct web_answer *answer)
+static void on_rights(void *ctx, const struct web_answer *answer)
 {
     struct job *job = ctx;
     json_t *reply;
@@ -180,17 +155,20 @@ static void on_chain_status(void *ctx, const struct web_answer *answer)
 /* Asking each time makes a revoked token or a new policy count at once. */
 static int ask_node(struct job *job)
 {
-    char call[128];
-    const int len = snprintf(call, sizeof call,
-                             "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":"
-                             "\"chain.status\",\"params\":[\"%s\"]}",
-                             job->query.chain);
+    char call[320];
+    const int len =
+        snprintf(call, sizeof call,
+                 "[{\"jsonrpc\":\"2.0\",\"id\":%d,\"method\":\"chain.status\","
+                 "\"params\":[\"%s\"]},"
+                 "{\"jsonrpc\":\"2.0\",\"id\":%d,\"method\":\"access.get\","
+                 "\"params\":{\"chain\":\"%s\"}}]",
+                 STATUS_ID, job->query.chain, ACCESS_ID, job->query.chain);
     const struct web_fetch_args args = {.browser = job->request,
                                         .target = "/rpc",
                                         .body = call,
                                         .body_type = WEB_JSON,
                                         .body_len = (size_t)len,
-                                        .on_end = on_chain_status,
+                                        .on_end = on_rights,
                                         .ctx = job};
 
     return web_fetch_start(job->index->upstream, &args) != NULL;
@@ -199,9 +177,8 @@ static int ask_node(struct job *job)
 void web_index_serve(struct web_index *index, struct vt_http_call *request,
                      const char *query)
 {
-    struct job *job = index->is_running && index->job_count < JOBS_MAX
-                          ? calloc(1, sizeof *job)
-                          : NULL;
+    struct job *job =
+        index->job_count < WEB_JOBS_MAX ? calloc(1, sizeof *job) : NULL;
     const char *flaw;
 
     if (job == NULL) {
@@ -216,22 +193,11 @@ void web_index_serve(struct web_index *index, struct vt_http_call *request,
     if (flaw != NULL) {
         refuse(job, WEB_BAD_REQUEST, flaw);
     } else if (!ask_node(job)) {
-        refuse(job, WEB_UNAVAILABLE, "out of memory");
+        refuse(job, WEB_UNAVAILABLE, WEB_BUSY_TEXT);
     }
 }
 
 /* ---- life cycle ---------------------------------------------------------- */
-
-static int open_pipes(struct web_index *x, struct event_base *base)
-{
-    if (pipe2(x->todo, O_CLOEXEC) != 0 ||
-        pipe2(x->done, O_CLOEXEC | O_NONBLOCK) != 0) {
-        return 0;
-    }
-    x->on_done = event_new(base, x->done[READ_END], EV_READ | EV_PERSIST,
-                           answer_jobs, NULL);
-    return x->on_done != NULL && event_add(x->on_done, NULL) == 0;
-}
 
 vt_status web_index_new(const struct web_index_args *args,
                         struct web_index **out, struct vt_err *err)
@@ -242,11 +208,12 @@ vt_status web_index_new(const struct web_index_args *args,
     if (x == NULL) {
         return sv_error(err, VT_E_NOMEM, "out of memory");
     }
-    x->todo[0] = x->todo[1] = x->done[0] = x->done[1] = -1;
     x->upstream = args->upstream;
     x->catalogue.worker = args->worker;
     status = web_catalogue_init(&x->catalogue, args->folder, args->urls, err);
-    if (status == VT_OK && !open_pipes(x, args->base)) {
+    x->queue = web_queue_new(
+        &(struct web_queue_args){args->base, run_job, answer_job});
+    if (status == VT_OK && x->queue == NULL) {
         status = sv_error(err, VT_E_NOMEM, "cannot create a pipe");
     }
     if (status != VT_OK) {
@@ -257,30 +224,12 @@ vt_status web_index_new(const struct web_index_args *args,
     return VT_OK;
 }
 
-int web_index_start(struct web_index *index)
-{
-    index->is_running =
-        pthread_create(&index->thread, NULL, read_databases, index) == 0;
-    return index->is_running;
-}
-
 void web_index_free(struct web_index *index)
 {
     if (index == NULL) {
         return;
     }
-    if (index->is_running) {
-        (void)send_job(index->todo[WRITE_END], NULL);
-        (void)pthread_join(index->thread, NULL);
-        answer_jobs(index->done[READ_END], 0, NULL);
-    }
-    if (index->on_done != NULL) {
-        event_free(index->on_done);
-    }
-    for (int end = READ_END; end <= WRITE_END; end++) {
-        (void)close(index->todo[end]);
-        (void)close(index->done[end]);
-    }
+    web_queue_free(index->queue);
     web_catalogue_fini(&index->catalogue);
     free(index);
 }

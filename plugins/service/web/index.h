@@ -26,9 +26,6 @@ struct web_index_args {
 /* Returns VT_OK, VT_E_INVALID or VT_E_NOMEM. */
 vt_status web_index_new(const struct web_index_args *args,
                         struct web_index **out, struct vt_err *err);
-/* Starts the reading thread, with the caller's signal mask. Returns 0 if that
- * fails. */
-int web_index_start(struct web_index *index);
 /* Ends the requests that wait. The worker must be stopping. NULL is fine. */
 void web_index_free(struct web_index *index);
 /* Takes the request over. `query` is its target after the prefix. */

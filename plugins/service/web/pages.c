@@ -15,12 +15,6 @@
 #define PATH_BYTES_MAX 512u
 #define FILE_BYTES_MAX (16 << 20)
 
-static const char page_policy[] =
-    "default-src 'none'; script-src 'self'; style-src 'self'; "
-    "img-src 'self' blob: data:; font-src 'self'; connect-src 'self'; "
-    "worker-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none'; "
-    "frame-ancestors 'none'";
-
 /* An application may run any code of its bundle, but it has no origin and no
  * network. The header holds also if someone opens the document directly. */
 #define SANDBOX_PATH "/apps/sandbox.html"
@@ -129,6 +123,14 @@ static void send_file(struct vt_http_call *request, int fd, size_t size)
 void web_pages_serve(struct vt_http_call *request, const char *folder,
                      const char *path)
 {
+    web_pages_serve_with(request, folder, path,
+                         strcmp(path, SANDBOX_PATH) == 0 ? sandbox_policy
+                                                         : WEB_POLICY_PAGE);
+}
+
+void web_pages_serve_with(struct vt_http_call *request, const char *folder,
+                          const char *path, const char *policy)
+{
     char name[PATH_BYTES_MAX + sizeof "/index.html"];
     struct stat about;
     int fd = -1;
@@ -151,9 +153,7 @@ void web_pages_serve(struct vt_http_call *request, const char *folder,
                    "there is no such file in the folder of the option pages");
         return;
     }
-    web_describe(request, media_type(name),
-                 strcmp(name, SANDBOX_PATH) == 0 ? sandbox_policy
-                                                 : page_policy);
+    web_describe(request, media_type(name), policy);
     if (is_cached(request, &about)) {
         vt_http_send(request, WEB_NOT_MODIFIED, NULL, (struct vt_view){0},
                      NULL);

@@ -40,7 +40,7 @@ static void pass_on(struct web_upstream *upstream, struct vt_http_call *request,
     args.browser = args.ctx = request;
     args.on_end = on_answer;
     if (web_fetch_start(upstream, &args) == NULL) {
-        web_refuse(request, WEB_UNAVAILABLE, "out of memory");
+        web_refuse(request, WEB_UNAVAILABLE, WEB_BUSY_TEXT);
     }
 }
 
@@ -93,13 +93,7 @@ static void on_sent(void *stream)
 
 static void begin_stream(struct stream *s)
 {
-    web_describe(s->request, VT_HTTP_EVENTS_TYPE, WEB_POLICY_INERT);
-    web_add_header(s->request, "Cache-Control", "no-store");
-    web_add_header(s->request, "X-Accel-Buffering", "no");
-    if (!vt_http_head(s->request)->wants_close) { /* else the server adds it */
-        web_add_header(s->request, "Connection", "close");
-    }
-    (void)vt_http_stream(s->request, NULL, on_sent, s);
+    web_begin_stream(s->request, on_sent, s);
     s->has_begun = 1;
 }
 
@@ -131,8 +125,10 @@ static void on_stream_end(void *stream, const struct web_answer *answer)
 }
 
 void web_proxy_events(struct web_upstream *upstream,
-                      struct vt_http_call *request, const char *target)
+                      struct vt_http_call *request)
 {
+    char text[VT_HEAD_LINE_MAX];
+    const char *target = web_target(request, text);
     struct stream *s = calloc(1, sizeof *s);
     const struct web_fetch_args args = {.browser = request,
                                         .target = target,
@@ -146,7 +142,7 @@ void web_proxy_events(struct web_upstream *upstream,
     }
     if (s == NULL || s->fetch == NULL) {
         free(s);
-        web_refuse(request, WEB_UNAVAILABLE, "out of memory");
+        web_refuse(request, WEB_UNAVAILABLE, WEB_BUSY_TEXT);
     } else {
         vt_http_on_gone(request, on_browser_left, s);
     }

@@ -4,10 +4,15 @@
  */
 #include "reply.h"
 
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 
 #define HTTP_TEMPORARY_REDIRECT 307
+#define KERNEL_UNSENT_MAX 32768
 #define LOCATION_SIZE 4096
 #define REFUSAL_SIZE 512
 
@@ -19,6 +24,16 @@ const char *web_header(const struct vt_http_call *request, const char *name,
     (void)snprintf(out, WEB_HEADER_SIZE, "%.*s", (int)value.len,
                    (const char *)value.ptr);
     return value.len == 0 ? NULL : out;
+}
+
+const char *web_target(const struct vt_http_call *request,
+                       char out[VT_HEAD_LINE_MAX])
+{
+    const struct vt_view target = vt_http_head(request)->target;
+
+    (void)snprintf(out, VT_HEAD_LINE_MAX, "%.*s", (int)target.len,
+                   (const char *)target.ptr);
+    return out;
 }
 
 void web_add_header(struct vt_http_call *request, const char *name,
@@ -66,6 +81,35 @@ void web_reply_text(struct vt_http_call *request, int status, const char *type,
                     const char *text)
 {
     send_data(request, status, type, text, strlen(text));
+}
+
+void web_reply_json(struct vt_http_call *request, const json_t *value)
+{
+    char *text = json_dumps(value, JSON_COMPACT | JSON_REAL_PRECISION(15));
+
+    if (text == NULL) {
+        web_refuse(request, WEB_UNAVAILABLE, "out of memory");
+    } else {
+        web_reply_text(request, WEB_OK, WEB_JSON, text);
+    }
+    free(text);
+}
+
+void web_begin_stream(struct vt_http_call *request,
+                      void (*on_drained)(void *ctx), void *ctx)
+{
+    const int unsent_max = KERNEL_UNSENT_MAX;
+
+    /* The kernel would keep megabytes for each browser that does not read. */
+    (void)setsockopt(vt_http_client(request)->fd, IPPROTO_TCP,
+                     TCP_NOTSENT_LOWAT, &unsent_max, sizeof unsent_max);
+    web_describe(request, VT_HTTP_EVENTS_TYPE, WEB_POLICY_INERT);
+    web_add_header(request, "Cache-Control", "no-store");
+    web_add_header(request, "X-Accel-Buffering", "no");
+    if (!vt_http_head(request)->wants_close) { /* else the server adds it */
+        web_add_header(request, "Connection", "close");
+    }
+    (void)vt_http_stream(request, NULL, on_drained, ctx);
 }
 
 void web_refuse(struct vt_http_call *request, int status, const char *text)

@@ -11,6 +11,7 @@
 #include "../../common/http/http.h"
 
 #include <event2/buffer.h>
+#include <jansson.h>
 
 #define WEB_JSON "application/json"
 #define WEB_HEADER_SIZE 4096U
@@ -34,6 +35,9 @@ enum {
 /* Copies what fits of a request's header. Returns out, or NULL without one. */
 const char *web_header(const struct vt_http_call *request, const char *name,
                        char out[WEB_HEADER_SIZE]);
+/* Copies the request's path and query. Returns out. */
+const char *web_target(const struct vt_http_call *request,
+                       char out[VT_HEAD_LINE_MAX]);
 /* Adds a header to the answer, unless value is NULL. */
 void web_add_header(struct vt_http_call *request, const char *name,
                     const char *value);
@@ -45,6 +49,11 @@ void web_reply(struct vt_http_call *request, int status, const char *type,
                struct evbuffer *body);
 void web_reply_text(struct vt_http_call *request, int status, const char *type,
                     const char *text);
+/* Sends the status 200. A NULL value means that there was no memory. */
+void web_reply_json(struct vt_http_call *request, const json_t *value);
+/* Sends the head of an event stream; the callback is as for vt_http_stream. */
+void web_begin_stream(struct vt_http_call *request,
+                      void (*on_drained)(void *ctx), void *ctx);
 /* Sends {"error": text}. */
 void web_refuse(struct vt_http_call *request, int status, const char *text);
 void web_redirect(struct vt_http_call *request, const char *origin,

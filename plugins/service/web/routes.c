@@ -7,6 +7,7 @@
 #include "faucet.h"
 #include "pages.h"
 #include "proxy.h"
+#include "sign_in.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -17,7 +18,9 @@ static const struct {
     enum web_site site;
 } pages[] = {{"/explorer/", WEB_MAIN},
              {"/wallet/", WEB_WALLET},
+             {WEB_SIGN_IN_PATH, WEB_MAIN},
              {"/checkout/", WEB_MAIN},
+             {"/enrol/", WEB_MAIN},
              {"/apps/", WEB_MAIN}}; /* The first are the sites' home pages. */
 
 static int starts_with(const char *text, const char *prefix)
@@ -30,6 +33,10 @@ static void serve_page(const struct web_routes *routes, enum web_site site,
 {
     if (strcmp(path, "/") == 0) {
         web_redirect(request, routes->origins[site], pages[site].path);
+        return;
+    }
+    if (site == WEB_MAIN && strcmp(path, WEB_SIGN_IN_PATH) == 0) {
+        web_sign_in_serve(routes->upstream, routes->pages, request);
         return;
     }
     for (size_t i = 0; i < sizeof pages / sizeof *pages; i++) {
@@ -52,13 +59,17 @@ static void serve_page(const struct web_routes *routes, enum web_site site,
 static void serve_config(const struct web_routes *routes,
                          struct vt_http_call *request)
 {
-    char text[3 * WEB_ORIGIN_SIZE];
+    json_t *config =
+        json_pack("{s:s, s:s, s:o*, s:o*}", "origin", routes->origins[WEB_MAIN],
+                  "wallet_origin", routes->origins[WEB_WALLET], "faucet",
+                  routes->faucet[0] == '\0' ? NULL : json_true(), "enrolment",
+                  routes->enrolment == NULL ? NULL : json_true());
 
-    (void)snprintf(text, sizeof text,
-                   "{\"origin\":\"%s\",\"wallet_origin\":\"%s\"%s}\n",
-                   routes->origins[WEB_MAIN], routes->origins[WEB_WALLET],
-                   routes->faucet[0] == '\0' ? "" : ",\"faucet\":true");
-    web_reply_text(request, WEB_OK, WEB_JSON, text);
+    web_reply_json(request,
+                   json_object_update(config, routes->branding.members) == 0
+                       ? config
+                       : NULL);
+    json_decref(config);
 }
 
 /* Other sites and sandboxed applications must not reach the node through the
@@ -85,7 +96,9 @@ static void serve(const struct web_routes *routes, enum web_site site,
     const int is_file = starts_with(path, "/files/");
     const int is_faucet = site == WEB_WALLET && routes->faucet[0] != '\0' &&
                           starts_with(path, WEB_FAUCET_PREFIX);
-    const int needs_post = is_call || is_faucet;
+    const int is_enrolment =
+        site == WEB_MAIN && starts_with(path, WEB_ENROLMENT_PREFIX);
+    const int needs_post = is_call || is_faucet || is_enrolment;
 
     if (method != VT_HTTP_GET && method != VT_HTTP_HEAD &&
         method != VT_HTTP_POST) {
@@ -95,9 +108,11 @@ static void serve(const struct web_routes *routes, enum web_site site,
                (is_stream && method != VT_HTTP_GET)) {
         web_add_header(request, "Allow", needs_post ? "POST" : "GET");
         web_refuse(request, WEB_BAD_METHOD,
-                   "use POST for /rpc and uploads, and else GET");
+                   "use POST for /rpc, /enrolment and uploads, and else GET");
     } else if (strcmp(path, "/config.json") == 0) {
         serve_config(routes, request);
+    } else if (strcmp(path, WEB_LOGO_PATH) == 0) {
+        web_branding_serve_logo(&routes->branding, request);
     } else if (!needs_post && !is_stream && !is_query && !is_file) {
         serve_page(routes, site, request, path);
     } else if (!is_own_page(routes->origins[site], request)) {
@@ -106,10 +121,13 @@ static void serve(const struct web_routes *routes, enum web_site site,
     } else if (is_call) {
         web_proxy_call(routes->upstream, request);
     } else if (is_stream) {
-        web_proxy_events(routes->upstream, request, target);
+        web_viewers_serve(routes->viewers, request);
     } else if (is_faucet) {
         web_faucet_ask(request, routes->faucet,
                        path + strlen(WEB_FAUCET_PREFIX));
+    } else if (is_enrolment) {
+        web_enrolment_serve(routes->enrolment, request,
+                            path + strlen(WEB_ENROLMENT_PREFIX));
     } else if (is_query) {
         web_index_serve(routes->index, request,
                         target + strlen(WEB_INDEX_PREFIX));
@@ -118,19 +136,26 @@ static void serve(const struct web_routes *routes, enum web_site site,
     }
 }
 
+int web_is_for(const struct web_routes *routes, enum web_site site,
+               const struct vt_http_call *request)
+{
+    char host[WEB_HEADER_SIZE];
+
+    (void)web_header(request, "Host", host);
+    return strcasecmp(host, strstr(routes->origins[site], "://") + 3) == 0;
+}
+
 void web_route(const struct web_routes *routes, enum web_site site,
                struct vt_http_call *request)
 {
     const char *origin = routes->origins[site];
-    const struct vt_view given = vt_http_head(request)->target;
     char host[WEB_HEADER_SIZE];
     char target[VT_HEAD_LINE_MAX];
     char path[VT_HEAD_LINE_MAX];
 
     (void)web_header(request, "Host", host);
-    (void)snprintf(target, sizeof target, "%.*s", (int)given.len,
-                   (const char *)given.ptr);
-    if (strcasecmp(host, strstr(origin, "://") + 3) == 0) {
+    (void)web_target(request, target);
+    if (web_is_for(routes, site, request)) {
         (void)snprintf(path, sizeof path, "%.*s", (int)strcspn(target, "?"),
                        target);
         serve(routes, site, request, target, path);

@@ -10,13 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/eventfd.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #define TICK_US 250000
-/* These three are the defaults of a node's API. */
+/* These two are the defaults of a node's API. */
 #define BODY_MAX (4U << 20)
 #define DEADLINE_NS UINT64_C(5000000000)
-#define CLIENTS_MAX 256U
+/* Descriptors that browsers leave to the node, and to requests to it. */
+#define FILES_RESERVED 4096U
 /* A request may time out at every node and archive in turn. */
 #define ANSWER_MS (30U * 60U * 1000U)
 
@@ -25,9 +27,12 @@
 static void on_call(void *listener, struct vt_http_call *request)
 {
     const struct web_listener *l = listener;
+    const struct web_server *s = l->server;
+    const int is_wallet = s->port_count == 1
+                              ? web_is_for(&s->routes, WEB_WALLET, request)
+                              : l == &s->listeners[WEB_WALLET];
 
-    web_route(&l->server->routes, (enum web_site)(l - l->server->listeners),
-              request);
+    web_route(&s->routes, is_wallet ? WEB_WALLET : WEB_MAIN, request);
 }
 
 static void on_notice(void *listener, enum vt_gate_notice what, int value)
@@ -45,14 +50,18 @@ static void on_notice(void *listener, enum vt_gate_notice what, int value)
 static int take_port(struct web_listener *l)
 {
     const int on = 1;
-    const int fd =
-        socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    const int fd = socket(l->address.any.sa_family,
+                          SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     const struct vt_gate_args args = {
         .base = l->server->base,
         .socket = fd,
-        .rules = {.body_max_bytes = BODY_MAX, .is_for_pages = 1},
+        .rules = {.body_max_bytes = BODY_MAX,
+                  .is_tls = l->server->certificate != NULL,
+                  .is_for_pages = 1},
+        .tls = &web_tls,
+        .https = (void *)l->server->certificate,
         .head_deadline_ns = DEADLINE_NS,
-        .clients_max = CLIENTS_MAX,
+        .clients_max = l->server->clients_max,
         .answer_ms = ANSWER_MS,
         .resize = realloc,
         .on_call = on_call,
@@ -68,8 +77,7 @@ static int take_port(struct web_listener *l)
     if (setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
         setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof on) != 0 ||
         setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on) != 0 ||
-        bind(fd, (const struct sockaddr *)&l->address, sizeof l->address) !=
-            0 ||
+        bind(fd, &l->address.any, sizeof l->address) != 0 ||
         listen(fd, SOMAXCONN) != 0) {
         error = errno;
     } else {
@@ -104,7 +112,7 @@ static void take_ports(struct web_server *s)
     char message[SV_MESSAGE_SIZE];
     int error = take_port(first);
 
-    if (error == 0) {
+    if (error == 0 && s->port_count > 1) {
         last = &s->listeners[WEB_WALLET];
         error = take_port(last);
     }
@@ -118,7 +126,7 @@ static void take_ports(struct web_server *s)
     (void)snprintf(message, sizeof message,
                    "cannot listen on port %u: %s; free it, or change the "
                    "option %s",
-                   ntohs(last->address.sin_port), strerror(error),
+                   ntohs(last->address.v4.sin_port), strerror(error),
                    last == first ? "listen" : "wallet_listen");
     sv_worker_fail(&s->worker, message);
 }
@@ -131,6 +139,43 @@ static void on_tick(evutil_socket_t fd, short what, void *server)
     (void)what;
     if (s->listeners[WEB_MAIN].gate == NULL) {
         take_ports(s);
+    } else if (s->certificate != NULL) {
+        const char *flaw = web_certificate_refresh(s->certificate, &s->worker);
+
+        if (flaw == NULL) {
+            sv_worker_succeed(&s->worker);
+        } else {
+            sv_worker_fail(&s->worker, flaw);
+        }
+    }
+}
+
+/* Raises the process's soft limit, or else lowers the number of clients. */
+static void reserve_files(struct web_server *s)
+{
+    const rlim_t wanted =
+        (rlim_t)s->clients_max * s->port_count + FILES_RESERVED;
+    struct rlimit files = {0};
+    struct rlimit raised;
+    rlim_t spare;
+
+    if (getrlimit(RLIMIT_NOFILE, &files) != 0 || files.rlim_cur >= wanted) {
+        return;
+    }
+    raised = files;
+    raised.rlim_cur = wanted < files.rlim_max ? wanted : files.rlim_max;
+    if (setrlimit(RLIMIT_NOFILE, &raised) == 0) {
+        files = raised;
+    }
+    spare = files.rlim_cur / 2 < FILES_RESERVED
+                ? files.rlim_cur / 2
+                : files.rlim_cur - FILES_RESERVED;
+    if (spare / s->port_count < s->clients_max) {
+        s->clients_max = (uint32_t)(spare / s->port_count);
+        sv_worker_log(&s->worker,
+                      "clients is lowered to %u by the limit on file "
+                      "descriptors (ulimit -Hn)",
+                      s->clients_max);
     }
 }
 
@@ -147,9 +192,6 @@ static void *run(void *server)
 {
     struct web_server *s = server;
 
-    if (!web_index_start(s->routes.index)) {
-        sv_worker_fail(&s->worker, "cannot start a thread for index queries");
-    }
     (void)event_base_dispatch(s->base);
     return NULL;
 }
@@ -168,6 +210,7 @@ vt_status web_server_start(struct web_server *s, struct vt_err *err)
     }
     s->listeners[WEB_MAIN].server = s;
     s->listeners[WEB_WALLET].server = s;
+    reserve_files(s);
     take_ports(s);
     status = sv_worker_start(&s->worker, run, s, err);
     s->is_started = status == VT_OK;
@@ -180,9 +223,13 @@ void web_server_fini(struct web_server *s)
         (void)eventfd_write(s->stop_fd, 1);
         sv_worker_stop(&s->worker);
     }
+    web_viewers_free(s->routes.viewers);
     web_upstream_free(s->routes.upstream);
     web_index_free(s->routes.index);
+    web_enrolment_free(s->routes.enrolment);
+    web_branding_fini(&s->routes.branding);
     release_ports(s);
+    web_certificate_free(s->certificate);
     if (s->on_tick != NULL) {
         event_free(s->on_tick);
     }

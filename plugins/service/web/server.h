@@ -1,30 +1,40 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * server.h - the two listening sockets, their HTTP servers and their loop.
+ * server.h - the listening sockets, their HTTP servers and their loop.
  */
 #ifndef WEB_SERVER_H
 #define WEB_SERVER_H
 
+#include "certificate.h"
 #include "routes.h"
 
 #include <netinet/in.h>
 
 struct web_server;
 
+union web_address {
+    struct sockaddr any;
+    struct sockaddr_in v4;
+    struct sockaddr_in6 v6;
+};
+
 struct web_listener {
     struct web_server *server;
-    struct sockaddr_in address;
+    union web_address address;
     int socket;
     struct vt_gate *gate; /* NULL, and no socket, while the port is not ours */
 };
 
 /* The owner zeroes it and fills the first group of members, with the routes'
- * upstream and index on `base`, and the listeners' addresses. */
+ * upstream, viewers and index on `base`, and the listeners' addresses. */
 struct web_server {
     struct sv_worker worker;
     struct event_base *base;
     struct web_routes routes;
     struct web_listener listeners[WEB_SITES];
+    size_t port_count; /* 1 if the first listener serves both sites */
+    struct web_certificate *certificate; /* NULL without TLS */
+    uint32_t clients_max;                /* of each port */
     int is_standby; /* another process may hold the ports */
 
     int is_started;

@@ -8,6 +8,7 @@
 
 #include <curl/curl.h>
 
+#include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +17,7 @@
 #define NODES_MAX 16u
 #define ANSWER_MAX ((size_t)9 << 20) /* above the node's own limit */
 #define LINE_SIZE 4096u
+#define CALLS_MAX 1024U /* at a time, without streams */
 #define CONNECT_TIMEOUT_S 2L
 #define CALL_TIMEOUT_S 70L /* tx.submit may wait a minute for a stage */
 #define ARCHIVE_TIMEOUT_S 15L
@@ -32,10 +34,11 @@ struct web_fetch {
     size_t node;
     int status; /* of the newest complete answer */
     int is_streaming;
-    int may_follow;
     int is_submission;
     unsigned unanswered; /* copies of the request that a node may have got */
     struct web_trail trail;
+    const char *call; /* a copy of the body, if it may go to an archive */
+    int awaits_rights;
     size_t hops;           /* archives asked so far */
     struct evbuffer *best; /* the error to give if none has the answer */
     char target[];
@@ -46,6 +49,7 @@ struct web_upstream {
     CURLM *multi;
     struct event *timer;
     LIST_HEAD(, web_fetch) fetches;
+    size_t call_count;
     const char *nodes[NODES_MAX]; /* they point into `list` */
     size_t node_count;
     char *list, *ca;
@@ -93,18 +97,51 @@ static size_t on_body(char *data, size_t size, size_t len, void *fetch)
                : 0;
 }
 
+static int append(struct web_fetch *f, const char *line)
+{
+    struct curl_slist *longer = curl_slist_append(f->headers, line);
+
+    f->headers = longer == NULL ? f->headers : longer;
+    return longer != NULL;
+}
+
 static int add_line(struct web_fetch *f, const char *name, const char *value)
 {
     char line[LINE_SIZE];
-    struct curl_slist *longer;
 
-    if (value == NULL) {
+    (void)snprintf(line, sizeof line, "%s: %s", name,
+                   value == NULL ? "" : value);
+    return value == NULL || append(f, line);
+}
+
+static int pass_header(struct web_fetch *f, const char *name)
+{
+    const struct vt_view value = vt_http_field(f->args.browser, name);
+    char line[VT_HEAD_MAX];
+
+    if (value.len == 0) {
         return 1;
     }
-    (void)snprintf(line, sizeof line, "%s: %s", name, value);
-    longer = curl_slist_append(f->headers, line);
-    f->headers = longer == NULL ? f->headers : longer;
-    return longer != NULL;
+    (void)snprintf(line, sizeof line, "%s: %.*s", name, (int)value.len,
+                   (const char *)value.ptr);
+    return append(f, line);
+}
+
+/* With TLS the browser itself has connected, and could claim any address. */
+static int add_address(struct web_fetch *f)
+{
+    const struct vt_gate_client *client = vt_http_client(f->args.browser);
+    struct sockaddr_storage peer;
+    socklen_t len = sizeof peer;
+    char text[NI_MAXHOST];
+
+    if (client->tls == NULL && client->forwarded_for[0] != '\0') {
+        return add_line(f, "X-Forwarded-For", client->forwarded_for);
+    }
+    return getpeername(client->fd, (struct sockaddr *)&peer, &len) == 0 &&
+           getnameinfo((struct sockaddr *)&peer, len, text, sizeof text, NULL,
+                       0, NI_NUMERICHOST) == 0 &&
+           add_line(f, "X-Forwarded-For", text);
 }
 
 static int add_own_headers(struct web_fetch *f)
@@ -115,15 +152,17 @@ static int add_own_headers(struct web_fetch *f)
 
 static int add_headers(struct web_fetch *f)
 {
-    static const char *const passed[] = {"Authorization", "Accept",
-                                         "Last-Event-ID", "Last-Event-Block",
-                                         "X-Forwarded-For"};
-    char value[WEB_HEADER_SIZE];
-    int ok = add_own_headers(f);
+    const char *const *line = f->args.lines;
+    int ok =
+        add_own_headers(f) && add_address(f) && pass_header(f, "Authorization");
 
-    for (size_t i = 0; ok && i < sizeof passed / sizeof *passed; i++) {
-        ok = add_line(f, passed[i],
-                      web_header(f->args.browser, passed[i], value));
+    if (line == NULL) {
+        return ok && pass_header(f, "Accept") &&
+               pass_header(f, "Last-Event-ID") &&
+               pass_header(f, "Last-Event-Block");
+    }
+    while (ok && *line != NULL) {
+        ok = append(f, *line++);
     }
     return ok;
 }
@@ -142,6 +181,11 @@ static int on_send(void *fetch, char *peer, char *local, int peer_port,
 #define SET(option, value)                                                     \
     (curl_easy_setopt(f->curl, CURLOPT_##option, value) == CURLE_OK)
 
+static int set_body(struct web_fetch *f, const char *body, size_t len)
+{
+    return SET(POSTFIELDSIZE, (long)len) && SET(COPYPOSTFIELDS, body);
+}
+
 static int configure(struct web_fetch *f)
 {
     const struct web_fetch_args *args = &f->args;
@@ -155,8 +199,8 @@ static int configure(struct web_fetch *f)
            SET(CONNECTTIMEOUT, CONNECT_TIMEOUT_S) && SET(TCP_KEEPALIVE, 1L) &&
            SET(TIMEOUT, args->on_data == NULL ? CALL_TIMEOUT_S : 0L) &&
            (ca[0] == '\0' || SET(CAINFO, ca)) &&
-           (args->body == NULL || (SET(POSTFIELDSIZE, (long)args->body_len) &&
-                                   SET(COPYPOSTFIELDS, args->body)));
+           SET(NOBODY, (long)args->is_head) &&
+           (args->body == NULL || set_body(f, args->body, args->body_len));
 }
 
 static const char *address_of(const struct web_fetch *f)
@@ -182,17 +226,26 @@ struct web_fetch *web_fetch_start(struct web_upstream *upstream,
                                   const struct web_fetch_args *args)
 {
     const size_t target_size = strlen(args->target) + 1;
-    struct web_fetch *f = calloc(1, sizeof *f + target_size);
+    const size_t call_size =
+        args->body != NULL && web_is_followed(args->body, args->body_len)
+            ? args->body_len + 1
+            : 0;
+    struct web_fetch *f =
+        args->on_data == NULL && upstream->call_count >= CALLS_MAX
+            ? NULL
+            : calloc(1, sizeof *f + target_size + call_size);
 
     if (f == NULL) {
         return NULL;
     }
+    upstream->call_count += args->on_data == NULL;
     LIST_INSERT_HEAD(&upstream->fetches, f, link);
     memcpy(f->target, args->target, target_size);
     f->upstream = upstream;
     f->args = *args;
-    f->may_follow =
-        args->body != NULL && web_is_followed(args->body, args->body_len);
+    if (call_size > 0) {
+        f->call = memcpy(f->target + target_size, args->body, args->body_len);
+    }
     f->is_submission =
         args->body != NULL &&
         memmem(args->body, args->body_len, SUBMIT, strlen(SUBMIT)) != NULL;
@@ -214,6 +267,7 @@ void web_fetch_resume(struct web_fetch *fetch)
 void web_fetch_cancel(struct web_fetch *fetch)
 {
     LIST_REMOVE(fetch, link);
+    fetch->upstream->call_count -= fetch->args.on_data == NULL;
     (void)curl_multi_remove_handle(fetch->upstream->multi, fetch->curl);
     curl_easy_cleanup(fetch->curl);
     curl_slist_free_all(fetch->headers);
@@ -232,7 +286,8 @@ static void end(struct web_fetch *f)
     struct curl_header *header = NULL;
 
     (void)curl_easy_getinfo(f->curl, CURLINFO_CONTENT_TYPE, &answer.type);
-    if (f->hops > 0) { /* An archive does not choose what our origin serves. */
+    if (f->trail.count >
+        0) { /* An archive does not choose what our origin serves. */
         answer.type = WEB_JSON;
     }
     if (curl_easy_header(f->curl, "Retry-After", 0, CURLH_HEADER, -1,
@@ -252,10 +307,40 @@ static int ask_archive(struct web_fetch *f)
     f->status = 0;
     f->hops++;
     return add_own_headers(f) && SET(HTTPHEADER, f->headers) &&
+           set_body(f, f->call, f->args.body_len) &&
            SET(TIMEOUT, ARCHIVE_TIMEOUT_S) && ask_node(f);
 }
 
-/* Returns 1 if an archive is being asked. Otherwise the body is the answer. */
+static int ask_for_rights(struct web_fetch *f)
+{
+    char *question = web_trail_question(&f->trail);
+
+    (void)curl_multi_remove_handle(f->upstream->multi, f->curl);
+    f->status = 0;
+    f->awaits_rights = question != NULL &&
+                       set_body(f, question, strlen(question)) && ask_node(f);
+    free(question);
+    return f->awaits_rights;
+}
+
+/* Makes the best error the answer, and returns 0. */
+static int give_up(struct web_fetch *f)
+{
+    (void)evbuffer_drain(f->body, ANSWER_MAX);
+    (void)evbuffer_add_buffer(f->body, f->best);
+    f->status = WEB_OK;
+    return 0;
+}
+
+static int follow_if_allowed(struct web_fetch *f)
+{
+    f->awaits_rights = 0;
+    return (f->status == WEB_OK && web_may_follow(f->body) && ask_archive(f)) ||
+           give_up(f);
+}
+
+/* Returns 1 if a further request is under way. Otherwise the body is the
+ * answer. */
 static int follow(struct web_fetch *f)
 {
     const enum web_verdict verdict =
@@ -272,13 +357,9 @@ static int follow(struct web_fetch *f)
         (void)evbuffer_drain(f->best, ANSWER_MAX);
         (void)evbuffer_add_buffer(f->best, f->body);
     }
-    if (f->hops < f->trail.count && ask_archive(f)) {
-        return 1;
-    }
-    (void)evbuffer_drain(f->body, ANSWER_MAX);
-    (void)evbuffer_add_buffer(f->body, f->best);
-    f->status = WEB_OK;
-    return 0;
+    return (f->hops == 0 ? ask_for_rights(f)
+                         : f->hops < f->trail.count && ask_archive(f)) ||
+           give_up(f);
 }
 
 /* The code of every JSON-RPC error begins like this. */
@@ -300,7 +381,8 @@ static void on_transfer_done(struct web_fetch *f, CURLcode result)
 
         f->status = may_be_held && has_error(f) ? 0 : status_of(f);
     }
-    if (f->may_follow && follow(f)) {
+    if (f->awaits_rights ? follow_if_allowed(f)
+                         : f->call != NULL && follow(f)) {
         return;
     }
     if (!f->is_streaming && f->node + 1 < f->upstream->node_count &&
@@ -312,6 +394,11 @@ static void on_transfer_done(struct web_fetch *f, CURLcode result)
         }
     }
     end(f);
+}
+
+void web_fetch_time_out(struct web_fetch *fetch)
+{
+    on_transfer_done(fetch, CURLE_OPERATION_TIMEDOUT);
 }
 
 /* ---- libcurl on the event loop ------------------------------------------- */

@@ -5,7 +5,8 @@
  * A request goes to the first node that can be reached. It carries the
  * browser's token and tells the node not to trust the local connection, so it
  * has exactly the browser's rights. A call for pruned data goes on to the
- * archives that the node names, without the token. Thread: the server's.
+ * archives that the node names, without the token, if the browser may read the
+ * whole chain. Thread: the server's.
  */
 #ifndef WEB_UPSTREAM_H
 #define WEB_UPSTREAM_H
@@ -14,6 +15,8 @@
 #include "reply.h"
 
 #include <event2/event.h>
+
+#define WEB_BUSY_TEXT "too many requests wait for the node; try again"
 
 struct web_upstream;
 struct web_fetch;
@@ -36,6 +39,10 @@ struct web_fetch_args {
     const char *body;             /* to post, or NULL for GET */
     const char *body_type;        /* its media type */
     size_t body_len;
+    int is_head;
+    /* Optional whole header lines, up to a NULL. They replace the browser's
+     * Accept, Last-Event-ID and Last-Event-Block. */
+    const char *const *lines;
     int wants_success; /* any other status moves on to the next node */
     /* Optional. It gets each piece of a body with status 200. */
     enum web_flow (*on_data)(void *ctx, const char *data, size_t len);
@@ -52,10 +59,13 @@ vt_status web_upstream_new(struct event_base *base, const char *nodes,
 /* Ends all fetches with status 0. NULL is fine. */
 void web_upstream_free(struct web_upstream *upstream);
 
-/* Copies what it needs. Returns NULL if there is no memory. */
+/* Copies what it needs. Returns NULL if there is no memory, or if too many
+ * requests wait. */
 struct web_fetch *web_fetch_start(struct web_upstream *upstream,
                                   const struct web_fetch_args *args);
 void web_fetch_resume(struct web_fetch *fetch);
+/* Treats a silent node as one that cannot be reached. It may call on_end. */
+void web_fetch_time_out(struct web_fetch *fetch);
 /* Ends the fetch without calling on_end. */
 void web_fetch_cancel(struct web_fetch *fetch);
 

@@ -17,23 +17,48 @@ struct vt_sv {
 enum {
     KEY_LISTEN,
     KEY_ORIGIN = KEY_LISTEN + WEB_SITES,
-    KEY_NODES = KEY_ORIGIN + WEB_SITES,
+    KEY_CERTIFICATE = KEY_ORIGIN + WEB_SITES,
+    KEY_CERTIFICATE_KEY,
+    KEY_EXPOSE,
+    KEY_CLIENTS,
+    KEY_STREAMS,
+    KEY_NODES,
     KEY_CA,
     KEY_STANDBY,
     KEY_PAGES,
+    KEY_NAME,
+    KEY_LOGO,
+    KEY_WALLET_SECTIONS,
+    KEY_ENROLMENT,
+    KEY_ENROLMENT_MAX,
+    KEY_ENROLMENT_RATE,
     KEY_INDEX_FOLDER,
     KEY_INDEX_URLS,
     KEY_FAUCET
 };
 static const struct vt_key web_keys[] = {
-    {"listen", VT_T_STRING, 0, "127.0.0.1:7217", "1..21",
-     "Loopback address of the explorer and the application client.", "0.1"},
-    {"wallet_listen", VT_T_STRING, 0, "127.0.0.1:7218", "1..21",
-     "Loopback address of the wallet.", "0.1"},
+    {"listen", VT_T_STRING, 0, "127.0.0.1:7217", "1..60",
+     "Address of the explorer and the application client.", "0.1"},
+    {"wallet_listen", VT_T_STRING, 0, "127.0.0.1:7218", "1..60",
+     "Address of the wallet; it may be the same if the origins' hosts differ.",
+     "0.1"},
     {"origin", VT_T_STRING, 0, "", "0..200",
-     "What browsers see of listen behind a proxy, as https://HOST.", "0.1"},
+     "What browsers see of listen, as https://HOST; empty for that address.",
+     "0.1"},
     {"wallet_origin", VT_T_STRING, 0, "", "0..200",
-     "What browsers see of wallet_listen behind a proxy.", "0.1"},
+     "What browsers see of wallet_listen.", "0.1"},
+    {"certificate", VT_T_PATH, 0, "", NULL,
+     "PEM certificate chain for HTTPS, reloaded when replaced; empty for HTTP.",
+     "0.3"},
+    {"certificate_key", VT_T_PATH, 0, "", NULL, "Its unencrypted PEM key.",
+     "0.3"},
+    {"expose", VT_T_BOOL, 0, "off", NULL,
+     "Allow HTTP on other addresses than loopback, behind a proxy with TLS.",
+     "0.3"},
+    {"clients", VT_T_UINT, 0, "16384", "1..1000000",
+     "Connections of browsers to each port.", "0.3"},
+    {"streams", VT_T_UINT, 0, "48", "1..100000",
+     "Event streams from the nodes that serve only one token.", "0.3"},
     {"nodes", VT_T_STRING, 0, "http://127.0.0.1:7201", "1..1000",
      "API addresses in order of preference, comma-separated: URLs or "
      "unix:/PATH.",
@@ -45,6 +70,20 @@ static const struct vt_key web_keys[] = {
      "0.1"},
     {"pages", VT_T_PATH, 0, "", NULL,
      "Folder of the built pages; empty for the installed one.", "0.1"},
+    {"name", VT_T_STRING, 0, "", "0..100",
+     "The operator's name in pages and window titles; empty for VTChain.",
+     "0.3"},
+    {"logo", VT_T_PATH, 0, "", NULL,
+     "PNG, JPEG, WebP or SVG file that the pages show beside the name.", "0.3"},
+    {"wallet_sections", VT_T_STRING, 0, "", "0..200",
+     "The wallet's sections, comma-separated; empty for all.", "0.3"},
+    {"enrolment", VT_T_PATH, 0, "", NULL,
+     "SQLite file of the requests to join an application; empty for none.",
+     "0.3"},
+    {"enrolment_max", VT_T_UINT, 0, "10000", "1..100000",
+     "Most requests that are stored before a registrar has filed them.", "0.3"},
+    {"enrolment_rate", VT_T_UINT, 0, "30", "1..100000",
+     "Most requests to join in an hour from one network address.", "0.3"},
     {"index_folder", VT_T_PATH, 0, "", NULL,
      "Folder whose *.sqlite files are indexes; empty for the node's data "
      "folder.",
@@ -56,14 +95,27 @@ static const struct vt_key web_keys[] = {
      "0.1"},
 };
 
-static int read_address(const char *text, struct sockaddr_in *out)
+static int read_address(const char *text, union web_address *out)
 {
     int len = sizeof *out;
 
-    return evutil_parse_sockaddr_port(text, (struct sockaddr *)out, &len) ==
-               0 &&
-           out->sin_family == AF_INET && out->sin_port != 0 &&
-           ntohl(out->sin_addr.s_addr) >> 24 == IN_LOOPBACKNET;
+    /* Both families have the port in the same place. */
+    return evutil_parse_sockaddr_port(text, &out->any, &len) == 0 &&
+           out->v4.sin_port != 0;
+}
+
+static int is_loopback(const union web_address *address)
+{
+    return address->any.sa_family == AF_INET6
+               ? IN6_IS_ADDR_LOOPBACK(&address->v6.sin6_addr)
+               : ntohl(address->v4.sin_addr.s_addr) >> 24 == IN_LOOPBACKNET;
+}
+
+static int is_wildcard(const union web_address *address)
+{
+    return address->any.sa_family == AF_INET6
+               ? IN6_IS_ADDR_UNSPECIFIED(&address->v6.sin6_addr)
+               : address->v4.sin_addr.s_addr == INADDR_ANY;
 }
 
 /* Browsers compare origins as text, and write them in lower case. */
@@ -78,31 +130,74 @@ static int is_origin(const char *text)
     return start > 0 && len > 0 && text[start + len] == '\0';
 }
 
+static vt_status read_site(const struct vt_cfg *cfg, uint32_t site,
+                           struct web_server *s, struct vt_err *err)
+{
+    const char *listen = sv_option(cfg, KEY_LISTEN + site);
+    const char *origin = sv_option(cfg, KEY_ORIGIN + site);
+    const int is_tls = s->certificate != NULL;
+    const char *scheme = is_tls ? "https://" : "http://";
+    union web_address *address = &s->listeners[site].address;
+
+    if (!read_address(listen, address) ||
+        (!is_loopback(address) && !is_tls && cfg->u64(cfg, KEY_EXPOSE) == 0)) {
+        return sv_error(err, VT_E_INVALID,
+                        "%s: give 127.0.0.1:PORT; another IP address needs "
+                        "certificate, or expose = on behind a proxy with TLS",
+                        web_keys[KEY_LISTEN + site].name);
+    }
+    (void)snprintf(s->routes.origins[site], WEB_ORIGIN_SIZE, "%s%s",
+                   origin[0] == '\0' ? scheme : origin,
+                   origin[0] == '\0' ? listen : "");
+    if (!is_origin(s->routes.origins[site]) ||
+        (origin[0] == '\0' && is_wildcard(address)) ||
+        (is_tls && strncmp(origin, "http:", 5) == 0)) {
+        return sv_error(err, VT_E_INVALID,
+                        "%s: give https://HOST or https://HOST:PORT, in "
+                        "lower case and without a path",
+                        web_keys[KEY_ORIGIN + site].name);
+    }
+    return VT_OK;
+}
+
+static vt_status read_certificate(const struct vt_cfg *cfg,
+                                  struct web_server *s, struct vt_err *err)
+{
+    const char *chain = sv_option(cfg, KEY_CERTIFICATE);
+    const char *key = sv_option(cfg, KEY_CERTIFICATE_KEY);
+
+    if ((chain[0] == '\0') != (key[0] == '\0')) {
+        return sv_error(
+            err, VT_E_INVALID,
+            "give both certificate and certificate_key, or neither");
+    }
+    return chain[0] == '\0'
+               ? VT_OK
+               : web_certificate_new(chain, key, &s->certificate, err);
+}
+
 static vt_status read_sites(const struct vt_cfg *cfg, struct web_server *s,
                             struct vt_err *err)
 {
-    for (uint32_t site = 0; site < WEB_SITES; site++) {
-        const char *listen = sv_option(cfg, KEY_LISTEN + site);
-        const char *origin = sv_option(cfg, KEY_ORIGIN + site);
+    const char *own = s->routes.origins[WEB_MAIN];
+    const char *wallet = s->routes.origins[WEB_WALLET];
+    vt_status status = read_certificate(cfg, s, err);
 
-        if (!read_address(listen, &s->listeners[site].address)) {
-            return sv_error(err, VT_E_INVALID,
-                            "%s: give 127.0.0.1:PORT; other machines reach "
-                            "the pages through a proxy with TLS",
-                            web_keys[KEY_LISTEN + site].name);
-        }
-        (void)snprintf(s->routes.origins[site], WEB_ORIGIN_SIZE, "%s%s",
-                       origin[0] == '\0' ? "http://" : origin,
-                       origin[0] == '\0' ? listen : "");
-        if (!is_origin(s->routes.origins[site])) {
-            return sv_error(err, VT_E_INVALID,
-                            "%s: give https://HOST or https://HOST:PORT, in "
-                            "lower case and without a path",
-                            web_keys[KEY_ORIGIN + site].name);
-        }
+    for (uint32_t site = 0; status == VT_OK && site < WEB_SITES; site++) {
+        status = read_site(cfg, site, s, err);
     }
-    if (strcmp(s->routes.origins[WEB_MAIN], s->routes.origins[WEB_WALLET]) ==
-        0) {
+    if (status != VT_OK) {
+        return status;
+    }
+    s->clients_max = (uint32_t)cfg->u64(cfg, KEY_CLIENTS);
+    s->port_count = strcmp(sv_option(cfg, KEY_LISTEN + WEB_MAIN),
+                           sv_option(cfg, KEY_LISTEN + WEB_WALLET)) == 0
+                        ? 1
+                        : WEB_SITES;
+    /* On one port only the Host tells them apart, and it has no scheme. */
+    if (strcmp(own, wallet) == 0 ||
+        (s->port_count == 1 &&
+         strcmp(strchr(own, ':'), strchr(wallet, ':')) == 0)) {
         return sv_error(err, VT_E_INVALID,
                         "the wallet needs an origin of its own; change "
                         "wallet_listen or wallet_origin");
@@ -130,6 +225,43 @@ static vt_status make_index(const struct vt_cfg *cfg,
     return web_index_new(&args, &s->routes.index, err);
 }
 
+static vt_status read_branding(const struct vt_cfg *cfg,
+                               struct web_branding *out, struct vt_err *err)
+{
+    const struct web_branding_args args = {sv_option(cfg, KEY_NAME),
+                                           sv_option(cfg, KEY_LOGO),
+                                           sv_option(cfg, KEY_WALLET_SECTIONS)};
+
+    return web_branding_read(&args, out, err);
+}
+
+static vt_status make_enrolment(const struct vt_cfg *cfg, struct web_server *s,
+                                struct vt_err *err)
+{
+    const struct web_enrolment_args args = {
+        .base = s->base,
+        .upstream = s->routes.upstream,
+        .worker = &s->worker,
+        .path = sv_option(cfg, KEY_ENROLMENT),
+        .unfiled_max = cfg->u64(cfg, KEY_ENROLMENT_MAX),
+        .per_hour = cfg->u64(cfg, KEY_ENROLMENT_RATE)};
+
+    return args.path[0] == '\0'
+               ? VT_OK
+               : web_enrolment_new(&args, &s->routes.enrolment, err);
+}
+
+static vt_status web_check(const struct vt_cfg *cfg, struct vt_err *err)
+{
+    const char *store = sv_option(cfg, KEY_ENROLMENT);
+    struct web_branding branding;
+    const vt_status status = read_branding(cfg, &branding, err);
+
+    web_branding_fini(&branding);
+    return status == VT_OK && store[0] != '\0' ? web_enrolment_check(store, err)
+                                               : status;
+}
+
 static vt_status start(const struct vt_cfg *cfg, const struct vt_sv_feed *feed,
                        struct web_server *s, struct vt_err *err)
 {
@@ -151,7 +283,18 @@ static vt_status start(const struct vt_cfg *cfg, const struct vt_sv_feed *feed,
     status = web_upstream_new(s->base, sv_option(cfg, KEY_NODES),
                               sv_option(cfg, KEY_CA), &s->routes.upstream, err);
     if (status == VT_OK) {
+        status = web_viewers_new(s->base, s->routes.upstream,
+                                 (size_t)cfg->u64(cfg, KEY_STREAMS),
+                                 &s->routes.viewers, err);
+    }
+    if (status == VT_OK) {
         status = make_index(cfg, feed, s, err);
+    }
+    if (status == VT_OK) {
+        status = read_branding(cfg, &s->routes.branding, err);
+    }
+    if (status == VT_OK) {
+        status = make_enrolment(cfg, s, err);
     }
     return status == VT_OK ? web_server_start(s, err) : status;
 }
@@ -195,10 +338,11 @@ static vt_status web_put(struct vt_sv *sv, const struct vt_sv_event *event)
 }
 
 static const struct vt_service web_table = {
-    .size = VT_UPTO(struct vt_service, put),
+    .size = VT_UPTO(struct vt_service, check),
     .create = web_create,
     .destroy = web_destroy,
     .put = web_put,
+    .check = web_check,
 };
 
 static const struct vt_iface web_ifaces[] = {{VT_IF_SERVICE, &web_table}};

@@ -238,8 +238,11 @@ static vt_status webhook_put(struct vt_sv *sv, const struct vt_sv_event *event)
 }
 
 static const struct vt_service webhook_table = {VT_UPTO(struct vt_service, put),
-                                                0, webhook_create,
-                                                webhook_destroy, webhook_put};
+                                                0,
+                                                webhook_create,
+                                                webhook_destroy,
+                                                webhook_put,
+                                                NULL};
 static const struct vt_iface webhook_ifaces[] = {
     {VT_IF_SERVICE, &webhook_table}};
 static const struct vt_need webhook_needs[] = {SV_WORKER_NEEDS};

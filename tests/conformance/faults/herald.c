@@ -50,8 +50,8 @@ static vt_status put(struct vt_sv *sv, const struct vt_sv_event *event)
     return VT_OK;
 }
 
-static const struct vt_service table = {VT_UPTO(struct vt_service, put), 0,
-                                        create, destroy, put};
+static const struct vt_service table = {
+    VT_UPTO(struct vt_service, put), 0, create, destroy, put, NULL};
 static const struct vt_iface ifaces[] = {{VT_IF_SERVICE, &table}};
 
 VT_PLUGIN_DEFINE(herald) = {.magic = VT_PLUGIN_MAGIC,

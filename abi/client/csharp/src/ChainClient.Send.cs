@@ -145,6 +145,7 @@ public sealed partial class ChainClient
     /// </returns>
     /// <exception cref="RejectedException">
     /// One recipient has a replaced key. None was sent, because the others would wait behind a gap.
+    /// But if the node has some already, those get their own results, and the others get this exception.
     /// </exception>
     public async Task<IReadOnlyList<VTChainException?>> SubmitManyAsync(
         IEnumerable<SignedTransaction> transactions, CancellationToken cancellationToken = default)
@@ -153,25 +154,35 @@ public sealed partial class ChainClient
         if (_parent is "" || given.Count == 0)
             return await SubmitManyUncheckedAsync(given, cancellationToken).ConfigureAwait(false);
         RejectedException? refusal;
+        List<bool> known = [];
         try
         {
-            refusal = await _transport.SubmitAsync(node => FindRefusalAsync(node, given, cancellationToken),
+            _parent ??= await _transport.SubmitAsync(node => KeyCheck.AskParentAsync(node, cancellationToken),
                 cancellationToken).ConfigureAwait(false);
+            var check = new KeyCheck(question => _transport.SubmitAsync(question, cancellationToken),
+                _parent ?? "", cancellationToken);
+            refusal = await check.RefusalAsync(given).ConfigureAwait(false);
+            for (var i = 0; refusal is not null && i < given.Count; i++)
+                known.Add(await check.IsKnownAsync(given[i]).ConfigureAwait(false));
         }
         catch (Exception error) when (error is VTChainException or OperationCanceledException)
         {
             var failure = error as VTChainException ?? new UnavailableException(error.Message, error);
             return [.. Enumerable.Repeat(failure, given.Count)];
         }
-        return refusal is null
-            ? await SubmitManyUncheckedAsync(given, cancellationToken).ConfigureAwait(false)
-            : throw refusal;
+        if (refusal is null)
+            return await SubmitManyUncheckedAsync(given, cancellationToken).ConfigureAwait(false);
+        if (!known.Contains(true))
+            throw refusal;
+        var own = new Queue<VTChainException?>(await Batch.DeliverAsync(_transport,
+            given.Where((_, i) => known[i]), wereSent: true, cancellationToken).ConfigureAwait(false));
+        return [.. known.Select(isHeld => isHeld ? own.Dequeue() : refusal)];
     }
 
     /// <summary>As <see cref="SubmitManyAsync"/>, with the effect of <see cref="SendOptions.OtherKey"/>.</summary>
     public Task<IReadOnlyList<VTChainException?>> SubmitManyUncheckedAsync(
         IEnumerable<SignedTransaction> transactions, CancellationToken cancellationToken = default) =>
-        Batch.DeliverAsync(_transport, transactions, cancellationToken);
+        Batch.DeliverAsync(_transport, transactions, wereSent: false, cancellationToken);
 
     /// <summary>
     /// Submits a transaction that may have been sent, and waits for its outcome. These bytes run at most
@@ -420,32 +431,9 @@ public sealed partial class ChainClient
         if (_parent is not { Length: > 0 } parent || draft.Options.OtherKey)
             return;
         var request = draft.Options.RequestId is { } key ? TransactionRequestId.HashKey(key) : null;
-        var check = new KeyCheck(node, parent, cancellationToken);
+        var check = new KeyCheck(question => question(node), parent, cancellationToken);
         if (await check.RefusalAsync(draft.Sender, draft.Payload, request).ConfigureAwait(false) is { } refusal)
             throw refusal;
-    }
-
-    private async Task<RejectedException?> FindRefusalAsync(Connection node,
-        List<SignedTransaction> transactions, CancellationToken cancellationToken)
-    {
-        try
-        {
-            _parent ??= (await node.ChainStatusAsync(cancellationToken).ConfigureAwait(false)).Parent ?? "";
-        }
-        // The client may have only the right to submit.
-        catch (VTChainException error) when (error is AccessException or RpcException)
-        {
-            return null;
-        }
-        if (_parent is not { Length: > 0 } parent)
-            return null;
-        var check = new KeyCheck(node, parent, cancellationToken);
-        for (var i = 0; i < transactions.Count; i++)
-        {
-            if (await check.RefusalAsync(transactions[i]).ConfigureAwait(false) is { } refusal)
-                return new($"transaction {i + 1} of {transactions.Count}: {refusal.Message}", refusal.Code, null);
-        }
-        return null;
     }
 
     private async Task<Chain> AskChainForExpiryAsync(Connection node, CancellationToken cancellationToken)

@@ -29,6 +29,8 @@ type node struct {
 	http              *http.Client
 	timeout           time.Duration
 	verdict           verdict
+	// keepsDenials leaves a denial an [*RPCError], which differs from a refusal by HTTP or TLS.
+	keepsDenials bool
 	// clockLead is by how many milliseconds the node's clock is ahead of ours.
 	clockLead atomic.Int64
 }
@@ -185,6 +187,9 @@ func (n *node) classify(e *RPCError) error {
 		_ = json.Unmarshal(e.Data, &data) // Without data, the code stays empty.
 		return &RejectedError{data.Code, e.Message, e.Data}
 	case api.CodeDenied:
+		if n.keepsDenials {
+			return e
+		}
 		var data struct{ Reason string }
 		if json.Unmarshal(e.Data, &data) == nil && data.Reason == "no_statements" {
 			return &noStatementsError{AccessError{n.url, e.Message}}

@@ -106,7 +106,8 @@ func (c *Client) prepare(ctx context.Context, n *node, d draft) (FullEnvelope, e
 		return FullEnvelope{}, err
 	}
 	if c.parent.Store(&status.Parent); status.Parent != "" && !d.allowsOtherKey {
-		if err := newKeyCheck(n, status.Parent).check(ctx, d.sender.address(), d.payload, d.keyed); err != nil {
+		keys := newKeyCheck(func(question func(*node) error) error { return question(n) }, status.Parent)
+		if err := keys.check(ctx, d.sender.address(), d.payload, d.keyed); err != nil {
 			return FullEnvelope{}, err
 		}
 	}

@@ -31,11 +31,12 @@ final class Batch {
     private Batch() {}
 
     static List<Optional<VTChainException>> deliver(
-            Transport transport, List<SignedTransaction> transactions) {
+            Transport transport, List<SignedTransaction> transactions, boolean wereSent) {
         var results = new ArrayList<Optional<VTChainException>>();
         VTChainException failure = null;
         for (Batch batch : split(transactions)) {
             batch.failure = failure;
+            batch.mayBeHeld = wereSent;
             batch.run(transport, results);
             failure = batch.failure;
         }

@@ -11,8 +11,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import vtchain.client.SignedTransaction.RequestId;
 
 /** Prices a transaction, chooses a request id or a nonce, and follows it to its outcome. */
@@ -134,44 +136,34 @@ final class Sender {
     }
 
     List<Optional<VTChainException>> submitMany(List<SignedTransaction> transactions) {
-        if (!"".equals(parent) && !transactions.isEmpty()) {
-            Optional<VTChainException> refusal;
-            try {
-                refusal = transport.submit(null, node -> refusal(node, transactions));
-            } catch (VTChainException error) {
-                return Collections.nCopies(transactions.size(), Optional.of(error));
+        Optional<VTChainException> refusal;
+        List<Boolean> known;
+        try {
+            String found = parent == null && !transactions.isEmpty()
+                    ? askAnyNode(KeyCheck::askParent) : parent;
+            if (found != null) {
+                parent = found;
             }
-            if (refusal.isPresent()) {
-                throw refusal.get();
-            }
+            var check = new KeyCheck(this::askAnyNode, Objects.requireNonNullElse(found, ""));
+            refusal = check.refusal(transactions);
+            known = refusal.isEmpty() ? List.of()
+                    : transactions.stream().map(check::isKnown).toList();
+        } catch (VTChainException error) {
+            return Collections.nCopies(transactions.size(), Optional.of(error));
         }
-        return Batch.deliver(transport, transactions);
+        if (refusal.isEmpty()) {
+            return Batch.deliver(transport, transactions, false);
+        }
+        if (!known.contains(true)) {
+            throw refusal.get();
+        }
+        var own = Batch.deliver(transport, IntStream.range(0, known.size()).filter(known::get)
+                .mapToObj(transactions::get).toList(), true).iterator();
+        return known.stream().map(isHeld -> isHeld ? own.next() : refusal).toList();
     }
 
-    private Optional<VTChainException> refusal(
-            Connection node, List<SignedTransaction> transactions) {
-        try {
-            if (parent == null) {
-                parent = Objects.requireNonNullElse(node.rpc().chainStatus().send().parent(), "");
-            }
-        } catch (AccessException | RpcException error) {
-            // The client may have only the right to submit.
-        }
-        if (parent == null || parent.isEmpty()) {
-            return Optional.empty();
-        }
-        var check = new KeyCheck(node, parent);
-        int number = 0;
-        for (SignedTransaction transaction : transactions) {
-            number++;
-            Optional<VTChainException> refusal = check.refusal(transaction);
-            if (refusal.isPresent()) {
-                return Optional.of(new RejectedException("transaction " + number + " of "
-                        + transactions.size() + ": " + refusal.get().getMessage(),
-                        "other_key", null));
-            }
-        }
-        return Optional.empty();
+    private <T> T askAnyNode(Function<Connection, T> question) {
+        return transport.submit(null, question);
     }
 
     private Outcome sendWithRequestId(Signer signer, Draft draft, Chain first) {

@@ -5,9 +5,11 @@ What the adapter's protocol cannot express. The shared scenario runs it beside i
 network, with the address of its contract.
 """
 import asyncio
+import hashlib
 import random
 import sys
 import threading
+import time
 from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 from decimal import Decimal
@@ -156,6 +158,19 @@ def a_failure_of_the_token_is_an_input_error() -> None:
         raise AssertionError("the failure was not reported")
 
 
+def a_sign_in_is_an_envelope_for_no_chain() -> None:
+    token = vt.sign_in(vt.AccountSigner(PAYEE, ALICE), "https://a.example", 3600)
+    signed = vt.decode_transaction(token.removeprefix("vts_"))
+    tag = hashlib.sha256(b"VTC/sign-in/1").digest()
+    assert signed.envelope.chain_id == hashlib.sha256(
+        tag + tag + b"https://a.example").hexdigest()
+    assert (signed.sender, signed.signer) == (PAYEE, ALICE.address)
+    assert (signed.kind, signed.payload) == (0, b"https://a.example")
+    assert signed.request_id and not signed.request_id.is_keyed
+    assert 3500 < signed.request_id.expires_ms / 1000 - time.time() <= 3600
+    assert token.endswith(ALICE.sign(bytes.fromhex(signed.id)).hex())
+
+
 async def main() -> None:
     await a_cancelled_payment_is_settled_later(vt.AsyncClient(client))
     await contracts_and_events_are_awaited(vt.AsyncClient(client))
@@ -167,4 +182,5 @@ a_statement_covers_its_period()
 damaged_multisig_files_are_input_errors()
 a_wrapped_signer_keeps_its_account()
 a_token_needs_a_whole_point()
+a_sign_in_is_an_envelope_for_no_chain()
 a_failure_of_the_token_is_an_input_error()

@@ -15,6 +15,7 @@ from .key import AccountSigner, Key, Signer, load_signer
 from .multisig import MultisigAccount, MultisigSigner, Proposal, Signature
 from .proof import Header, decode_header, verify_entry, verify_transaction
 from .salt import random_salt
+from .signin import sign_in
 from .statement import Statement
 from .transaction import (Envelope, RequestId, SignedTransaction, decode_transaction,
                           sign_transaction)
@@ -29,5 +30,6 @@ __all__ = [
     "TOKEN", "UnavailableError", "VTChainError", "address_of", "decode_header",
     "decode_record", "decode_transaction", "encode_record", "entry_key",
     "format_address", "format_amount", "load_signer", "parse_address", "parse_amount",
-    "random_salt", "sign_transaction", "upload", "verify_entry", "verify_transaction",
+    "random_salt", "sign_in", "sign_transaction", "upload", "verify_entry",
+    "verify_transaction",
 ]

@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
+from itertools import compress
 from typing import Any, Literal
 
 from .amount import TOKEN, asset_parameter, parse_amount
@@ -30,7 +31,7 @@ from .key import AnySigner, Sender, sender_of
 from .layout import Payload
 from .multisig import MultisigAccount, Proposal
 from .nonces import Nonces
-from .recipients import KeyCheck
+from .recipients import Ask, KeyCheck, ask_parent, is_known
 from .records import TxCompound, TxTransfer
 from .salt import salted, salted_estimate, salted_request
 from .statement import Statement
@@ -258,35 +259,28 @@ class Client:
         the error of `submit`. Nothing more is sent after one that is no rejection.
         Unless you give `other_key`, one recipient with a replaced key makes it raise a
         RejectedError and send none, because the others would wait behind a gap.
+        But if the node has some already, those get their own results, and the others
+        get that error.
         """
         _check_switch("other_key", other_key)
         given = list(transactions)
-        if not other_key and self._parent != "" and given:
-            try:
-                refusal = self._transport.run(
-                    partial(self._refusal, transactions=given), timeout,
-                    may_skip_check=True)
-            except VTChainError as error:
-                return [error] * len(given)
-            if refusal:
-                raise refusal
-        return deliver_many(self._transport, given, timeout)
-
-    def _refusal(self, node: Connection,
-                 transactions: list[SignedTransaction]) -> RejectedError | None:
-        if self._parent is None:
-            # The client may have only the right to submit.
-            with suppress(AccessError, RpcError):
-                self._parent = node.rpc.chain_status().get("parent", "")
-        if not self._parent:
-            return None
-        check = KeyCheck(node, self._parent)
-        for number, transaction in enumerate(transactions, 1):
-            if refusal := check.refusal_of_signed(transaction):
-                return RejectedError(
-                    f"transaction {number} of {len(transactions)}: {refusal}",
-                    refusal.code, None)
-        return None
+        if other_key or not given:
+            return deliver_many(self._transport, given, timeout)
+        ask: Ask = partial(self._transport.run, timeout=timeout, may_skip_check=True)
+        try:
+            if self._parent is None:
+                self._parent = ask(ask_parent)
+            refusal = KeyCheck(ask, self._parent or "").refusal_of_batch(given)
+            known = [ask(partial(is_known, transaction=transaction))
+                     for transaction in given if refusal]
+        except VTChainError as error:
+            return [error] * len(given)
+        if refusal is None:
+            return deliver_many(self._transport, given, timeout)
+        if not any(known):
+            raise refusal
+        own = iter(deliver_many(self._transport, compress(given, known), timeout, True))
+        return [next(own) if is_held else refusal for is_held in known]
 
     def wait(self, transaction: SignedTransaction, stage: Finality = "final",
              timeout: float | None = None) -> Outcome:
@@ -465,7 +459,7 @@ class Client:
         self._parent = parent = status.get("parent", "")
         if parent and not options.other_key:
             key = options.request_id
-            if refusal := KeyCheck(node, parent).refusal(
+            if refusal := KeyCheck(lambda task: task(node), parent).refusal(
                     sender_of(sender), payload, key and hash_request_key(key)):
                 raise refusal
         gas_limit = options.gas_limit or 0

@@ -147,6 +147,7 @@ class Connection:
         if code == RpcCode.DENIED:
             denial = AccessError(message)
             denial.reason = data.get("reason") if isinstance(data, dict) else None
+            denial.__cause__ = RpcError(message, code, data)
             return denial
         if code in TRANSIENT:
             return self.unavailable(message)

@@ -100,6 +100,11 @@ def sign_transaction(signer: AnySigner, payload: Payload,
 
 
 def encode_unsigned(sender: Sender, payload: Payload, envelope: Envelope) -> bytes:
+    return encode_envelope(sender, payload.KIND, encode_record(payload), envelope)
+
+
+def encode_envelope(sender: Sender, kind: int, data: bytes,
+                    envelope: Envelope) -> bytes:
     account = named_account(sender)
     head = uint(_VERSION_3, 2) + uint(_FORM_ACCOUNT if account else _FORM_OWN_KEY, 1)
     if request := envelope.request_id:
@@ -119,7 +124,7 @@ def encode_unsigned(sender: Sender, payload: Payload, envelope: Envelope) -> byt
         head, from_hex(envelope.chain_id, 32), account,
         uint(SCHEME_CODES[sender.scheme], 1), sized(sender.public_key), guard,
         uint(envelope.gas_limit, 8), uint(envelope.fee, 16),
-        uint(payload.KIND, 2), sized(encode_record(payload))))
+        uint(kind, 2), sized(data)))
 
 
 def decode_transaction(raw: str, prefix: str = "vt") -> DecodedTransaction:

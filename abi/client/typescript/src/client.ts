@@ -3,15 +3,14 @@ import { assetParameter, parseAmount, TOKEN } from './amount.js';
 import { deliverMany } from './batch.js';
 import { toHex } from './bytes.js';
 import { compound } from './compound.js';
-import type { Connection } from './connection.js';
 import { deliver } from './delivery.js';
 import {
   checkSendOptions, Envelopes, ESTIMATE, IS_REPEAT, timeOf, withGasLimit,
   type Plan, type Simulation,
 } from './envelopes.js';
 import {
-  AccessError, checkSwitch, ContractError, ExecutionError, InputError, messageOf,
-  OutcomeUnknownError, RejectedError, RpcError, UnavailableError, VTChainError,
+  checkSwitch, ContractError, ExecutionError, InputError, messageOf,
+  OutcomeUnknownError, RejectedError, UnavailableError, VTChainError,
 } from './errors.js';
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
 import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
@@ -19,7 +18,7 @@ import { senderOf, type AnySigner, type Sender } from './key.js';
 import type { MultisigAccount } from './multisig.js';
 import { Nonces } from './nonces.js';
 import { Proposal } from './proposal.js';
-import { KeyCheck } from './recipients.js';
+import { askParent, isKnown, KeyCheck, type Ask } from './recipients.js';
 import { refuseStrayRequestId } from './requests.js';
 import { loadStatement, type Statement, type StatementOptions } from './statement.js';
 import {
@@ -105,12 +104,15 @@ function isRejection(error: unknown, code: RejectedError['code']): boolean {
 
 /** A client of one chain. It believes its nodes; a LightClient verifies their answers. */
 export class Client {
+  /** The chain's name. */
+  readonly chain: string;
   readonly #transport: Transport;
   readonly #nonces = new Map<string, Nonces>();
   readonly #assets = new Map<string, Promise<{ id: string; decimals: number }>>();
   readonly #envelopes: Envelopes;
 
   constructor(options: ClientOptions) {
+    this.chain = options.chain ?? 'main';
     this.#transport = new Transport(options);
     this.#envelopes = new Envelopes(this.#transport, options.chainId?.toLowerCase());
   }
@@ -225,7 +227,8 @@ export class Client {
    * undefined for each that a node has received, and otherwise the error of `submit`. Nothing more
    * is sent after one that is no rejection, or after an abort. Unless you give `otherKey`, one
    * recipient with a replaced key makes it throw a RejectedError and send none, because the others
-   * would wait behind a gap.
+   * would wait behind a gap. But if the node has some already, those get their own results, and
+   * the others get that error.
    */
   async submitMany(
     transactions: Iterable<SignedTransaction>,
@@ -233,36 +236,23 @@ export class Client {
   ): Promise<(VTChainError | undefined)[]> {
     checkSwitch('otherKey', options.otherKey);
     const given = [...transactions];
-    if (!options.otherKey && this.#envelopes.parent !== '' && given.length > 0) {
-      let refusal: RejectedError | undefined;
-      try {
-        refusal = await this.#transport.submit((node) => this.#refusal(node, given), options);
-      } catch (cause) {
-        const failure =
-          cause instanceof VTChainError ? cause : new UnavailableError(messageOf(cause), { cause });
-        return given.map(() => failure);
-      }
-      if (refusal) throw refusal;
-    }
-    return deliverMany(this.#transport, given, options);
-  }
-
-  async #refusal(node: Connection, transactions: SignedTransaction[]) {
+    if (options.otherKey || given.length === 0) return deliverMany(this.#transport, given, options);
+    const ask: Ask = (question) => this.#transport.submit(question, options);
+    const known: boolean[] = [];
+    let refusal: RejectedError | undefined;
     try {
-      this.#envelopes.parent ??= (await node.call('chain.status', {})).parent ?? '';
-    } catch (error) {
-      // The client may have only the right to submit.
-      if (!(error instanceof AccessError || error instanceof RpcError)) throw error;
+      this.#envelopes.parent ??= await ask(askParent);
+      refusal = await new KeyCheck(ask, this.#envelopes.parent ?? '').refusalOfBatch(given);
+      for (const one of refusal ? given : []) known.push(await ask((node) => isKnown(node, one)));
+    } catch (cause) {
+      const failure =
+        cause instanceof VTChainError ? cause : new UnavailableError(messageOf(cause), { cause });
+      return given.map(() => failure);
     }
-    if (!this.#envelopes.parent) return undefined;
-    const check = new KeyCheck(node, this.#envelopes.parent);
-    for (const [index, transaction] of transactions.entries()) {
-      const refusal = await check.refusalOfSigned(transaction);
-      if (!refusal) continue;
-      return new RejectedError(
-        `transaction ${index + 1} of ${transactions.length}: ${refusal.message}`, refusal.code);
-    }
-    return undefined;
+    if (!refusal) return deliverMany(this.#transport, given, options);
+    if (!known.includes(true)) throw refusal;
+    const own = await deliverMany(this.#transport, given.filter((_, i) => known[i]), options, true);
+    return known.map((isHeld) => isHeld ? own.shift() : refusal);
   }
 
   /**

@@ -115,10 +115,18 @@ export class Contract<const I extends Interface = Interface> {
     args: Arguments<I, N>,
     options: InvokeOptions = {},
   ): Promise<Outcome & { result: Result<I, N>; events: ContractEvent<I>[] }> {
-    const declared = this.#method(method);
+    this.#method(method);
     const input = await inputOf(this.client, this.description, method, args);
     const call = { act: 'call', contract: this.address, input } as const;
-    const outcome = await invoke(this.client, signer, call, options);
+    return this.decodeOutcome(method, await invoke(this.client, signer, call, options));
+  }
+
+  /** Adds the result and the events to the outcome of a call. */
+  decodeOutcome<N extends MethodName<I>>(
+    method: N,
+    outcome: Outcome,
+  ): Outcome & { result: Result<I, N>; events: ContractEvent<I>[] } {
+    const declared = this.#method(method);
     const run = declared.returns ? runOf(outcome) : outcome.run!;
     const result = this.#result(declared, run) as Result<I, N>;
     return { ...outcome, result, events: this.eventsOf(outcome.run) };

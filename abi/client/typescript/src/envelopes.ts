@@ -210,7 +210,8 @@ export class Envelopes {
     ]);
     if (status.parent && !options.otherKey) {
       const id = options.requestId && hashOfKey(options.requestId);
-      const refusal = await new KeyCheck(node, status.parent).refusal(sender.address, action, id);
+      const check = new KeyCheck((question) => question(node), status.parent);
+      const refusal = await check.refusal(sender.address, action, id);
       if (refusal) throw refusal;
     }
     const fee = typeof price === 'object'

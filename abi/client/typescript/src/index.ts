@@ -33,6 +33,7 @@ export * from './proof.js';
 export { Proposal } from './proposal.js';
 export { deployedAddress, keyedRequest, randomRequest } from './requests.js';
 export { randomSalt } from './salt.js';
+export { decodeSignIn, signIn, verifySignIn, type SignInClaims } from './sign-in.js';
 export type { Statement, StatementEntry, StatementOptions } from './statement.js';
 export {
   decodeTransaction, encodePayload, signTransaction,
@@ -40,3 +41,7 @@ export {
   type RequestId, type SignedTransaction,
 } from './transaction.js';
 export type { CallOptions, ConnectOptions } from './transport.js';
+export {
+  WalletError, WalletLink,
+  type LinkAccount, type LinkSession, type SendRequest, type WalletErrorCode, type WalletOptions,
+} from './wallet-link.js';

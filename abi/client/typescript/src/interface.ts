@@ -3,18 +3,40 @@ import { formatAddress, parseAddress, type Prefix } from './address.js';
 import { concat, fromHex, toHex, utf8 } from './bytes.js';
 import { InputError } from './errors.js';
 
-interface Typed {
+/** What a number means. It is the publisher's claim, and a chain checks only that it is an object. */
+export type Unit =
+  | { readonly kind: 'token' | 'sent' | 'basis_points' | 'time' }
+  | {
+    readonly kind: 'asset';
+    readonly view?: string;
+    readonly args?: readonly string[];
+    readonly path: readonly string[];
+  }
+  | { readonly kind: 'duration'; readonly ms: number }
+  | { readonly kind: 'count'; readonly en: string; readonly zh: string };
+
+export interface Typed {
   readonly name: string;
   readonly type: string;
+  readonly unit?: Unit;
 }
 
-interface Declaration {
+/** What a method or an event may have from rule version 3 on. */
+export interface Worded {
+  /** By language. It is foreign text. */
+  readonly sentence?: Readonly<Record<string, string>>;
+  readonly customers?: boolean;
+}
+
+interface Declaration extends Worded {
   readonly name: string;
+  /** Of an event: the field with the account that gets its sentence as a notice. */
+  readonly notify?: string;
   readonly fields?: readonly Typed[];
   readonly values?: readonly string[];
 }
 
-export interface Method {
+export interface Method extends Worded {
   readonly name: string;
   readonly params?: readonly Typed[];
   readonly returns?: string;

@@ -4,13 +4,18 @@
 import { parseAddress } from './address.js';
 import { toHex } from './bytes.js';
 import type { Connection } from './connection.js';
-import { AccessError, InputError, RejectedError, VTChainError } from './errors.js';
+import { AccessError, InputError, RejectedError, RpcError } from './errors.js';
+import { rpcCodes } from './generated/api.js';
 import { kinds } from './generated/records.js';
 import {
   decodeAction, decodeTransaction, type DecodedTransaction, type SignedTransaction,
 } from './transaction.js';
 
 type AnyAction = DecodedTransaction['action'];
+/** Runs a question on a node. */
+export type Ask = <T>(question: (node: Connection) => Promise<T>) => Promise<T>;
+
+const WITHHELD: number[] = [rpcCodes.denied, rpcCodes.not_found, rpcCodes.method];
 
 /** Every action that pays on its own chain calls the recipient `to`. */
 function recipientsOf(action: AnyAction): string[] {
@@ -27,12 +32,63 @@ function isSame(one: string, other: string): boolean {
   return toHex(parseAddress(one)) === toHex(parseAddress(other));
 }
 
-/** Asks one node of a subchain, once for each recipient. */
-export class KeyCheck {
-  readonly #verdicts = new Map<string, boolean>();
-  #isReadable = true;
+/**
+ * Gives undefined if the node denies the question, does not run the chain or lacks the method. Any
+ * other failure says nothing about the keys.
+ */
+async function unlessWithheld<T>(answer: Promise<T>): Promise<T | undefined> {
+  try {
+    return await answer;
+  } catch (error) {
+    const cause = error instanceof AccessError ? error.cause : error;
+    if (cause instanceof RpcError && WITHHELD.includes(cause.code)) return undefined;
+    throw error;
+  }
+}
 
-  constructor(private readonly node: Connection, private readonly parent: string) {}
+/** Gives '' for a main chain, and undefined if the client may only submit. */
+export async function askParent(node: Connection): Promise<string | undefined> {
+  const status = await unlessWithheld(node.call('chain.status', {}));
+  return status && (status.parent ?? '');
+}
+
+/** The node judges what this release cannot decode. */
+function tryDecode({ raw }: SignedTransaction): DecodedTransaction | undefined {
+  try {
+    return decodeTransaction(raw);
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** In this order, an attempt that becomes final meanwhile is not missed. */
+async function hasRequest(node: Connection, sender: string, id: string): Promise<boolean> {
+  try {
+    if ((await node.call('tx.waiting', { address: sender, id })).tx) return true;
+  } catch (error) {
+    // An older node or a light node cannot tell.
+    if (!(error instanceof RpcError)) throw error;
+  }
+  return !!(await node.call('ledger.request', { sender, id })).value;
+}
+
+/** To reject what the node has already would invite a second payment. */
+export async function isKnown(node: Connection, transaction: SignedTransaction): Promise<boolean> {
+  const found = tryDecode(transaction);
+  if (!found) return false;
+  if (found.requestId && (await hasRequest(node, found.sender, found.requestId.id))) return true;
+  return (await node.call('tx.get', { id: found.id })).where !== 'unknown';
+}
+
+/** Asks once for each recipient. A main chain has the parent ''. */
+export class KeyCheck {
+  readonly #faults = new Map<string, string>();
+  #isReadable: boolean;
+
+  constructor(private readonly ask: Ask, private readonly parent: string) {
+    this.#isReadable = parent !== '';
+  }
 
   /** A repeat of the request with the hash `id` must get the first outcome. */
   async refusal(
@@ -40,62 +96,49 @@ export class KeyCheck {
     action: AnyAction,
     id?: string,
   ): Promise<RejectedError | undefined> {
-    const { node, parent } = this;
-    for (const to of recipientsOf(action)) {
-      if (!(await this.#isExposed(sender, to))) continue;
-      if (id && (await node.call('ledger.request', { sender, id })).value) break;
-      return new RejectedError(`nothing was sent, because ${to} has replaced its key on ` +
-        `${parent}, but its original key, which may be lost or stolen, still rules on ` +
-        `${node.chain}; have its owner run \`vtchain account rotate --chain ${node.chain} ` +
-        '--key ORIGINAL --to NEW`, or give otherKey: true if you trust that key', 'other_key');
+    const fault = await this.#fault(sender, action);
+    if (!fault || (id && (await this.ask((node) => hasRequest(node, sender, id))))) {
+      return undefined;
+    }
+    const lead = id
+      ? 'this attempt was not sent, but an earlier one may still run, so keep the request id'
+      : 'nothing was sent';
+    return new RejectedError(`${lead}: ${fault}`, 'other_key');
+  }
+
+  async refusalOfBatch(batch: SignedTransaction[]): Promise<RejectedError | undefined> {
+    for (const [index, transaction] of batch.entries()) {
+      if (!this.#isReadable) break;
+      const found = tryDecode(transaction);
+      const fault = found && (await this.#fault(found.sender, found.action));
+      if (!fault || (await this.ask((node) => isKnown(node, transaction)))) continue;
+      return new RejectedError(`transaction ${index + 1} of ${batch.length} stops the batch; an ` +
+        `earlier call may have sent some of it, so do not sign it again: ${fault}`, 'other_key');
     }
     return undefined;
   }
 
-  /** To reject what the node has already would invite a second payment. */
-  async refusalOfSigned({ raw }: SignedTransaction): Promise<RejectedError | undefined> {
-    let found;
-    try {
-      found = decodeTransaction(raw);
-    } catch (error) {
-      if (error instanceof InputError) return undefined;
-      throw error;
+  /** Describes the first recipient that must not be paid, or gives ''. */
+  async #fault(sender: string, action: AnyAction): Promise<string> {
+    for (const to of recipientsOf(action)) {
+      // A contract has no key, and a conversion pays nobody else.
+      if (!this.#isReadable || parseAddress(to)[0] === 0 || isSame(to, sender)) continue;
+      const fault = this.#faults.get(to) ?? (await this.ask((node) => this.#compareKeys(node, to)));
+      this.#faults.set(to, fault);
+      if (fault) return fault;
     }
-    const { id, sender, action, requestId } = found;
-    const refusal = await this.refusal(sender, action, requestId?.id);
-    return refusal && (await this.node.call('tx.get', { id })).where === 'unknown'
-      ? refusal : undefined;
+    return '';
   }
 
-  async #isExposed(sender: string, to: string): Promise<boolean> {
-    // A contract has no key, and a conversion pays nobody else.
-    if (!this.#isReadable || parseAddress(to)[0] === 0 || isSame(to, sender)) return false;
-    const verdict = this.#verdicts.get(to) ??
-      ((await this.#isReplaced(to)) && (await this.#originalRules(to)));
-    this.#verdicts.set(to, verdict);
-    return verdict;
-  }
-
-  async #isReplaced(account: string): Promise<boolean> {
-    try {
-      const { value } = await this.node.call('moves.key', { account }, this.parent);
-      return !!value && !isSame(value.key, account);
-    } catch (error) {
-      if (!(error instanceof VTChainError)) throw error;
-      // A parent that cannot be read must not get in the way of a payment.
-      this.#isReadable = false;
-      return false;
-    }
-  }
-
-  async #originalRules(account: string): Promise<boolean> {
-    try {
-      const { value } = await this.node.call('accounts.get', { account });
-      return !value || isSame(value.key, account);
-    } catch (error) {
-      // A chain below rule version 3 denies the question, and has only original keys.
-      if (error instanceof AccessError) return true;
-      throw error;
-    }
+  async #compareKeys(node: Connection, account: string): Promise<string> {
+    const there = await unlessWithheld(node.call('moves.key', { account }, this.parent));
+    this.#isReadable = there !== undefined;
+    if (!there?.value) return '';
+    // A chain below rule version 3 denies the question, and has only original keys.
+    const here = await unlessWithheld(node.call('accounts.get', { account }));
+    if (isSame(there.value.key, here?.value?.key ?? account)) return '';
+    return `${account} has replaced its key on ${this.parent}, but another key, which may be ` +
+      `lost or stolen, rules on ${node.chain}; have its owner run \`vtchain account rotate ` +
+      `--chain ${node.chain} --key OLD --to NEW\`, or give otherKey: true if you trust that key`;
   }
 }

@@ -64,16 +64,8 @@ export function tabs(selected, ...pairs) {
     h('a', { href: `#/${path}`, ariaCurrent: path === selected ? 'page' : null }, label)));
 }
 
-/** Converts text such as '12.5' to smallest units. */
-export function toUnits(text, { symbol, decimals }) {
-  const [, whole, fraction = ''] = /^(\d+)(?:\.(\d*?)0*)?$/.exec(text) ?? [];
-  if (whole === undefined || fraction.length > decimals) {
-    throw new Error(t(
-      `An amount of ${symbol} is not negative, and has at most ${decimals} decimal places.`,
-      `${symbol} 的金额不能为负，且最多有 ${decimals} 位小数。`));
-  }
-  return BigInt(whole + fraction.padEnd(decimals, '0'));
-}
+/** Converts text such as '1,250.5' to smallest units, as the wallet reads it. */
+export const toUnits = (text, asset) => vtchain.parseAmount(text, asset);
 
 /** Converts smallest units to text, for a form or for the amount of a call. */
 export function toWhole(units, { decimals }) {
@@ -126,8 +118,8 @@ export function button(label, work, className = '') {
 /** The kinds of input, with the element's properties and the way to read it. */
 const kinds = {
   text: [{ maxLength: 200 }, (text) => text],
-  integer: [{ pattern: '-?[0-9]+', inputMode: 'numeric' }, BigInt],
-  decimal: [{ pattern: '-?[0-9]+([.][0-9]+)?', inputMode: 'decimal' }, String],
+  integer: [{ inputMode: 'numeric' }, (text) => BigInt(vtchain.parseNumber(text, 0))],
+  decimal: [{ inputMode: 'decimal' }, (text) => vtchain.parseNumber(text)],
   address: [{ pattern: ' *[vV][tsTS]1[0-9a-zA-Z]{40} *', placeholder: 'vt1…' }, String],
   date: [{ type: 'date' }, String],
   file: [{ type: 'file' }, (_, element) => element.files[0]],
@@ -146,7 +138,15 @@ function input({ label, type = 'text', options, optional, value, hint }) {
   return {
     row: h('label', {}, optional ? t(`${label} (optional)`, `${label}（选填）`) : label, element,
       hint && h('small', {}, hint)),
-    read: () => (element.value.trim() === '' ? null : parse(element.value.trim(), element)),
+    read() {
+      try {
+        return element.value.trim() === '' ? null : parse(element.value.trim(), element);
+      } catch (error) {
+        element.focus();
+        const { message } = /** @type {Error} */ (error);
+        throw new Error(t(`${label}: ${message}`, `${label}：${message}`), { cause: error });
+      }
+    },
   };
 }
 

@@ -17,6 +17,9 @@ for name in $templates; do
     run vtchain contract test "$name/contracts/$name" --json
     [ "$(json .error.code)" != missing_tool ] || exit 77
     same "$code" 0 "the tests of $name: $out"
+    expect 0 vtchain contract build "$name/contracts/$name" --json
+    same "$(json '.interface.methods | all(.view or .name == "init" or .sentence.zh)')" \
+        true "a sentence for each call of $name"
 done
 has "$(cat escrow/app.ini)" "release, refund, dispute"
 

@@ -20,16 +20,22 @@ async function myView(me) {
     carList(`cars/${account}`, (after) => house.ask('listCarsOf', account, after)),
     lotList(`lots/${account}`, (after) => house.ask('listAuctionsOf', account, after), true),
   ]);
-  return [h('h2', {}, t('My cars', '我的车辆')), cars, h('h2', {}, t('My auctions', '我的拍卖')), lots];
+  const apply = me.name && !me.roles.includes('seller')
+    && button(t('Apply to sell', '申请成为卖方'), () => vtchain.enrol(['seller']));
+  return [
+    h('header', {}, h('h2', {}, t('My cars', '我的车辆')), apply), cars,
+    h('h2', {}, t('My auctions', '我的拍卖')), lots,
+  ];
 }
 
 /** Says why the user cannot take part, before they try. @param {Standing} me */
-function obstacle({ name, roles, isSuspended, isOperator, account }) {
+function obstacle({ name, roles, isSuspended, isOperator }) {
   const texts = errorTexts();
   const text = isSuspended ? texts.Suspended
-    : !name ? [texts.NotAdmitted, ' ', h('code', {}, account)]
+    : !name ? t('To bid or sell, apply to the operator.', '出价或送拍前，请先向运营方申请。')
       : roles.length === 0 && texts.NotCertified;
-  return !isOperator && text && h('p', { className: 'notice' }, text);
+  return !isOperator && text && h('p', { className: 'notice' }, text, ' ',
+    !isSuspended && button(t('Apply', '申请加入'), () => vtchain.enrol(['bidder']), 'main'));
 }
 
 /** @param {string} view @param {string} id @param {Standing | undefined} me

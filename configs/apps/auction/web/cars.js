@@ -31,7 +31,7 @@ async function sellButton(vin) {
       seconds: Number(minutes) * 60,
       extension: Number(extension),
     });
-    location.hash = `#/lot/${receipt.result}`;
+    vtchain.route = `#/lot/${receipt.result}`;
     return receipt;
   }, 'main');
 }
@@ -129,6 +129,6 @@ export async function carView(vin, me) {
 export function searchButton() {
   return form(t('Find a VIN', '查询车架号'), [{ label: t('VIN', '车架号') }], async (typed) => {
     const { vin } = await house.ask('car', typed.toUpperCase());
-    location.hash = `#/car/${vin}`;
+    vtchain.route = `#/car/${vin}`;
   });
 }

@@ -1,14 +1,10 @@
 // The contract, and the pieces that several views show.
-import { contract, h, paged, short, t, time } from './kit.js';
+import { house, PAGE_SIZE } from './answers.js';
+import { h, paged, short, t, time } from './kit.js';
 
-/** @import { AssetInfo, Child, Contract } from './kit.js' */
-/** @import CarAuction from '../contracts/auction/contract' */
+/** @import { AssetInfo, Child } from './kit.js' */
 
-/** As in the contract. */
-const PAGE_SIZE = 24;
-
-/** @type {Contract<CarAuction>} */
-export const house = contract('auction');
+export { house };
 
 /** @type {Map<string, Promise<AssetInfo>>} */
 const assets = new Map();

@@ -1,4 +1,5 @@
 // The bidder's views: lists of auctions, and one auction.
+import { bidsBelow } from './answers.js';
 import {
   assetInfo, countdown, currencyOptions, empty, house, list, money, party,
 } from './house.js';
@@ -125,7 +126,7 @@ async function lotFacts({ auction, car, sellerName, minimum }) {
 async function bidTable({ id, auction }) {
   let cursor = auction.bids + 1;
   const { rows, more } = await list(`bids/${id}`, async () => {
-    const page = await house.ask('listBids', id, cursor);
+    const page = await bidsBelow(id, cursor);
     cursor -= page.length;
     return page;
   });

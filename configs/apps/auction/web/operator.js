@@ -58,8 +58,9 @@ async function participants() {
       { label: t('Trading name', '商号'), hint: t('It is public for good.', '商号将永久公开。') },
     ], (account, name) => house.call('admit', account, name), 'main')),
     faint(t(
-      'An account first needs a certificate as a seller or a bidder. README.md shows how.',
-      '账户须先取得卖方或竞买人证书，签发方法见 README.md。')),
+      'Approving an application admits its account. Here you can rename it, or admit one that '
+        + 'is certified already.',
+      '批准申请即准入该账户。此处可修改商号，或准入已持有证书的账户。')),
     rows.length === 0 ? empty(t('Nobody is admitted yet.', '尚无参与者。'))
       : table(titles, standings.map(participantRow)),
     more,

@@ -1,30 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 import { auditorView } from './auditor.js';
 import { borrowerView, lenderList } from './borrower.js';
-import { button, faint, page, route, t, tabs } from './kit.js';
+import { button, faint, h, page, refresh, route, t, tabs } from './kit.js';
 import { lenderView } from './lender.js';
+import { operatorView } from './operator.js';
 import { empty } from './parts.js';
+import { providerView } from './provider.js';
 import { errors } from './texts.js';
 import { loadWorld, world } from './world.js';
 
 /** @param {string} role */
 function view(role) {
   const me = vtchain.account;
+  if (!me) {
+    return [empty(button(t('Connect to begin', '连接钱包'), vtchain.connect, 'main')), lenderList()];
+  }
+  if (role === 'operator') return operatorView();
   if (role === 'auditor') return auditorView();
-  if (me) return role === 'lender' ? lenderView(me) : borrowerView(me);
-  return [empty(button(t('Connect to begin', '连接钱包'), vtchain.connect, 'main')), lenderList()];
+  if (role === 'provider') return providerView(me);
+  return role === 'lender' ? lenderView(me) : borrowerView(me);
+}
+
+/** The client shows how an application stands. @param {string} role */
+function invitation(role) {
+  return h('footer', {}, faint(t('You need approval for this role.', '该角色须先申请并获得批准。')),
+    button(t('Apply', '申请加入'), () => vtchain.enrol([role]), 'main'));
 }
 
 async function body() {
   await loadWorld();
+  const isOperator = vtchain.account === world.overview.setup.operator;
+  const held = isOperator ? ['operator', 'auditor', ...world.roles]
+    : world.roles.filter((name) => name !== 'operator');
   const roles = [
     ['borrower', t('Borrower', '借款人')], ['lender', t('Lender', '贷款人')],
-    ['auditor', t('Auditor', '审计员')],
+    ['provider', t('Provider', '征信机构')],
+    ...held.includes('auditor') ? [['auditor', t('Auditor', '审计员')]] : [],
+    ...isOperator ? [['operator', t('Operator', '运营')]] : [],
   ];
   const names = roles.map(([name]) => name);
-  const role = [...route(), ...world.roles].find((name) => names.includes(name)) ?? 'borrower';
-  const isUncertified = vtchain.account && role !== 'auditor' && !world.roles.includes(role);
-  return [tabs(role, ...roles), isUncertified && faint(errors().NotCertified), await view(role)];
+  const role = [...route(), ...held].find((name) => names.includes(name)) ?? 'borrower';
+  const isUncertified = vtchain.account && !held.includes(role);
+  return [tabs(role, ...roles), isUncertified && invitation(role), await view(role)];
 }
 
 page({
@@ -36,3 +53,5 @@ page({
   body,
   errors,
 });
+// An approval changes the roles, but no contract.
+if (typeof vtchain !== 'undefined') vtchain.on('enrolment', refresh);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The auditor sees what any reader of the chain can; a credit record needs a grant here too.
+// The auditor and the operator see all requests and loans; a credit record needs a grant here too.
 /** @import { Deal, Provider } from './model.js' */
 import { badge, loanCard, requestCard } from './deal.js';
 import { button, card, facts, faint, h, paged, short, t, table } from './kit.js';
 import { totalsCard } from './lender.js';
 import { popUp, section } from './parts.js';
-import { readButton, readerKeyButton } from './record.js';
+import { readerKeyButton, recordButton } from './record.js';
 import { statement } from './statement.js';
 import {
   assetNamed, digits, loadDeal, market, marketAddress, party, percent, records, world,
@@ -39,7 +39,7 @@ function arrangement(providers) {
 /** @param {Deal} deal */
 function row(deal) {
   const { request, debt } = deal;
-  const record = readButton(request.borrower);
+  const record = recordButton(deal);
   const inspect = () => popUp(t('Details', '详情'),
     debt ? loanCard(deal, debt, record) : requestCard(deal, record));
   return [

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** @import { Deal, Debt, Standing } from './model.js' */
+/** @import { Deal, Debt, Quote, Standing } from './model.js' */
 import { barChart } from './charts.js';
 import { loanCard, requestCard } from './deal.js';
 import { button, card, facts, faint, figure, form, h, t, table, tag } from './kit.js';
@@ -8,10 +8,9 @@ import { recordCard } from './record.js';
 import { statement } from './statement.js';
 import { reasons } from './texts.js';
 import {
-  assetOptions, basisPoints, callWithFunds, market, money, party, percent, units, whole, world,
+  assetOptions, basisPoints, callWithFunds, DAY_MS, market, money, party, percent, units, whole,
+  world,
 } from './world.js';
-
-const DAY_MS = 86_400_000n;
 
 /** @param {Standing} standing */
 function scoreCard({ score, available }) {
@@ -59,10 +58,11 @@ function show(deal) {
   const cancel = button(t('Cancel the request', '撤销申请'), () => market.call('cancel', id));
   const quotes = deal.quotes ?? [];
   // Accepting a rate gives the loan to the earliest quote that meets it.
-  return requestCard(deal, deal.quotes && cancel, (quote) =>
+  const action = (/** @type {Quote} */ quote) =>
     quote === quotes.find(({ cost }) => cost.annualRate <= quote.cost.annualRate)
       ? button(t('Accept', '接受'), () => market.call('accept', id, quote.cost.annualRate))
-      : t('An earlier one is as cheap', '已有更早且不更贵的报价'));
+      : t('An earlier one is as cheap', '已有更早且不更贵的报价');
+  return requestCard(deal, deal.quotes && cancel, { action });
 }
 
 export function lenderList() {

@@ -33,6 +33,13 @@ function borrowerFacts({ borrower, points, grade, collateral }) {
   ];
 }
 
+/** A lender is not told of the others' quotes, or of its place among them. @param {Quote} quote */
+function ownQuote({ cost, funds: held }) {
+  return [h('strong', {}, t('Your quote', '我的报价')), facts(
+    [t('Monthly', '月供'), money(cost.monthly)], [t('Annual rate', '年化利率'), percent(cost.annualRate)],
+    [t('Funds', '资金'), funds(held)])];
+}
+
 /** @param {Request} request @param {Quote[]} quotes @param {(quote: Quote) => Child} [action] */
 function comparison(request, quotes, action) {
   const leader = quotes.find(({ cost }) => cost.annualRate <= request.maxRate);
@@ -53,11 +60,13 @@ function comparison(request, quotes, action) {
 
 /**
  * @param {Deal} deal @param {Child} actions
- * @param {(quote: Quote) => Child} [action] Makes a button beside a quote.
+ * @param {{ action?: (quote: Quote) => Child, isPartial?: boolean }} [options] `action` makes a
+ *   button beside a quote. With `isPartial`, only the user's own quote is shown.
  */
-export function requestCard(deal, actions, action) {
+export function requestCard(deal, actions, { action, isPartial } = {}) {
   const { request } = deal;
-  const quotes = deal.quotes ?? [];
+  const own = isPartial && deal.quotes?.find(({ lender }) => lender === vtchain.account);
+  const quotes = isPartial ? [] : deal.quotes ?? [];
   const bars = quotes.map(({ cost }, i) => ({
     label: t(`Quote ${i + 1}`, `报价 ${i + 1}`), value: Number(cost.total), text: money(cost.total),
   }));
@@ -65,7 +74,8 @@ export function requestCard(deal, actions, action) {
     pair(facts(...borrowerFacts(request),
       [t('Highest annual rate', '最高年化利率'), percent(request.maxRate)],
       [t('Closes', '截止时间'), time(request.closes)]),
-    quotes.length > 0 && [h('strong', {}, t('Total cost', '总成本')), barChart(bars)]),
+    own ? ownQuote(own)
+      : quotes.length > 0 && [h('strong', {}, t('Total cost', '总成本')), barChart(bars)]),
     quotes.length > 0 && comparison(request, quotes, action),
     actions && h('footer', {}, actions));
 }

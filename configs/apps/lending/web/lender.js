@@ -4,11 +4,11 @@ import { barChart } from './charts.js';
 import { loanCard, requestCard } from './deal.js';
 import { button, card, facts, faint, form, h, t } from './kit.js';
 import { empty, section, shelved } from './parts.js';
-import { readButton, readerKeyButton } from './record.js';
+import { readerKeyButton, recordButton } from './record.js';
 import { statement } from './statement.js';
 import {
   assetOptions, basisPoints, callWithFunds, market, marketAddress, money, percent, termsOf, units,
-  whole,
+  whole, world,
 } from './world.js';
 
 /** @param {Terms} [terms] */
@@ -72,7 +72,9 @@ function quoting({ request, quotes }, me) {
 /** @param {string} me */
 export async function lenderView(me) {
   const [account, terms, open, lent] = await Promise.all([
-    market.ask('account', me), termsCard(termsOf(me)), shelved('OPEN', marketAddress()),
+    market.ask('account', me), termsCard(termsOf(me)),
+    // Without a certificate, a lender still finds the quotes that hold its funds.
+    world.roles.includes('lender') ? shelved('OPEN', marketAddress()) : shelved('QUOTED', me),
     shelved('LENT', me),
   ]);
   return [
@@ -80,11 +82,12 @@ export async function lenderView(me) {
     section(t('Open requests', '征集中的申请'), null,
       open.rows.length === 0 && empty(t('Nobody asks for a loan now.', '当前没有贷款申请。')),
       open.rows.map((deal) =>
-        requestCard(deal, [quoting(deal, me), readButton(deal.request.borrower)])), open.more),
+        requestCard(deal, [quoting(deal, me), recordButton(deal)], { isPartial: true })),
+      open.more),
     section(t('Your loans', '我发放的贷款'), null,
       lent.rows.length === 0 && empty(t('You have not lent yet.', '您尚未放款。')),
-      lent.rows.map((deal) =>
-        deal.debt && loanCard(deal, deal.debt, readButton(deal.request.borrower))), lent.more),
+      lent.rows.map((deal) => deal.debt && loanCard(deal, deal.debt, recordButton(deal))),
+      lent.more),
     await statement(me, account.lines),
   ];
 }

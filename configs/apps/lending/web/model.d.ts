@@ -59,10 +59,13 @@ export interface Provider { address: string; name: string }
 
 export interface Consent {
   provider: string;
+  since: bigint;
   attestation: { file: Uint8Array; figures: Figures; time: bigint; expires: bigint } | null;
 }
 
-export type Shelf = 'OPEN' | 'BORROWED' | 'LENT';
+export interface Status { consent: Consent | null; file: Uint8Array | null }
+
+export type Shelf = 'OPEN' | 'BORROWED' | 'LENT' | 'QUOTED';
 
 /** The methods that the pages call without funds. */
 export interface Market {
@@ -71,6 +74,7 @@ export interface Market {
   standing(borrower: string): Standing;
   lenders(after: string | null): Terms[];
   deal(id: bigint, time: bigint): Deal;
+  recordOf(id: bigint): Uint8Array | null;
   ids(shelf: Shelf, account: string, below: bigint | null): bigint[];
   account(account: string): Account;
   statement(account: string, skipped: bigint): Entry[];
@@ -80,6 +84,10 @@ export interface Market {
   withdrawQuote(id: bigint): null;
   accept(id: bigint, maxRate: number): string;
   cancel(id: bigint): null;
+  setCurrency(currency: string, decimals: number): null;
+  acceptAsset(asset: string): null;
+  setRules(next: Rules): null;
+  setScoring(scoring: string): null;
 }
 
 export interface Records {
@@ -87,6 +95,14 @@ export interface Records {
   consentOf(subject: string): Consent | null;
   consent(provider: string): null;
   withdrawConsent(): null;
+  reader(): string | null;
+  subjectsOf(provider: string, after: string | null): string[];
+  status(provider: string, subject: string): Status;
+  attest(subject: string, file: Uint8Array, figures: Figures): null;
+  forget(subject: string): null;
+  listProvider(provider: string, name: string): null;
+  removeProvider(provider: string): null;
+  setMarket(contract: string): null;
 }
 
 /** The contracts call a native asset by its symbol, and any other by its id. */

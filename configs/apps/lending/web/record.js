@@ -1,31 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 // A borrower's credit record: consent, bands, grants, and reading it.
-/** @import { Consent, Provider } from './model.js' */
+/** @import { Consent, Deal, Provider } from './model.js' */
 import { button, card, facts, faint, form, h, refresh, t } from './kit.js';
 import { popUp } from './parts.js';
 import { bands, columns, reasons } from './texts.js';
-import { date, party, records, world } from './world.js';
+import { date, market, party, records, world } from './world.js';
 
 /** @param {Uint8Array} bytes */
-const hex = (bytes) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+export const hex = (bytes) =>
+  Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+
+/** @param {string} id */
+export const fileId = (id) => Uint8Array.from(id.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 
 /** Grants and reader keys are not in a contract, so no notification draws the page again. */
 const redrawn = (/** @type {Promise<unknown>} */ sending) => sending.finally(refresh);
 
-/** @param {string} borrower */
-async function read(borrower) {
-  const consent = await records.ask('consentOf', borrower);
-  if (!consent?.attestation) throw new Error(t('There is no record.', '暂无信用记录。'));
-  const bytes = await vtchain.file(hex(consent.attestation.file));
+/** @param {Uint8Array | null} file */
+async function read(file) {
+  if (!file) throw new Error(t('There is no record.', '暂无信用记录。'));
+  const bytes = await vtchain.file(hex(file));
   const { record } = JSON.parse(new TextDecoder().decode(bytes));
   const labels = new Map(Object.entries(columns()));
   popUp(t('Credit record', '信用记录'),
     facts(...Object.entries(record).map(([key, value]) => [labels.get(key) ?? key, `${value}`])));
 }
 
-/** @param {string} borrower */
-export const readButton = (borrower, className = '') =>
-  button(t('Read the record', '查阅信用记录'), () => read(borrower), className);
+/** @param {() => Promise<Uint8Array | null>} findFile */
+export const readButton = (findFile) =>
+  button(t('Read the record', '查阅信用记录'), async () => read(await findFile()));
+
+/** Reads the record of a request's borrower. @param {Deal} deal */
+export const recordButton = ({ request }) => readButton(() => market.ask('recordOf', request.id));
 
 /** Until an account has published a reader key, nobody can encrypt a record for it. */
 export async function readerKeyButton() {
@@ -41,9 +47,9 @@ async function invitation(providers) {
     (provider) => records.call('consent', provider), 'main');
   return [
     faint(t('With your consent, a provider stores your record encrypted, and you choose who reads '
-      + 'it. Four bands of income, employment, debts and missed payments become visible on the '
-      + 'chain for ever, without your name.',
-    '经您同意，征信机构将加密保存您的记录，由您决定谁可查阅。收入、在职时长、负债和逾期次数的四个区间将永久在链上可见，但不含您的姓名。')),
+      + 'it. Four bands of income, employment, debts and missed payments stay on the chain for '
+      + 'ever, without your name. The operator and auditors see them, and lenders your score.',
+    '经您同意，征信机构将加密保存您的记录，由您决定谁可查阅。收入、在职时长、负债和逾期次数的四个区间将永久记录在链上，但不含您的姓名。运营方和审计员可查看区间，贷款人可查看评分。')),
     options.length === 0 ? faint(t('The operator has listed no provider yet.', '运营方尚未登记征信机构。'))
       : h('footer', {}, (await readerKeyButton()) || give),
   ];
@@ -64,7 +70,7 @@ async function sharing(me, provider, file) {
   return {
     list: readers.map((reader) => h('p', {}, t('Can read it: ', '可查阅：'), party(reader),
       button(t('Revoke', '撤销授权'), () => redrawn(vtchain.revoke(file, reader)), 'link'))),
-    buttons: [readButton(me), grant],
+    buttons: [readButton(async () => fileId(file)), grant],
   };
 }
 

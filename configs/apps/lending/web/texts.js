@@ -36,7 +36,7 @@ export const reasons = () => ({
 });
 
 /**
- * What each band means. provider/people.py has the same bounds.
+ * What each band means. provider.js and provider/people.py have the same bounds.
  * @returns {[keyof import('./model.js').Figures, string[]][]}
  */
 export const bands = () => [
@@ -46,7 +46,6 @@ export const bands = () => [
   ['missed', ['0', '1', '2 – 3', '≥ 4']],
 ];
 
-/** @returns {Record<string, string>} */
 export const columns = () => ({
   account: t('Account', '账户'),
   name: t('Name', '姓名'),
@@ -60,8 +59,7 @@ export const columns = () => ({
 
 /** @returns {Record<string, string>} */
 export const errors = () => ({
-  NotCertified: t('This account has no valid certificate for that. Ask the registrar.',
-    '该账户没有相应的有效证书，请联系登记机构。'),
+  NotCertified: t('This account has no valid certificate for that.', '该账户没有相应的有效证书。'),
   NotAllowed: t('This account may not do that now.', '该账户当前无权执行此操作。'),
   NoRecord: t('No provider attests a current credit record of yours.', '尚无机构为您出具有效的信用记录。'),
   OverLimit: t('That exceeds your limit, or the highest annual rate of this market.',

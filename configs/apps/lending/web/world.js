@@ -11,6 +11,7 @@ export const records = contract('records');
 export const marketAddress = () => String(vtchain.app.contracts.market?.address);
 /** The contract's lists come in pages of this size. */
 export const PAGE = 40;
+export const DAY_MS = 86_400_000n;
 
 /** @type {World} */
 export let world;
@@ -72,6 +73,9 @@ export const percent = (basisPoints) => `${(basisPoints / 100).toFixed(2)} %`;
 
 /** @param {string} text A percentage. */
 export const basisPoints = (text) => toUnits(text, { id: '', symbol: '%', decimals: 2 });
+
+/** @param {string} text An amount in a credit record. */
+export const toCents = (text) => toUnits(text, { ...world.currency, decimals: 2 });
 
 /** @param {bigint} ms */
 export const date = (ms) =>

@@ -139,13 +139,20 @@ has "$out" "account rotate --chain trade --key ORIGINAL --to NEW" --other-key
 refused other_key tx send "$carol" 1 TGAS --key alice --chain trade --sponsor "$bob"
 printf 'to,amount,asset\n%s,1,TGAS\n%s,1,TGAS\n' "$bob" "$carol" >wages.csv
 expect 4 vtchain tx import wages.csv --key alice --chain trade --yes
-has "$out$err" "wages.csv:3" "the old key still rules here"
+has "$out$err" "wages.csv:3" "another key rules here"
 expect 0 vtchain tx import wages.csv --key alice --chain trade --other-key --dry-run
 refused refused_by_some tx send "$carol" 1 --key alice --chain main,trade
 same "$(json '[.. | .chains? // empty | .[].error.code] | tostring')" '[null,"other_key"]' "the refusals"
 expect 0 vtchain tx send "$carol" 1 TGAS --key alice --chain trade --other-key --request-id gas
 expect 0 vtchain tx send "$carol" 1 TGAS --key alice --chain trade --request-id gas --json
 same "$(json .repeated)$err" true "a repeat without --other-key"
+refused other_key tx send "$carol" 1 TGAS --key alice --chain trade --request-id new
+has "$out" "this attempt was not sent" "keep the request id"
+expect 0 python3 "$VT_TEST_SRC_DIR/core/modules/accounts/tests/unread_keys.py" "$VTCHAIN_NODE" "$carol"
+# Rows that were paid keep their outcome.
+expect 0 vtchain tx import wages.csv --key alice --chain trade --other-key --yes
+expect 0 vtchain tx import wages.csv --key alice --chain trade --yes
+has "$out" "every row is done"
 expect 0 vtchain account rotate --to spare --key carol --all-chains
 same "$(keys_of "$carol" .key trade)" "$(vtchain key show spare --json | jq -r .subchain_address)" \
     "the key on all chains"
@@ -230,8 +237,8 @@ for command in "finish 3" "send $client 1"; do
     has "$err" "somebody else's key rules there"
     same "$(echo "$err" | grep -c 'rotate\|completes')" 0 "the advice of move $command"
 done
-expect 0 vtchain tx send "$client" 1 BVC@main --chain silver --key bob --dry-run
-has "$err" "warning: the recipient has another key on silver than on main"
+refused other_key tx send "$client" 1 BVC@main --chain silver --key bob --dry-run
+has "$out" "the recipient has another key on silver than on main"
 refused other_key move send "$client" 1 --asset BVC@main --chain silver --to-chain main --key bob
 has "$out" "another key on main than on silver. Pay another address"
 

@@ -201,6 +201,20 @@ static vt_status add_contract(struct plan *p, const struct vt_description *d)
                : p->err.code;
 }
 
+/* `d` is NULL for a template. One file serves all languages. */
+static vt_status add_wording(struct plan *p, const struct vt_description *d)
+{
+    struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
+    char path[VT_BUNDLE_PATH_MAX];
+
+    (void)snprintf(path, sizeof path, "contracts/%s/wording.ini", p->kind);
+    if (d == NULL) {
+        return copy(p, "wording", "ini", path);
+    }
+    vt_description_put_wording(d, &text);
+    return add_text(p, path, &text);
+}
+
 /* A source tree also has the example's makefile and the tests of this project.
  */
 static void add_from_example(void *ctx, const char *name)
@@ -251,7 +265,10 @@ static vt_status add_sources(struct plan *p, const struct vt_description *d)
         add_each(p, kit, add_from_kit) != VT_OK) {
         return p->err.code;
     }
-    return is_example || p->is_from_sdk ? VT_OK : add_contract(p, d);
+    if (is_example || add_wording(p, d) != VT_OK) {
+        return p->err.code;
+    }
+    return p->is_from_sdk ? VT_OK : add_contract(p, d);
 }
 
 static vt_status write_files(struct plan *p, const struct vt_description *d,

@@ -64,5 +64,7 @@ void vt_description_put_contract(const struct vt_description *d,
                                  struct vt_buf *out);
 void vt_description_put_tests(const struct vt_description *d,
                               struct vt_buf *out);
+void vt_description_put_wording(const struct vt_description *d,
+                                struct vt_buf *out);
 
 #endif

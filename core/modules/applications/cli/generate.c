@@ -283,6 +283,40 @@ void vt_description_put_contract(const struct vt_description *d,
     put_allow(&w);
 }
 
+/* ---- the wording --------------------------------------------------------- */
+
+static void put_setter_wording(struct writer w)
+{
+    if (field_of(&w)->change != 0) {
+        put(&w, "\n[method.set@R@F]\nen = Set @f of @r {id} to {value}.\n"
+                "zh = 将 {id} 号 @r 的 @f 改为 {value}。\n");
+    }
+}
+
+static void put_record_wording(struct writer w)
+{
+    put(&w, "\n[method.create@R]\nen = Add the @r {fields}.\n"
+            "zh = 新增 @r {fields}。\n");
+    each_field(w, put_setter_wording);
+}
+
+void vt_description_put_wording(const struct vt_description *d,
+                                struct vt_buf *out)
+{
+    const struct writer w = {.d = d, .out = out};
+
+    put(&w, "; What wallets say about each call. The manual's page "
+            "contract-wording.md describes this file.\n");
+    each_record(w, put_record_wording);
+    if (d->roles.count > 0) {
+        put(&w,
+            "\n[method.grantRole]\nen = Give {account} the role {role}.\n"
+            "zh = 授予 {account} 角色 {role}。\n"
+            "\n[method.revokeRole]\nen = Take the role {role} from {account}.\n"
+            "zh = 撤销 {account} 的角色 {role}。\n");
+    }
+}
+
 /* ---- the tests ----------------------------------------------------------- */
 
 static void put_sample(const struct writer *w, int is_changed)

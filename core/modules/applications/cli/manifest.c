@@ -53,6 +53,18 @@ static const struct vt_setting asset_keys[] = {
     ASSET_KEY(controls, "controls", OPTIONAL, "The issuer's controls."),
     ASSET_KEY(asset_id, "id", OPTIONAL, "The id of an existing asset.")};
 
+#define ENROLMENT_KEY(member, ...)                                             \
+    VT_SETTING(struct vt_app_manifest, enrolment.member, __VA_ARGS__, "0.3")
+static const struct vt_setting enrolment_keys[] = {
+    ENROLMENT_KEY(roles, "roles", OPTIONAL, "The roles to apply for."),
+    ENROLMENT_KEY(labels, "labels", OPTIONAL, "Their names in English."),
+    ENROLMENT_KEY(labels_zh, "labels_zh", OPTIONAL, "Their names in Chinese."),
+    ENROLMENT_KEY(grants, "grants", OPTIONAL, "Roles that approval adds."),
+    ENROLMENT_KEY(days, "days", VT_T_UINT, 0, "365", "1..36500",
+                  "How long a certificate is valid."),
+    ENROLMENT_KEY(sponsor, "sponsor", OPTIONAL, "Who pays members' fees."),
+    ENROLMENT_KEY(call, "call", OPTIONAL, "The call that approval makes.")};
+
 #define CONTRACT_KEY(member, ...)                                              \
     VT_SETTING(struct vt_manifest_contract, member, __VA_ARGS__, "0.2")
 static const struct vt_setting contract_keys[] = {
@@ -68,7 +80,8 @@ static const struct {
 } sections[VT_MANIFEST_SECTIONS] = {{"application", VT_TAB(application_keys)},
                                     {"use_fee", VT_TAB(use_fee_keys)},
                                     {"hosting", VT_TAB(hosting_keys)},
-                                    {"asset", VT_TAB(asset_keys)}};
+                                    {"asset", VT_TAB(asset_keys)},
+                                    {"enrolment", VT_TAB(enrolment_keys)}};
 
 static vt_status find_contract(struct vt_app_manifest *m, const char *section,
                                struct vt_options **out, struct vt_err *err)
@@ -120,7 +133,8 @@ static vt_status read_row(void *ctx, const char *section, const char *key,
                : vt_err_set(
                      err, VT_E_INVALID,
                      "%s: unknown section [%.40s]; there are "
-                     "application, use_fee, hosting, asset and contract.NAME",
+                     "application, use_fee, hosting, asset, enrolment and "
+                     "contract.NAME",
                      where, section);
 }
 

@@ -10,13 +10,19 @@
 #include "modules/contracts/cli/script.h"
 
 #define VT_MANIFEST_FILE "app.ini"
-#define VT_MANIFEST_SECTIONS 4u /* besides those of the contracts */
+#define VT_MANIFEST_SECTIONS 5u /* besides those of the contracts */
 
 struct vt_manifest_contract {
     char name[VT_APP_NAME_MAX + 1];
     char *path, *address, *init_text, *migrate_text;
     struct vt_step init, migrate; /* only their words */
     struct vt_options *options;
+};
+
+/* `roles` is empty without this section. */
+struct vt_manifest_enrolment {
+    char *roles, *labels, *labels_zh, *grants, *sponsor, *call;
+    uint64_t days;
 };
 
 /* It owns all of its strings. */
@@ -32,6 +38,7 @@ struct vt_app_manifest {
     /* [asset]; the symbol is empty without one. */
     char *symbol, *asset_name, *supply, *controls, *asset_id;
     uint64_t decimals;
+    struct vt_manifest_enrolment enrolment;
     struct vt_manifest_contract contracts[VT_APP_CONTRACTS_MAX];
     size_t contract_count;
     struct vt_options *sections[VT_MANIFEST_SECTIONS];

@@ -37,6 +37,7 @@ static vt_status add_index(const struct vt_release *r, struct vt_bundle *bundle,
     vt_json_put_text(&m, "chain", vt_cli_chain(r->cli));
     vt_json_put_text(&m, "chain_id", vt_json_text_or(r->chain, "chain_id", ""));
     vt_release_put_contracts(r, &m);
+    vt_release_put_enrolment(r, &m);
     return vt_json_end(&m, &index) == VT_OK &&
                    vt_json_print(index, 1, &text) == VT_OK
                ? vt_bundle_add(bundle, VT_APP_INDEX, vt_buf_view(&text), err)

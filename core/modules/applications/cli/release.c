@@ -305,7 +305,8 @@ int vt_release_run(struct vt_release *r)
     if (vt_release_read_manifest(r->cli, r->dir, &r->manifest) != 0 ||
         read_chain(r) != 0 || check_rights(r) != 0 ||
         vt_release_plan_asset(r) != 0 || vt_release_plan_contracts(r) != 0 ||
-        vt_release_pack(r) != 0 || find_version(r) != 0) {
+        vt_release_plan_enrolment(r) != 0 || vt_release_pack(r) != 0 ||
+        find_version(r) != 0) {
         return r->cli->exit_code;
     }
     if (is_repeat) {

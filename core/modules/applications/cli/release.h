@@ -60,6 +60,7 @@ struct vt_release {
     struct vt_json *chain, *app; /* chain.status and app.status */
     struct vt_rules prices;      /* see vt_cli_fee_rules */
     struct vt_address owner;
+    struct vt_address sponsor; /* if [enrolment] names one */
     struct vt_amount use_fee;
     struct vt_release_contract contracts[VT_APP_CONTRACTS_MAX];
     struct vt_release_asset asset;
@@ -97,6 +98,12 @@ int vt_release_record_path(const struct vt_release *r, const char *subject,
                            const char *kind, char out[PATH_MAX]);
 int vt_release_write_record(const struct vt_release *r, const char *subject,
                             const char *kind, const struct vt_buf *text);
+
+/* enrolment.c: the first needs the contracts' interfaces. The second adds the
+ * object `enrolment` of a bundle's index, if the manifest has that section. */
+int vt_release_plan_enrolment(struct vt_release *r);
+void vt_release_put_enrolment(const struct vt_release *r,
+                              struct vt_json_maker *m);
 
 /* pack.c: makes r->bundle and r->source from the addresses known so far. */
 int vt_release_pack(struct vt_release *r);

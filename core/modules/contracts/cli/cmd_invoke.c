@@ -16,6 +16,7 @@
 #include "modules/contracts/cli/commands.h"
 #include "modules/contracts/cli/pages.h"
 #include "modules/contracts/cli/remote.h"
+#include "modules/contracts/cli/sentence.h"
 #include "modules/contracts/migration.h"
 
 #include <inttypes.h>
@@ -387,6 +388,10 @@ int vt_cmd_package_call(struct vt_cli *cli, const struct vt_json *contract)
     if (j.method != NULL && (j.method->flags & VT_METHOD_VIEW) != 0) {
         vt_cli_note(cli, "this method only reads; `vtchain contract query` "
                          "runs it without a transaction");
+    }
+    if (j.method != NULL) {
+        vt_sentence_print(j.chain, vt_json_at(contract, "interface"), j.method,
+                          &j.call);
     }
     for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
         const struct vt_cli_extension *e = vt_cli_extensions[i];

@@ -13,9 +13,11 @@
 #include "modules/contracts/cli/package.h"
 
 #include "base/bytes.h"
+#include "config/ini.h"
 #include "modules/contracts/cli/sdk.h"
 #include "modules/contracts/cli/target.h"
 #include "modules/contracts/cli/tools.h"
+#include "modules/contracts/cli/wording.h"
 #include "modules/contracts/files.h"
 
 #include <errno.h>
@@ -145,7 +147,8 @@ struct build {
     struct vt_buf code, runtime, interface, image;
     struct vt_buf *messages; /* NULL for a build that shows none */
     int is_portable;
-    int is_lean; /* The SDK leaves out what release 0.2.0 did not have. */
+    int keeps_wording; /* also in the packages beside the main one */
+    int is_lean;       /* The SDK leaves out what release 0.2.0 did not have. */
 };
 
 static void init_outputs(struct build *b)
@@ -217,6 +220,37 @@ static vt_status add_data_version(uint64_t version, struct vt_json **interface)
     return vt_json_end(&m, interface);
 }
 
+/* A build for an older chain checks the files too, so that it does not hide
+ * their faults until the chain is upgraded. */
+static int add_wording(struct build *b, const struct vt_json *plain)
+{
+    SCOPED_BUF settings = VT_BUF_INIT(VT_INI_FILE_MAX);
+    SCOPED_BUF wording = VT_BUF_INIT(VT_INI_FILE_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    SCOPED_JSON worded = NULL;
+    char path[PATH_MAX];
+
+    if (vt_sdk_path(b->cli, path, b->project.dir, "contract.ini") != 0 ||
+        read_file(b->cli, path, 0, &settings) != 0 ||
+        vt_sdk_path(b->cli, path, b->project.dir, "wording.ini") != 0 ||
+        read_file(b->cli, path, 1, &wording) != 0) {
+        return b->cli->exit_code;
+    }
+    if (vt_wording_apply(vt_buf_view(&settings), vt_buf_view(&wording), plain,
+                         &worded, &err) != VT_OK) {
+        /* The folder is added here, since a long path would cut off the cure.
+         */
+        (void)vt_sdk_path(b->cli, path, b->project.dir, "");
+        return vt_cli_fail(b->cli, VT_EXIT_BAD_INPUT, "build_failed", "%s%s",
+                           path, err.text);
+    }
+    vt_buf_clear(&b->interface);
+    return vt_json_print(b->keeps_wording ? worded : plain, 0, &b->interface) ==
+                   VT_OK
+               ? 0
+               : vt_cli_no_memory(b->cli);
+}
+
 /* Checks the interface, removes its white space and records the tools. */
 static int tidy_interface(struct build *b)
 {
@@ -237,11 +271,14 @@ static int tidy_interface(struct build *b)
             vt_interface_parse(vt_buf_view(&b->interface), &interface, &err);
     }
     vt_interface_free(interface);
-    return err.code == VT_OK
-               ? vt_tools_record(b->cli, b->dir, &b->interface)
-               : vt_cli_fail(b->cli, VT_EXIT_BAD_INPUT, "build_failed",
-                             "%s: the interface is invalid: %s", b->project.dir,
-                             err.text);
+    if (err.code != VT_OK) {
+        return vt_cli_fail(b->cli, VT_EXIT_BAD_INPUT, "build_failed",
+                           "%s: the interface is invalid: %s", b->project.dir,
+                           err.text);
+    }
+    return add_wording(b, json) != 0
+               ? b->cli->exit_code
+               : vt_tools_record(b->cli, b->dir, &b->interface);
 }
 
 static int write_package(struct build *b, const struct vt_buf *code,
@@ -499,6 +536,7 @@ static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
     }
     (void)flock(lock, LOCK_EX); /* Two commands may build the same folder. */
     init_outputs(&b);
+    b.keeps_wording = b.rules >= VT_RULES_CONTRACT_DATA;
     code = update(&b, rebuild);
     if (code == 0) {
         memcpy(out->path,
@@ -513,23 +551,43 @@ static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
     return code;
 }
 
+/* Returns what keeps a chain of that rule version from accepting it, or NULL.
+ */
+static const char *find_too_new(const struct vt_cli_package *p, uint32_t rules)
+{
+    const struct vt_view code = p->parts.code;
+    struct vt_interface *interface = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    vt_status status = VT_OK;
+
+    if (vt_view_eq(p->parts.bytecode, vt_view_str(VT_SDK_BYTECODE)) &&
+        code.len >= 4 && memcmp(code.ptr, "VTI1", 4) == 0) {
+        return "an image, which needs";
+    }
+    if (p->interface != NULL) {
+        status = vt_interface_parse_under(rules, p->parts.interface, &interface,
+                                          &err);
+    }
+    vt_interface_free(interface);
+    return status == VT_E_INVALID
+               ? "wording, [customers], indexes or a data version, which need"
+               : NULL;
+}
+
 /* The chain would refuse it only after the upload, and not say why. */
 static int check_rules(struct vt_cli *cli, const struct vt_cli_package *p,
                        uint32_t rules)
 {
-    const struct vt_view code = p->parts.code;
+    const char *what =
+        rules == 0 || rules >= VT_RULES_IMAGES ? NULL : find_too_new(p, rules);
 
-    return rules == 0 || rules >= VT_RULES_IMAGES ||
-                   !vt_view_eq(p->parts.bytecode,
-                               vt_view_str(VT_SDK_BYTECODE)) ||
-                   code.len < 4 || memcmp(code.ptr, "VTI1", 4) != 0
-               ? 0
-               : vt_cli_bad_input(
-                     cli,
-                     "%s: holds an image, which needs rule version %u; run "
-                     "`vtchain chain upgrade`, or use the package of "
-                     "`vtchain contract build --rules %u`",
-                     p->path, VT_RULES_IMAGES, rules);
+    return what == NULL ? 0
+                        : vt_cli_bad_input(
+                              cli,
+                              "%s: holds %s rule version %u; run "
+                              "`vtchain chain upgrade`, or use the package of "
+                              "`vtchain contract build --rules %u`",
+                              p->path, what, VT_RULES_IMAGES, rules);
 }
 
 int vt_cli_package_for(struct vt_cli *cli, const char *path,

@@ -5,17 +5,6 @@
 #include "cli/extension.h"
 #include "modules/hosting/cli/data_nodes.h"
 
-#include <string.h>
-
-#define HOSTING_ENDPOINT_MAX 142u /* what [hosting] url has room for */
-
-static void configure(const char *endpoint, struct vt_buf *ini)
-{
-    if (strlen(endpoint) <= HOSTING_ENDPOINT_MAX) {
-        (void)vt_buf_printf(ini, "\n[hosting]\nurl = https://%s\n", endpoint);
-    }
-}
-
 /* The certificates can be recorded only once the chain runs. */
 static void explain_hosting(const char *dir, struct vt_buf *next)
 {
@@ -26,6 +15,4 @@ static void explain_hosting(const char *dir, struct vt_buf *next)
 }
 
 const struct vt_cli_extension vt_cli_hosting_extension = {
-    .dev_poll = vt_devnet_host_files,
-    .net_configure = configure,
-    .net_explain = explain_hosting};
+    .dev_poll = vt_devnet_host_files, .net_explain = explain_hosting};

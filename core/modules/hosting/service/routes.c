@@ -12,6 +12,7 @@
 #include "base/status.h"
 #include "modules/accounts/accounts.h"
 #include "modules/hosting/files/file_pass.h"
+#include "modules/hosting/own.h"
 #include "modules/hosting/service/data_chain.h"
 #include "net/loop.h"
 
@@ -113,29 +114,10 @@ static int find_file(struct vt_api_chain *chain, struct file_hop *f)
     return request->file.copies > 0 || refuse(f, 410, "the file was erased");
 }
 
-struct scheme_search {
-    const struct vt_chain_config *config;
-    struct vt_schemes found;
-};
-
-static void add_scheme(void *ctx, const struct vt_module *module)
-{
-    struct scheme_search *s = ctx;
-    const size_t most = sizeof s->found.scheme / sizeof s->found.scheme[0];
-
-    for (uint32_t i = 0; i < s->config->scheme_count; i++) {
-        if (module->signature != NULL && s->found.count < most &&
-            strcmp(module->stem, s->config->schemes[i]) == 0) {
-            s->found.scheme[s->found.count++] = module->signature;
-        }
-    }
-}
-
 static int may_download(struct vt_api_chain *chain, struct file_hop *f)
 {
     const struct vt_file_request *request = &f->request;
-    struct scheme_search search = {0};
-    struct vt_snap snap;
+    struct vt_schemes schemes = {0};
     struct vt_file_pass pass;
     char key[sizeof pass.text];
     struct vt_address signer;
@@ -144,15 +126,11 @@ static int may_download(struct vt_api_chain *chain, struct file_hop *f)
     if (!request->file.is_private) {
         return 1;
     }
-    vt_api_snap(chain, &snap);
-    search.config =
-        snap.status.config; /* with the schemes added since genesis */
-    vt_api_snap_fini(&snap);
-    vt_registry_each(add_scheme, &search);
+    vt_api_add_schemes(chain, &schemes);
     if (vt_http_query(f->http, 0, key, pass.text, sizeof key) != VT_OK ||
         strcmp(key, "pass") != 0 ||
         !vt_file_pass_take_account(&pass, &account) ||
-        !vt_file_pass_check(vt_view_str(pass.text), &search.found, chain->name,
+        !vt_file_pass_check(vt_view_str(pass.text), &schemes, chain->name,
                             &request->file.id, vt_clock_wall_ms(), &signer)) {
         return refuse(f, 403,
                       "the file is private, and the request has no valid pass");
@@ -166,12 +144,26 @@ static int may_download(struct vt_api_chain *chain, struct file_hop *f)
            refuse(f, 403, "the pass's account has no grant for this file");
 }
 
+static int may_touch(const struct vt_caller *caller, struct file_hop *f)
+{
+    const struct vt_file_request *request = &f->request;
+    const struct vt_own own = {.account = &caller->sign_in.account,
+                               .state = request->state,
+                               .config = caller->auth->node->args.config};
+
+    return (request->is_upload ? vt_own_is(&own, &request->file.owner)
+                               : vt_own_sees_file(&own, &request->file)) ||
+           refuse(f, 403, "the file belongs to another account");
+}
+
 /* Returns 0 with the refusal in the job. */
 static int admit(struct vt_api_node *node, const struct vt_caller *caller,
                  struct vt_view rest, struct file_hop *f)
 {
     struct vt_file_request *request = &f->request;
     struct vt_api_chain *chain;
+    const uint32_t needed =
+        request->is_upload ? VT_RIGHT_SUBMIT : VT_RIGHT_READ;
     uint32_t rights;
 
     if (!vt_file_path_parse(rest, request)) {
@@ -184,8 +176,7 @@ static int admit(struct vt_api_node *node, const struct vt_caller *caller,
     if (chain == NULL || rights == 0) {
         return refuse(f, 404, "this node has no chain of that name");
     }
-    if ((rights & (request->is_upload ? VT_RIGHT_SUBMIT : VT_RIGHT_READ)) ==
-        0) {
+    if ((rights & (needed | VT_RIGHT_OWN)) == 0) {
         return refuse(f, 403,
                       request->is_upload
                           ? "an upload needs the right submit on the chain"
@@ -195,6 +186,7 @@ static int admit(struct vt_api_node *node, const struct vt_caller *caller,
         return refuse(f, 501, "this node keeps no files; see [hosting] url");
     }
     if (!find_file(chain, f) ||
+        ((rights & needed) == 0 && !may_touch(caller, f)) ||
         (!request->is_upload && !may_download(chain, f))) {
         return 0;
     }

@@ -132,17 +132,18 @@ static int may_return(struct vt_cli *cli, const struct claimer *c,
     char message[sizeof cli->message];
     char code[sizeof cli->code];
     struct vt_address sender;
+    enum vt_cli_recipient verdict;
     int is_returnable;
 
     memcpy(message, cli->message, sizeof message);
     memcpy(code, cli->code, sizeof code);
     vt_cli_forget_error(cli);
+    verdict = vt_cli_judge_recipient(cli, vt_cli_chain(cli), &c->terms.owner);
     is_returnable =
         (vt_read_account(vt_json_text_or(claim, "sender", ""), &sender, NULL) ==
              VT_OK &&
          vt_address_eq(&sender, &c->terms.owner)) ||
-        vt_cli_judge_recipient(cli, vt_cli_chain(cli), &c->terms.owner) !=
-            VT_RECIPIENT_GOOD;
+        (verdict != VT_RECIPIENT_GOOD && verdict != VT_RECIPIENT_CONTRACT);
     (void)vt_cli_fail(cli, exit_code, code, "%s", message);
     cli->details = details;
     return is_returnable;

@@ -257,6 +257,26 @@ START_TEST(an_enrollment_can_be_corrected_in_its_block)
 }
 END_TEST
 
+START_TEST(an_enrollment_is_an_action_of_registrars_only)
+{
+    struct vt_tx_enrollment p = {.roles = vt_view_str("customer"), .days = 1};
+
+    begin();
+    p.account = AT(STRANGER);
+    add(VT_TX_ENROLLMENT, &p);
+    IS(send_actions(CUSTOMER, NULL), NOT_REGISTRAR);
+    add(VT_TX_ENROLLMENT, &p);
+    add_transfer(STRANGER, &vt_asset_token, 1000000);
+    IS(send_actions(REGISTRAR, NULL), NO_FUNDS);
+    IS(pay(STRANGER), MAY_NOT_TRANSACT);
+    add(VT_TX_ENROLLMENT, &p);
+    add_transfer(STRANGER, &vt_asset_token, 1);
+    DONE(send_actions(REGISTRAR, NULL));
+    DONE(pay(STRANGER));
+    harness_end();
+}
+END_TEST
+
 static const struct vt_tx_asset_register gold = {
     .symbol = {(const uint8_t *)"GLD", 3}, .name = {(const uint8_t *)"G", 1}};
 
@@ -495,6 +515,7 @@ int main(void)
         revocation_and_expiry_end_the_permission,
         a_registrar_cannot_undo_the_revocation_of_another,
         an_enrollment_can_be_corrected_in_its_block,
+        an_enrollment_is_an_action_of_registrars_only,
         each_further_permission_needs_its_role,
         a_validator_of_a_subchain_may_only_serve_that_chain,
         neither_actions_nor_sponsors_lead_around_the_policy,

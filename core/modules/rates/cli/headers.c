@@ -4,8 +4,8 @@
  */
 #include "modules/rates/cli/headers.h"
 
+#include "base/file_access.h"
 #include "cli/keys.h"
-#include "identity/credential.h"
 
 #include <string.h>
 #include <strings.h>
@@ -103,7 +103,7 @@ int vt_feed_headers_read(struct vt_cli *cli, const char *path,
         return 0;
     }
     if (stat(path, &info) == 0 && S_ISREG(info.st_mode) &&
-        (info.st_mode & 077) != 0 && !vt_is_credential(path, &info)) {
+        vt_file_is_exposed(path, &info, VT_FILE_SECRET)) {
         return vt_cli_bad_input(
             cli, "%s: others may read these headers: chmod 600 %s", path, path);
     }

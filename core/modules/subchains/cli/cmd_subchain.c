@@ -10,6 +10,7 @@
 #include "cli/dev/devnet.h"
 #include "cli/hooks.h"
 #include "cli/multisig/multisig.h"
+#include "cli/net/doc.h"
 #include "cli/plugins.h"
 #include "cli/tx.h"
 #include "config/ini.h"
@@ -20,6 +21,7 @@
 #include "modules/subchains/subchains.h"
 #include "plugin/fault_model.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <string.h>
 
@@ -42,11 +44,43 @@ static int read_shared(struct vt_cli *cli, const char *path, struct vt_buf *out)
     return code;
 }
 
-/* The INI under its new name, below the chain it is registered on, perhaps with
- * other members. */
-static int make_ini(struct vt_cli *cli, struct vt_buf *out)
+static int has_row(const struct vt_buf *ini, const char *section,
+                   const char *key)
 {
-    const char *members = vt_cli_text(cli, "members");
+    SCOPED_DOC rows = {.first = NULL};
+    struct vt_err err = VT_ERR_INIT;
+
+    (void)vt_doc_read(&rows, "", vt_buf_view(ini), &err);
+    return key == NULL ? vt_doc_count(&rows, section) > 0
+                       : vt_doc_find(&rows, section, key) != NULL;
+}
+
+/* Lets only the validators and these nodes read a chain whose file has no read
+ * policy of its own. */
+static void close_to_others(const char *readers, struct vt_buf *ini)
+{
+    const char *separator = "certificates = ";
+    const char *name;
+    size_t len;
+
+    if (ini->len == 0 || has_row(ini, "channel", "access")) {
+        return;
+    }
+    if (has_row(ini, "channel", "certificates")) {
+        readers = "";
+    }
+    (void)vt_buf_printf(ini, "\n[channel]\naccess = listed\n");
+    for (; (len = vt_typed_word(&readers, &name)) > 0; separator = ", ") {
+        (void)vt_buf_printf(ini, "%s%.*s", separator, (int)len, name);
+    }
+    (void)vt_buf_put_u8(ini, '\n');
+}
+
+/* The INI under its new name, below the chain it is registered on, perhaps with
+ * other members. `readers` is NULL unless the chain is private. */
+static int make_ini(struct vt_cli *cli, const char *members,
+                    const char *readers, struct vt_buf *out)
+{
     const char *const drop[] = {members[0] == '\0' ? NULL : "validators", NULL};
     struct vt_devnet_change changes[] = {
         {"chain", "name", vt_cli_arg(cli, 0), 0},
@@ -63,6 +97,9 @@ static int make_ini(struct vt_cli *cli, struct vt_buf *out)
                 (void)vt_buf_printf(&made, "[chain]\n%s = %s\n", changes[i].key,
                                     changes[i].value);
             }
+        }
+        if (readers != NULL) {
+            close_to_others(readers, &made);
         }
         code = members[0] == '\0' ? 0 : vt_cli_members_ini(cli, members, &made);
     }
@@ -188,6 +225,43 @@ static void note_older_rules(struct vt_cli *cli, const struct vt_setup *setup)
     }
 }
 
+/* The parent keeps only hashes, so this may be the one copy of the file that
+ * gives them. The id in its name keeps it from replacing another chain's. */
+static int keep_private(struct vt_cli *cli, const struct vt_setup *setup,
+                        const struct vt_hash *id, const struct vt_buf *ini)
+{
+    SCOPED_BUF given = VT_BUF_INIT(INI_MAX);
+    char path[64];
+    char digits[9];
+    int error;
+
+    if (!setup->config->access.is_listed) {
+        vt_cli_note(
+            cli,
+            "warning: %s is open, so every node and client can read "
+            "it; `vtchain read-policy set %s --access listed` ends that",
+            setup->config->name, setup->config->name);
+    }
+    if (read_shared(cli, vt_cli_text(cli, "ini"), &given) != 0 ||
+        vt_view_eq(vt_buf_view(&given), vt_buf_view(ini))) {
+        return cli->exit_code;
+    }
+    vt_hex_encode(id->b, sizeof digits / 2, digits);
+    (void)snprintf(path, sizeof path, "%s-%s.ini", setup->config->name, digits);
+    error = vt_file_create(path, vt_buf_view(ini), 0600);
+    if (error != 0 && error != EEXIST) {
+        return vt_cli_failed(cli,
+                             "%s: %s; run the command in a folder where it can "
+                             "save the complete genesis file",
+                             path, strerror(error));
+    }
+    vt_cli_note(cli,
+                "send the complete genesis file %s to its nodes' operators, "
+                "for `vtchain chain join %s --genesis %s`",
+                path, setup->config->name, path);
+    return 0;
+}
+
 static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
                           const struct vt_buf *ini)
 {
@@ -209,6 +283,8 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
     p.guests = vt_buf_view(&guests);
     if (!vt_cli_flag(cli, "private")) {
         p.ini = vt_buf_view(ini);
+    } else if (code == 0) {
+        code = keep_private(cli, setup, &p.chain, ini);
     }
     if (code == 0) {
         vt_cli_note(cli,
@@ -226,6 +302,19 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
     return code;
 }
 
+/* A chain that runs from the nodes' own files must be registered as it is. */
+static const char *private_readers(struct vt_cli *cli)
+{
+    SCOPED_JSON status = NULL;
+
+    if (!vt_cli_flag(cli, "private")) {
+        return NULL;
+    }
+    (void)vt_cli_chain_status(cli, vt_cli_arg(cli, 0), &status);
+    vt_cli_forget_error(cli);
+    return status == NULL ? vt_cli_text(cli, "guests") : NULL;
+}
+
 static int vt_cmd_chain_create(struct vt_cli *cli)
 {
     SCOPED_BUF ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
@@ -233,7 +322,8 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     struct vt_setup *setup = NULL;
     struct vt_err err = VT_ERR_INIT;
     int code = strcmp(vt_cli_arg(cli, 0), vt_cli_chain(cli)) != 0
-                   ? make_ini(cli, &ini)
+                   ? make_ini(cli, vt_cli_text(cli, "members"),
+                              private_readers(cli), &ini)
                    : vt_cli_bad_input(cli,
                                       "no node can run a subchain that has the "
                                       "name of its parent, %s; choose another "
@@ -307,12 +397,67 @@ static int ask_node(struct vt_cli *cli, const char *method,
     return VT_EXIT_OK;
 }
 
+static void put_names(const struct vt_json *names, char separator,
+                      struct vt_buf *out)
+{
+    VT_JSON_FOR (name, names) {
+        (void)vt_buf_printf(out, "%s%c", vt_json_text_or(name, "", ""),
+                            separator);
+    }
+}
+
+static int has_id(struct vt_cli *cli, const struct vt_buf *ini,
+                  const struct vt_json *entry)
+{
+    struct vt_registry *registry = NULL;
+    struct vt_setup *setup = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_hash ids[3];
+    const int is_same =
+        vt_cli_registry(cli, &registry) == 0 &&
+        vt_cli_setup(registry, "", vt_buf_view(ini), &setup, &err) == VT_OK &&
+        vt_setup_id(setup, &ids[0], &ids[1], &err) == VT_OK &&
+        vt_json_get_hash(entry, "id", &ids[2], &err) == VT_OK &&
+        vt_hash_eq(&ids[0], &ids[2]);
+
+    vt_setup_free(setup);
+    vt_registry_free(registry);
+    return is_same;
+}
+
+/* Adds to the owner's original file what `chain create --private` added, if
+ * that gives the registered chain. Otherwise the node judges the file. */
+static void complete_file(struct vt_cli *cli, struct vt_buf *ini)
+{
+    SCOPED_JSON chains = vt_cli_ask_chain(cli, "subchain.list");
+    const struct vt_json *entry = vt_json_named(chains, vt_cli_arg(cli, 0));
+    SCOPED_BUF members = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF guests = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF made = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
+
+    if (!has_row(ini, "validators", NULL)) {
+        put_names(vt_json_at(entry, "members"), ';', &members);
+    }
+    put_names(vt_json_at(entry, "guests"), ',', &guests);
+    if (entry != NULL &&
+        make_ini(cli, vt_buf_text(&members), vt_buf_text(&guests), &made) ==
+            0 &&
+        has_id(cli, &made, entry)) {
+        vt_buf_clear(ini);
+        (void)vt_buf_put(ini, made.data, made.len);
+    }
+    vt_cli_forget_error(cli);
+}
+
 static int vt_cmd_chain_join(struct vt_cli *cli)
 {
     const char *path = vt_cli_text(cli, "ini");
     SCOPED_BUF ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
     int code = path[0] == '\0' ? 0 : read_shared(cli, path, &ini);
 
+    if (code == 0 && ini.len > 0) {
+        complete_file(cli, &ini);
+    }
     return code != 0 ? code : ask_node(cli, "subchain.join", &ini);
 }
 
@@ -352,8 +497,10 @@ const struct vt_cli_command vt_cli_subchain_commands[] = {
           STRING("ui", "TEXT",
                  "user interface template: an application of the new chain, or "
                  "CHAIN/NAME of another; see `app show`"),
-          FLAG("private", "register only hashes; operators get the genesis "
-                          "file from you and run `chain join --genesis`")},
+          FLAG("private",
+               "let only its nodes read it, and register the genesis "
+               "file's hash; operators get the file from you and run `chain "
+               "join --genesis`")},
      .example = "vtchain chain create gold --genesis gold.ini --validators "
                 "'node1; node2; node3; node4' --key alice",
      .run = vt_cmd_chain_create,
@@ -361,10 +508,12 @@ const struct vt_cli_command vt_cli_subchain_commands[] = {
     {.path = "chain join",
      .summary = "start running a subchain that names this node",
      .args = {ARG("NAME", "name of the subchain")},
-     .options = {CHAIN, ALIASED("genesis", "ini", VT_T_PATH, 0, "", NULL,
-                                "FILE", VT_COMPLETE_FILE,
-                                "genesis file, if the subchain was registered "
-                                "with --private")},
+     .options = {CHAIN,
+                 ALIASED("genesis", "ini", VT_T_PATH, 0, "", NULL, "FILE",
+                         VT_COMPLETE_FILE,
+                         "genesis file, if the subchain was registered "
+                         "with --private"),
+                 PLUGINS},
      .example = "vtchain chain join gold",
      .run = vt_cmd_chain_join,
      .flags = VT_CLI_NEEDS_NODE},

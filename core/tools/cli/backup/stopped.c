@@ -25,12 +25,17 @@
 
 /* ---- the node ------------------------------------------------------------ */
 
-/* Files made by another user, such as root, would lock the node out. */
+/* Files made by another user, such as root, would lock the node out. A volume
+ * belongs to root, so there the lock file tells who the node's user is. */
 static vt_status check_owner(const char *dir, struct vt_err *err)
 {
+    char lock[PATH_MAX];
     struct stat info;
 
-    return stat(dir, &info) == 0 && info.st_uid != geteuid()
+    (void)snprintf(lock, sizeof lock, "%.4000s/lock", dir);
+    return stat(dir, &info) == 0 &&
+                   (info.st_uid != 0 || stat(lock, &info) == 0) &&
+                   info.st_uid != geteuid()
                ? vt_err_set(err, VT_E_DENIED,
                             "%s belongs to user %lu; run this command as that "
                             "user, for example with `runuser -u vtchain --`",

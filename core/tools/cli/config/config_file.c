@@ -46,6 +46,17 @@ void vt_config_problem(struct vt_config_file *file, const char *fmt, ...)
     add(file, &file->problems, text);
 }
 
+void vt_config_warning(struct vt_config_file *file, const char *fmt, ...)
+{
+    char text[600];
+    va_list args;
+
+    va_start(args, fmt);
+    (void)vsnprintf(text, sizeof text, fmt, args);
+    va_end(args);
+    add(file, &file->warnings, text);
+}
+
 static void on_problem(void *file, const char *text)
 {
     vt_config_problem(file, "%s", text);

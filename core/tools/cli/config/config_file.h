@@ -46,6 +46,8 @@ void vt_config_file_free(struct vt_config_file *file);
 /* Adds a problem, "file:line: what is wrong". */
 void vt_config_problem(struct vt_config_file *file, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
+void vt_config_warning(struct vt_config_file *file, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
 /* Orders the problems by line; those of the whole file come last. */
 void vt_config_sort_problems(struct vt_config_file *file);
 

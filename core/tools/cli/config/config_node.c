@@ -5,10 +5,68 @@
  */
 #include "cli/config/config_file.h"
 
+#include "api/endpoint.h"
 #include "base/status.h"
+#include "cli/common.h"
+#include "identity/certs.h"
 #include "node/rows.h"
 #include "node/services.h"
 #include "node/settlements.h"
+
+#include <string.h>
+
+static const char *text_of(const struct vt_options *options, const char *name)
+{
+    const int index = vt_options_index(options, name);
+
+    return index < 0 ? "" : vt_options_text(options, (uint32_t)index);
+}
+
+/* Whether the network's CA, which the system does not know, certifies the API.
+ */
+static int has_private_api(const struct vt_node_config *node)
+{
+    struct vt_cert_info api;
+    struct vt_cert_info own;
+
+    return vt_cert_info_load(node->api_cert_file, &api, NULL) == VT_OK &&
+           vt_cert_info_load(node->cert_file, &own, NULL) == VT_OK &&
+           strcmp(api.issuer, own.issuer) == 0;
+}
+
+/* The web service would start, and then reach its own node for no request. */
+static void check_own_api(struct vt_config_file *file,
+                          const struct vt_service_entry *entry,
+                          const struct vt_options *options)
+{
+    const struct vt_node_config *node = file->node;
+    const char *port = strrchr(node->api_listen, ':');
+    const char *list = text_of(options, "nodes");
+    const int is_tls = node->api_cert_file[0] != '\0';
+    struct vt_endpoint api;
+    char url[sizeof api.url];
+
+    while (port != NULL && vt_item_copy(&list, url, sizeof url) > 0) {
+        if (vt_endpoint_parse(url, &api, NULL) != VT_OK || !api.is_local ||
+            api.socket[0] != '\0' || strcmp(strrchr(api.url, ':'), port) != 0) {
+            continue;
+        }
+        if (api.is_tls != is_tls) {
+            vt_config_warning(file,
+                              "%s: [service.%s] asks %s, but this node's API "
+                              "speaks %s; correct `nodes`",
+                              entry->where, entry->name, url,
+                              is_tls ? "https" : "http");
+        }
+        if (is_tls && text_of(options, "ca")[0] == '\0' &&
+            has_private_api(node)) {
+            vt_config_warning(file,
+                              "%s: [service.%s] does not trust the certificate "
+                              "of this node's API; set `ca = %s`",
+                              entry->where, entry->name, node->ca_file);
+        }
+    }
+}
 
 static vt_status read_entry(struct vt_config_file *file,
                             const struct vt_service_entry *entry,
@@ -42,6 +100,9 @@ static vt_status read_entry(struct vt_config_file *file,
     if (status != VT_OK) {
         vt_rows_free(&rows);
         return status;
+    }
+    if (is_service && strcmp(entry->plugin, "web") == 0) {
+        check_own_api(file, entry, rows.options);
     }
     file->plugins[file->plugin_count++] = rows.own;
     file->plugins[file->plugin_count++] = rows.options;

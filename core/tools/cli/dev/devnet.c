@@ -4,9 +4,11 @@
  */
 #include "cli/dev/devnet.h"
 
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
 #include "base/text.h"
+#include "cli/net/net_node.h"
 #include "cli/plugins.h"
 #include "identity/certs.h"
 #include "identity/keyfile.h"
@@ -252,64 +254,116 @@ static int read_node_ini(const char *path, char out[INI_MAX])
     return len > 0;
 }
 
-/* In an old file only ports, plugins, pages, peers and chains are anew. */
-static vt_status write_node_ini(const struct vt_devnet *net, uint32_t index,
-                                const char *roles, struct vt_err *err)
+/* The rows of a node's INI, apart from those of the pages. */
+static void describe_node(const struct vt_devnet *net,
+                          const struct vt_net_node *node, struct vt_doc *ini)
+{
+    vt_net_node_base(node, ini);
+    vt_doc_set(ini, "node", "log", "info");
+    vt_doc_set(ini, "plugins", "path", "%s", net->plugins);
+    vt_doc_set(ini, "plugins", "signature", "off");
+    vt_doc_set(ini, "plugins", "validate", "off");
+    vt_doc_set(ini, "plugins", "cache", "on");
+    vt_doc_set(ini, "subchains", "accept", "auto");
+    vt_devnet_web_sign_in(net, ini);
+}
+
+/* In an old file only what depends on the ports and the plugins is anew. */
+static void refresh(const char *old, const struct vt_doc *ini,
+                    struct vt_buf *text)
 {
     static const char *const drop[] = {"peers", "chains", NULL};
-    const struct vt_devnet_node *node = &net->nodes[index];
-    char listen[64];
-    char url[VT_ENDPOINT_MAX + 8];
     struct vt_devnet_change changes[] = {
-        {"hosting", "url", url, 0},           {"network", "listen", listen, 0},
-        {"api", "listen", node->api, 0},      {"api", "public", node->api, 0},
-        {"plugins", "path", net->plugins, 0}, {"node", "name", node->name, 0},
-        {"node", "roles", roles, 0},
-    };
-    size_t count = sizeof changes / sizeof changes[0];
+        {"hosting", "url", NULL, 0},  {"network", "listen", NULL, 0},
+        {"api", "listen", NULL, 0},   {"api", "public", NULL, 0},
+        {"plugins", "path", NULL, 0}, {"api", "sign_in", NULL, 0}};
+    const char *rights = vt_doc_value(ini, "api", "sign_in_rights", NULL);
+    const size_t count = sizeof changes / sizeof changes[0] - (rights == NULL);
+
+    for (size_t i = 0; i < count; i++) {
+        changes[i].value =
+            vt_doc_value(ini, changes[i].section, changes[i].key, "");
+    }
+    (void)vt_devnet_ini(old, changes, count, drop, text);
+    if (rights != NULL && !changes[count - 1].used) {
+        (void)vt_buf_printf(text,
+                            "\n[api]\nsign_in = %s\nsign_in_rights = %s\n",
+                            changes[count - 1].value, rights);
+    }
+}
+
+static vt_status write_node_ini(const struct vt_devnet *net,
+                                const struct vt_net_node *node,
+                                struct vt_err *err)
+{
     SCOPED_BUF text = VT_BUF_INIT(INI_MAX);
+    SCOPED_DOC ini = {.first = NULL};
+    SCOPED_DOC links = {.first = NULL};
     char old[INI_MAX];
     char path[PATH_MAX];
-    vt_status status;
-    int is_old;
 
-    (void)snprintf(listen, sizeof listen, "127.0.0.1:%u", node->port);
-    (void)snprintf(url, sizeof url, "http://%s", node->api);
-    (void)snprintf(path, sizeof path, "%s/%s/node.ini", net->dir, node->name);
-    is_old = read_node_ini(path, old);
-    status = vt_devnet_ini(is_old ? old : vt_template_node, changes,
-                           is_old ? count - 2 : count, drop, &text);
-    vt_devnet_web_append(net, index, &text);
-    (void)vt_buf_printf(&text, "\n[peers]\n");
-    for (uint32_t i = 0; i < net->node_count; i++) {
-        if (i != index) {
-            (void)vt_buf_printf(&text, "%s = 127.0.0.1:%u\n",
-                                net->nodes[i].name, net->nodes[i].port);
-        }
+    (void)snprintf(path, sizeof path, "%s/%s/node.ini", net->dir,
+                   net->nodes[node->index].name);
+    describe_node(net, node, &ini);
+    if (read_node_ini(path, old)) {
+        refresh(old, &ini, &text);
+    } else {
+        (void)vt_buf_printf(&text, VT_NET_NODE_HEAD);
+        vt_doc_print(&ini, &text);
     }
-    (void)vt_buf_printf(&text, "\n[chains]\n");
+    vt_devnet_web_append(net, node, &text);
+    vt_net_node_peers(node, &links);
+    if (links.count == 0) {
+        (void)vt_buf_printf(&text, "\n[peers]\n");
+    }
     for (uint32_t i = 0; i < net->chain_count; i++) {
-        (void)vt_buf_printf(&text, "%s = ../chains/%s.ini\n",
-                            net->chains[i].name, net->chains[i].name);
+        vt_doc_set(&links, "chains", net->chains[i].name, "../chains/%s.ini",
+                   net->chains[i].name);
     }
-    return status == VT_OK ? vt_file_write(path, &text, 0600, err) : status;
+    vt_doc_print(&links, &text);
+    return ini.has_failed
+               ? vt_err_set(err, VT_E_NOMEM, "no memory for %s", path)
+               : vt_file_write(path, &text, 0600, err);
+}
+
+static void list_hosts(const struct vt_devnet_args *args,
+                       const struct vt_devnet *net,
+                       struct vt_net_inventory *out)
+{
+    for (; out->count < net->node_count; out->count++) {
+        const struct vt_devnet_node *node = &net->nodes[out->count];
+        struct vt_net_host *host = &out->hosts[out->count];
+
+        *host = (struct vt_net_host){.address = "127.0.0.1",
+                                     .type = VT_HOST_IPV4,
+                                     .port = node->port,
+                                     .api_port = node->api_port,
+                                     .is_coordinator = args->has_coordinator &&
+                                                       out->count == 0};
+        (void)snprintf(host->name, sizeof host->name, "%s", node->name);
+    }
 }
 
 static vt_status write_inis(const struct vt_devnet_args *args,
                             const struct vt_devnet *net, struct vt_err *err)
 {
-    vt_status status = make_dir(net->dir, "chains", err);
+    struct vt_net_inventory *hosts = vt_alloc(sizeof *hosts);
+    struct vt_net_node node = {
+        .network = hosts, .is_development = 1, .keeps_files = 1};
+    vt_status status;
 
+    if (hosts == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the nodes' files");
+    }
+    list_hosts(args, net, hosts);
+    status = make_dir(net->dir, "chains", err);
     if (status == VT_OK) {
         status = vt_devnet_write_chains(net, args->now_ms, err);
     }
-    for (uint32_t i = 0; i < net->node_count && status == VT_OK; i++) {
-        status = write_node_ini(net, i,
-                                args->has_coordinator && i == 0
-                                    ? "consensus, data, coordinator"
-                                    : "consensus, data",
-                                err);
+    for (; node.index < net->node_count && status == VT_OK; node.index++) {
+        status = write_node_ini(net, &node, err);
     }
+    vt_free(hosts);
     return status;
 }
 

@@ -5,7 +5,7 @@
  *
  *   make -> start -> (running) -> stop
  *
- * What is made comes from the files in configs/, which are compiled in. Thread:
+ * Its chains come from the files in configs/, which are compiled in. Thread:
  * main.
  */
 #ifndef VT_CLI_DEV_DEVNET_H
@@ -141,8 +141,12 @@ void vt_devnet_faucet_serve(const struct vt_cli *dev,
 void vt_devnet_web_find(struct vt_registry *registry,
                         struct vt_devnet_web *out);
 void vt_devnet_web_strip(char *ini);
-void vt_devnet_web_append(const struct vt_devnet *net, uint32_t node,
-                          struct vt_buf *ini);
+struct vt_net_node;
+void vt_devnet_web_append(const struct vt_devnet *net,
+                          const struct vt_net_node *node, struct vt_buf *ini);
+/* Lets accounts sign in to all chains on those pages. */
+struct vt_doc;
+void vt_devnet_web_sign_in(const struct vt_devnet *net, struct vt_doc *ini);
 
 /* devnet_ini.c: the example files with other values. One row of what changes:
  * key NULL begins a section of its own whose rows replace the example's. */
@@ -156,7 +160,7 @@ struct vt_devnet_change {
 vt_status vt_devnet_ini(const char *text, struct vt_devnet_change *changes,
                         size_t count, const char *const *drop,
                         struct vt_buf *out);
-extern const char vt_template_node[], vt_template_main[], vt_template_trade[],
+extern const char vt_template_main[], vt_template_trade[],
     vt_template_scratch[], vt_template_pbft[], vt_template_raft[],
     vt_template_dpos[], vt_template_pow[], vt_template_pos[],
     vt_template_universal[];

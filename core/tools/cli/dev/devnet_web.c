@@ -9,6 +9,7 @@
 
 #include "base/status.h"
 #include "cli/common.h"
+#include "cli/net/net_node.h"
 #include "config/node_config.h"
 
 #include <stdio.h>
@@ -82,44 +83,50 @@ static uint32_t count_services(const char *ini)
     return count;
 }
 
-static void put_server(const struct vt_devnet *net, struct vt_buf *ini)
+void vt_devnet_web_sign_in(const struct vt_devnet *net, struct vt_doc *ini)
 {
-    (void)vt_buf_printf(ini,
-                        "\n[service.dev-web]\n"
-                        "listen = 127.0.0.1:%u\n"
-                        "wallet_listen = 127.0.0.1:%u\n"
-                        "standby = on\n"
-                        "events = halted\n"
-                        "pages = %s\n"
-                        "index_folder = ../%s/data\n"
-                        "faucet = ../" VT_DEVNET_FAUCET "\n"
-                        "nodes =",
-                        net->web.port, net->web.port + 1u, net->web.pages,
-                        net->nodes[0].name);
-    for (uint32_t i = 0; i < net->node_count; i++) {
-        (void)vt_buf_printf(ini, "%s http://%s", i == 0 ? "" : ",",
-                            net->nodes[i].api);
-    }
-    (void)vt_buf_printf(ini, "\n");
-    if (net->web.is_localhost) {
-        (void)vt_buf_printf(ini, "wallet_origin = http://localhost:%u\n",
-                            net->web.port + 1u);
+    char origin[32];
+
+    if (net->web.is_on) {
+        (void)snprintf(origin, sizeof origin, "http://127.0.0.1:%u",
+                       net->web.port);
+        vt_net_node_sign_in(origin, "*", "own", ini);
     }
 }
 
-void vt_devnet_web_append(const struct vt_devnet *net, uint32_t node,
-                          struct vt_buf *ini)
+static void add_server(const struct vt_devnet *net,
+                       const struct vt_net_node *node, struct vt_doc *ini)
+{
+    static const char section[] = "service.dev-web";
+    const struct vt_net_pages pages = {
+        "dev-web", net->web.port, (uint16_t)(net->web.port + 1), UINT64_MAX};
+
+    vt_net_node_pages(node, &pages, ini);
+    vt_doc_set(ini, section, "standby", "on");
+    vt_doc_set(ini, section, "pages", "%s", net->web.pages);
+    vt_doc_set(ini, section, "index_folder", "../%s/data", net->nodes[0].name);
+    vt_doc_set(ini, section, "faucet", "../" VT_DEVNET_FAUCET);
+    vt_doc_set(ini, section, "enrolment", "../enrolment.db");
+    if (net->web.is_localhost) {
+        vt_doc_set(ini, section, "wallet_origin", "http://localhost:%u",
+                   pages.wallet_port);
+    }
+}
+
+void vt_devnet_web_append(const struct vt_devnet *net,
+                          const struct vt_net_node *node, struct vt_buf *ini)
 {
     const uint32_t used = count_services(vt_buf_text(ini));
+    SCOPED_DOC services = {.first = NULL};
 
     if (!net->web.is_on || used >= VT_SERVICES_MAX) {
         return;
     }
-    (void)vt_buf_printf(ini, FIRST_LINE "[services]\ndev-web = web\n");
-    if (node == 0 && net->web.has_index && used + 1 < VT_SERVICES_MAX) {
-        (void)vt_buf_printf(ini, "dev-index = sql\n\n"
-                                 "[service.dev-index]\nchains = *\n");
+    if (node->index == 0 && net->web.has_index && used + 1 < VT_SERVICES_MAX) {
+        vt_net_node_index("dev-index", &services);
     }
-    put_server(net, ini);
+    add_server(net, node, &services);
+    (void)vt_buf_printf(ini, FIRST_LINE);
+    vt_doc_print(&services, ini);
     (void)vt_buf_printf(ini, LAST_LINE);
 }

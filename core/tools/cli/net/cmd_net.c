@@ -2,6 +2,7 @@
  *
  * cmd_net.c - net init, net add and net request: a network on several machines.
  */
+#include "api/client.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/typed.h"
@@ -9,7 +10,7 @@
 #include "cli/commands.h"
 #include "cli/extension.h"
 #include "cli/keys.h"
-#include "cli/net/net_folders.h"
+#include "cli/net/deploy.h"
 #include "cli/plugins.h"
 #include "cli/progress.h"
 #include "net/loop.h"
@@ -21,7 +22,6 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#define INVENTORY "hosts.json"
 #define NEXT_MAX 131072u /* bytes of advice on what to do next */
 
 /* ---- the new hosts ------------------------------------------------------- */
@@ -80,9 +80,10 @@ static int read_new_hosts(struct vt_cli *cli, struct vt_net *net)
         add_requests(net, vt_cli_text(cli, "requests"), &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
+    /* Without any coordinator, a wallet could show no history. */
     for (size_t i = net->first_new; i < net->inventory.count; i++) {
         net->inventory.hosts[i].is_coordinator =
-            vt_cli_flag(cli, "coordinator");
+            i == 0 || vt_cli_flag(cli, "coordinator");
     }
     return net->inventory.count > net->first_new
                ? 0
@@ -109,20 +110,19 @@ static vt_status write_new_hosts(struct vt_cli *cli, const struct vt_net *net,
     vt_progress_end(&progress);
     return status == VT_OK
                ? vt_net_inventory_save(
-                     vt_net_path(net, VT_NET_ADMIN, INVENTORY, path),
+                     vt_net_path(net, VT_NET_ADMIN, VT_NET_INVENTORY, path),
                      &net->inventory, err)
                : status;
 }
 
 /* ---- the answer ---------------------------------------------------------- */
 
-static void put_host(struct vt_json_maker *m, const struct vt_net *net,
+void vt_net_put_host(struct vt_json_maker *m, const char *dir,
                      const struct vt_net_host *host)
 {
     char endpoint[VT_NET_HOST_TEXT];
     char text[PATH_MAX];
 
-    vt_json_open_object(m, NULL);
     vt_json_put_text(m, "name", host->name);
     vt_json_put_text(m, "organisation", host->organisation);
     vt_json_put_text(m, "peer",
@@ -130,10 +130,10 @@ static void put_host(struct vt_json_maker *m, const struct vt_net *net,
     (void)snprintf(text, sizeof text, "https://%s",
                    vt_net_host_endpoint(host, host->api_port, endpoint));
     vt_json_put_text(m, "api", text);
-    vt_json_put_text(m, "folder", vt_net_path(net, host->name, "", text));
+    (void)snprintf(text, sizeof text, "%s/%s", dir, host->name);
+    vt_json_put_text(m, "folder", text);
     vt_json_put_text(m, "public_key", host->public_key);
     vt_json_put_text(m, "fingerprint", host->fingerprint);
-    vt_json_close(m);
 }
 
 static void print_hosts(const struct vt_json *json)
@@ -157,7 +157,9 @@ static int answer(struct vt_cli *cli, const struct vt_net *net,
     vt_json_begin(&m);
     vt_json_open_array(&m, "hosts");
     for (size_t i = net->first_new; i < net->inventory.count; i++) {
-        put_host(&m, net, &net->inventory.hosts[i]);
+        vt_json_open_object(&m, NULL);
+        vt_net_put_host(&m, net->dir, &net->inventory.hosts[i]);
+        vt_json_close(&m);
     }
     vt_json_close(&m);
     vt_json_put_text(&m, "next", next);
@@ -165,53 +167,72 @@ static int answer(struct vt_cli *cli, const struct vt_net *net,
 }
 
 /* Appends an option with a path in the admin folder, quoted for the shell. */
-static void put_admin_path(struct vt_buf *next, const struct vt_net *net,
+static void put_admin_path(struct vt_buf *next, const char *dir,
                            const char *option, const char *file)
 {
     char path[PATH_MAX];
 
+    (void)snprintf(path, sizeof path, "%s/" VT_NET_ADMIN "/%s", dir, file);
     (void)vt_buf_printf(next, " \\\n      %s ", option);
-    vt_shell_quote(vt_net_path(net, VT_NET_ADMIN, file, path), next);
+    vt_shell_quote(path, next);
+}
+
+void vt_net_explain_request(const struct vt_net_host *host, struct vt_buf *next)
+{
+    if (host->fingerprint[0] != '\0') {
+        (void)vt_buf_printf(
+            next,
+            "%s (organisation '%s') keeps its own keys. Before you send "
+            "its folder,\n"
+            "confirm this fingerprint with its operator: %s\n",
+            host->name, host->organisation, host->fingerprint);
+    }
 }
 
 static void explain_start(const struct vt_net *net, struct vt_buf *next)
 {
     for (size_t i = net->first_new; i < net->inventory.count; i++) {
-        const struct vt_net_host *host = &net->inventory.hosts[i];
-
-        if (host->fingerprint[0] != '\0') {
-            (void)vt_buf_printf(
-                next,
-                "%s (organisation '%s') keeps its own keys. Before you send "
-                "its folder,\n"
-                "confirm this fingerprint with its operator: %s\n",
-                host->name, host->organisation, host->fingerprint);
-        }
+        vt_net_explain_request(&net->inventory.hosts[i], next);
     }
     (void)vt_buf_printf(next, "Copy each folder to its host and run there: "
                               "vtchain node FOLDER/node.ini\n");
 }
 
-static void explain_admin(const struct vt_net *net, struct vt_buf *next)
+/* A token goes only to the nodes of its context. With all of them in it,
+ * commands reach the holders of files and the archives. */
+void vt_net_explain_admin(const char *dir, const char *context,
+                          const struct vt_net_inventory *inventory,
+                          struct vt_buf *next)
 {
-    const struct vt_net_host *host = &net->inventory.hosts[0];
-    char endpoint[VT_NET_HOST_TEXT];
+    char nodes[VT_ENDPOINT_MAX] = "";
 
     (void)vt_buf_printf(
         next,
         "Back up %s/" VT_NET_ADMIN
         " and keep it off the hosts. It holds the CA,\n"
-        "the API token and the key `governor`, which owns all BVC.\n",
-        net->dir);
-    if (host->fingerprint[0] == '\0') {
-        (void)vt_buf_printf(
-            next,
-            "To use the network from this machine:\n"
-            "  vtchain context set main 'https://%s'",
-            vt_net_host_endpoint(host, host->api_port, endpoint));
-        put_admin_path(next, net, "--token-file", "api.token");
-        put_admin_path(next, net, "--tls-ca", "ca/trust.crt");
-        put_admin_path(next, net, "--keys", "keys");
+        "the API token and the key `governor`, which owns the supply.\n",
+        dir);
+    for (size_t i = 0; i < inventory->count; i++) {
+        const struct vt_net_host *host = &inventory->hosts[i];
+        const size_t len = strlen(nodes);
+        char endpoint[VT_NET_HOST_TEXT];
+
+        if (host->fingerprint[0] == '\0' &&
+            snprintf(nodes + len, sizeof nodes - len, "%shttps://%s",
+                     len == 0 ? "" : ",",
+                     vt_net_host_endpoint(host, host->api_port, endpoint)) >=
+                (int)(sizeof nodes - len)) {
+            nodes[len] = '\0';
+        }
+    }
+    if (nodes[0] != '\0') {
+        (void)vt_buf_printf(next,
+                            "To use the network from this machine:\n"
+                            "  vtchain context set %s '%s'",
+                            context, nodes);
+        put_admin_path(next, dir, "--token-file", "api.token");
+        put_admin_path(next, dir, "--tls-ca", "ca/trust.crt");
+        put_admin_path(next, dir, "--keys", "keys");
         (void)vt_buf_put_u8(next, '\n');
     }
 }
@@ -250,10 +271,19 @@ static void explain_joining(const struct vt_net *net, struct vt_buf *next)
 typedef int command_fn(struct vt_cli *cli, struct vt_net *net,
                        struct vt_buf *next);
 
-static int has_password_source(const struct vt_cli *cli)
+int vt_net_ask_password(struct vt_cli *cli, struct vt_secret **out,
+                        struct vt_buf *next)
 {
-    return vt_cli_given(cli, "password_file") ||
-           getenv("VTCHAIN_PASSWORD_FILE") != NULL || isatty(STDIN_FILENO);
+    if (vt_cli_given(cli, "password_file") ||
+        getenv("VTCHAIN_PASSWORD_FILE") != NULL || isatty(STDIN_FILENO)) {
+        return vt_cli_new_password(cli, "the CA and the governor", out);
+    }
+    if (!vt_cli_flag(cli, "no_password")) {
+        (void)vt_buf_printf(next,
+                            "Warning: without a terminal or --password-file, "
+                            "the CA and governor keys\nare not encrypted.\n");
+    }
+    return 0;
 }
 
 static int init(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
@@ -266,20 +296,10 @@ static int init(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
     struct vt_err err = VT_ERR_INIT;
     int code = read_new_hosts(cli, net);
 
-    if (code == 0 && has_password_source(cli)) {
-        code =
-            vt_cli_new_password(cli, "the CA and the governor", &ca.password);
+    if (code != 0 || vt_net_ask_password(cli, &ca.password, next) != 0) {
+        return cli->exit_code;
     }
-    if (code != 0) {
-        return code;
-    }
-    if (ca.password != NULL) {
-        founding.password = vt_secret_view(ca.password);
-    } else if (!vt_cli_flag(cli, "no_password")) {
-        (void)vt_buf_printf(next,
-                            "Warning: without a terminal or --password-file, "
-                            "the CA and governor keys\nare not encrypted.\n");
-    }
+    founding.password = vt_cli_password_view(ca.password);
     net->inventory.is_listed = vt_cli_flag(cli, "listed");
     if (vt_net_create(net, VT_NET_ADMIN, &err) != VT_OK ||
         vt_net_write_keys(net, &err) != VT_OK ||
@@ -292,7 +312,7 @@ static int init(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
     }
     vt_cli_ca_close(&ca);
     explain_start(net, next);
-    explain_admin(net, next);
+    vt_net_explain_admin(net->dir, "main", &net->inventory, next);
     explain_modules(net, next);
     return code;
 }
@@ -312,12 +332,20 @@ static int add(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
             "%s: %s: --out must name the folder that `vtchain net init` wrote",
             path, strerror(errno));
     }
+    if (access(vt_net_path(net, VT_DEPLOY_WRITTEN, "", path), F_OK) == 0) {
+        (void)close(lock);
+        return vt_cli_bad_input(cli,
+                                "%s was written from a deployment file; add "
+                                "the host to its [hosts], and repeat `vtchain "
+                                "net init FILE`",
+                                net->dir);
+    }
     (void)flock(lock, LOCK_EX); /* two commands must not lose a host */
-    code =
-        vt_net_inventory_load(vt_net_path(net, VT_NET_ADMIN, INVENTORY, path),
-                              &net->inventory, &err) == VT_OK
-            ? read_new_hosts(cli, net)
-            : vt_cli_fail_err(cli, &err);
+    code = vt_net_inventory_load(
+               vt_net_path(net, VT_NET_ADMIN, VT_NET_INVENTORY, path),
+               &net->inventory, &err) == VT_OK
+               ? read_new_hosts(cli, net)
+               : vt_cli_fail_err(cli, &err);
     if (code == 0) {
         code = vt_cli_ca_open_at(
             cli, vt_net_path(net, VT_NET_ADMIN, "ca", path), &ca);
@@ -365,6 +393,16 @@ static int request(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
     return 0;
 }
 
+static int check_out(struct vt_cli *cli)
+{
+    const size_t len = strlen(vt_cli_text(cli, "out"));
+
+    return len > 0 && len <= VT_NET_DIR_MAX
+               ? 0
+               : vt_cli_bad_input(cli, "--out: give a path of 1 to %u bytes",
+                                  VT_NET_DIR_MAX);
+}
+
 static int run(struct vt_cli *cli, command_fn *command)
 {
     SCOPED_BUF next = VT_BUF_INIT(NEXT_MAX);
@@ -375,10 +413,8 @@ static int run(struct vt_cli *cli, command_fn *command)
         return vt_cli_no_memory(cli);
     }
     net->dir = vt_cli_text(cli, "out");
-    code = net->dir[0] != '\0' && strlen(net->dir) <= VT_NET_DIR_MAX
-               ? vt_cli_registry(cli, &net->registry)
-               : vt_cli_bad_input(cli, "--out: give a path of 1 to %u bytes",
-                                  VT_NET_DIR_MAX);
+    code = check_out(cli) != 0 ? cli->exit_code
+                               : vt_cli_registry(cli, &net->registry);
     if (code == 0) {
         code = command(cli, net, &next);
     }
@@ -394,7 +430,26 @@ static int run(struct vt_cli *cli, command_fn *command)
 
 static int vt_cmd_net_init(struct vt_cli *cli)
 {
-    return run(cli, init);
+    const int has_file = vt_cli_arg(cli, 0) != NULL;
+    const char *others = has_file ? "hosts requests coordinator organisation "
+                                    "valid consensus listed governors name"
+                                  : "dry_run overwrite wait";
+    char name[VT_CLI_WORD_SIZE];
+    char dashed[VT_CLI_WORD_SIZE];
+
+    while (vt_item_copy(&others, name, sizeof name) > 0) {
+        if (vt_cli_given(cli, name)) {
+            return vt_cli_usage(cli, "%s %s", vt_cli_dashed(name, dashed),
+                                has_file
+                                    ? "does not go with a deployment file; "
+                                      "put the setting into the file"
+                                    : "needs a deployment file");
+        }
+    }
+    if (!has_file) {
+        return run(cli, init);
+    }
+    return check_out(cli) != 0 ? cli->exit_code : vt_cmd_net_deploy(cli);
 }
 
 static int vt_cmd_net_add(struct vt_cli *cli)
@@ -415,16 +470,22 @@ static int vt_cmd_net_request(struct vt_cli *cli)
            "[NAME=]ADDRESS[:PORT[:API_PORT]], separated by commas"),           \
         TEXT("requests", "", "FILES", VT_COMPLETE_FILE,                        \
              "files from `net request`, separated by commas"),                 \
-        FLAG("coordinator",                                                    \
-             "these hosts also keep the index by account, for statements"),    \
+        FLAG("coordinator", "all these hosts, not only the first, keep the "   \
+                            "index for statements"),                           \
         ORGANISATION, VALID("365d", "how long the certificates are valid")
 
 const struct vt_cli_command vt_cli_net_commands[] = {
     {.path = "net init",
-     .summary = "write one ready folder for each host of a new network",
+     .summary = "write one ready folder for each host of a network",
      .details = "Every host validates the chain `main` and serves its API over "
                 "HTTPS. The CA, the governor's key and the API token go to "
-                "DIR/admin, which stays off the hosts. Nothing is overwritten.",
+                "DIR/admin, which stays off the hosts. With --hosts, nothing "
+                "is overwritten. A deployment file also describes subchains, "
+                "pages and "
+                "applications; run the command again to apply its changes, and "
+                "to set up the chains once the nodes run.",
+     .args = {{"FILE", "a deployment file, in place of --hosts",
+               VT_ARG_OPTIONAL, VT_COMPLETE_FILE}},
      .options =
          {NET_HOSTS, NET_OUT("where to create the folders"),
           TEXT("consensus", "universal", "PLUGIN", VT_COMPLETE_STEM,
@@ -433,6 +494,12 @@ const struct vt_cli_command vt_cli_net_commands[] = {
                "only validators and clients with a token may read the chain"),
           STRING("governors", "LIST", "addresses of further governors"),
           TEXT("name", "network", "NAME", VT_COMPLETE_NONE, "name of the CA"),
+          FLAG("dry_run", "only show what FILE would change"),
+          FLAG("overwrite",
+               "replace files that were edited by hand, and keep copies"),
+          DURATION("wait", "0s", "0s..1d",
+                   "wait this long for the nodes, and fail if a step of FILE "
+                   "is left"),
           PASSWORD_FILE, NO_PASSWORD, PLUGINS},
      .example = "vtchain net init --hosts a,b,c,d --out nodes --no-password",
      .run = vt_cmd_net_init},

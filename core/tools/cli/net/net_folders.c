@@ -10,7 +10,7 @@
 #include "base/file.h"
 #include "chain/setup.h"
 #include "cli/dev/devnet.h"
-#include "cli/extension.h"
+#include "cli/net/net_node.h"
 #include "cli/paths.h"
 #include "cli/plugins.h"
 #include "identity/keyfile.h"
@@ -19,9 +19,9 @@
 #include <errno.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #define YEAR_MS (INT64_C(365) * 86400000)
-#define CLOCK_SKEW_MS 60000 /* the hosts' clocks may be behind this one */
 
 #define GENESIS_MAX 1048576u
 #define SUPPLY "1000000000"
@@ -29,6 +29,8 @@
 static const struct vt_view no_password = {NULL, 0};
 static const struct vt_grant admin_grant = {
     .kind = VT_GRANT_TOKEN, .name = "admin", .rights = "*:all"};
+static const struct vt_grant data_grant = {
+    .kind = VT_GRANT_TOKEN, .name = "data-nodes", .rights = "*:read+submit"};
 
 const char *vt_net_path(const struct vt_net *net, const char *folder,
                         const char *file, char out[PATH_MAX])
@@ -83,43 +85,49 @@ static vt_status write_file(const char *path, struct vt_buf *text,
 
 /* ---- keys ---------------------------------------------------------------- */
 
-static vt_status new_key(const struct vt_net *net, const char *path,
+vt_status vt_net_new_key(struct vt_registry *registry, const char *path,
+                         struct vt_view password, struct vt_err *err)
+{
+    const vt_status status = vt_path_make_parent(path, err);
+
+    return status == VT_OK
+               ? vt_devnet_new_key(registry, path, "schnorr", password, err)
+               : status;
+}
+
+static vt_status new_key(struct vt_registry *registry, const char *path,
                          struct vt_view password, struct vt_keyfile **out,
                          struct vt_err *err)
 {
-    vt_status status = vt_path_make_parent(path, err);
+    const vt_status status = vt_net_new_key(registry, path, password, err);
 
-    if (status == VT_OK) {
-        status =
-            vt_devnet_new_key(net->registry, path, "schnorr", password, err);
-    }
     return status == VT_OK ? vt_keyfile_read(path, out, err) : status;
 }
 
+/* A node can become a coordinator later without a new certificate. */
 static struct vt_subject subject_of(const struct vt_net_host *host)
 {
-    return (struct vt_subject){
-        host->name, host->organisation,
-        VT_ROLE_CONSENSUS | VT_ROLE_DATA |
-            (host->is_coordinator ? VT_ROLE_COORDINATOR : 0u)};
+    return (struct vt_subject){host->name, host->organisation,
+                               VT_ROLE_CONSENSUS | VT_ROLE_DATA |
+                                   VT_ROLE_COORDINATOR};
 }
 
-static vt_status write_host_keys(const struct vt_net *net,
-                                 struct vt_net_host *host, struct vt_err *err)
+vt_status vt_net_host_keys(struct vt_registry *registry, const char *dir,
+                           struct vt_net_host *host, struct vt_err *err)
 {
     const struct vt_subject subject = subject_of(host);
     SCOPED_BUF csr = VT_BUF_INIT(sizeof host->csr - 1);
     struct vt_keyfile *key = NULL;
     char path[PATH_MAX];
-    vt_status status =
-        new_key(net, vt_net_path(net, host->name, "node.key", path),
-                no_password, &key, err);
+    vt_status status;
 
+    (void)snprintf(path, sizeof path, "%.4000s/node.key", dir);
+    status = new_key(registry, path, no_password, &key, err);
     if (status == VT_OK) {
         vt_hex_encode(key->pk, sizeof host->public_key / 2, host->public_key);
-        status = vt_request_make(&subject, "p256", no_password,
-                                 vt_net_path(net, host->name, "tls.key", path),
-                                 &csr, err);
+        (void)snprintf(path, sizeof path, "%.4000s/tls.key", dir);
+        status =
+            vt_request_make(&subject, "p256", no_password, path, &csr, err);
         (void)snprintf(host->csr, sizeof host->csr, "%s", vt_buf_text(&csr));
     }
     vt_keyfile_free(key);
@@ -133,10 +141,13 @@ vt_status vt_net_write_keys(struct vt_net *net, struct vt_err *err)
     for (size_t i = net->first_new; i < net->inventory.count && status == VT_OK;
          i++) {
         struct vt_net_host *host = &net->inventory.hosts[i];
+        char dir[PATH_MAX];
 
         status = vt_net_create(net, host->name, err);
         if (status == VT_OK && host->fingerprint[0] == '\0') {
-            status = write_host_keys(net, host, err);
+            status = vt_net_host_keys(net->registry,
+                                      vt_net_path(net, host->name, "", dir),
+                                      host, err);
         }
     }
     return status;
@@ -184,7 +195,7 @@ static vt_status write_genesis(const struct vt_net *net,
         "\n[registrars]\ngovernor = %s\n"
         "\n[governors]\ngovernor = %s\n",
         VT_RULES_NEWEST, founding->consensus,
-        (long long)(vt_clock_wall_ms() - CLOCK_SKEW_MS),
+        (long long)(vt_clock_wall_ms() - VT_NET_CLOCK_SKEW_MS),
         vt_cli_default_vm(net->registry), VT_CONTRACT_BLOCK_GAS,
         net->inventory.is_listed ? "listed" : "open", address, address,
         address);
@@ -207,10 +218,10 @@ static vt_status write_genesis(const struct vt_net *net,
     return status;
 }
 
-static vt_status write_token(const struct vt_net *net, struct vt_err *err)
+static vt_status write_token(const struct vt_net *net, struct vt_grant grant,
+                             const char *file, struct vt_err *err)
 {
     struct vt_buf text = VT_BUF_INIT(VT_TOKEN_SIZE + 1);
-    struct vt_grant grant = admin_grant;
     char token[VT_TOKEN_SIZE];
     char path[PATH_MAX];
     vt_status status = vt_grant_new_token(&grant, token, err);
@@ -221,25 +232,30 @@ static vt_status write_token(const struct vt_net *net, struct vt_err *err)
     }
     if (status == VT_OK) {
         (void)vt_buf_printf(&text, "%s\n", token);
-        status = write_file(vt_net_path(net, VT_NET_ADMIN, "api.token", path),
-                            &text, err);
+        status =
+            write_file(vt_net_path(net, VT_NET_ADMIN, file, path), &text, err);
     }
     return status;
+}
+
+vt_status vt_net_make_ca(const char *dir, const char *name,
+                         struct vt_view password, struct vt_err *err)
+{
+    const struct vt_authority_args ca = {.dir = dir,
+                                         .name = name,
+                                         .key_type = "p256",
+                                         .password = password,
+                                         .now_ms = vt_clock_wall_ms(),
+                                         .root_valid_ms = 10 * YEAR_MS,
+                                         .issuer_valid_ms = 5 * YEAR_MS};
+
+    return vt_authority_make(&ca, err);
 }
 
 vt_status vt_net_write_admin(const struct vt_net *net,
                              const struct vt_net_founding *founding,
                              struct vt_err *err)
 {
-    char ca_dir[PATH_MAX];
-    const struct vt_authority_args ca = {
-        .dir = vt_net_path(net, VT_NET_ADMIN, "ca", ca_dir),
-        .name = founding->name,
-        .key_type = "p256",
-        .password = founding->password,
-        .now_ms = vt_clock_wall_ms(),
-        .root_valid_ms = 10 * YEAR_MS,
-        .issuer_valid_ms = 5 * YEAR_MS};
     const struct vt_module *module;
     struct vt_keyfile *governor = NULL;
     char path[PATH_MAX];
@@ -249,95 +265,67 @@ vt_status vt_net_write_admin(const struct vt_net *net,
                          &module, err) != VT_OK) {
         return vt_err_wrap(err, "--consensus");
     }
-    status =
-        new_key(net, vt_net_path(net, VT_NET_ADMIN, "keys/governor.key", path),
-                founding->password, &governor, err);
+    status = new_key(net->registry,
+                     vt_net_path(net, VT_NET_ADMIN, "keys/governor.key", path),
+                     founding->password, &governor, err);
     if (status == VT_OK) {
         status = write_genesis(net, founding, &governor->address, err);
     }
     vt_keyfile_free(governor);
     if (status == VT_OK) {
-        status = vt_authority_make(&ca, err);
+        status = vt_net_make_ca(vt_net_path(net, VT_NET_ADMIN, "ca", path),
+                                founding->name, founding->password, err);
     }
-    return status == VT_OK ? write_token(net, err) : status;
+    if (status == VT_OK) {
+        status = write_token(net, data_grant, VT_NET_DATA_TOKEN, err);
+    }
+    return status == VT_OK ? write_token(net, admin_grant, "api.token", err)
+                           : status;
 }
 
 /* ---- a host's folder ----------------------------------------------------- */
 
-/* Behind NAT a host does not own the address that peers dial, so it listens on
- * all of its own. A network on loopback stays on loopback. */
-static const char *listen_address(const struct vt_net_host *host)
-{
-    if (host->type == VT_HOST_IPV6) {
-        return strcmp(host->address, "::1") == 0 ? "[::1]" : "[::]";
-    }
-    if (host->type == VT_HOST_IPV4 && strncmp(host->address, "127.", 4) == 0) {
-        return host->address;
-    }
-    return strcmp(host->address, "localhost") == 0 ? "127.0.0.1" : "0.0.0.0";
-}
-
 static vt_status write_node_ini(const struct vt_net *net,
                                 const struct vt_net_host *host,
-                                struct vt_err *err)
+                                int has_data_token, struct vt_err *err)
 {
+    const struct vt_net_node node = {.network = &net->inventory,
+                                     .index =
+                                         (size_t)(host - net->inventory.hosts),
+                                     .keeps_files = 1,
+                                     .has_data_token = has_data_token};
     struct vt_buf text = VT_BUF_INIT(VT_NET_FILE_MAX);
-    char endpoint[VT_NET_HOST_TEXT];
+    SCOPED_DOC ini = {.first = NULL};
     char path[PATH_MAX];
 
-    (void)vt_buf_printf(
-        &text,
-        "; Paths are relative to this file, so the folder can be moved.\n"
-        "; `vtchain config defaults node network api` lists every option.\n"
-        "\n[node]\nname = %s\nroles = consensus, data%s\n"
-        "data = data\nkey = node.key\n"
-        "\n[network]\nlisten = %s:%u\nca = ca.crt\ncrl = crl.pem\n"
-        "certificate = node.crt\ncertificate_key = tls.key\n"
-        "\n[api]\nlisten = %s:%u\nexpose = on\nrate = 1000\n"
-        "certificate = api.crt\ncertificate_key = tls.key\n",
-        host->name, host->is_coordinator ? ", coordinator" : "",
-        listen_address(host), host->port, listen_address(host), host->api_port);
-    if (host->type == VT_HOST_DNS) {
-        (void)vt_buf_printf(&text, "hosts = %s\n", host->address);
-    }
-    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
-        if (vt_cli_extensions[i]->net_configure != NULL) {
-            vt_cli_extensions[i]->net_configure(
-                vt_net_host_endpoint(host, host->api_port, endpoint), &text);
-        }
-    }
-    (void)vt_buf_printf(&text, "\n[chains]\nmain = main.ini\n\n[peers]\n");
-    for (size_t i = 0; i < net->inventory.count; i++) {
-        const struct vt_net_host *peer = &net->inventory.hosts[i];
-
-        if (peer != host) {
-            (void)vt_buf_printf(
-                &text, "%s = %s\n", peer->name,
-                vt_net_host_endpoint(peer, peer->port, endpoint));
-        }
+    vt_net_node_base(&node, &ini);
+    vt_doc_set(&ini, "chains", "main", "main.ini");
+    vt_net_node_peers(&node, &ini);
+    (void)vt_buf_printf(&text, VT_NET_NODE_HEAD);
+    vt_doc_print(&ini, &text);
+    if (net->inventory.count == 1) { /* for the rows of later hosts */
+        (void)vt_buf_printf(&text, "\n[peers]\n");
     }
     return write_file(vt_net_path(net, host->name, "node.ini", path), &text,
                       err);
 }
 
-static vt_status copy_genesis(const struct vt_net *net, const char *folder,
-                              struct vt_err *err)
+static vt_status copy_file(const struct vt_net *net, const char *folder,
+                           const char *file, struct vt_err *err)
 {
     SCOPED_BUF text = VT_BUF_INIT(GENESIS_MAX);
     char path[PATH_MAX];
     vt_status status = vt_pem_read_text(
-        vt_net_path(net, VT_NET_ADMIN, "main.ini", path), &text, err);
+        vt_net_path(net, VT_NET_ADMIN, file, path), &text, err);
 
     return status == VT_OK
-               ? write_file(vt_net_path(net, folder, "main.ini", path), &text,
-                            err)
+               ? write_file(vt_net_path(net, folder, file, path), &text, err)
                : status;
 }
 
 static vt_status copy_grant(const struct vt_net *net, const char *folder,
-                            struct vt_err *err)
+                            struct vt_grant grant, struct vt_err *err)
 {
-    struct vt_grant grant = admin_grant;
     char path[PATH_MAX];
     const vt_status status = vt_grant_load(
         vt_net_path(net, VT_NET_ADMIN, "grants", path), &grant, err);
@@ -351,36 +339,56 @@ static vt_status copy_grant(const struct vt_net *net, const char *folder,
                : status;
 }
 
-vt_status vt_net_write_host(const struct vt_net *net,
-                            const struct vt_net_host *host,
-                            struct vt_authority *ca, int64_t valid_ms,
-                            struct vt_err *err)
+vt_status vt_net_certify(struct vt_authority *ca,
+                         const struct vt_net_host *host, int64_t valid_ms,
+                         const char *dir, struct vt_err *err)
 {
     const struct vt_subject subject = subject_of(host);
     SCOPED_BUF chain = VT_BUF_INIT(VT_CHAIN_PEM_MAX);
     struct vt_cert_info info;
     char hosts[VT_NET_HOST_TEXT];
+    vt_status status;
+
+    (void)snprintf(hosts, sizeof hosts, "%s localhost 127.0.0.1 ::1",
+                   host->address);
+    vt_authority_set_hosts(ca, hosts);
+    status = vt_authority_sign(ca, vt_view_str(host->csr), &subject, valid_ms,
+                               &chain, &info, err);
+    vt_authority_set_hosts(ca, NULL);
+    return status == VT_OK
+               ? vt_authority_hand_out(ca, dir, vt_buf_view(&chain), err)
+               : status;
+}
+
+vt_status vt_net_write_host(const struct vt_net *net,
+                            const struct vt_net_host *host,
+                            struct vt_authority *ca, int64_t valid_ms,
+                            struct vt_err *err)
+{
     char path[PATH_MAX];
-    vt_status status = write_node_ini(net, host, err);
+    /* Another organisation decides for itself who may use its API. */
+    const int is_own = host->fingerprint[0] == '\0';
+    /* A network of release 0.2.0 has no such token. */
+    const int has_data_token =
+        is_own &&
+        access(vt_net_path(net, VT_NET_ADMIN, VT_NET_DATA_TOKEN, path), F_OK) ==
+            0;
+    vt_status status = write_node_ini(net, host, has_data_token, err);
 
     if (status == VT_OK) {
-        status = copy_genesis(net, host->name, err);
+        status = copy_file(net, host->name, "main.ini", err);
     }
-    /* Another organisation decides for itself who may use its API. */
-    if (status == VT_OK && host->fingerprint[0] == '\0') {
-        status = copy_grant(net, host->name, err);
+    if (status == VT_OK && is_own) {
+        status = copy_grant(net, host->name, admin_grant, err);
     }
-    if (status == VT_OK) {
-        (void)snprintf(hosts, sizeof hosts, "%s localhost 127.0.0.1 ::1",
-                       host->address);
-        vt_authority_set_hosts(ca, hosts);
-        status = vt_authority_sign(ca, vt_view_str(host->csr), &subject,
-                                   valid_ms, &chain, &info, err);
-        vt_authority_set_hosts(ca, NULL);
+    if (status == VT_OK && has_data_token) {
+        status = copy_grant(net, host->name, data_grant, err);
+    }
+    if (status == VT_OK && has_data_token) {
+        status = copy_file(net, host->name, VT_NET_DATA_TOKEN, err);
     }
     return status == VT_OK
-               ? vt_authority_hand_out(ca,
-                                       vt_net_path(net, host->name, "", path),
-                                       vt_buf_view(&chain), err)
+               ? vt_net_certify(ca, host, valid_ms,
+                                vt_net_path(net, host->name, "", path), err)
                : status;
 }

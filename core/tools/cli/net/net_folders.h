@@ -10,12 +10,18 @@
 #ifndef VT_CLI_NET_NET_FOLDERS_H
 #define VT_CLI_NET_NET_FOLDERS_H
 
+#include "cli/cli.h"
 #include "cli/net/net_hosts.h"
+#include "identity/secret.h"
 #include "plugin/registry.h"
 
 #include <limits.h>
 
 #define VT_NET_DIR_MAX 3000u /* bytes of the output folder's path */
+
+#define VT_NET_INVENTORY "hosts.json"
+#define VT_NET_CLOCK_SKEW_MS                                                   \
+    60000 /* the hosts' clocks may be behind this one */
 
 /* All pointers are borrowed from the command. */
 struct vt_net {
@@ -54,5 +60,34 @@ vt_status vt_net_write_host(const struct vt_net *net,
                             const struct vt_net_host *host,
                             struct vt_authority *ca, int64_t valid_ms,
                             struct vt_err *err);
+
+/* ---- also for deployments ------------------------------------------------ */
+
+/* Writes a new Schnorr key and the folders above it. */
+vt_status vt_net_new_key(struct vt_registry *registry, const char *path,
+                         struct vt_view password, struct vt_err *err);
+/* Writes a host's two keys into dir, and sets its public key and CSR. */
+vt_status vt_net_host_keys(struct vt_registry *registry, const char *dir,
+                           struct vt_net_host *host, struct vt_err *err);
+vt_status vt_net_make_ca(const char *dir, const char *name,
+                         struct vt_view password, struct vt_err *err);
+/* Writes a host's certificates, the roots and the CRLs into dir. */
+vt_status vt_net_certify(struct vt_authority *ca,
+                         const struct vt_net_host *host, int64_t valid_ms,
+                         const char *dir, struct vt_err *err);
+
+/* cmd_net.c: gives the password of a new CA, or NULL and perhaps a warning in
+ * `next`. Returns 0 or an exit code. */
+int vt_net_ask_password(struct vt_cli *cli, struct vt_secret **out,
+                        struct vt_buf *next);
+/* Adds a host's members to the open object. dir is the network's folder. */
+void vt_net_put_host(struct vt_json_maker *m, const char *dir,
+                     const struct vt_net_host *host);
+/* These append advice: on a request's fingerprint, and on the admin folder. */
+void vt_net_explain_request(const struct vt_net_host *host,
+                            struct vt_buf *next);
+void vt_net_explain_admin(const char *dir, const char *context,
+                          const struct vt_net_inventory *inventory,
+                          struct vt_buf *next);
 
 #endif

@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_access.c - access token, certificate, list and revoke. They work on the
- * node's folder of grants, so the node need not run and nobody can lock the
- * operator out.
+ * cmd_access.c - access token, certificate, group, list and revoke. They work
+ * on the node's folder of grants, so the node need not run and nobody can lock
+ * the operator out.
  */
 #include "cli/commands.h"
 
 #include "api/auth.h"
 #include "base/bytes.h"
 #include "cli/table.h"
+#include "cli/tx.h"
 #include "net/loop.h"
 
 #include <errno.h>
@@ -141,9 +142,9 @@ static int vt_cmd_access_token(struct vt_cli *cli)
     return code;
 }
 
-static int vt_cmd_access_certificate(struct vt_cli *cli)
+static int create_grant(struct vt_cli *cli, enum vt_grant_kind kind)
 {
-    struct vt_grant grant = {.kind = VT_GRANT_CERTIFICATE};
+    struct vt_grant grant = {.kind = kind};
     struct vt_err err = VT_ERR_INIT;
     char dir[PATH_MAX];
     const int code = locate_grant(cli, &grant, dir);
@@ -157,11 +158,22 @@ static int vt_cmd_access_certificate(struct vt_cli *cli)
                : vt_cli_fail_err(cli, &err);
 }
 
+static int vt_cmd_access_certificate(struct vt_cli *cli)
+{
+    return create_grant(cli, VT_GRANT_CERTIFICATE);
+}
+
+static int vt_cmd_access_group(struct vt_cli *cli)
+{
+    return create_grant(cli, VT_GRANT_GROUP);
+}
+
 static int vt_cmd_access_revoke(struct vt_cli *cli)
 {
-    struct vt_grant grant = {.kind = vt_cli_flag(cli, "certificate")
-                                         ? VT_GRANT_CERTIFICATE
-                                         : VT_GRANT_TOKEN};
+    struct vt_grant grant = {
+        .kind = vt_cli_flag(cli, "certificate") ? VT_GRANT_CERTIFICATE
+                : vt_cli_flag(cli, "group")     ? VT_GRANT_GROUP
+                                                : VT_GRANT_TOKEN};
     struct vt_err err = VT_ERR_INIT;
     char dir[PATH_MAX];
     const int code = locate_grant(cli, &grant, dir);
@@ -231,6 +243,59 @@ static int vt_cmd_access_list(struct vt_cli *cli)
                             "no grants");
 }
 
+static int print_sign_in(struct vt_cli *cli, struct vt_view raw,
+                         int64_t expires_ms)
+{
+    struct vt_buf token = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
+    struct vt_json_maker maker;
+    int code = 0;
+
+    (void)vt_buf_printf(&token, VT_SIGN_IN_PREFIX);
+    for (size_t i = 0; i < raw.len; i++) {
+        (void)vt_buf_printf(&token, "%02x", raw.ptr[i]);
+    }
+    if (token.failed != VT_OK) {
+        code = vt_cli_failed(cli, "no memory for the token");
+    } else if (cli->json) {
+        vt_json_begin(&maker);
+        vt_json_put_text(&maker, "token", vt_buf_text(&token));
+        vt_json_put_i64(&maker, "expires_ms", expires_ms);
+        code = vt_cli_emit_made(cli, &maker);
+    } else {
+        (void)puts(vt_buf_text(&token));
+    }
+    vt_buf_fini(&token);
+    return code;
+}
+
+static int vt_cmd_access_sign_in(struct vt_cli *cli)
+{
+    const int64_t expires_ms =
+        vt_clock_wall_ms() + (int64_t)(vt_cli_u64(cli, "valid") / 1000000);
+    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_cli_key key;
+    struct vt_tx tx;
+    int code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
+
+    if (code == 0 &&
+        vt_sign_in_envelope(vt_view_str(vt_cli_text(cli, "audience")),
+                            expires_ms, &tx) != VT_OK) {
+        code = vt_cli_failed(cli, "the system provides no random numbers");
+    }
+    if (code == 0) {
+        vt_cli_tx_set_sender(&key, &tx);
+        code = vt_tx_encode_unsigned(&tx, &raw) == VT_OK
+                   ? vt_cli_tx_append_signature(cli, &key, &raw)
+                   : vt_cli_failed(cli, "no memory for the token");
+    }
+    if (code == 0) {
+        code = print_sign_in(cli, vt_buf_view(&raw), expires_ms);
+    }
+    vt_cli_key_free(&key);
+    vt_buf_fini(&raw);
+    return code;
+}
+
 #define GRANTS_OF                                                              \
     OPTION("config", VT_T_PATH, 0, "node.ini", NULL, "FILE", VT_COMPLETE_FILE, \
            "the node's INI file")
@@ -265,8 +330,31 @@ const struct vt_cli_command vt_cli_access_commands[] = {
      .options = {GRANTS_OF, GRANT_TERMS},
      .example = "vtchain access certificate auditor --rights main:read",
      .run = vt_cmd_access_certificate},
+    {.path = "access group",
+     .summary = "set the API rights of a group of OIDC users",
+     .details = "A user has the rights of all groups in the claim [api] "
+                "oidc_claim of her token.",
+     .args = {ARG("NAME", "the group's name or id")},
+     .options = {GRANTS_OF, GRANT_TERMS},
+     .example = "vtchain access group staff --rights main:read+subscribe",
+     .run = vt_cmd_access_group},
+    {.path = "access sign-in",
+     .summary = "print a token with which an account sees its own data",
+     .details = "It asks no node. Those that list the audience in [api] "
+                "sign_in accept the token.",
+     .options = {KEY, KEYS, PASSWORD_FILE, PLUGINS,
+                 TEXT("account", "", "ADDRESS", VT_COMPLETE_KEY,
+                      "account to sign for; by default the key's own, or the "
+                      "one that it has taken over"),
+                 OPTION("audience", VT_T_STRING, VT_KF_REQUIRED, NULL, "1..200",
+                        "ORIGIN", VT_COMPLETE_NONE,
+                        "the site, such as https://apps.example"),
+                 DURATION("valid", "1h", "1s..30d", "time until it expires")},
+     .example =
+         "vtchain access sign-in --key bob --audience https://apps.example",
+     .run = vt_cmd_access_sign_in},
     {.path = "access list",
-     .summary = "list a node's tokens and certificate grants",
+     .summary = "list a node's grants",
      .options = {GRANTS_OF},
      .example = "vtchain access list",
      .run = vt_cmd_access_list},
@@ -274,7 +362,8 @@ const struct vt_cli_command vt_cli_access_commands[] = {
      .summary = "revoke a token and end its event streams",
      .args = {ARG("NAME", "name of the token")},
      .options = {GRANTS_OF,
-                 FLAG("certificate", "remove a certificate's grant instead")},
+                 FLAG("certificate", "remove a certificate's grant instead"),
+                 FLAG("group", "remove a group's grant instead")},
      .example = "vtchain access revoke shop",
      .run = vt_cmd_access_revoke},
     {0}};

@@ -3,8 +3,8 @@
  * cmd_context.c - context set, use, list and remove: saved nodes and
  * credentials.
  */
+#include "api/endpoint.h"
 #include "cli/commands.h"
-
 #include "cli/contexts.h"
 #include "cli/table.h"
 
@@ -41,6 +41,33 @@ static int vt_cmd_context_list(struct vt_cli *cli)
                             "no contexts");
 }
 
+/* Making a client checks an endpoint and the files without connecting. */
+static vt_status check_nodes(struct vt_client_args args, struct vt_err *err)
+{
+    const char *nodes = args.endpoint;
+    const int is_list = vt_endpoint_is_list(nodes);
+    char node[VT_ENDPOINT_MAX];
+    vt_status status;
+
+    if (is_list && strlen(nodes) >= sizeof node) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "a list of nodes has at most %zu characters",
+                          sizeof node - 1);
+    }
+    do {
+        struct vt_client *client = NULL;
+
+        if (is_list) {
+            (void)vt_item_copy(&nodes, node, sizeof node);
+            nodes += strspn(nodes, ", ");
+            args.endpoint = node;
+        }
+        status = vt_client_new(&args, &client, err);
+        vt_client_free(client);
+    } while (is_list && status == VT_OK && *nodes != '\0');
+    return status;
+}
+
 static int vt_cmd_context_set(struct vt_cli *cli)
 {
     struct vt_context context = {.name = ""};
@@ -61,8 +88,7 @@ static int vt_cmd_context_set(struct vt_cli *cli)
         (void)snprintf(context.files[i], sizeof context.files[i], "%s",
                        args.files[i]);
     }
-    /* Making a client checks the endpoint and the files without connecting. */
-    if (vt_client_new(&args, &cli->client, &err) != VT_OK ||
+    if (check_nodes(args, &err) != VT_OK ||
         vt_context_save(&context, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
@@ -98,9 +124,11 @@ const struct vt_cli_command vt_cli_context_commands[] = {
      .summary = "save a node with its credentials and make it current",
      .details =
          "Saves the paths given with --token-file, --tls-ca, --tls-cert, "
-         "--tls-key and --tls-password-file. They are used for this node only.",
+         "--tls-key and --tls-password-file. They are used for this node only. "
+         "Of several nodes, commands ask the first healthy one, and the others "
+         "for files and archives.",
      .args = {ARG("NAME", "name of the context"),
-              ARG("ENDPOINT", "the node's API")},
+              ARG("ENDPOINT", "the node's API, or several with commas")},
      .options = {KEYS},
      .example = "vtchain context set local https://localhost:7201",
      .run = vt_cmd_context_set},

@@ -146,12 +146,16 @@ static int examine_stopped(struct vt_doctor *doctor,
 static void use_if_same(void *url, const struct vt_context *context,
                         int is_current)
 {
-    struct vt_endpoint endpoint;
-
-    if (vt_endpoint_parse(context->node, &endpoint, NULL) == VT_OK &&
-        strcmp(endpoint.url, url) == 0) {
-        (void)setenv("VTCHAIN_NODE", context->name, is_current);
+    if (!vt_endpoint_is_among(url, context->node)) {
+        return;
     }
+    if (!vt_endpoint_is_list(context->node)) {
+        (void)setenv("VTCHAIN_NODE", context->name, is_current);
+        return;
+    }
+    /* The name of such a context would lead to another of its nodes. */
+    (void)setenv("VTCHAIN_TOKEN_FILE", context->files[VT_CLIENT_TOKEN], 0);
+    (void)setenv("VTCHAIN_TLS_CA", context->files[VT_CLIENT_CA], 0);
 }
 
 /* Makes the node's own API the default, with the credentials of a context that

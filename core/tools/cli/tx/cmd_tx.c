@@ -40,6 +40,7 @@ static int vt_cmd_tx_send(struct vt_cli *cli)
     if (code != 0) {
         return code;
     }
+    vt_cli_warn_of_prefix(cli, vt_cli_arg(cli, 0));
     transfer.memo = vt_view_str(memo);
     return vt_cli_tx_send_encoded(cli, VT_TX_TRANSFER,
                                   vt_tx_transfer_encode(&transfer, &payload),

@@ -392,6 +392,13 @@ class Proxy(Case):
         self.addCleanup(node.server.shutdown)
         token = {"Authorization": f"Bearer {pruned.TOKEN}"}
         pruned.check(lambda _, method: str(site.call(method, token)), node)
+        archive = pruned.Node(pruned.FOUND)
+        node.answer = pruned.pruned(archive.url)
+        for node.access in {"result": {"rights": ["own"]}}, pruned.error(-32000, ""):
+            self.assertEqual(site.call("tx.get", token)["error"], node.answer["error"])
+        self.assertEqual(archive.tokens, [])
+        node.access = pruned.error(-32601, "release 0.2.0 has no such method")
+        self.assertIn("result", site.call("tx.get", token))
 
     def test_no_refusal_is_passed_on_after_a_lost_answer(self) -> None:
         self.start_mocks()
@@ -417,7 +424,7 @@ class Proxy(Case):
         self.assertEqual(answer.status, 200)
         self.assertEqual(answer.json(), {
             **TOKEN, "Host": "localhost", "Accept": "*/*",
-            "VTChain-Exposed": "1"})
+            "VTChain-Exposed": "1", "X-Forwarded-For": "127.0.0.1"})
 
     def test_a_stream_larger_than_all_buffers_stays_whole(self) -> None:
         self.start_mocks()

@@ -1,9 +1,9 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# service.sh - one node runs the web service three times: on SQLite, on
-# PostgreSQL, and in front of mock nodes. service.py asks them. Then the same
-# node runs under `vtchain dev`.
+# service.sh - one node runs the web service four times: on SQLite, on
+# PostgreSQL, and in front of mock nodes with and without TLS. service.py and
+# viewers.py ask them. Then the same node runs under `vtchain dev`.
 # shellcheck disable=SC2034,SC2154
 # shellcheck source=plugins/service/web/tests/lib.sh
 . "$VT_TEST_SRC_DIR/plugins/service/web/tests/lib.sh"
@@ -32,11 +32,19 @@ refused()
 refused 'listen = 0.0.0.0:7217' 'listen: give 127.0.0.1:PORT'
 refused 'wallet_listen = 127.0.0.1:7217' 'an origin of its own'
 refused 'origin = https://example.org/explorer' 'without a path'
+refused 'certificate = site.crt' 'both certificate and certificate_key'
+refused 'certificate = none.crt
+certificate_key = none.key' 'certificate: cannot use'
+refused 'expose = on
+listen = 0.0.0.0:7217' 'origin: give https://HOST'
 refused 'nodes = 127.0.0.1:7201' 'http://HOST:PORT'
 refused 'index_urls = mysql://db' 'must start with postgresql://'
 
 expect 0 vtchain ca init example --ca ca --no-password
 expect 0 vtchain ca issue server --ca ca --hosts 127.0.0.1 --unencrypted-key
+expect 0 vtchain ca issue renewed --ca ca --hosts 127.0.0.1 --unencrypted-key
+cp server/api.crt site.crt
+cp server/tls.key site.key
 cat plain.ini - >"$ini" <<END
 [services]
 lite = sql
@@ -45,6 +53,7 @@ server = sql
 first = web
 second = web
 mocked = web
+secure = web
 [service.private]
 chains = scratch
 [service.server]
@@ -54,9 +63,17 @@ $(web_section second $((port + 2)) "http://$api_1")
 index_folder = $work/home
 index_urls = $pg_url
 faucet = $work/faucet
+clients = 256
 $(web_section mocked $((port + 4)) "unix:$work/dead, unix:$work/a, unix:$work/b")
 wallet_origin = https://wallet.example
 ca = $work/server/ca.crt
+$(web_section secure $((port + 6)) "unix:$work/c, unix:$work/d" | grep -v ^wallet_listen)
+wallet_listen = 127.0.0.1:$((port + 6))
+origin = https://apps.example
+wallet_origin = https://wallet.example
+certificate = $work/site.crt
+certificate_key = $work/site.key
+streams = 2
 END
 check_calls
 start_node 1
@@ -85,6 +102,8 @@ expect 0 vtchain access token reader --config "$ini" --rights scratch:read \
 checks=$((checks + 1))
 PYTHONPATH=$clients/tests "$python" "$web/tests/service.py" "$api_1" "$port" ||
     fail service.py
+checks=$((checks + 1))
+"$python" "$web/tests/viewers.py" $((port + 6)) "$net/node1/node.log" || fail viewers.py
 
 # status_is STATUS PORT
 # shellcheck disable=SC2317

@@ -50,9 +50,16 @@ export default class CarAuction extends Cars {
 
   private Opened = event<{ id: Int; vin: string; seller: Address; ends: Int }>();
   private BidPlaced = event<{ id: Int; bidder: Address; price: Amount; ends: Int }>();
+  /** Has all that a page shows of a bid, so that its viewers need not ask the node. */
+  private BestBid = event<{
+    id: Int; number: number; bidder: Address; name: string; price: Amount; time: Int; ends: Int;
+    minimum: Amount;
+  }>();
+  private Outbid = event<{ id: Int; bidder: Address; price: Amount; currency: Asset }>();
   private Refunded = event<{ id: Int; bidder: Address; amount: Amount }>();
   private Sold = event<{ id: Int; buyer: Address; price: Amount; ending: Ending }>();
   private Voided = event<{ id: Int; ending: Ending }>();
+  private CurrencyChanged = event<{ asset: Asset; isAccepted: boolean }>();
 
   init(): void {
     this.currencies.set([chain.token]);
@@ -68,6 +75,7 @@ export default class CarAuction extends Cars {
       throw new BadCurrency(`there can be ${CURRENCIES_MAX} currencies; remove one first`);
     }
     this.currencies.set(isAccepted ? [...others, asset] : others);
+    this.CurrencyChanged.emit({ asset, isAccepted });
   }
 
   /** Puts the caller's car on sale, and returns the auction's number. */
@@ -104,7 +112,7 @@ export default class CarAuction extends Cars {
     const auction = this.openAuction(id);
     const { terms, best } = auction;
     if (chain.time >= auction.ends) throw new Ended(`auction ${id} has ended`);
-    this.requireRole('bidder');
+    const { name } = this.requireRole('bidder');
     if (bidder === auction.seller) throw new OwnCar('you cannot bid for your own car');
     if (price === undefined && chain.asset !== terms.currency) {
       throw new NotCovered(`to pay with another asset, give a price in ${terms.currency}`);
@@ -121,6 +129,13 @@ export default class CarAuction extends Cars {
     this.bids.set(id, -auction.bids, auction.best);
     this.byAccount.set(bidder, -id, true);
     this.BidPlaced.emit({ id, bidder, price: offer, ends: auction.ends });
+    this.BestBid.emit({
+      id, number: auction.bids, bidder, name, price: offer, time: chain.time, ends: auction.ends,
+      minimum: minimumOf(auction),
+    });
+    if (best && best.bidder !== bidder) {
+      this.Outbid.emit({ id, bidder: best.bidder, price: offer, currency: terms.currency });
+    }
     if (offer === terms.buyNow) this.settle(id, auction, 'buy_now');
     else this.auctions.set(id, auction);
   }

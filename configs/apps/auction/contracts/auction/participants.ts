@@ -8,6 +8,11 @@ import type { Participant, Role, Standing } from './model';
 /** The rows that a list returns at a time. The next page starts `after` the last of them. */
 export const PAGE_SIZE = 24;
 
+/** An account may have roles in other applications, which are not the auction's to show. */
+const ROLES = ['operator', 'seller', 'bidder'];
+/** A node runs a query as nobody only for those with the right `read`, who see all storage. */
+const NOBODY = /^v[ts]1q{34}/;
+
 export class Participants {
   private participants = map<[Address], Participant>();
 
@@ -33,15 +38,24 @@ export class Participants {
     this.Suspension.emit({ account, isSuspended });
   }
 
-  /** @view */
+  /**
+   * For the account itself and the operator.
+   * @view
+   */
   standing(account: Address): Standing {
+    if (account !== chain.caller) this.requireInsight();
     const { name, isSuspended = false } = this.participants.get(account) ?? {};
     const isOperator = this.isOperator(account);
-    return { account, name, isSuspended, isOperator, roles: chain.roles(account) };
+    const roles = chain.roles(account).filter((role) => ROLES.includes(role));
+    return { account, name, isSuspended, isOperator, roles };
   }
 
-  /** @view */
+  /**
+   * For the operator.
+   * @view
+   */
   listParticipants(after?: Address): Address[] {
+    this.requireInsight();
     return [...this.participants.entries({ after, limit: PAGE_SIZE })].map(([account]) => account);
   }
 
@@ -59,18 +73,22 @@ export class Participants {
     return chain.roles(account).includes(role) && !this.admitted(account).isSuspended;
   }
 
-  protected requireRole(role: Role): void {
+  protected requireRole(role: Role): Participant {
     if (!chain.roles(chain.caller).includes(role)) {
       throw new NotCertified(
         `you have no valid certificate as a ${role}; it may have expired or been revoked`);
     }
-    if (this.admitted(chain.caller).isSuspended) {
-      throw new Suspended('the operator has suspended you');
-    }
+    const participant = this.admitted(chain.caller);
+    if (participant.isSuspended) throw new Suspended('the operator has suspended you');
+    return participant;
   }
 
   protected requireOperator(): void {
     if (!this.isOperator(chain.caller)) throw new NotOperator('only the operator may do this');
+  }
+
+  private requireInsight(): void {
+    if (!NOBODY.test(chain.caller)) this.requireOperator();
   }
 
   private isOperator(account: Address): boolean {

@@ -3,6 +3,8 @@ import java.util.ArrayList;
 import java.util.List;
 import vtchain.Address;
 import vtchain.Amount;
+import vtchain.Asset;
+import vtchain.Cell;
 import vtchain.Chain;
 import vtchain.Event;
 import vtchain.StorageMap;
@@ -45,10 +47,17 @@ final class Books {
 
     private final StorageMap<Address, Account> accounts;
     private final StorageMap<Line, Entry> lines;
+    private final Cell<Market.Setup> setup;
 
-    Books(StorageMap<Address, Account> accounts, StorageMap<Line, Entry> lines) {
+    Books(StorageMap<Address, Account> accounts, StorageMap<Line, Entry> lines,
+            Cell<Market.Setup> setup) {
         this.accounts = accounts;
         this.lines = lines;
+        this.setup = setup;
+    }
+
+    Asset currency() {
+        return setup.get().currency();
     }
 
     void enter(Entry entry) {
@@ -56,6 +65,7 @@ final class Books {
         post(entry.lender, entry, false);
         post(Chain.self(), entry, false);
         Chain.emit(new Booked(entry));
+        announce(entry);
     }
 
     List<Entry> statement(Address account, long skipped) {
@@ -64,6 +74,23 @@ final class Books {
             page.add(line.getValue());
         }
         return page;
+    }
+
+    private void announce(Entry entry) {
+        Amount sum = entry.parts.total();
+        switch (entry.kind) {
+            case PAYOUT -> Chain.emit(new Notices.PaidOut(
+                    entry.loan, entry.borrower, entry.lender, sum, currency()));
+            case PAYMENT -> Chain.emit(new Notices.PaymentMade(
+                    entry.loan, entry.borrower, entry.lender, sum, currency()));
+            case LATE_FEE -> Chain.emit(new Notices.InstalmentLate(
+                    entry.loan, entry.borrower, entry.lender, sum, currency()));
+            case DEFAULT -> Chain.emit(new Notices.Defaulted(
+                    entry.loan, entry.borrower, entry.lender, sum, currency()));
+            default -> {
+                // The other kinds follow a payment or a default in the same call.
+            }
+        }
     }
 
     private void post(Address address, Entry entry, boolean isBorrower) {

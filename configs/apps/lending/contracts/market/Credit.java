@@ -4,6 +4,7 @@ import java.util.Optional;
 import vtchain.Address;
 import vtchain.Amount;
 import vtchain.Call;
+import vtchain.ChainException;
 import vtchain.Remote;
 
 /** Asks the other two contracts what a borrower may borrow. */
@@ -19,6 +20,10 @@ final class Credit {
     @Remote
     interface Records {
         Optional<Figures> figuresOf(Address subject);
+
+        Optional<byte[]> fileOf(Address subject);
+
+        void introduce();
     }
 
     @Remote
@@ -35,6 +40,22 @@ final class Credit {
                 .map(figures -> Call.to(setup.scoring()).as(Scoring.class).assess(figures, history))
                 .map(score -> new Score(score.points, score.grade,
                         score.limit.multiply(setup.unit()), score.reasons));
+    }
+
+    static Optional<byte[]> file(Market.Setup setup, Address borrower) {
+        return Call.to(setup.records()).as(Records.class).fileOf(borrower);
+    }
+
+    /** Asks new records to answer this market, and no other contract. */
+    static void introduce(Address records) {
+        try {
+            Call.to(records).as(Records.class).introduce();
+        } catch (ChainException refused) {
+            // Records of version 1.0 lack the method, and answer everybody.
+            if (!refused.name().equals("UnknownMethod")) {
+                throw refused;
+            }
+        }
     }
 
     /** Throws unless the contract answers as a scoring contract does. */

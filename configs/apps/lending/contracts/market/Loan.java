@@ -9,6 +9,8 @@ import vtchain.Chain;
 final class Loan {
     /** Enough for a late fee and a default on the longest plan. */
     private static final long REVIEW_GAS = 30_000_000;
+    /** A reminder comes a tenth of a month before the due time, which is about three days. */
+    private static final int REMINDER_SHARE = 10;
 
     enum State { ACTIVE, REPAID, DEFAULTED, RECOVERED }
 
@@ -43,6 +45,7 @@ final class Loan {
         Loan loan = new Loan(request, stored, vault, books);
         loan.book(now, Books.Kind.PAYOUT, Parts.ofPrincipal(request.amount()));
         loan.setTimer();
+        loan.setReminder(now);
         return loan;
     }
 
@@ -71,6 +74,20 @@ final class Loan {
         }
     }
 
+    /** Announces what is unpaid of the instalment with this due time, and plans the next. */
+    void remind(long due) {
+        if (state != State.ACTIVE) {
+            return;
+        }
+        for (Plan.Instalment row : plan.rows) {
+            if (row.due() == due && row.isOpen()) {
+                Chain.emit(new Notices.InstalmentDue(request.id(), request.borrower(),
+                        row.unpaid().total(), books.currency(), due));
+            }
+        }
+        setReminder(due);
+    }
+
     /** Pays the lender up to this amount out of the funds, and returns what it has paid. */
     Amount repay(Amount most, Asset currency, Vault.Funds funds, Address payer) {
         long now = Chain.time();
@@ -91,6 +108,18 @@ final class Loan {
             request.collateral().ifPresent(held -> vault.send(request.borrower(), held.funds()));
         }
         return paid.total();
+    }
+
+    /** Plans the reminder of the first unpaid instalment that is due after this time. */
+    private void setReminder(long after) {
+        for (Plan.Instalment row : plan.rows) {
+            if (row.due() > after && row.isOpen()) {
+                long time = row.due() - request.rules().month() / REMINDER_SHARE;
+                vault.schedule(Math.max(time, Chain.time() + 1), REVIEW_GAS, "remind",
+                        request.id(), row.due());
+                return;
+            }
+        }
     }
 
     private void declareDefault(long time) {

@@ -9,11 +9,17 @@ import vtchain.Cell;
 import vtchain.Chain;
 import vtchain.Contract;
 import vtchain.Event;
+import vtchain.Internal;
 import vtchain.Payable;
 import vtchain.StorageMap;
 import vtchain.View;
 
-/** A market for loans in one currency. Rates are in basis points, and times in milliseconds. */
+/**
+ * A market for loans in one currency. Rates are in basis points, and times in milliseconds.
+ *
+ * <p>Customers can simulate any method. So each one that takes an account or a request's id checks
+ * the caller before its result or its error can depend on somebody else's data.
+ */
 @Contract
 public class Market {
     /** Enough to try every quote on the exchange, and to make the longest plan. */
@@ -42,10 +48,12 @@ public class Market {
     /** A request has quotes while it is open, and a debt once it has been paid out. */
     record Deal(Request request, Optional<List<Quote>> quotes, Optional<Debt> debt) {}
 
-    enum Shelf { OPEN, BORROWED, LENT }
+    enum Shelf { OPEN, BORROWED, LENT, QUOTED }
 
     /** The id is negated, so that the newest comes first. */
     record Filed(Shelf shelf, Address account, long negatedId) {}
+
+    record Payer(Address borrower, Address payer) {}
 
     record Requested(long id, Address borrower, Amount amount, int months) implements Event {}
 
@@ -68,8 +76,9 @@ public class Market {
     private final StorageMap<Asset, Amount> held = new StorageMap<>(Amount.ZERO);
     private final StorageMap<Address, Books.Account> accounts = new StorageMap<>(Books.Account.NEW);
     private final StorageMap<Books.Line, Books.Entry> lines = new StorageMap<>();
+    private final StorageMap<Payer, Boolean> payers = new StorageMap<>();
     private final Vault vault = new Vault(held);
-    private final Books books = new Books(accounts, lines);
+    private final Books books = new Books(accounts, lines, setup);
 
     // ---- the operator ----
 
@@ -77,6 +86,7 @@ public class Market {
     public void init(Address records, Address scoring, int decimals) {
         setup.set(new Setup(Chain.caller(), records, scoring, Chain.token(), 1));
         setCurrency(Chain.token(), decimals);
+        Credit.introduce(records);
     }
 
     /** Chooses the asset in which loans are paid out and owed, before the first request. */
@@ -101,6 +111,7 @@ public class Market {
         if (holdings().size() > ASSETS_MAX) {
             throw new Refusal.BadInput("the market accepts at most " + ASSETS_MAX + " assets");
         }
+        Chain.emit(new Notices.AssetAccepted(asset));
     }
 
     /** Replaces the scoring contract. It is tried once, so that a wrong address is refused. */
@@ -126,10 +137,14 @@ public class Market {
         Terms published = new Terms(lender, name, maxAmount, maxMonths, minPoints, rate, feeRate);
         published.check();
         terms.put(lender, published);
+        Chain.emit(new Notices.TermsChanged(lender));
     }
 
     public void withdrawTerms() {
-        terms.remove(Chain.caller());
+        if (terms.containsKey(Chain.caller())) {
+            terms.remove(Chain.caller());
+            Chain.emit(new Notices.TermsChanged(Chain.caller()));
+        }
     }
 
     /** Makes a binding quote. Send the funds in any accepted asset; what is not needed returns. */
@@ -156,7 +171,9 @@ public class Market {
         }
         list.add(new Quote(lender, rate, feeRate, cost, funds));
         quotes.put(id, list);
+        shelves.put(new Filed(Shelf.QUOTED, lender, -id), true);
         Chain.emit(new Quoted(id, lender, cost.annualRate()));
+        Chain.emit(new Notices.QuoteReceived(id, request.borrower(), lender, cost.annualRate()));
         return cost;
     }
 
@@ -169,6 +186,8 @@ public class Market {
         }
         vault.send(Chain.caller(), list.remove(index).funds());
         quotes.put(id, list);
+        shelves.remove(new Filed(Shelf.QUOTED, Chain.caller(), -id));
+        Chain.emit(new Notices.QuoteWithdrawn(id, requestOf(id).borrower(), Chain.caller()));
     }
 
     // ---- borrowers ----
@@ -201,6 +220,7 @@ public class Market {
         shelves.put(new Filed(Shelf.BORROWED, borrower, -id), true);
         vault.schedule(Chain.time() + openFor, CLOSE_GAS, "close", id);
         Chain.emit(new Requested(id, borrower, amount, months));
+        Chain.emit(new Notices.Listed(id, true));
         return id;
     }
 
@@ -217,14 +237,31 @@ public class Market {
         award(ownRequest(id), quotesOf(id), NO_RATE);
     }
 
+    /** Lets another account repay the caller's loans, and so learn what is owed; or ends that. */
+    public void allowPayer(Address payer, boolean isAllowed) {
+        Payer key = new Payer(Chain.caller(), payer);
+        if (isAllowed) {
+            requireRole("borrower");
+            payers.put(key, true);
+        } else if (payers.containsKey(key)) {
+            payers.remove(key);
+        } else {
+            return;
+        }
+        Chain.emit(new Notices.PayerAllowed(key.borrower, payer, isAllowed));
+    }
+
     /**
      * Pays up to this amount of the currency out of what is sent, and returns the amount paid. What
-     * is not needed returns. Anybody may pay for a borrower.
+     * is not needed returns. Those who see the loan may pay, and those whom the borrower allows.
      */
     @Payable
     public Amount repay(long id, Amount amount) {
         if (amount.isZero()) {
             throw new Refusal.BadInput("a payment is more than 0");
+        }
+        if (!payers.containsKey(new Payer(requestOf(id).borrower(), Chain.caller()))) {
+            requireParty(id);
         }
         Loan loan = currentLoan(id);
         Amount paid = loan.repay(amount, setup.get().currency, vault.receive(), Chain.caller());
@@ -232,11 +269,11 @@ public class Market {
         return paid;
     }
 
-    // ---- timers, which anybody may stand in for ----
+    // ---- timers, for which those who see a request or a loan may stand in ----
 
     /** After a request's closing time, pays out the earliest quote that meets it. */
     public void close(long id) {
-        Request request = requestOf(id);
+        Request request = deal(id, Optional.empty()).request;
         if (Chain.time() < request.closes()) {
             throw new Refusal.NotAllowed("request " + id + " still takes quotes");
         }
@@ -247,26 +284,42 @@ public class Market {
 
     /** Applies the late fees and the default that are due. */
     public void review(long id) {
+        requireParty(id);
         Loan loan = currentLoan(id);
         loan.setTimer();
         loans.put(id, loan.stored());
     }
 
+    /** Announces the instalment with this due time, if it is unpaid. */
+    @Internal
+    public void remind(long id, long due) {
+        new Loan(requestOf(id), loans.get(id), vault, books).remind(due);
+    }
+
     // ---- views ----
 
+    /** Customers get 0 for the funds that are held, which would show what others send. */
     @View
     public Overview overview() {
-        return new Overview(setup.get(), rules.get(), holdings(), count.get());
+        List<Holding> assets = holdings();
+        if (!viewer().seesAll()) {
+            for (int i = 0; i < assets.size(); i++) {
+                assets.set(i, new Holding(assets.get(i).asset, Amount.ZERO, Amount.ZERO));
+            }
+        }
+        return new Overview(setup.get(), rules.get(), assets, count.get());
     }
 
     @View
     public List<String> rolesOf(Address account) {
+        viewer().require(account);
         return Chain.roles(account);
     }
 
     /** A borrower's score with its reasons, if a provider attests a record. */
     @View
     public Standing standing(Address borrower) {
+        viewer().require(borrower);
         Books.Totals totals = accounts.get(borrower).borrowed();
         Optional<Credit.Score> score = Credit.score(setup.get(), borrower, totals);
         Amount limit = score.map(Credit.Score::limit).orElse(Amount.ZERO);
@@ -284,20 +337,41 @@ public class Market {
         return page;
     }
 
-    /** A request or a loan. An idle chain's time stands still, so a caller may give a later one. */
+    /**
+     * A request or a loan. An idle chain's time stands still, so a caller may give a later one.
+     * Lenders see each open request, but only their own quote for it.
+     */
     @View
     public Deal deal(long id, Optional<Long> time) {
+        Request request = requestOf(id);
+        Optional<List<Quote>> open = quotes.find(id);
+        Viewer viewer = viewer();
+        if (open.isPresent() && !viewer.sees(request.borrower())) {
+            int own = indexOf(viewer.address(), open.get());
+            Viewer.check(viewer.isLender() || own >= 0);
+            List<Quote> shown = own < 0 ? List.of() : List.of(open.get().get(own));
+            return new Deal(request, Optional.of(shown), Optional.empty());
+        }
+        requireParty(id);
         long now = Math.max(Chain.time(), time.orElse(0L));
-        return new Deal(requestOf(id), quotes.find(id), loans.find(id).map(loan -> {
+        return new Deal(request, open, loans.find(id).map(loan -> {
             Plan plan = new Plan(loan.plan(), loan.quote().rate());
             return new Debt(loan, plan.principal(), plan.overdue(now), plan.payable(now),
                     plan.payoff(now));
         }));
     }
 
+    /** The private file with the record of a request's borrower. Reading it needs her grant. */
+    @View
+    public Optional<byte[]> recordOf(long id) {
+        return Credit.file(setup.get(), deal(id, Optional.empty()).request.borrower());
+    }
+
     /** A page of ids below this one, the newest first. The open requests are the market's. */
     @View
     public List<Long> ids(Shelf shelf, Address account, Optional<Long> below) {
+        Viewer viewer = viewer();
+        Viewer.check(viewer.sees(account) || shelf == Shelf.OPEN && viewer.isLender());
         Filed after = below.map(id -> new Filed(shelf, account, -id)).orElse(null);
         List<Long> page = new ArrayList<>();
         for (var entry : shelves.page(after, PAGE, shelf, account)) {
@@ -309,16 +383,29 @@ public class Market {
     /** The totals of an account, or with the market's address those of all loans. */
     @View
     public Books.Account account(Address account) {
+        viewer().require(account);
         return accounts.get(account);
     }
 
     /** A page of an account's statement, or of the market's, after this many lines. */
     @View
     public List<Books.Entry> statement(Address account, long skipped) {
+        viewer().require(account);
         return books.statement(account, skipped);
     }
 
     // ---- helpers ----
+
+    private Viewer viewer() {
+        return Viewer.calling(setup.get().operator);
+    }
+
+    /** Admits a request's borrower, the lender who has paid it out, and those who see all. */
+    private void requireParty(long id) {
+        Viewer viewer = viewer();
+        Viewer.check(viewer.sees(requestOf(id).borrower())
+                || shelves.containsKey(new Filed(Shelf.LENT, viewer.address(), -id)));
+    }
 
     /** Ends a request. A quote is passed over if its lender is revoked or its funds fall short. */
     private Optional<Address> award(Request request, List<Quote> list, int maxRate) {
@@ -335,15 +422,19 @@ public class Market {
                 shelves.put(new Filed(Shelf.LENT, quote.lender(), -id), true);
             } else {
                 vault.send(quote.lender(), quote.funds());
+                Chain.emit(new Notices.QuoteReturned(id, quote.lender()));
             }
+            shelves.remove(new Filed(Shelf.QUOTED, quote.lender(), -id));
         }
         if (winner.isEmpty()) {
             request.collateral().ifPresent(collateral -> vault.send(borrower, collateral.funds()));
+            Chain.emit(new Notices.Lapsed(id, borrower));
         }
         quotes.remove(id);
         shelves.remove(new Filed(Shelf.OPEN, Chain.self(), -id));
         requested.put(borrower, requested.get(borrower).subtract(request.amount()));
         Chain.emit(new Closed(id, winner));
+        Chain.emit(new Notices.Listed(id, false));
         return winner;
     }
 

@@ -62,8 +62,8 @@ final class Vault {
     }
 
     /** A timer is prepaid from the contract's balance, which must not touch what others own. */
-    long schedule(long time, long gas, String method, long id) {
-        long timer = Chain.schedule(time, gas, method, id);
+    long schedule(long time, long gas, String method, Object... arguments) {
+        long timer = Chain.schedule(time, gas, method, arguments);
         Asset asset = Chain.gasAsset();
         if (Chain.balance(Chain.self(), asset).isLessThan(held.get(asset))) {
             throw new Refusal.Underfunded("the market needs " + asset + " for timers");

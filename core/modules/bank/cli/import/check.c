@@ -5,12 +5,10 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "cli/csv/number.h"
-#include "cli/progress.h"
 #include "cli/tx_warnings.h"
 #include "ledger/ending.h"
 #include "modules/bank/bank.h"
 #include "modules/bank/cli/import/import.h"
-#include "modules/moves/moves.h"
 
 #include <inttypes.h>
 
@@ -20,9 +18,8 @@
 
 struct checker {
     struct vt_import *im;
-    struct vt_map *equal;    /* the last row with each payload */
-    struct vt_map *similar;  /* the last payment of each amount to an address */
-    struct vt_map *verdicts; /* on the key of each recipient */
+    struct vt_map *equal;   /* the last row with each payload */
+    struct vt_map *similar; /* the last payment of each amount to an address */
     uint8_t is_good_scheme[UINT8_MAX + 1];
     int has_short_rows; /* so rows may leave out their empty last cells */
 };
@@ -288,8 +285,13 @@ static void check_recipient(struct checker *c, const struct vt_import_row *row)
 {
     struct vt_import *im = c->im;
     const uint8_t scheme = row->to.b[0];
+    const char *doubt = vt_cli_prefix_text(
+        im->status, vt_import_cell(im, row->record, VT_FIELD_TO));
     enum vt_cli_recipient verdict;
 
+    if (doubt != NULL) {
+        vt_import_warning(im, row->record, VT_FIELD_TO, "%s", doubt);
+    }
     if (scheme == im->key.file->address.b[0] || c->is_good_scheme[scheme]) {
         return;
     }
@@ -417,72 +419,19 @@ static int check_row(struct checker *c, const struct vt_csv_record *record)
     return code;
 }
 
-/* Asks once for each recipient. The verdicts are the addresses of two bytes. */
-static int pays_replaced_key(struct vt_import *im, struct vt_map *verdicts,
-                             const char *parent, const struct vt_address *to)
-{
-    static char good, replaced;
-    char *verdict = vt_map_get(verdicts, to);
-
-    if (verdict == NULL) {
-        verdict = vt_cli_replaced_key_rules(im->cli, parent,
-                                            vt_cli_chain(im->cli), to)
-                      ? &replaced
-                      : &good;
-        /* Without room, the node is only asked again. */
-        (void)!vt_map_put(verdicts, to, verdict, NULL);
-    }
-    return verdict == &replaced;
-}
-
-/* It takes a query for each recipient, so it is done only where it can find
- * one. */
-static void check_keys(struct vt_import *im, struct vt_map *verdicts)
-{
-    const char *parent = vt_json_text_or(im->status, "parent", "");
-    SCOPED_JSON status = NULL;
-    struct vt_progress progress;
-
-    if (parent[0] == '\0' || vt_cli_flag(im->cli, "other_key") ||
-        vt_cli_chain_status(im->cli, parent, &status) != 0 ||
-        vt_json_u64_or(status, "rules", 1) < VT_RULES_KEYED_MOVES) {
-        vt_cli_forget_error(im->cli);
-        return;
-    }
-    vt_progress_begin_logged(&progress, im->cli, "checking keys", im->row_count,
-                             "rows");
-    for (size_t i = 0; i < im->row_count; i++) {
-        const struct vt_import_row *row = &im->rows[i];
-
-        if (row->kind == VT_TX_TRANSFER &&
-            pays_replaced_key(im, verdicts, parent, &row->to)) {
-            vt_import_problem(im, row->record, VT_FIELD_TO,
-                              "this account has replaced its key on %.40s, but "
-                              "the old key still rules here; let its owner run "
-                              "`vtchain account rotate` here, or give "
-                              "--other-key",
-                              parent);
-        }
-        vt_progress_update(&progress, i + 1);
-    }
-    vt_progress_end(&progress);
-}
-
 int vt_import_check(struct vt_import *im)
 {
     static const uint8_t seed[16]; /* The keys are hashes already. */
     struct checker c = {
         .im = im,
         .equal = vt_map_new(VT_HASH_LEN, VT_SHEET_ROWS_MAX, seed),
-        .similar = vt_map_new(VT_HASH_LEN, VT_SHEET_ROWS_MAX, seed),
-        .verdicts =
-            vt_map_new(sizeof(struct vt_address), VT_SHEET_ROWS_MAX, seed)};
+        .similar = vt_map_new(VT_HASH_LEN, VT_SHEET_ROWS_MAX, seed)};
     int code = 0;
 
     im->rows = vt_alloc_array(im->sheet.count, sizeof *im->rows);
     im->totals = vt_alloc_array(im->sheet.count, sizeof *im->totals);
     if (im->rows == NULL || im->totals == NULL || c.equal == NULL ||
-        c.similar == NULL || c.verdicts == NULL) {
+        c.similar == NULL) {
         code = vt_cli_no_memory(im->cli);
     }
     if (im->decimal_mark == '\0') {
@@ -507,13 +456,11 @@ int vt_import_check(struct vt_import *im)
     }
     if (code == 0) {
         vt_import_check_columns(im);
-        check_keys(im, c.verdicts);
     }
     if (code == 0 && im->row_count == 0 && im->problems.count == 0) {
         vt_import_problem(im, NULL, VT_FIELDS, "there is no row to send");
     }
     vt_map_free(c.equal);
     vt_map_free(c.similar);
-    vt_map_free(c.verdicts);
     return code;
 }

@@ -291,7 +291,8 @@ int vt_import_check_claim(struct vt_import *im);
 int vt_import_conflict(struct vt_import *im, const struct vt_import_row *row,
                        const struct vt_hash *first);
 
-/* plan.c: settles, then adds up what is due and compares it with the funds. */
+/* plan.c: settles, then adds up what is due, compares it with the funds, and
+ * checks the keys of its recipients. */
 int vt_import_plan(struct vt_import *im);
 struct vt_amount vt_import_fee(const struct vt_import *im,
                                const struct vt_import_row *row);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {
-  FILE_BYTES_MAX, InputError, ProofError, UnavailableError, type records,
+  AccessError, FILE_BYTES_MAX, InputError, ProofError, UnavailableError, type records,
 } from '@vtchain/client';
 import { checkProof, messageOf } from '@vtchain/client/errors';
 import { sleep } from '@vtchain/client/transport';
@@ -44,9 +44,14 @@ export async function proveRelease(
   // A proof is a block behind the state, which matters just after a publication.
   for (let tries = 0; tries < PROOF_TRIES; tries++) {
     const claim = (await client(chain).call('applications.get', { name }, { signal })).value;
-    const { value, header } = await light.lookup('applications.get', { name }, { signal });
+    const { value, header } = await light.lookup('applications.get', { name }, { signal })
+      .catch((error: unknown) => {
+        // A customer gets no proof that an entry is absent.
+        if (!(error instanceof AccessError)) throw error;
+        return { value: null, header: null };
+      });
     if (!claim && !value) throw new InputError(t('noApplication', { chain, name }));
-    if (value && value.current === Number(claim?.current)) {
+    if (value && header && value.current === Number(claim?.current)) {
       const number = value.current || value.versions;
       const key = { version: BigInt(number), name };
       const { value: version } = await light.lookup('applications.version', key, { signal });

@@ -62,11 +62,14 @@ export class PageFiles implements Methods {
   async upload(given: unknown, options: unknown) {
     const contents = contentsOf(given);
     const { days, private: isPrivate } = Object(options) as { days?: number; private?: unknown };
+    const { subject: named } = Object(options) as Record<string, unknown>;
+    if (named !== undefined && !isPrivate) throw new InputError('a public file has no subject');
+    const terms = { days, subject: named === undefined ? undefined : address(named) };
     const sponsor = sponsorOf(options);
     const owner = await this.signing.connect();
     const prepare = isPrivate ? 'prepareEncrypted' : 'prepare';
     const uploads: Upload[] = [];
-    for (const bytes of contents) uploads.push(await this.#files[prepare](bytes, owner, { days }));
+    for (const bytes of contents) uploads.push(await this.#files[prepare](bytes, owner, terms));
     const distinct = [...new Map(uploads.map((upload) => [upload.id, upload])).values()];
     const actions = distinct.flatMap((upload) => upload.actions);
     if (actions.length > 0) await this.#send(actions, sponsor);

@@ -17,6 +17,7 @@ interface FormsProps {
 /** A form for each method of a contract. */
 export function Forms({ chain, address, signing }: FormsProps) {
   const query = useQuery(() => Contract.at(client(chain), address), [chain, address]);
+  const account = useStore(signing.account);
   const send = async (contract: Contract, { method, args, amount }: FormCall) => {
     if (method.view) {
       return contract.view(method.name, args, { caller: signing.account.value || undefined });
@@ -33,6 +34,7 @@ export function Forms({ chain, address, signing }: FormsProps) {
     <Card title={title} actions={<Address value={address} full />}>
       <Loaded query={query}>{(contract) => (
         <ContractForms description={contract.description} sendLabel={t('sign')}
+          chain={chain} address={address} caller={account || undefined}
           onCall={(call) => send(contract, call)} />
       )}</Loaded>
     </Card>

@@ -2,22 +2,25 @@
 // Answers the messages of an application. Each one is untrusted input.
 import {
   Contract, FILE_BYTES_MAX, formatAddress, formatAmount, InputError, parseAddress, TOKEN,
-  type EventData,
+  type ApiRun,
 } from '@vtchain/client';
 import { messageOf } from '@vtchain/client/errors';
 import { encodeInput } from '@vtchain/client/interface';
 import { findRequestId } from '@vtchain/client/requests';
 import { assetInfo } from '../common/assets.js';
+import { isSameAddress, type Emission } from '../common/emissions.js';
 import { theme } from '../common/frame.js';
 import { language } from '../common/language.js';
 import { client } from '../common/node.js';
+import { Store } from '../common/store.js';
 import { formatNumber } from '../common/values.js';
+import { membershipOf } from '../enrol/membership.js';
 import type { Application } from './application.js';
 import { fileMethods, PageFiles } from './files.js';
-import { hash, optional, text } from './input.js';
+import { hash, optional, text, typedAmount } from './input.js';
 import {
-  METHODS, type Answer, type Failure, type MethodName, type Notification, type Request,
-  type Settings,
+  METHODS, type Answer, type Failure, type MethodName, type Moved, type Notification,
+  type Request, type Settings,
 } from './protocol.js';
 import { describeAsset, proofFile, proveStorage, quote } from './queries.js';
 import type { Signing } from './signing.js';
@@ -25,6 +28,7 @@ import type { Signing } from './signing.js';
 const RUNNING_MAX = 6;
 const WAITING_MAX = 1000;
 const INPUT_MAX = 64 << 10;
+const ROUTE = /^(#.{0,2000})?$/;
 
 function amountOf(value: unknown): bigint {
   if (typeof value === 'bigint' && value >= 0n && value >> 128n === 0n) return value;
@@ -51,6 +55,9 @@ function failureOf(error: unknown): Failure {
 }
 
 export class Host {
+  readonly isLive = new Store(true);
+  /** Called when the page has another route. */
+  onMoved?: (moved: Moved) => void;
   readonly #contracts = new Map<string, Promise<Contract>>();
   readonly #waiting: Request[] = [];
   #running = 0;
@@ -63,16 +70,43 @@ export class Host {
     private readonly signal: AbortSignal,
   ) {
     const changed = () => this.#post({ type: 'change', data: this.settings });
-    for (const store of [language, theme, signing.account]) {
+    for (const store of [language, theme, signing.account, this.isLive]) {
       signal.addEventListener('abort', store.subscribe(changed));
     }
+    signal.addEventListener('abort', membershipOf(application).standing
+      .subscribe((data) => this.#post({ type: 'enrolment', data })));
     signal.addEventListener('abort', () => port.close());
-    port.onmessage = ({ data }) => this.#receive(Object(data) as Request);
-    this.#follow().catch((error) => signal.aborted || console.warn(error));
+    port.onmessage = ({ data }) => this.#receive(Object(data) as Request & Moved);
   }
 
   get settings(): Settings {
-    return { account: this.#account, language: language.value, theme: theme.value };
+    const live = this.isLive.value;
+    return { account: this.#account, language: language.value, theme: theme.value, live };
+  }
+
+  /** Moves the page to a route. */
+  show(route: string): void {
+    this.#post({ type: 'route', data: route });
+  }
+
+  /** An event carries its fields, so that a page need not ask the node what has changed. */
+  async announce({ events, height, id, time_ms: time }: Emission): Promise<void> {
+    const emitters = Object.entries(this.application.index.contracts)
+      .filter(([, { address }]) => events.some(({ contract }) => isSameAddress(contract, address)));
+    // All are loaded first, because after a failure the whole emission comes again.
+    const loaded = await Promise.all(emitters.map(async ([name]) =>
+      [name, await this.#contract(name)] as const));
+    for (const [contract, emitter] of loaded) {
+      try {
+        for (const event of emitter.eventsOf({ events } as ApiRun)) {
+          const data = { contract, ...event, transaction: id, height, time };
+          this.#post({ type: 'event', data });
+        }
+      } catch (error) {
+        console.warn(error);
+      }
+    }
+    this.#post({ type: 'transaction', data: { id, height } });
   }
 
   /** In the form in which this chain's contracts return addresses. */
@@ -91,6 +125,8 @@ export class Host {
       await this.signing.connect();
       return this.#account;
     },
+    enrol: (roles) => membershipOf(this.application).enrol(roles),
+    enrolment: () => membershipOf(this.application).refresh(),
     ask: async (name, method, args) => {
       const options = { caller: this.#account ?? undefined, signal: this.signal };
       return (await this.#contract(name)).view(text(method, 'method'), argumentsOf(args), options);
@@ -100,7 +136,7 @@ export class Host {
       const { amount, asset, sponsor, check } = Object(options) as Record<string, unknown>;
       const contract = await this.#contract(name);
       return this.signing.call(contract, text(method, 'method'), argumentsOf(args), {
-        amount: optional(amount, 'amount'),
+        amount: amount === undefined || amount === null ? undefined : typedAmount(amount),
         asset: optional(asset, 'asset'),
         sponsor: optional(sponsor, 'sponsor'),
         check: check === true,
@@ -111,7 +147,7 @@ export class Host {
       const { asset, memo, sponsor } = Object(options) as Record<string, unknown>;
       return this.signing.transfer({
         to: text(to, 'to'),
-        amount: text(amount, 'amount'),
+        amount: typedAmount(amount),
         asset: optional(asset, 'asset'),
         memo: optional(memo, 'memo'),
       }, optional(sponsor, 'sponsor'));
@@ -147,8 +183,9 @@ export class Host {
     this.port.postMessage(message);
   }
 
-  #receive(request: Request): void {
-    const { id, method, params } = request;
+  #receive(request: Request & Moved): void {
+    const { id, method, params, route, isNew } = request;
+    if (typeof route === 'string' && ROUTE.test(route)) this.onMoved?.({ route, isNew: !!isNew });
     if (typeof id !== 'number') return;
     const refuse = (message: string) =>
       this.#post({ id, error: { reason: 'InputError', message } });
@@ -193,27 +230,5 @@ export class Host {
   /** Writes the file that `vtchain tx show --proof` does. */
   async #proof(id: string): Promise<string> {
     return proofFile(this.#client, this.application, await this.#client.call('tx.proof', { id }));
-  }
-
-  /** Starts at the proven block, so that nothing falls between the page's first view and this. */
-  async #follow(): Promise<void> {
-    const options = { from: this.application.height + 1, signal: this.signal };
-    for await (const { data } of this.#client.events(['transaction', 'timer'], options)) {
-      await this.#announce(data).catch(console.warn);
-    }
-  }
-
-  async #announce(data: EventData['transaction' | 'timer']): Promise<void> {
-    const { run, height } = data;
-    const id = 'tx' in data ? data.tx.id : null;
-    const touched = [run?.contract, ...(run?.events ?? []).map(({ contract }) => contract)];
-    const own = Object.entries(this.application.index.contracts)
-      .filter(([, { address }]) => touched.includes(address));
-    for (const [contract] of own) {
-      for (const event of (await this.#contract(contract)).eventsOf(run)) {
-        this.#post({ type: 'event', data: { contract, ...event, transaction: id, height } });
-      }
-    }
-    if (own.length > 0) this.#post({ type: 'transaction', data: { id, height } });
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Checks the values in an application's messages.
 import { InputError } from '@vtchain/client';
+import { language } from '../common/language.js';
+import { readNumber } from '../common/numbers.js';
 
 const TEXT_MAX = 200;
 
@@ -11,6 +13,11 @@ export function text(value: unknown, what: string): string {
 
 export function optional(value: unknown, what: string): string | undefined {
   return value === undefined || value === null ? undefined : text(value, what);
+}
+
+/** A page may pass on an amount in whole units just as its user typed it. */
+export function typedAmount(value: unknown): string {
+  return readNumber(text(value, 'amount'), { language: language.value });
 }
 
 export function hash(value: unknown): string {

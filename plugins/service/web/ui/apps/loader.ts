@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Replaces the sandbox's document with the index.html of a bundle.
 import { init } from 'es-module-lexer';
+import type { FrameRoute } from './frame-route.js';
 import type { Files } from './protocol.js';
 import { META, Resources, ROOT } from './resources.js';
 
@@ -103,13 +104,18 @@ function localizeChanges(resources: Resources): void {
   });
 }
 
-/** Following a link would only replace the application with the browser's error page. */
-function keepPage(event: MouseEvent): void {
+/** A link to anything but a route would only lead to the browser's error page. */
+function followLink(event: MouseEvent, route: FrameRoute): void {
   const link = event.target instanceof Element && event.target.closest('a[href]');
-  if (link && !link.getAttribute('href')!.startsWith('#')) event.preventDefault();
+  if (!link || event.defaultPrevented) return;
+  event.preventDefault();
+  const target = link.getAttribute('href')!;
+  if (target.startsWith('#')) route.go(target);
 }
 
-export async function openPage(files: Files, adjust: (page: Document) => void): Promise<void> {
+export async function openPage(
+  files: Files, route: FrameRoute, adjust: (page: Document) => void,
+): Promise<void> {
   await init;
   const resources = new Resources(files);
   const text = new TextDecoder().decode(files.get('index.html'));
@@ -122,7 +128,8 @@ export async function openPage(files: Files, adjust: (page: Document) => void): 
   // Unlike adopted nodes, a written document runs its scripts and events in the usual order.
   document.open();
   localizeChanges(resources);
-  addEventListener('click', keepPage);
+  route.watch();
+  addEventListener('click', (event) => followLink(event, route));
   // eslint-disable-next-line no-restricted-syntax -- This is the application's own document.
   document.write(`<!doctype html>${page.documentElement.outerHTML}`);
   document.close();

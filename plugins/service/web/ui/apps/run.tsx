@@ -1,18 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 import { formatAmount, GAS, type ApiAppStatusResult } from '@vtchain/client';
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { Bell } from '../common/bell.js';
 import {
-  Address, Badge, Button, Card, client, ErrorNotice, Facts, Hash, href, Loading, Notice, Tabs,
-  useAsset, useQuery, UserText,
+  Address, Badge, Button, Card, client, ErrorNotice, Facts, Hash, href, Icon, Loading, navigate,
+  Notice, setTitle, Tabs, useAsset, useQuery, useRoute, UserText, useStore,
 } from '../common/index.js';
+import { Enrolment, EnrolmentCard } from '../enrol/form.js';
+import { withSponsor } from '../enrol/sponsor.js';
 import { openRelease, proveRelease, type Application, type Release } from './application.js';
 import { Connection, Forms } from './forms.js';
+import { useNotices } from './notices.js';
 import { Emblem, isRunning, Price, StateBadge } from './parts.js';
 import { Sandbox } from './sandbox.js';
 import { Signing, type Wallet } from './signing.js';
 import { stateLabel, t, type State } from './strings.js';
 
-const STATUS_MS = 2000;
+/** A page asks for its state less often as it gets older, so that a crowd costs the node little. */
+const STATUS_MS = { min: 2000, max: 120_000, agePart: 1 / 4 };
 
 interface RunProps {
   chain: string;
@@ -23,12 +28,20 @@ interface RunProps {
 }
 
 /** The state depends on the time, so no event tells of every change. */
-function useStatus(chain: string, name: string): ApiAppStatusResult | undefined {
+function useStatus(chain: string, name: string, isLive: boolean): ApiAppStatusResult | undefined {
   const [tick, setTick] = useState(0);
+  const opened = useMemo(() => performance.now(), []);
   useEffect(() => {
-    const timer = setInterval(() => document.hidden || setTick((old) => old + 1), STATUS_MS);
-    return () => clearInterval(timer);
-  }, []);
+    const ask = () => document.hidden || setTick(tick + 1);
+    const age = isLive ? 0 : performance.now() - opened;
+    const { min, max, agePart } = STATUS_MS;
+    const timer = setTimeout(ask, Math.min(Math.max(min, age * agePart), max));
+    document.addEventListener('visibilitychange', ask);
+    return () => {
+      clearTimeout(timer);
+      document.removeEventListener('visibilitychange', ask);
+    };
+  }, [tick]);
   const load = (signal: AbortSignal) => client(chain).call('app.status', { name }, { signal });
   const { data } = useQuery(load, [chain, name], tick);
   return useLatest(data);
@@ -42,7 +55,7 @@ function useLatest<T>(value: T | undefined): T | undefined {
 }
 
 export function Run({ chain, name, wallet, showsDetails, isLive }: RunProps) {
-  const status = useStatus(chain, name);
+  const status = useStatus(chain, name, isLive);
   const current = Number(status?.application?.current);
   const [wanted, setWanted] = useState(0);
   const proof = useQuery((signal) => proveRelease(chain, name, signal), [chain, name], wanted);
@@ -68,20 +81,34 @@ export function Run({ chain, name, wallet, showsDetails, isLive }: RunProps) {
   );
 }
 
+/** The address of this application with the route of its page, whose slashes stay readable. */
+function addressOf(path: string[], query: URLSearchParams, route: string): string {
+  const live = query.has('live') ? '' : undefined;
+  return href(path, { live, view: route.slice(1) || undefined }).replaceAll('%2F', '/');
+}
+
 function Opened(props: { release: Release; state: State; wallet: Wallet; showsDetails: boolean }) {
-  const { release, state, wallet, showsDetails } = props;
+  const { release, state, showsDetails } = props;
   const { chain, name, version } = release;
+  const loaded = useMemo<{ application?: Application }>(() => ({}), []);
+  const wallet = useMemo(() => withSponsor(props.wallet, chain, loaded), []);
   const signing = useMemo(() => new Signing(wallet, chain, release), []);
+  const { inboxes, ...listeners } = useNotices(release, useStore(signing.account));
+  const { query } = useRoute();
+  const route = query.get('view') ? `#${query.get('view')}` : '';
+  const addressFor = (inner: string, withDetails: boolean) =>
+    addressOf(withDetails ? [chain, name, 'about'] : [chain, name], query, inner);
   const runs = isRunning(state);
   const bundle = useQuery(async (signal): Promise<Application | undefined> =>
     application ?? (runs ? openRelease(release, signal) : undefined), [runs]);
   const application: Application | undefined = useLatest(bundle.data);
+  loaded.application = application;
   const hasPage = runs && application?.files.has('index.html');
   const isWaiting = runs && !application && !bundle.error;
-  useEffect(() => void (document.title = `${String(version.title)} · VTChain`), []);
+  useEffect(() => setTitle(String(version.title)), []);
   return (
     <>
-      <div class="heading">
+      <div class="heading running">
         <div class="identity">
           <Emblem name={name} />
           <div>
@@ -89,10 +116,18 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
             <p class="row muted small">
               {application && <Badge tone="good" icon="shield">{t('verified')}</Badge>}
               {state !== 'active' && <StateBadge state={state} />}
-              <span>{chain}/{name}</span>·<span><ReleasePrice release={release} /></span>
+              <span>{chain}/{name}</span>
+              <span class="price">· <ReleasePrice release={release} /></span>
             </p>
           </div>
         </div>
+        {hasPage && (
+          <a class="icon-button view-switch" href={addressFor(route, !showsDetails)}
+            aria-label={t(showsDetails ? 'page' : 'about')}>
+            <Icon name={showsDetails ? 'close' : 'info'} />
+          </a>
+        )}
+        {inboxes.length > 0 && <Bell inboxes={inboxes} />}
         <Connection signing={signing} />
       </div>
       <ErrorNotice error={bundle.error} onRetry={bundle.reload} />
@@ -101,19 +136,23 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
           {t(state === 'retired' ? 'retired' : 'formsOnly')}
         </Notice>
       )}
+      {application && <Enrolment application={application} />}
       {hasPage && (
         <>
           <Tabs label={t('views')} items={[
-            { href: href([chain, name]), label: t('page'), isCurrent: !showsDetails },
-            { href: href([chain, name, 'about']), label: t('about'), isCurrent: showsDetails },
+            { href: addressFor(route, false), label: t('page'), isCurrent: !showsDetails },
+            { href: addressFor(route, true), label: t('about'), isCurrent: showsDetails },
           ]} />
           <div class="stage" hidden={showsDetails}>
-            <Sandbox application={application!} wallet={wallet} />
+            <Sandbox application={application!} wallet={wallet} route={route} {...listeners}
+              onMoved={({ route: next, isNew }) =>
+                navigate(addressFor(next, showsDetails), { replace: !isNew })} />
           </div>
         </>
       )}
       {isWaiting ? <Loading /> : (showsDetails || !hasPage) && (
         <>
+          {application && <EnrolmentCard application={application} />}
           <Details release={release} />
           {version.contracts.map((address) =>
             <Forms key={address} chain={chain} address={address} signing={signing} />)}

@@ -3,8 +3,9 @@ import {
   formatAddress, fromHex, parseAddress, type Action, type Contract, type Payment,
 } from '@vtchain/client';
 import { decodeValue } from '@vtchain/client/interface';
+import { signedIn } from '../common/access.js';
 import { client } from '../common/node.js';
-import { stored, type Store } from '../common/store.js';
+import { Store, stored } from '../common/store.js';
 import type { WalletLink } from '../common/wallet-link.js';
 import type { Release } from './application.js';
 import { checkCall } from './queries.js';
@@ -12,7 +13,7 @@ import { checkCall } from './queries.js';
 /** A period that ends sooner may be over before the user has signed. */
 const SIGNING_MS = 60_000;
 
-export type Wallet = Pick<WalletLink, 'account' | 'send' | 'sendWithKey' | 'readFile'>;
+export type Wallet = Pick<WalletLink, 'connect' | 'send' | 'sendWithKey' | 'readFile'>;
 
 export interface CallOptions {
   amount?: string;
@@ -24,10 +25,18 @@ export interface CallOptions {
 
 const accounts = new Map<string, Store<string>>();
 
-/** The account that the user has connected to an application in this tab, or ''. */
+/**
+ * The account that the user has connected to an application in this tab, or ''. The node runs a
+ * customer's views as the account that has signed in, so that one is connected to all.
+ */
 export function accountFor(chain: string, name: string): Store<string> {
   const key = `account.${chain}.${name}`;
-  if (!accounts.has(key)) accounts.set(key, stored<string>(key, '', 'sessionStorage'));
+  if (!accounts.has(key)) {
+    const account = signedIn.value
+      ? new Store(signedIn.value) : stored<string>(key, '', 'sessionStorage');
+    signedIn.subscribe((address) => account.set(address));
+    accounts.set(key, account);
+  }
   return accounts.get(key)!;
 }
 
@@ -49,7 +58,9 @@ export class Signing {
   }
 
   async connect(): Promise<string> {
-    if (!this.account.value) this.account.set((await this.wallet.account(this.#asker)).address);
+    if (!this.account.value) {
+      this.account.set(signedIn.value || (await this.wallet.connect(this.#asker)).address);
+    }
     return this.account.value;
   }
 

@@ -7,6 +7,7 @@ export type State = ApiAppStatusResult['state'];
 export const t = catalogue({
   name: ['Applications', '应用'],
   all: ['All applications', '全部应用'],
+  hidden: ['The chain {chain} is private, or is not on this node.', '链 {chain} 为私有链，或不在本节点上。'],
   intro: [
     'Each one is verified against its chain and runs in a sandbox. Only your wallet can sign.',
     '每个应用都经链上验证，并在沙箱中运行。只有您的钱包可以签名。',
@@ -54,6 +55,10 @@ export const t = catalogue({
     '应用页面不会运行。您仍可查询其合约，并使用始终可用的方法。',
   ],
   retired: ['Its page does not run, but its contracts still work.', '应用页面不再运行，但其合约仍可使用。'],
+  delayed: [
+    'Updates that concern only you are delayed. They catch up by themselves.',
+    '仅与您有关的更新有所延迟，稍后会自动补上。',
+  ],
   saveTitle: ['Save a file?', '保存文件？'],
   saveText: ['The application offers a file of {size} bytes:', '应用提供了一个 {size} 字节的文件：'],
   save: ['Save', '保存'],

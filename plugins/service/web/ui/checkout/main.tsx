@@ -2,7 +2,8 @@
 // The payment page, at #/CHAIN/MERCHANT/REFERENCE. A refund link adds ?claim=SECRET.
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import {
-  Card, client, formatNumber, Frame, Hash, Loaded, Notice, start, useQuery, useRoute, UserText,
+  Card, client, formatNumber, Frame, Hash, Loaded, Notice, setTitle, start, useQuery, useRoute,
+  UserText,
 } from '../common/index.js';
 import { Claim, claimKey, isClaimedBy } from './claim.js';
 import { Pay } from './pay.js';
@@ -30,7 +31,7 @@ function usePulse(): number {
 function Order({ checkout }: { checkout: Checkout }) {
   const { shop, description, reference, price, currency } = checkout;
   const title = `${formatNumber(price.replace(/\.\d$/, '$&0'))} ${currency}`;
-  useEffect(() => void (document.title = `${title} · ${t('name')}`));
+  useEffect(() => setTitle(`${title} · ${t('name')}`));
   return (
     <Card>
       <div class="order">

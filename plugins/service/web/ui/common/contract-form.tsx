@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 import { InputError, type Interface } from '@vtchain/client';
-import type { Method } from '@vtchain/client/interface';
+import type { Method, Unit } from '@vtchain/client/interface';
 import { cloneElement, isValidElement } from 'preact';
 import { useState } from 'preact/hooks';
-import {
-  assemble, declaration, inputsOf, isJson, parseInput, type Input,
-} from './contract-input.js';
+import { declaration, inputsOf, isJson, readInputs, type Input } from './contract-input.js';
 import { Badge, Button, Field, Form } from './controls.js';
+import { language, locale } from './language.js';
 import { ErrorNotice, Notice } from './notices.js';
+import { readNumber } from './numbers.js';
 import { useTask } from './query.js';
 import { t } from './strings.js';
 import { JsonValue, UserText } from './values.js';
+import { Assets, countLabel, DURATIONS, isMoney } from './wording.js';
 
 export interface FormMethod extends Method {
   readonly help?: string;
@@ -28,6 +29,10 @@ export interface FormCall {
 
 interface FormProps {
   description: Interface;
+  /** Where the assets of amounts are looked up. A contract that is not deployed has no address. */
+  chain: string;
+  address?: string;
+  caller?: string;
   /** Its result is shown under the form: an element as it is, anything else as a JSON value. */
   onCall: (call: FormCall) => Promise<unknown>;
   /** The button's label for methods that are no views. */
@@ -42,8 +47,19 @@ function choicesOf(description: Interface, type: string): [string, string][] | u
   return choices && base !== type ? [['', t('none')], ...choices] : choices;
 }
 
-function label({ path, type }: Input) {
-  const note = type.endsWith('?') ? `${type.slice(0, -1)}, ${t('optional')}` : type;
+function unitNote(unit: Unit): string {
+  if (isMoney(unit)) return t('unitAmount');
+  if (unit.kind === 'count') return countLabel(unit);
+  if (unit.kind !== 'duration') return unit.kind === 'time' ? t('unitTime') : '%';
+  const [name] = DURATIONS.find(([, ms]) => Number(ms) === unit.ms)!;
+  const style = { style: 'unit', unit: name, unitDisplay: 'long' } as const;
+  const steps = (2).toLocaleString(locale(), style).replace(/^2\s?/, '');
+  return unit.ms === 1 ? t('unitDuration') : t('unitSteps', { steps });
+}
+
+function label({ path, type, unit }: Input) {
+  const name = unit ? unitNote(unit) : type.replace(/\?$/, '');
+  const note = type.endsWith('?') ? `${name}, ${t('optional')}` : name;
   return <>{path.join('.')} <span class="muted small">{note}</span></>;
 }
 
@@ -58,41 +74,41 @@ export function MethodForm(props: FormProps & { method: FormMethod }) {
   const textOf = ({ type }: Input, i: number) =>
     texts[i] ?? choicesOf(description, type)?.[0]?.[0] ?? '';
 
-  const submit = () => {
-    const found: Record<number, string> = {};
-    const values = inputs.map((input, i) => {
-      try {
-        return parseInput(description, input.type, textOf(input, i));
-      } catch (error) {
-        if (!(error instanceof InputError)) throw error;
-        found[i] = error.message;
-      }
-    });
+  const submit = useTask(async () => {
+    const { args, errors: found } =
+      await readInputs(description, inputs, inputs.map(textOf), new Assets(props));
+    let sent;
+    try {
+      if (amount.trim()) sent = readNumber(amount, { language: language.value });
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      found[inputs.length] = error.message;
+    }
     setErrors(found);
-    if (Object.keys(found).length > 0) return;
-    void task.run({ method, args: assemble(inputs, values), amount: amount.trim() || undefined });
-  };
+    if (Object.keys(found).length === 0) await task.run({ method, args, amount: sent });
+  });
 
   return (
-    <Form onSubmit={submit}>
+    <Form onSubmit={submit.run}>
       {method.help && <p class="muted"><UserText text={method.help} /></p>}
       {inputs.map((input, i) => (
         <Field label={label(input)} value={textOf(input, i)} error={errors[i]}
           onValue={(text) => setTexts((old) => ({ ...old, [i]: text }))}
           help={input.help && <UserText text={input.help} />}
           options={choicesOf(description, input.type)}
+          {...(input.unit?.kind === 'time' && { type: 'datetime-local', step: 1 })}
           rows={isJson(description, input.type.replace(/\?$/, '')) ? 3 : undefined} />
       ))}
       {method.payable && (
         <Field label={t('payment')} help={t('paymentHelp')} value={amount} onValue={setAmount}
-          inputMode="decimal" />
+          error={errors[inputs.length]} inputMode="decimal" />
       )}
       <div class="row">
-        <Button type="submit" variant="primary" isBusy={task.isBusy}>
+        <Button type="submit" variant="primary" isBusy={submit.isBusy}>
           {method.view ? t('view') : sendLabel ?? t('call')}
         </Button>
       </div>
-      <ErrorNotice error={task.error} />
+      <ErrorNotice error={submit.error ?? task.error} />
       {task.outcome && <Result value={task.outcome.value} />}
     </Form>
   );

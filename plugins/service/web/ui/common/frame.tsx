@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 import { render, type ComponentChildren, type FunctionComponent } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import {
-  Button, Dialog, Field, Form, IconButton, Tabs, type NavItem, type Parent,
-} from './controls.js';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { brandName, config, loadConfig, setTitle } from './config.js';
+import { Button, IconButton, Tabs, type NavItem, type Parent } from './controls.js';
 import { language, locale } from './language.js';
-import { isAway, token } from './node.js';
+import { isStale } from './liveness.js';
+import { isAway } from './node.js';
 import { Notice } from './notices.js';
 import { useRoute } from './router.js';
+import { SessionSwitch } from './sign-in.js';
 import { stored, useStore } from './store.js';
 import { t } from './strings.js';
 import './style.css';
@@ -15,15 +16,20 @@ import './style.css';
 export const theme = stored<'light' | 'dark'>(
   'theme', matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
 
-/** Renders a page into the body, and again whenever the language or the theme changes. */
-export function start(Page: FunctionComponent): void {
+/**
+ * Renders a page into the body, and again whenever the language or the theme changes. A page that
+ * the web service does not serve has no `config`.
+ */
+export function start(Page: FunctionComponent, { hasConfig = true } = {}): void {
   const Root = () => {
     useStore(language);
     document.documentElement.lang = locale();
     document.documentElement.dataset.theme = useStore(theme);
     return <Page />;
   };
-  render(<Root />, document.body);
+  const show = () => render(<Root />, document.body);
+  if (hasConfig) void loadConfig().then(show);
+  else show();
 }
 
 interface FrameProps extends Parent {
@@ -34,7 +40,7 @@ interface FrameProps extends Parent {
   tools?: ComponentChildren;
   /** 'narrow' suits forms; 'full' fills the window and has no padding. */
   width?: 'normal' | 'narrow' | 'full';
-  /** Offers the dialog for an access token. */
+  /** Offers signing in and out, also with an access token. */
   withToken?: boolean;
 }
 
@@ -43,6 +49,8 @@ export function Frame({ name, nav, tools, width = 'normal', withToken, children 
   // Later parts of a route are the tabs of one view.
   const view = useRoute().path.slice(0, 3).join('/');
   const firstView = useRef<string | null>(view);
+  // A view replaces this title with its own.
+  useLayoutEffect(() => setTitle(name), []);
   // As after loading a page, a keyboard or a screen reader starts at the new content.
   useLayoutEffect(() => {
     if (view === firstView.current) return;
@@ -57,64 +65,53 @@ export function Frame({ name, nav, tools, width = 'normal', withToken, children 
           {t('skip')}
         </button>
         <div class="bar">
-          <a class="brand" href="#/"><img src="icon.svg" alt="" /><b>VTChain</b> {name}</a>
+          <a class="brand" href="#/">
+            <img src={config.logo ?? 'icon.svg'} alt="" /><b>{brandName()}</b>{' '}
+            <span class={config.name && 'page-name'}>{name}</span>
+          </a>
           <div class="tools">{tools}</div>
           <Switches withToken={withToken} />
         </div>
         {nav && <Tabs label={t('navigation')} items={nav} />}
       </header>
       <main ref={main} tabIndex={-1} class="stack">
-        {useStore(isAway) && (
-          <div class="away"><Notice tone="danger" title={t('awayTitle')}>{t('away')}</Notice></div>
-        )}
+        <Outage />
         {children}
       </main>
     </div>
   );
 }
 
+function Outage() {
+  const [away, stale] = [useStore(isAway), useStore(isStale)];
+  return !away && !stale ? null : (
+    <div class="away">
+      <Notice tone={away ? 'danger' : 'warning'} title={t(away ? 'awayTitle' : 'staleTitle')}>
+        {t(away ? 'away' : 'stale')}
+      </Notice>
+    </div>
+  );
+}
+
 function Switches({ withToken }: { withToken?: boolean }) {
-  const [isOpen, setOpen] = useState(false);
   const isDark = theme.value === 'dark';
   const other = language.value === 'zh' ? 'en' : 'zh';
   return (
     <div class="switches">
-      {withToken && <IconButton icon="key" label={t('token')} onClick={() => setOpen(true)} />}
+      {withToken && <SessionSwitch />}
       <Button variant="quiet" lang={other} onClick={() => language.set(other)}>
         {t('otherLanguage')}
       </Button>
       <IconButton icon={isDark ? 'sun' : 'moon'} label={t(isDark ? 'toLight' : 'toDark')}
         onClick={() => theme.set(isDark ? 'light' : 'dark')} />
-      {isOpen && <TokenDialog onClose={() => setOpen(false)} />}
     </div>
-  );
-}
-
-export function TokenDialog({ onClose }: { onClose: () => void }) {
-  const [text, setText] = useState('');
-  const isValid = /^[!-~]*$/.test(text.trim());
-  const use = (value: string) => {
-    token.set(value);
-    onClose();
-  };
-  return (
-    <Dialog title={t('token')} onClose={onClose}>
-      <Form onSubmit={() => isValid && use(text.trim())}>
-        <Field label={t('token')} type="password" required maxLength={512} value={text}
-          onValue={setText} help={t('tokenHelp')} error={isValid ? undefined : t('tokenInvalid')} />
-        <div class="row end">
-          {token.value && <Button onClick={() => use('')}>{t('tokenForget')}</Button>}
-          <Button type="submit" variant="primary">{t('tokenUse')}</Button>
-        </div>
-      </Form>
-    </Dialog>
   );
 }
 
 /** The one `h1` of a view. It also names the browser's tab. */
 export function Heading(props: Parent & { title: string; subtitle?: ComponentChildren }) {
   const { title, subtitle, children } = props;
-  useEffect(() => void (document.title = `${title} · VTChain`), [title]);
+  useEffect(() => setTitle(title), [title]);
   return (
     <div class="heading">
       <div><h1><bdi>{title}</bdi></h1>{subtitle && <div class="muted">{subtitle}</div>}</div>

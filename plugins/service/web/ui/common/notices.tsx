@@ -40,6 +40,10 @@ function errorTitle(error: unknown): string {
   return isInput || error instanceof InputError ? t('errorInput') : t('errorOther');
 }
 
+export function StaffNotice({ children }: Parent) {
+  return <Notice title={t('needsStaff')}><p>{t('needsStaffHelp')}</p>{children}</Notice>;
+}
+
 /** Shows nothing without an error. The title is translated; the detail is the error's own. */
 export function ErrorNotice({ error, onRetry }: { error: unknown; onRetry?: () => void }) {
   if (!error) return null;

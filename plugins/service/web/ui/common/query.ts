@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import { UnavailableError } from '@vtchain/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { checkNode, session } from './node.js';
+import { setStale } from './liveness.js';
+import { checkNode, isAway, session } from './node.js';
 import { useStore } from './store.js';
+
+const RETRY_MS = 3000;
+/** The client repeats a refused call for much longer than this. */
+const LATE_MS = 10_000;
 
 export interface Query<T> {
   data?: T;
@@ -29,24 +34,41 @@ export function useQuery<T>(
     const controller = new AbortController();
     const { signal } = controller;
     let [isRunning, isWanted] = [false, false];
+    let retry: ReturnType<typeof setTimeout> | undefined;
+    let hasData = state.key === key && state.data !== undefined;
     latest.request = async () => {
+      clearTimeout(retry);
       isWanted = true;
       if (isRunning) return;
       for (isRunning = true; isWanted && !signal.aborted;) {
         isWanted = false;
+        const late = setTimeout(() => setStale(controller, hasData && !signal.aborted), LATE_MS);
         try {
           const data = await latest.load(signal);
           if (!signal.aborted) setState({ key, data });
+          hasData = true;
+          setStale(controller, false);
         } catch (error) {
           if (signal.aborted) return;
           const isOutage = error instanceof UnavailableError;
           if (isOutage) void checkNode();
+          // A node that is there but refuses, as over its rate limit, starts no new session.
+          setStale(controller, isOutage && hasData);
+          if (isOutage && hasData) {
+            retry = setTimeout(() => isAway.value || latest.request(), RETRY_MS);
+          }
           setState((old) => isOutage && old.key === key && old.data ? old : { key, error });
+        } finally {
+          clearTimeout(late);
         }
       }
       isRunning = false;
     };
-    return () => controller.abort();
+    return () => {
+      controller.abort();
+      clearTimeout(retry);
+      setStale(controller, false);
+    };
   }, [key, generation]);
   useEffect(() => void latest.request(), [key, generation, refresh]);
 

@@ -34,7 +34,10 @@ export function useStore<T>(store: Store<T>): T {
   return value;
 }
 
-/** A store in the browser's storage. Where storage is forbidden, it lasts as long as the page. */
+/**
+ * A store in the browser's storage. In local storage, all tabs of the origin follow its changes.
+ * Where storage is forbidden, it lasts as long as the page.
+ */
 export function stored<T extends string>(
   key: string,
   initial: T,
@@ -43,8 +46,12 @@ export function stored<T extends string>(
   const store = new Store(initial);
   try {
     const storage = window[area];
-    store.set((storage.getItem(`vtchain.${key}`) as T | null) ?? initial);
-    store.subscribe((value) => storage.setItem(`vtchain.${key}`, value));
+    const name = `vtchain.${key}`;
+    const read = () => (storage.getItem(name) as T | null) ?? initial;
+    store.set(read());
+    store.subscribe((value) => value === read() || storage.setItem(name, value));
+    // A page that the Back button restores has missed the events.
+    for (const type of ['storage', 'pageshow']) addEventListener(type, () => store.set(read()));
   } catch (error) {
     if (!(error instanceof DOMException)) throw error;
   }

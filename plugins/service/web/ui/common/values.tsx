@@ -82,16 +82,22 @@ export function formatDuration(ms: number): string {
   return (ms / Number(size)).toLocaleString(locale(), style as Intl.NumberFormatOptions);
 }
 
-/** A moment in the browser's time zone. With `brief`, a moment of today is only its time. */
+/** A moment in the browser's time zone: '2027-01-15 09:30:00'. */
+export function formatTime(ms: number | string | bigint): string {
+  const date = new Date(Number(ms));
+  if (Number.isNaN(date.getTime())) return String(ms);
+  const two = (...parts: number[]) => parts.map((part) => String(part).padStart(2, '0'));
+  const day = two(date.getFullYear(), date.getMonth() + 1, date.getDate()).join('-');
+  return `${day} ${two(date.getHours(), date.getMinutes(), date.getSeconds()).join(':')}`;
+}
+
+/** With `brief`, a moment of today is only its time. */
 export function Time({ ms, brief }: { ms: number | string | bigint; brief?: boolean }) {
   const date = new Date(Number(ms));
   if (Number.isNaN(date.getTime())) return <>{String(ms)}</>;
-  const two = (...parts: number[]) => parts.map((part) => String(part).padStart(2, '0'));
-  const day = two(date.getFullYear(), date.getMonth() + 1, date.getDate()).join('-');
-  const time = two(date.getHours(), date.getMinutes(), date.getSeconds()).join(':');
   const isToday = date.toDateString() === new Date().toDateString();
-  const iso = date.toISOString();
-  return <time dateTime={iso} title={iso}>{brief && isToday ? time : `${day} ${time}`}</time>;
+  const [iso, text] = [date.toISOString(), formatTime(ms)];
+  return <time dateTime={iso} title={iso}>{brief && isToday ? text.slice(-8) : text}</time>;
 }
 
 export function Bytes({ bytes }: { bytes: Uint8Array }) {

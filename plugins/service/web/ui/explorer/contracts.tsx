@@ -5,9 +5,9 @@ import {
 } from '@vtchain/client';
 import {
   Address, Badge, Card, client, ContractForms, ErrorNotice, Facts, Hash, Heading, href, JsonValue,
-  Loaded, navigate, nodeFetch, Notice, Table, Time, useQuery, useRoute, UserText, type FormCall,
+  Loaded, navigate, Notice, Table, Time, useQuery, useRoute, UserText, type FormCall,
 } from '../common/index.js';
-import { WalletLink } from '../common/wallet-link.js';
+import { findWallet } from '../common/wallet-link.js';
 import { AccountHistory, Balances, useAddress } from './account.js';
 import { PAGE_SIZE, useIndex, useLive, usePage } from './data.js';
 import {
@@ -111,14 +111,6 @@ function Summary({ chain, contract }: ContractProps) {
   );
 }
 
-let wallet: WalletLink | undefined;
-
-async function connectWallet(): Promise<WalletLink> {
-  if (wallet) return wallet;
-  const config = (await (await nodeFetch('/config.json', {})).json()) as { wallet_origin: string };
-  return (wallet ??= new WalletLink(config.wallet_origin));
-}
-
 function Methods({ chain, contract }: ContractProps) {
   const description = interfaceOf(contract);
   if (!description) return <Notice title={t('noInterface')} />;
@@ -133,7 +125,7 @@ function Methods({ chain, contract }: ContractProps) {
     }
     const callable = new Callable(client(chain), address, description);
     const action = await callable.action(name, args, { amount });
-    const { id, run } = await (await connectWallet()).send(client(chain), { chain, action });
+    const { id, run } = await findWallet().send(client(chain), { chain, action });
     return (
       <Notice tone="good" title={t('succeeded')}>
         <Facts items={[
@@ -146,7 +138,7 @@ function Methods({ chain, contract }: ContractProps) {
   return (
     <Card>
       <ContractForms key={contract.version} description={description} onCall={call}
-        sendLabel={t('signInWallet')} />
+        chain={chain} address={address} sendLabel={t('signInWallet')} />
     </Card>
   );
 }

@@ -4,7 +4,9 @@ import {
   type ApiBlockGetResult, type ApiRun, type ApiTransaction,
 } from '@vtchain/client';
 import { useEffect } from 'preact/hooks';
-import { client, isNotFound, nodeFetch, session, useQuery, type Query } from '../common/index.js';
+import {
+  client, isCustomer, isNotFound, loadAccess, nodeFetch, session, useQuery, type Query,
+} from '../common/index.js';
 import { useHeight } from './live.js';
 
 export const PAGE_SIZE = 25;
@@ -112,7 +114,8 @@ export async function history(
   { from, count = PAGE_SIZE }: { from?: string; count?: number },
   signal: AbortSignal,
 ): Promise<Page<TransactionRow>> {
-  if (await hasIndex(chain, signal)) {
+  // Only the node can cut transactions down to a customer's part.
+  if ((await hasIndex(chain, signal)) && !isCustomer(await loadAccess(client(chain), signal))) {
     const parameters = { subject: Object.values(subject)[0], from, count };
     return askIndex(chain, 'transactions', parameters, signal);
   }

@@ -2,18 +2,21 @@
 // The page asks for all heights once a second, and a view reloads when its chain has grown. So
 // the cost does not depend on how many blocks or transactions arrive, as it would with events.
 import type { ApiChainSummary } from '@vtchain/client';
-import { client, isAway, session, Store, token, useStore } from '../common/index.js';
+import { client, isAway, session, setStale, Store, token, useStore } from '../common/index.js';
 
 const POLL_MS = 1000;
 /** Rows stand still for this long after the pointer has moved over them. */
 const HOLD_MS = 2000;
 const TICK_MS = 5000;
+/** Polls in a row that fail before the page says so. */
+const FAILURES_MAX = 3;
 
 export const chains = new Store<{ list?: ApiChainSummary[]; error?: unknown }>({});
 export const isPaused = new Store(false);
 
 const ticks = new Store(0);
 let heldUntil = 0;
+let failures = 0;
 
 function isHeld(): boolean {
   const hasFocus = document.querySelector('table :focus-visible') !== null;
@@ -25,8 +28,10 @@ async function poll(): Promise<void> {
   const next = await client().call('chain.list', {}, { timeoutMs: 0 })
     .then((list) => ({ list }), (error: unknown) => ({ error }));
   if (asked !== session.value) return;
-  // During an outage the frame's notice explains why the old data stays.
-  if ('error' in next && chains.value.list) return;
+  // The frame's notice explains why the old data stays.
+  failures = 'error' in next && chains.value.list ? failures + 1 : 0;
+  setStale(chains, failures >= FAILURES_MAX);
+  if (failures > 0) return;
   if (JSON.stringify(next) !== JSON.stringify(chains.value)) chains.set(next);
 }
 

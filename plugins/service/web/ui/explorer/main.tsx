@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { FunctionComponent } from 'preact';
-import { useState } from 'preact/hooks';
 import {
-  Button, ErrorNotice, Frame, Heading, href, isAway, Links, Loading, navigate, Notice, start,
-  TokenDialog, useRoute, useStore,
+  ErrorNotice, Frame, Heading, href, isAway, isCustomer, Links, Loading, navigate, Notice,
+  SignInCard, StaffNotice, start, useAccess, useRoute, useStore, type Access,
 } from '../common/index.js';
-import { Account } from './account.js';
+import { Account, useAddress } from './account.js';
 import { Application, Applications } from './applications.js';
 import { Asset, Assets } from './assets.js';
 import { Block, Blocks } from './blocks.js';
@@ -48,13 +47,36 @@ const VIEWS = new Map<string, View>([
   ['search', Search],
 ]);
 
+/** The views that need no more than the right `own`. A customer's overview is her account. */
+const OWN_VIEWS = ['overview', 'account', 'tx', 'trust', 'search'];
+
+function CustomerView({ name, account, ...props }: ViewProps & { name: string; account: string }) {
+  const { chain } = props;
+  const [own, asked] = [useAddress(chain, account), useAddress(chain, props.id)];
+  const isOthers = name === 'account' && asked.address && asked.address !== own.address;
+  if (name === 'overview') return <Account chain={chain} id={account} />;
+  const Content = VIEWS.get(name) ?? NoSuchView;
+  if (!VIEWS.has(name) || (OWN_VIEWS.includes(name) && !isOthers)) return <Content {...props} />;
+  return (
+    <>
+      <Heading title={t('explorer')} />
+      <StaffNotice><a href={href([chain])}>{t('myAccount')}</a></StaffNotice>
+    </>
+  );
+}
+
 function Explorer() {
   const { list, error } = useStore(chains);
   const first = list?.find(({ parent }) => !parent) ?? list?.[0];
   const [chain = first?.name ?? 'main', name = 'overview', id = '', tab] = useRoute().path;
   const section = SECTIONS.find(([own, , item]) => name === own || name === item?.[0])?.[0];
-  const nav = SECTIONS.map(([own]) =>
-    ({ href: href([chain, own]), label: t(own), isCurrent: own === section }));
+  const { data: access, error: accessError } = useAccess(chain);
+  const customer = isCustomer(access) && access!.account;
+  const nav = SECTIONS.filter(([own]) => !customer || OWN_VIEWS.includes(own)).map(([own]) => ({
+    href: href([chain, own]),
+    label: t(customer && own === 'overview' ? 'myAccount' : own),
+    isCurrent: own === section,
+  }));
   const links = {
     address: (address: string) => href([chain, 'account', address]),
     asset: (asset: string) => href([chain, 'asset', asset]),
@@ -62,17 +84,20 @@ function Explorer() {
   const away = useStore(isAway);
   const chainId = list?.find((one) => one.name === chain)?.id;
   const Content = VIEWS.get(name) ?? NoSuchView;
+  const key = `${chainId}/${id}`;
   const tools = (
     <><ChainChoice chain={chain} section={section} /><SearchBox chain={chain} /><Live /></>
   );
   return (
     <Frame name={t('explorer')} nav={nav} tools={tools} withToken>
-      {chainId ? (
+      {chainId && !access && !accessError ? <Loading /> : chainId ? (
         <Links.Provider value={links}>
           <WrongChain chain={chain} />
-          <Content key={`${chainId}/${id}`} chain={chain} id={id} tab={tab} />
+          {customer
+            ? <CustomerView key={key} {...{ name, chain, id, tab }} account={customer} />
+            : <Content key={key} chain={chain} id={id} tab={tab} />}
         </Links.Provider>
-      ) : list || (error && !away) ? <NoAccess chain={chain} error={error} /> : <Loading />}
+      ) : list || (error && !away) ? <NoAccess {...{ chain, access, error }} /> : <Loading />}
     </Frame>
   );
 }
@@ -99,19 +124,13 @@ function Live() {
 }
 
 /** To a caller without rights, a private chain looks like one that does not exist. */
-function NoAccess({ chain, error }: ChainProps & { error?: unknown }) {
-  const [isAsking, setAsking] = useState(false);
+function NoAccess({ chain, access, error }: ChainProps & { access?: Access; error?: unknown }) {
   return (
     <>
       <Heading title={t('noChain')} subtitle={chain} />
       <ErrorNotice error={error} />
       <Notice>{t('noChainHelp')}</Notice>
-      <div class="row">
-        <Button variant="primary" icon="key" onClick={() => setAsking(true)}>
-          {t('enterToken')}
-        </Button>
-      </div>
-      {isAsking && <TokenDialog onClose={() => setAsking(false)} />}
+      <SignInCard access={access} />
     </>
   );
 }

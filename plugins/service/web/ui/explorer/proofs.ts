@@ -2,7 +2,7 @@
 // Each check compares what the node has said with what its proofs show. The functions throw a
 // ProofError for a difference, and `judge` turns the outcome into what the user sees.
 import {
-  decodeHeader, formatAmount, GAS, ProofError, TOKEN, UnavailableError, verifyEntry,
+  AccessError, decodeHeader, formatAmount, GAS, ProofError, TOKEN, UnavailableError, verifyEntry,
   type ApiAccountGetResult, type ApiAssetGetResult, type ApiBalance, type ApiStateProof,
   type ApiTxGetResult, type CallOptions, type ProvenTransaction,
 } from '@vtchain/client';
@@ -35,7 +35,7 @@ export async function judge(chain: string, check: () => Promise<number>): Promis
     const { isPinned } = await anchorOf(chain);
     return { state: 'proven', height: await check(), isPinned };
   } catch (error) {
-    const reason = messageOf(error);
+    const reason = error instanceof AccessError ? t('noProofRight') : messageOf(error);
     const isFalse = error instanceof ProofError && !BEYOND_CLIENT.test(reason);
     return { state: isFalse ? 'false' : 'unproven', reason };
   }

@@ -23,11 +23,11 @@ export const t = catalogue({
   resume: ['Resume the updates', '恢复更新'],
   noChain: ['This chain is not available', '该链不可用'],
   noChainHelp: [
-    'This node does not run it, or it is private. For a private chain, ask the node’s '
-      + 'operator for an access token.',
-    '该节点未运行此链，或此链为私有链。如需访问私有链，请向节点运营方索取访问令牌。',
+    'This node does not run it, or it is private and you need to sign in.',
+    '该节点未运行此链，或此链为私有链，需要登录后访问。',
   ],
-  enterToken: ['Enter a token', '输入令牌'],
+  noProofRight: ['the node gives this proof only to staff.', '节点只向员工提供此证明。'],
+  myAccount: ['My account', '我的账户'],
   noView: ['There is no such page', '页面不存在'],
   noIndex: ['This chain has no index on this node', '该节点未为此链建立索引'],
   noIndexHelp: [

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The routes of `vtchain ide`, which docs/ide.md lists.
-import { Store, stored, token } from '../common/index.js';
+import { reloadAll, setKeyring, Store, stored } from '../common/index.js';
 import { t } from './strings.js';
 
 export interface Session {
@@ -33,6 +33,11 @@ export class CommandError<Details = object> extends Error {
 export function hasCode(error: unknown, ...codes: string[]): error is CommandError {
   return error instanceof CommandError && codes.includes(error.details.code);
 }
+
+/** What the server printed. Unlike a session, it stays in one tab. */
+export const token = stored<string>('token', '', 'sessionStorage');
+setKeyring({ tokenFor: () => token.value });
+token.subscribe(reloadAll);
 
 export const chain = stored<string>('chain', 'main', 'sessionStorage');
 export const account = stored<string>('account', 'alice', 'sessionStorage');

@@ -38,6 +38,7 @@ function Deployment({ deployed, built }: { deployed: Deployed; built?: Package }
       </div>
       <p class="small"><Address value={deployed.contract} full /></p>
       <ContractForms key={deployed.contract + deployed.package} description={deployed.interface}
+        chain={chain.value} address={deployed.contract}
         onCall={(call) => callByForm(deployed.contract, call)} />
     </>
   );
@@ -98,6 +99,7 @@ export function ContractPanel({ dir, isInApplication }: Props) {
         <Dialog title={t('arguments', { name: asking.method.name })}
           onClose={() => setAsking(undefined)}>
           <MethodForm description={built.interface} method={asking.method} sendLabel={t('publish')}
+            chain={chain.value}
             onCall={(call) => send(asking.release, dir, call).then(() => setAsking(undefined))} />
         </Dialog>
       )}

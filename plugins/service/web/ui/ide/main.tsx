@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect } from 'preact/hooks';
 import {
-  client, CopyButton, Frame, href, Loading, navigate, Notice, route, start, token, useQuery,
+  client, CopyButton, Frame, href, Loading, navigate, Notice, route, start, useQuery,
   useRoute, useStore, type Store,
 } from '../common/index.js';
 import { releases } from './actions.js';
-import { account, chain, getSession, isServerGone, run } from './api.js';
+import { account, chain, getSession, isServerGone, run, token } from './api.js';
 import { styleNonce } from './editor-setup.js';
 import { Factory } from './factory.js';
 import { t } from './strings.js';
@@ -90,4 +90,4 @@ addEventListener('beforeunload', (event) => {
   if (documents.value.some(({ isEdited }) => isEdited)) event.preventDefault();
 });
 void watchDisk();
-start(Page);
+start(Page, { hasConfig: false });

@@ -2,13 +2,15 @@
 // Runs an application's page from the disk in the client's sandbox, with its published contracts.
 import {
   formatAmount, GAS, InputError, parseAmount, TOKEN,
-  type Action, type Client, type EventOptions, type records,
+  type Action, type Client, type records,
 } from '@vtchain/client';
 import { sleep } from '@vtchain/client/transport';
 import { useEffect } from 'preact/hooks';
 import type { Application } from '../apps/application.js';
+import type { Feed } from '../apps/feed.js';
 import { Sandbox } from '../apps/sandbox.js';
 import { accountFor, type Wallet } from '../apps/signing.js';
+import { emissionOf } from '../common/emissions.js';
 import { assetInfo, client, Loaded, useQuery, useStore } from '../common/index.js';
 import { deploymentOf, releases } from './actions.js';
 import { account, chain, read, run, signing } from './api.js';
@@ -62,24 +64,31 @@ async function send(_: Client, request: { action: Action | Action[]; sponsor?: s
 }
 
 const wallet = {
-  account: async () => ({ address: await ownAddress() }),
+  connect: async () => ({ address: await ownAddress() }),
   send,
   sendWithKey: refuseFiles,
   readFile: refuseFiles,
 } as unknown as Wallet;
 
 /** The IDE's server passes on calls but no stream, so this reads each new block instead. */
-async function* pollTransactions(node: Client, { from = 1, signal }: EventOptions) {
-  for (let height = from; ; await sleep(POLL_MS, signal)) {
+const pollBlocks: Feed = async ({ chain: on, index, height: from }, listener) => {
+  const { signal } = listener;
+  const node = client(on);
+  const contracts = Object.values(index.contracts).map(({ address }) => address);
+  for (let height = from + 1; ; await sleep(POLL_MS, signal)) {
     const status = await node.call('chain.status', {}).catch(() => undefined);
-    for (; height <= Number(status?.executed_height) && !signal?.aborted; height++) {
-      const { txs = [] } = await node.call('block.get', { height });
-      for (const id of txs as string[]) {
-        yield { data: { height, tx: { id }, run: (await node.call('tx.get', { id })).run } };
+    listener.onLive(status !== undefined);
+    for (; height <= Number(status?.executed_height) && !signal.aborted; height++) {
+      const { txs = [], time_ms: stamp } = await node.call('block.get', { height });
+      for (const [place, id] of (txs as string[]).entries()) {
+        const { run } = await node.call('tx.get', { id });
+        const time = Number(stamp);
+        const emission = emissionOf({ height, index: place, time_ms: time, id, run }, contracts);
+        if (emission) await listener.onEmission(emission);
       }
     }
   }
-}
+};
 
 async function load(dir: string, manifest: Manifest, web: string, paths: string[]) {
   const { name, version: label, title } = manifest;
@@ -98,7 +107,6 @@ async function load(dir: string, manifest: Manifest, web: string, paths: string[
   files.set('app.json', new TextEncoder().encode(JSON.stringify(index)));
   const { decimals } = await assetInfo(chain.value, GAS);
   const version = { ...status.version, use_fee: parseAmount(status.version!.use_fee, decimals) };
-  Object.assign(node, { events: (_: unknown, from: EventOptions) => pollTransactions(node, from) });
   return {
     chain: chain.value, chainId, name, index, files, version, isPinned: false,
     height: Number(status.height),
@@ -118,7 +126,9 @@ export function Preview({ dir, manifest }: { dir: string; manifest: Manifest }) 
   useEffect(() => accountFor(on, manifest.name).set(address ?? ''), [on, manifest.name, address]);
   return (
     <>
-      <Loaded query={query}>{(loaded) => <Sandbox application={loaded} wallet={wallet} />}</Loaded>
+      <Loaded query={query}>
+        {(loaded) => <Sandbox application={loaded} wallet={wallet} feed={pollBlocks} />}
+      </Loaded>
       <p class="muted small">{t('previewHelp', { account: signer })}</p>
     </>
   );

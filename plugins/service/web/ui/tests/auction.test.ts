@@ -156,9 +156,15 @@ test('auction: operator, seller and bidders take a car from registration to titl
   await carol.page.getByRole('button', { name: '中文' }).click();
   await dave.follow('Stork');
   await dave.isRefused(/This bid is too low/, 'Place a bid', '1099.99');
+  await erin.sees(/1 bid.*Carol.*1,000 YUAN/s);
+  const asked: string[] = [];
+  erin.page.on('request', (request) => {
+    if (request.postData()?.includes('contract.')) asked.push(request.postData()!);
+  });
   assert.match(await dave.send('Place a bid', '2000', 'XLTC'), /XLTC/);
   await carol.sees(/2,000 YUAN.*您的出价已被超过，款项已退回/s);
   await erin.sees(/2 bids.*reached.*Dave.*2,000 YUAN.*Carol.*1,000 YUAN/s);
+  assert.deepEqual(asked, [], 'a viewer takes a bid from its event');
   assert.equal(await balance('carol'), funds);
   await carol.isRefused(/出价过低/, '出价', '2099');
   await dave.look('lot');

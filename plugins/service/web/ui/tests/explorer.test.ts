@@ -223,10 +223,10 @@ test('explorer: a private chain needs a token', async ({ page, network, allowErr
     const { token } = await network.cli<{ token: string }>('access', 'token', 'explorer',
       '--config', `${network.dir}/node1/node.ini`, '--rights', 'scratch:read');
     await open(page, network, 'scratch/transactions');
+    await shows(page, 'This chain is not available');
+    await page.getByRole('button', { name: 'Enter a token' }).click();
     for (const [text, outcome] of [['wrong', 'refused access'], [token, 'Set read access']]) {
-      await shows(page, 'This chain is not available');
-      await page.getByRole('button', { name: 'Enter a token' }).click();
-      await page.getByRole('dialog').getByLabel('Access token').fill(text!);
+      await page.getByLabel('Access token').fill(text!);
       await page.keyboard.press('Enter');
       await shows(page, outcome!);
     }

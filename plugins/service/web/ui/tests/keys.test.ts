@@ -102,7 +102,7 @@ test('keys: a name means a key, and a guardian approves a recovery', async (sess
   await until('the recovery has ended', async () => (await keysOf(ward)).recovery_key === null);
 
   // A node that does not answer must not look like one that knows of no recovery.
-  await refuse(page, /^accounts\.get$/, rpcCodes.denied);
+  await refuse(page, /^(accounts\.get|account\.keys)$/, rpcCodes.denied);
   await page.reload();
   await page.getByLabel('Password').fill(PASSWORD);
   await press(page, 'Unlock');
@@ -204,9 +204,14 @@ test('keys: nothing moves to a chain where a replaced key rules', async (session
   await selector.selectOption(key);
 
   await reviewMove(page, 'annex', 'annex', 'BVC@main', mover);
-  await dialog.getByText('on annex its original key still rules').waitFor();
+  await dialog.getByText('on annex another key rules').waitFor();
   await look(page, 'pay-old-key');
   await press(dialog, 'Cancel');
+  await refuse(page, /^moves\.key$/, rpcCodes.params);
+  await reviewMove(page, 'annex', 'annex', 'BVC@main', mover);
+  await dialog.getByText('could not tell whether a recipient has replaced its key').waitFor();
+  await press(dialog, 'Cancel');
+  await page.unrouteAll({ behavior: 'wait' });
   // A node that does not tell the keys does not stop the payment.
   await refuse(page, /^accounts\.get$/, rpcCodes.method);
   await reviewMove(page, 'annex', 'annex', 'BVC@main', mover);
@@ -228,6 +233,9 @@ test('keys: nothing moves to a chain where a replaced key rules', async (session
     await editAnswers<object>(page, 'moves.key', (got) => ({ ...got, value: { key: returner } }));
   await reviewMove(page, 'main', 'annex', 'BVC', returner);
   await refuses(page, 'The recipient has replaced its key on main, but on annex another key rules');
+  await reviewMove(page, 'annex', 'annex', 'BVC@main', returner);
+  await dialog.getByText('on annex another key rules').waitFor();
+  await press(dialog, 'Cancel');
   await restore();
 
   await reviewMove(page, 'main', 'annex', 'BVC', mover);

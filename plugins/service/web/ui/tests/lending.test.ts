@@ -81,8 +81,9 @@ class User {
 
   async submit(scope: Frame | Locator, name: string, fields: Record<string, string> = {}) {
     const dialog = await this.fill(scope, name, fields);
-    await approve(this.page.context());
+    const review = await approve(this.page.context());
     await dialog.waitFor({ state: 'detached' });
+    return review.replace(/\s+/g, ' ');
   }
 
   async isRefused(scope: Frame | Locator, name: string, fields: Record<string, string>,
@@ -123,9 +124,11 @@ async function join(maria: User): Promise<void> {
   await maria.reads(record, /María Pérez.*21000\.00/);
   await maria.isRefused(maria.frame, 'Ask for a loan', { Amount: '150000.01' },
     /exceeds your limit/);
-  await maria.submit(maria.frame, 'Ask for a loan', {
+  const review = await maria.submit(maria.frame, 'Ask for a loan', {
     Amount: '6000', Months: '6', Collateral: '10', 'Its asset': 'DGOLD', 'Its value': '5000',
   });
+  assert.match(review, /Ask to borrow 6,000 \w+ over 6 months at up to 15 % a year\. After 3 days/);
+  assert.match(review, /Pledge 10 DGOLD as collateral.* You pay 10 DGOLD/);
 }
 
 async function share(maria: User, pine: User): Promise<void> {
@@ -148,6 +151,9 @@ async function borrow(network: Network, maria: User, pine: User): Promise<void> 
   await pine.submit(pine.card(/^#5/), 'Quote', { Interest: '12', 'Fund it with': 'DUSD' });
   const loan = maria.card(/^#5/);
   await maria.sees(loan, /1Harbour.*1,031\.74250\.40.*14\.27 %.*2Pine.*1,035\.30211\.75.*12\.00 %/);
+  await pine.sees(pine.card(/^#5/), /Your quoteMonthly1,035\.30/);
+  assert.doesNotMatch(await pine.card(/^#5/).innerText(), /Harbour|14\.27/);
+  assert.equal(await maria.frame.getByRole('link', { name: 'Auditor' }).count(), 0);
   await maria.look('borrower');
   await pine.look('lender');
   await maria.sign(loan.getByRole('row', { name: /Pine/ }), 'Accept');
@@ -247,4 +253,40 @@ test('lending: a borrower, a lender and an auditor, from consent to erasure', as
   await pine.page.context().close();
   await audit(await User.open(session, 'auditor'));
   await changeAndErase(network, maria);
+});
+
+test('lending: the operator lists a provider, whose staff attests and erases', async (session) => {
+  const { network } = session;
+  for (const [key, role] of [['dave', 'provider'], ['bob', 'borrower']] as const) {
+    await network.cli('certificates', 'enroll', key, `${role},customer`,
+      '--key', 'alice', ...CHAIN);
+    await network.cli('file', 'reader-key', 'publish', '--key', key, ...CHAIN);
+  }
+  const alice = await User.open(session, 'alice');
+  await alice.submit(alice.frame, 'List a provider',
+    { Account: network.address('dave'), Name: 'Town Bureau' });
+  await alice.submit(alice.frame, 'Change the rules', { 'Late fee': '4.5' });
+  await alice.sees(alice.card('Rules for new requests'), /Late fee4\.50 %/);
+  await alice.look('operator');
+  await alice.page.context().close();
+
+  const [dave, bob] = await Promise.all([User.open(session, 'dave'), User.open(session, 'bob')]);
+  const record = bob.card('Your credit record');
+  await bob.submit(record, 'Give consent', { Provider: 'Town Bureau' });
+  await dave.fill(dave.frame, 'Attest the figures', {
+    Name: 'Bob Example', 'Identity number': 'SAMPLE-0009', 'Monthly income': '8000',
+    'Months employed': '23', 'Monthly debt': '2400', 'Missed payments': '3',
+  });
+  await approve(dave.page.context());
+  await approve(dave.page.context());
+  await bob.sees(record, /8,000 – 19,999.*6 – 23 months.*30 – 49 %.*2 – 3/);
+  await bob.reads(record, /Bob Example.*SAMPLE-0009/);
+  await dave.look('provider');
+  const { file } =
+    await invoke<{ file: string }>(network, 'ask', 'records', 'status', 'dave', 'bob');
+  await bob.sign(record, 'Withdraw consent');
+  await dave.sign(dave.frame, 'Erase the record');
+  await approve(dave.page.context());
+  await dave.frame.getByText('Nobody has given you consent').waitFor();
+  assert.equal((await network.cli('file', 'show', file, ...CHAIN)).copies, 0);
 });

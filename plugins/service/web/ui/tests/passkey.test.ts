@@ -6,25 +6,11 @@ import type { Page } from 'playwright-core';
 import { refuse } from './explorer/helpers.js';
 import { test, until, type Network } from './support/index.js';
 import {
-  addAccount, ask, confirm, createSubchain, decline, fundedKey, go, look, openWallet, press,
-  refuses, reviewMove, reviewPayment, useKeyFor, walletWindow,
+  addAccount, addAuthenticator, ask, confirm, createSubchain, decline, fundedKey, go, look,
+  openWallet, press, refuses, reviewMove, reviewPayment, useKeyFor, walletWindow,
 } from './wallet.js';
 
 const PAYMENTS = Number(process.env.VT_PASSKEY_PAYMENTS ?? 0);
-
-/** Returns the switch that makes the user pass or fail the authenticator's verification. */
-async function addAuthenticator(page: Page) {
-  const debug = await page.context().newCDPSession(page);
-  await debug.send('WebAuthn.enable');
-  const { authenticatorId } = await debug.send('WebAuthn.addVirtualAuthenticator', {
-    options: {
-      protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true,
-      isUserVerified: true,
-    },
-  });
-  return (isUserVerified: boolean) =>
-    debug.send('WebAuthn.setUserVerified', { authenticatorId, isUserVerified });
-}
 
 async function expectObstacle(page: Page, text: string): Promise<void> {
   const dialog = page.getByRole('dialog');

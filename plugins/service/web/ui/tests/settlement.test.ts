@@ -74,7 +74,7 @@ async function showsConfirmations(session: Session, item: Locator): Promise<void
 
 async function refusals(page: Page): Promise<void> {
   await withdraw(page, FRESH, '0.0500000000000000001');
-  await page.getByText('This asset has 18 decimal places.').waitFor();
+  await page.getByText('Enter at most 18 decimal places.').waitFor();
   await withdraw(page, FRESH, '0.0001');
   await page.getByText('The minimum is 0.001 ETH.').waitFor();
   await withdraw(page, FRESH.replace('E0F', 'e0F'), '0.05');

@@ -121,6 +121,20 @@ export async function addAccount(
   await dialog.waitFor({ state: 'detached' });
 }
 
+/** Returns the switch that makes the user pass or fail the authenticator's verification. */
+export async function addAuthenticator(page: Page) {
+  const debug = await page.context().newCDPSession(page);
+  await debug.send('WebAuthn.enable');
+  const { authenticatorId } = await debug.send('WebAuthn.addVirtualAuthenticator', {
+    options: {
+      protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true,
+      isUserVerified: true,
+    },
+  });
+  return (isUserVerified: boolean) =>
+    debug.send('WebAuthn.setUserVerified', { authenticatorId, isUserVerified });
+}
+
 /** Signs the open review if it has this sentence, and closes it when it shows the result. */
 export async function confirm(page: Page, sentence: string, result = 'Final in block') {
   const dialog = page.getByRole('dialog');

@@ -126,11 +126,12 @@ async function isUsed(chain: string, address: string): Promise<boolean> {
   return Boolean(history?.txs.length);
 }
 
-/** Adds the later accounts of the words that some chain knows. */
-export async function discoverAccounts(words: string): Promise<void> {
+/** Adds the later accounts of the words that some chain knows. `admit` signs each one in. */
+export async function discoverAccounts(words: string, admit: (key: Key) => void): Promise<void> {
   const chains = await client().call('chain.list', {});
   for (let index = 1, gap = 0; gap < GAP_MAX; index++, gap++) {
     const account = await wordsAccount(words, index);
+    admit(new Key(fromHex(account.secret), account.scheme));
     const uses = await Promise.all(chains.map(({ name }) => isUsed(name, account.address)));
     if (uses.includes(true) && contents.value?.words === words) {
       addAccount(account, { select: false });

@@ -10,6 +10,7 @@ import { loadChains } from './chains.js';
 import { fold, readAddress, readKeyFile, readText, stemOf } from './input.js';
 import { FileField, NameField, TaskForm, useFields } from './parts.js';
 import { acceptsPasskeys, createPasskey, findPasskey, passkeyObstacle } from './passkey.js';
+import { hasSection } from './sections.js';
 import { t } from './strings.js';
 import { useContents, type Account, type Contents } from './vault.js';
 
@@ -114,7 +115,9 @@ export function AddAccountDialog({ onClose }: { onClose: () => void }) {
       <TaskForm submit={t('add')} onSubmit={add}>
         <Field
           label={t('accountType')}
-          options={ways.map((way) => [way, t(`${way}Type`)])}
+          options={ways
+            .filter((way) => !way.startsWith('multisig') || hasSection('cosign'))
+            .map((way) => [way, t(`${way}Type`)])}
           {...bind('way')}
         />
         <NameField {...bind('name')} />

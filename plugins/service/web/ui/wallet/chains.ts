@@ -98,6 +98,13 @@ export async function isDeadAddress(chain: Chain, address: string): Promise<bool
   }
 }
 
+/** The name of the application that a contract belongs to, if it does and the node says so. */
+export async function applicationOf(chain: Chain, contract: string): Promise<string | undefined> {
+  const answer = client(chain.name).call('applications.of_contract', { contract });
+  const name = (await unlessRefused(answer))?.value?.name;
+  return name ? `${chain.name}/${name}` : undefined;
+}
+
 /** Undefined if the node does not offer the method, or does not know what was asked for. */
 export async function unlessRefused<T>(answer: Promise<T>): Promise<T | undefined> {
   try {
@@ -115,4 +122,9 @@ export async function unlessRefused<T>(answer: Promise<T>): Promise<T | undefine
 /** Some lists of the API are an array or a page, depending on their parameters. */
 export function itemsOf<T>(answer: T[] | { items: T[] }): T[] {
   return Array.isArray(answer) ? answer : answer.items;
+}
+
+/** The number of a page's oldest item, even if the caller may not see it. Undefined for 0. */
+export function nextOf(answer: unknown[] | { next: number | string | null }): number | undefined {
+  return Array.isArray(answer) || answer.next === null ? undefined : Number(answer.next);
 }

@@ -3,6 +3,7 @@ import { InputError } from '@vtchain/client';
 import { Address, Button, Card, Field, Heading, href, Table, UserText } from '../common/index.js';
 import { fold, readAddress } from './input.js';
 import { NameField, TaskForm, useFields } from './parts.js';
+import { hasSection } from './sections.js';
 import { t } from './strings.js';
 import { update, useContents, type Contact } from './vault.js';
 
@@ -24,9 +25,11 @@ function actions({ address }: Contact) {
     update(({ contacts }) => ({ contacts: contacts.filter((other) => other.address !== address) }));
   return (
     <div class="row end">
-      <a class="button plain" href={href(['send'], { to: address })}>
-        {t('send')}
-      </a>
+      {hasSection('send') && (
+        <a class="button plain" href={href(['send'], { to: address })}>
+          {t('send')}
+        </a>
+      )}
       <Button variant="quiet" onClick={remove}>
         {t('remove')}
       </Button>

@@ -131,10 +131,11 @@ export function actionsOf(chain: Chain, { action }: DecodedTransaction): AnyActi
       );
 }
 
+export async function signHash(account: SoleAccount, hash: Uint8Array): Promise<Uint8Array> {
+  return account.kind === 'passkey' ? signWithPasskey(account, hash) : signerOf(account).sign(hash);
+}
+
 export async function sign(draft: Draft, account: SoleAccount): Promise<SignedTransaction> {
   const { id } = draft.decoded;
-  const signature = account.kind === 'passkey'
-    ? signWithPasskey(account, fromHex(id))
-    : signerOf(account).sign(fromHex(id));
-  return { id, raw: withSignature(draft.bytes, await signature) };
+  return { id, raw: withSignature(draft.bytes, await signHash(account, fromHex(id))) };
 }

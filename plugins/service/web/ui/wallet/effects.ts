@@ -5,9 +5,11 @@ import {
 } from '@vtchain/client';
 import { assetInfo, client, isNotFound, type AnyAction, type AssetInfo } from '../common/index.js';
 import { canonical, isSomebody } from './accounts.js';
+import { isParty, loadWords, type Words } from './call-wording.js';
 import { loadParameters, unlessRefused, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
 import { flowsOf, forecastOrder, isTrade, resultOf, type OrderOutcome } from './gateway/flows.js';
+import { loadDoubts, type Doubt } from './recipients.js';
 import { signerRefusal } from './signers.js';
 import { simulate, type Trial } from './simulate.js';
 
@@ -44,6 +46,10 @@ export interface Effects {
   /** Why the signing key may not do this, as when a limited key exceeds its budget. */
   refusal?: ReceiptCode;
   willFail: boolean;
+  /** Whether a contract runs, and the trial's postings tell what it does with money. */
+  hasFlows: boolean;
+  words: Words;
+  doubts: Doubt[];
 }
 
 /** The most that an action takes from its sender, apart from the fee. */
@@ -111,7 +117,7 @@ async function takesOwnOrders(chain: Chain, caller: string, action: AnyAction): 
   return quote?.needs_own_orders === true;
 }
 
-/** All drafts have one sender. What a contract pays back shows only in the trial's events. */
+/** All drafts have one sender. */
 export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promise<Effects> {
   const all = drafts.map(({ decoded }) => decoded);
   const { sender } = all[0]!;
@@ -140,6 +146,16 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
       }
     }
   }
+  const hasFlows = trial?.code === 'done' && trial.postings !== undefined
+    && actionsOf(chain, all[0]!).some(({ kind }) => kind === 'invoke');
+  // Only the postings know what a contract pays back.
+  if (hasFlows && all.length === 1 && !trial.postings_omitted) {
+    spent.clear();
+    for (const { from, to, asset, units } of trial.postings!) {
+      if (isParty(from, sender)) spend(asset, BigInt(units), 0n);
+      if (isParty(to, sender)) spend(asset, -BigInt(units), 0n);
+    }
+  }
   const ownFee = all.reduce((sum, tx) => sum + (sponsorOf(tx) ? 0n : tx.fee), 0n);
   spend(GAS, ownFee);
   // A node that does not say who may sign must not stop a payment.
@@ -157,5 +173,10 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   const failsTrial = trial !== undefined && trial.code !== 'done';
   const willFail = isShort || failsTrial || refusal !== undefined;
   const fee = all.reduce((sum, tx) => sum + tx.fee, 0n);
-  return { trial, result, order, needsOwnOrders, sender, fee, changes, burnOf, refusal, willFail };
+  const [words, doubts] = await Promise.all(
+    [loadWords(chain, sender, actions, trial), loadDoubts(chain, sender, actions)]);
+  return {
+    trial, result, order, needsOwnOrders, sender, fee, changes, burnOf, refusal, willFail,
+    hasFlows, words, doubts,
+  };
 }

@@ -15,7 +15,7 @@ import {
 import { taggedHash } from '@vtchain/client/bytes';
 import { client, labelOf, loadHolds } from '../common/index.js';
 import { canonical } from './accounts.js';
-import { itemsOf, loadBalances, unlessRefused, type Chain } from './chains.js';
+import { itemsOf, loadBalances, nextOf, unlessRefused, type Chain } from './chains.js';
 import { readText } from './input.js';
 import { courierFor } from './signers.js';
 import { t } from './strings.js';
@@ -60,9 +60,9 @@ async function loadDeposits({ parent, id }: Exit, address: string, pagesMax: num
   let before: number | undefined;
   for (let pages = 0; pages < pagesMax && before !== 0; pages++) {
     const asked = { id, before, count: DEPOSITS_PER_PAGE };
-    const page = itemsOf(await client(parent.name).call('move.list', asked));
-    rows.push(...page.filter((row) => !row.returned && canonical(row.sender) === address));
-    before = Number(page[0]?.number ?? 0);
+    const page = await client(parent.name).call('move.list', asked);
+    rows.push(...itemsOf(page).filter((row) => !row.returned && canonical(row.sender) === address));
+    before = nextOf(page) ?? 0;
   }
   return rows;
 }

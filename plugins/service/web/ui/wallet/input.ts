@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads what people type and the files that they choose. Errors are in the page's language.
-import { InputError, Key, parseAmount } from '@vtchain/client';
+import { InputError, Key } from '@vtchain/client';
 import { parseWords, WordsError } from '@vtchain/client/recovery';
+import { language } from '../common/language.js';
+import { readUnits } from '../common/numbers.js';
 import { canonical, holderOf, keysOf } from './accounts.js';
 import { t } from './strings.js';
 import { contents, type Contact } from './vault.js';
@@ -55,21 +57,8 @@ export function readKey(text: string): string {
   return key;
 }
 
-/** A comma only groups thousands, as it does in English and in Chinese. */
 export function readAmount(text: string, decimals: number): bigint {
-  // Dropping any other gap between digits would join two numbers.
-  const spaced = text.normalize('NFKC').replace(/\p{Cf}/gu, '').trim();
-  if (/\d\s+\d/.test(spaced) && !/^[1-9]\d{0,2}( \d{3})+([.。]\d+)?$/.test(spaced)) {
-    throw new InputError(t('badAmount'));
-  }
-  const folded = fold(text).replace('。', '.').replace(/^\./, '0.');
-  if (!/^(\d{1,30}|[1-9]\d{0,2}(,\d{3}){1,9})(\.\d{1,39})?$/.test(folded)) {
-    throw new InputError(t('badAmount'));
-  }
-  if (/[1-9]/.test(folded.split('.')[1]?.slice(decimals) ?? '')) {
-    throw new InputError(t('tooPrecise', { decimals }));
-  }
-  const units = parseAmount(folded.replaceAll(',', ''), decimals);
+  const units = readUnits(text, { decimals, language: language.value });
   if (units === 0n) throw new InputError(t('badAmount'));
   return units;
 }

@@ -122,11 +122,17 @@ export const keyStrings = {
     '在所有链上完成更换之前，请保留旧密钥。请在“密钥”页先用旧密钥在每条链上发起移交，再用新密钥逐一接管。如持有两个密钥文件，{command} 可一次完成。',
   ],
   paysOldKey: [
-    '{recipient} has replaced its key on {parent}, but on {chain} its original key still rules, ' +
+    '{recipient} has replaced its key on {parent}, but on {chain} another key rules, ' +
       'which may be lost or stolen. That key would get this payment. Ask the recipient to ' +
       'replace it there too, or for another address.',
-    '{recipient} 已在 {parent} 上更换密钥，但在 {chain} 上仍由最初的密钥控制，该密钥可能已丢失或被盗。' +
+    '{recipient} 已在 {parent} 上更换密钥，但在 {chain} 上由另一密钥控制，该密钥可能已丢失或被盗。' +
       '这笔款项将由该密钥掌控。请收款方在该链上也更换密钥，或提供其他地址。',
+  ],
+  keysUnread: [
+    'The node could not tell whether a recipient has replaced its key on {parent}, so a lost or ' +
+      'stolen key might get this payment. Cancel and review it again to repeat the check.',
+    '节点未能确认收款方是否已在 {parent} 上更换密钥，这笔款项可能落入已丢失或被盗的密钥。' +
+      '请取消并重新核对，以再次检查。',
   ],
   accountHasKey: [
     'The wallet has this account already, as “{name}”, with another key, and it holds one key ' +

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The wallet's end of common/wallet-link.ts.
+// The wallet's end of the SDK's WalletLink.
 import { parseAddress } from '@vtchain/client';
-import { route, Store } from '../common/index.js';
+import { language, route, Store, stored, type Language } from '../common/index.js';
 import {
   LINK_BYTES_MAX,
   LINK_PROTOCOL,
@@ -29,7 +29,13 @@ export interface Asked {
 export const isLinked = route.value.path[0] === 'link' && opener !== null;
 /** The request that waits for the user. */
 export const asked = new Store<Asked | null>(null);
+/** The origin of the latest request. */
+export const lastAsker = new Store('');
 let lastSerial = 0;
+
+// The wallet follows a page that changes its language, and otherwise keeps the user's choice.
+const pageLanguage = stored<Language>('pageLanguage', /^zh/.test(navigator.language) ? 'zh' : 'en');
+pageLanguage.subscribe((wanted) => language.set(wanted));
 
 const isName = (value: unknown) => typeof value === 'string' && value.length <= NAME_MAX;
 const isId = (value: unknown) => typeof value === 'string' && /^[0-9a-f]{64}$/.test(value);
@@ -61,7 +67,7 @@ function isValid(request: LinkRequest): boolean {
   const isOptional = (value?: string) => value === undefined || isAddress(value);
   try {
     if (!isName(request.application ?? '')) return false;
-    if (request.method === 'account') return true;
+    if (request.method === 'account' || request.method === 'signIn') return true;
     if (!isName(request.chain) || !isOptional(request.account)) return false;
     switch (request.method) {
       case 'sign':
@@ -101,6 +107,9 @@ function receive({ source, origin, data }: MessageEvent<ToWallet | null>): void 
   // A sandboxed page has the origin 'null', which would tell the user nothing.
   if (source !== opener || !/^https?:\/\//.test(origin)) return;
   if (data?.protocol !== LINK_PROTOCOL) return;
+  const [spoken] = /^(en|zh)\b/.exec(String(data.language)) ?? [];
+  if (spoken) pageLanguage.set(spoken as Language);
+  lastAsker.set(origin);
   const incoming = { id: data.id, serial: ++lastSerial, origin, request: data.request };
   if (!isValid(data.request)) refuse(incoming, 'invalid');
   else if (asked.value) refuse(incoming, 'busy');

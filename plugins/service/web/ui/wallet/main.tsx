@@ -5,6 +5,7 @@ import {
   Frame,
   href,
   Loaded,
+  Loading,
   Notice,
   start,
   useQuery,
@@ -12,7 +13,7 @@ import {
   useStore,
 } from '../common/index.js';
 import { currentAccount } from './accounts.js';
-import { clock, loadChains } from './chains.js';
+import { clock, loadChains, type Chain } from './chains.js';
 import { ContactsView } from './contacts.js';
 import { CosignView } from './cosign.js';
 import { InvoicesView } from './gateway/invoices.js';
@@ -22,13 +23,16 @@ import { GovernanceView } from './governance.js';
 import { HistoryView } from './history.js';
 import { KeysView, RecoveryWarnings } from './keys.js';
 import { asked, isLinked } from './link.js';
+import { Notices } from './notices.js';
 import { Overview } from './overview.js';
 import type { ViewProps } from './parts.js';
 import { PendingList } from './pending.js';
 import { ReceiveView } from './receive.js';
 import { Asker, RequestsView } from './requests.js';
+import { hasSection } from './sections.js';
 import { SendView } from './send.js';
 import { SettingsView } from './settings.js';
+import { NeedsStaff, SignedIn, useReadable } from './sign-in.js';
 import { StakingView } from './staking.js';
 import { t } from './strings.js';
 import { contents, hasWallet, lock, update, type Contents } from './vault.js';
@@ -50,8 +54,18 @@ const VIEWS = {
   accounts: SettingsView,
 } satisfies Record<string, FunctionComponent<ViewProps>>;
 const NAMES = Object.keys(VIEWS) as (keyof typeof VIEWS)[];
+/** The views that need the right `read`. */
+const STAFF_VIEWS: FunctionComponent<ViewProps>[] = [GovernanceView];
 
-function Tools({ wallet }: { wallet: Contents }) {
+function ChainView(props: ViewProps & { View: FunctionComponent<ViewProps>; readable?: Chain[] }) {
+  const { View, account, chains, readable } = props;
+  if (chains.length === 0) return <Notice>{t('noChains')}</Notice>;
+  if (!STAFF_VIEWS.includes(View)) return <View account={account} chains={chains} />;
+  if (!readable) return <Loading />;
+  return readable.length > 0 ? <View account={account} chains={readable} /> : <NeedsStaff />;
+}
+
+function Tools({ wallet, chains }: { wallet: Contents; chains: Chain[] }) {
   return (
     <>
       <select
@@ -62,6 +76,7 @@ function Tools({ wallet }: { wallet: Contents }) {
           <option value={address}>{name}</option>
         ))}
       </select>
+      <Notices account={currentAccount(wallet).address} chains={chains} />
       <Button variant="quiet" icon="lock" onClick={lock}>
         {t('lock')}
       </Button>
@@ -72,12 +87,16 @@ function Tools({ wallet }: { wallet: Contents }) {
 function Unlocked({ wallet }: { wallet: Contents }) {
   const { path, query } = useRoute();
   const chains = useQuery(loadChains, [], useStore(clock) >> 2);
-  const name = NAMES.find((known) => known === path[0]) ?? 'overview';
+  const readable = useReadable(chains.data);
+  const isShown = (item: keyof typeof VIEWS) =>
+    readable?.length !== 0 || !STAFF_VIEWS.includes(VIEWS[item]);
+  const names = NAMES.filter(hasSection);
+  const name = names.find((known) => known === path[0]) ?? 'overview';
   const isInvoice = path[0] === 'pay';
   const account = currentAccount(wallet);
   const View: FunctionComponent<ViewProps> = isInvoice ? PayInvoiceView : VIEWS[name];
   const chain = query.get('chain') ?? undefined;
-  const nav = NAMES.map((item) => ({
+  const nav = names.filter(isShown).map((item) => ({
     href: href([item], { chain }),
     label: t(item),
     isCurrent: item === name && !isInvoice,
@@ -85,27 +104,28 @@ function Unlocked({ wallet }: { wallet: Contents }) {
   if (isLinked) {
     return (
       <Frame name={t('wallet')} width="narrow" withToken>
-        <Loaded query={chains}>{(list) => <RequestsView chains={list} />}</Loaded>
+        <Loaded query={chains}>
+          {(list) => <RequestsView chains={list} readable={readable} />}
+        </Loaded>
       </Frame>
     );
   }
   return (
-    <Frame name={t('wallet')} nav={nav} tools={<Tools wallet={wallet} />} withToken>
+    <Frame name={t('wallet')} nav={nav} withToken
+      tools={<Tools wallet={wallet} chains={chains.data ?? []} />}>
       <RecoveryWarnings chains={chains.data ?? []} />
       <PendingList chains={chains.data ?? []} />
       {/* Keys can be backed up without a node. */}
       {name === 'accounts' || name === 'contacts' ? (
         <View account={account} chains={[]} />
       ) : (
-        <Loaded query={chains}>
-          {(list) =>
-            list.length === 0 ? (
-              <Notice>{t('noChains')}</Notice>
-            ) : (
-              <View key={account.address} account={account} chains={list} />
-            )
-          }
-        </Loaded>
+        <SignedIn account={account} readable={readable}>
+          <Loaded query={chains}>
+            {(list) => (
+              <ChainView key={account.address} chains={list} {...{ View, account, readable }} />
+            )}
+          </Loaded>
+        </SignedIn>
       )}
     </Frame>
   );

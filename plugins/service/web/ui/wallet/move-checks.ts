@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Refuses a transfer between chains that would lose or strand its amount, as `move send` does.
 import { InputError, parseAddress, PASSKEY_SCHEME, type records } from '@vtchain/client';
-import { client } from '../common/index.js';
+import { client, isCustomer, loadAccess } from '../common/index.js';
 import { canonical } from './accounts.js';
-import { isDeadAddress, itemsOf, loadChains, unlessRefused, type Chain } from './chains.js';
+import { isDeadAddress, itemsOf, loadChains, nextOf, unlessRefused, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
 import { loadExit } from './exits.js';
 import { acceptsPasskeys } from './passkey.js';
@@ -29,9 +29,13 @@ async function checkOpen(from: Chain, to: Chain, asset: string): Promise<void> {
   }
 }
 
+/** A customer's page lacks the transfers of others, so she cannot tell one of them from none. */
 async function nextNumber(from: Chain, to: Chain): Promise<number> {
-  const [newest] = itemsOf(await client(from.name).call('move.list', { id: to.id, count: 1 }));
-  return newest ? Number(newest.number) + 1 : 0;
+  const node = client(from.name);
+  const page = await node.call('move.list', { id: to.id, count: 1 });
+  const newest = itemsOf(page)[0]?.number ?? nextOf(page);
+  if (newest !== undefined) return Number(newest) + 1;
+  return isCustomer(await loadAccess(node)) ? 1 : 0;
 }
 
 /** The second look tells a rollback from another transfer that has left and arrived meanwhile. */
@@ -73,14 +77,14 @@ async function checkKeys(from: Chain, to: Chain, sender: string, recipient: stri
 }
 
 /**
- * Those who have replaced their key on the parent, while the original one still rules on the
- * subchain. A chain that cannot be read must not get in the way of a payment, so this never fails.
+ * Those who have replaced their key on the parent, while another one rules on the subchain. Keys
+ * that the node withholds count as equal; any other failure is an error.
  */
 export async function oldKeyRecipients(parent: Chain, subchain: Chain, recipients: string[]) {
-  const isExposed = async (recipient: string) =>
-    (await ownerKey(parent, recipient)) !== recipient &&
-    (await ownerKey(subchain, recipient)) === recipient;
-  const answers = await Promise.all(recipients.map((one) => isExposed(one).catch(() => false)));
+  const answers = await Promise.all(recipients.map(async (recipient) => {
+    const key = await replacedKey(parent, recipient);
+    return key && key !== ((await unlessRefused(ownerKey(subchain, recipient))) ?? key);
+  }));
   return recipients.filter((_, i) => answers[i]);
 }
 

@@ -5,6 +5,7 @@ import { canonical, isSomebody } from './accounts.js';
 import { addressOn, clock, type Chain } from './chains.js';
 import { oldKeyRecipients } from './move-checks.js';
 import { fill, Party } from './parts.js';
+import { recipientsOf } from './recipients.js';
 import { loadKeys } from './signers.js';
 import { t } from './strings.js';
 
@@ -67,31 +68,22 @@ export function OldKeyWarning(props: Place & { account: string; newKey?: string 
   );
 }
 
-/** Whom an action pays on its own chain. */
-function recipientsOf(action: AnyAction): string[] {
-  switch (action.kind) {
-    case 'transfer':
-    case 'pay':
-    case 'invoice_pay':
-    case 'asset_issue':
-      return [action.payload.to];
-    default:
-      return [];
-  }
-}
-
 /** For the review of actions that replace the sender's key, or that pay to a replaced key. */
 export function OldKeyWarnings(props: Place & { sender: string; actions: AnyAction[] }) {
   const { chain, chains, sender, actions } = props;
   const parent = chains.find(({ name }) => name === chain.parent);
-  const recipients = [...new Set(actions.flatMap(recipientsOf).map(canonical))];
+  const recipients = [...new Set(actions.flatMap(recipientsOf)
+    .flatMap(({ to, chainId }) => (chainId ? [] : [canonical(to)])))];
   const exposed = useQuery(async () => (parent ? oldKeyRecipients(parent, chain, recipients) : []),
-    [chain.id, parent?.id, ...recipients]).data ?? [];
+    [chain.id, parent?.id, ...recipients]);
   const newKeys = actions.flatMap((action) =>
     action.kind === 'key_offer' || action.kind === 'key_accept' ? [action.payload.key] : []);
   return (
     <>
-      {exposed.map((address) => (
+      {exposed.error !== undefined && (
+        <Notice tone="warning">{t('keysUnread', { parent: chain.parent })}</Notice>
+      )}
+      {exposed.data?.map((address) => (
         <Notice tone="warning">
           {fill(t('paysOldKey'), {
             recipient: <Party address={addressOn(chain, address)} />,

@@ -27,9 +27,14 @@ import { clock, hasFaucet, loadBalances, type Chain } from './chains.js';
 import { ExitList } from './exit-list.js';
 import { loadExits, type Exit } from './exits.js';
 import { AssetId, type ViewProps } from './parts.js';
+import { hasSection } from './sections.js';
 import { t } from './strings.js';
 import { TestFunds } from './test-funds.js';
 import type { Account } from './vault.js';
+
+function sendRoute(chain: Chain, asset: string): string | undefined {
+  return hasSection('send') ? href(['send'], { chain: chain.name, asset }) : undefined;
+}
 
 export function useBalances(chain: Chain, address: string) {
   return useQuery(() => loadBalances(chain.name, address), [chain.name, address], useStore(clock));
@@ -65,7 +70,7 @@ function Holdings({ chain, account, exit }: { chain: Chain; account: Account; ex
           <ul class="holdings" aria-label={t('assetsOn', { chain: chain.name })}>
             {rows.map(({ asset, amount, ...named }) => (
               <li key={asset}>
-                <a href={href(['send'], { chain: chain.name, asset })}>
+                <a href={sendRoute(chain, asset)}>
                   <span class="coin" aria-hidden="true">
                     {labelOf(named).slice(0, 1)}
                   </span>
@@ -123,10 +128,12 @@ export function Overview({ account, chains }: ViewProps) {
         </div>
         <div class="row">
           {hasTestFunds && <Button onClick={() => setFunding(true)}>{t('testFunds')}</Button>}
-          <a class="button plain" href={href(['receive'])}>
-            {t('receive')}
-          </a>
-          {account.kind !== 'watch' && (
+          {hasSection('receive') && (
+            <a class="button plain" href={href(['receive'])}>
+              {t('receive')}
+            </a>
+          )}
+          {account.kind !== 'watch' && hasSection('send') && (
             <a class="button primary" href={href(['send'])}>
               {t('send')}
             </a>

@@ -7,6 +7,7 @@ import { fromHex, InputError, toHex } from '@vtchain/client';
 import { concat, uint } from '@vtchain/client/bytes';
 import { messageOf } from '@vtchain/client/errors';
 import { compressedKey, lowSignature } from '@vtchain/client/p256';
+import { brandName } from '../common/config.js';
 import { loadSchemes, type Chain } from './chains.js';
 import { t } from './strings.js';
 
@@ -49,7 +50,7 @@ async function ask<R>(request: () => Promise<Credential | null>) {
 
 export async function createPasskey(name: string): Promise<Passkey> {
   const publicKey: PublicKeyCredentialCreationOptions = {
-    rp: { name: 'VTChain' },
+    rp: { name: brandName() },
     // An authenticator overwrites a passkey that has the same user id.
     user: { id: Uint8Array.from(randomBytes(16)), name, displayName: name },
     challenge: Uint8Array.from(randomBytes(32)),

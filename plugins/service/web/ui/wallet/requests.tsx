@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // The window in which the user answers another page.
+import { decodeSignIn } from '@vtchain/client/sign-in';
 import { useEffect, useState } from 'preact/hooks';
 import {
   Address,
   Button,
   Card,
+  Checkbox,
   Facts,
   Field,
+  formatDuration,
   Heading,
   Loading,
   Notice,
@@ -22,18 +25,21 @@ import { pagesOrigin, type Chain } from './chains.js';
 import { recordHandedOver } from './delivery.js';
 import { sign } from './draft.js';
 import { fileFacts } from './file-wording.js';
-import { answer, asked, type Asked } from './link.js';
+import { loadTerms, signInTo } from './keyring.js';
+import { answer, asked, lastAsker, type Asked } from './link.js';
 import { fill, Problem } from './parts.js';
 import { findFile, loadKeyedReview, readFile } from './private-files.js';
 import { loadReview } from './review.js';
+import { rememberSite, SignedIn } from './sign-in.js';
 import { t } from './strings.js';
 import { Summary } from './summary.js';
-import { useContents, type KeyAccount, type SoleAccount } from './vault.js';
+import { contents, useContents, type KeyAccount, type SoleAccount } from './vault.js';
 
 /** A click that was meant for something else must not answer a request that has just appeared. */
 const ARMING_MS = 500;
 const TITLES = {
   account: 'accountRequest',
+  signIn: 'signInRequest',
   read: 'readRequest',
   sign: 'signRequest',
   grant: 'signRequest',
@@ -42,8 +48,9 @@ const TITLES = {
 
 export function Asker({ origin, request: { application } }: Asked) {
   const isOwn = useStore(pagesOrigin) === origin;
+  const isKnown = useStore(contents)?.sites?.some((site) => site.origin === origin);
   return (
-    <Notice tone={isOwn ? 'info' : 'warning'} title={t('asks', { origin })}>
+    <Notice tone={isOwn || isKnown ? 'info' : 'warning'} title={t('asks', { origin })}>
       {application && (
         <p>
           {fill(t('onBehalf'), {
@@ -55,7 +62,7 @@ export function Asker({ origin, request: { application } }: Asked) {
           })}
         </p>
       )}
-      <p class="small">{t(isOwn ? 'ownPage' : 'otherPage')}</p>
+      <p class="small">{t(isOwn ? 'ownPage' : isKnown ? 'rememberedPage' : 'otherPage')}</p>
     </Notice>
   );
 }
@@ -88,7 +95,7 @@ function Decision(props: Parent & { which: Asked; onApprove?: () => Promise<void
 
 interface SignProps {
   which: Asked;
-  request: Exclude<LinkRequest, { method: 'account' | 'read' }>;
+  request: Exclude<LinkRequest, { method: 'account' | 'signIn' | 'read' }>;
   account: SoleAccount;
   chain: Chain;
   chains: Chain[];
@@ -153,18 +160,77 @@ function FileRequest({ which, request, account, chain }: ReadProps) {
   );
 }
 
-function Request({ which, chains }: { which: Asked; chains: Chain[] }) {
+/** The token's audience is the origin that the browser reports, whatever the request says. */
+async function identify(which: Asked, account: SoleAccount): Promise<void> {
+  const { address } = account;
+  if (which.request.method === 'account') return answer(which, { address });
+  const token = await signInTo(account, which.origin);
+  answer(which, { address, token, expiresMs: decodeSignIn(token).expiresMs });
+}
+
+interface IdentityProps extends Parent {
+  which: Asked;
+  account: SoleAccount;
+  /** The user has already allowed this site to have this account. */
+  isAllowed: boolean;
+}
+
+function IdentityRequest({ which, account, isAllowed, children }: IdentityProps) {
+  const { origin, request } = which;
+  const isSignIn = request.method === 'signIn';
+  const { data: terms, error } = useQuery(loadTerms, []);
+  const [remembers, setRemembers] = useState(false);
+  // The applications of many publishers share the node's own origin.
+  const mayRemember = useStore(pagesOrigin) !== origin;
+  const unasked = useTask(() => identify(which, account));
+  useEffect(() => void (isAllowed && unasked.run()), []);
+  const approve = async () => {
+    await identify(which, account);
+    if (remembers) rememberSite({ origin, address: account.address, maySignIn: isSignIn });
+  };
+  if (isAllowed && !unasked.error) return <Loading />;
+  return (
+    <>
+      <Card>
+        <div class="stack">
+          {children}
+          <Address value={account.address} full />
+          <p>{t(isSignIn ? 'signInHelp' : 'connectHelp')}</p>
+          {isSignIn && terms?.accepted.includes(origin) && (
+            <p>{t('signInReads', { time: formatDuration(terms.maxMs) })}</p>
+          )}
+          {mayRemember && (
+            <Checkbox label={t('remember')} value={remembers} onValue={setRemembers} />
+          )}
+        </div>
+      </Card>
+      <Problem error={unasked.error ?? error} />
+      <Decision which={which} onApprove={terms || !isSignIn ? approve : undefined}>
+        {t(isSignIn ? 'signIn' : 'connect')}
+      </Decision>
+    </>
+  );
+}
+
+interface ChainsProps {
+  chains: Chain[];
+  readable?: Chain[];
+}
+
+function Request({ which, chains, readable }: ChainsProps & { which: Asked }) {
   const { request } = which;
   const wallet = useContents();
-  const wanted =
-    request.method !== 'account' && request.account ? canonical(request.account) : undefined;
+  const isIdentity = request.method === 'account' || request.method === 'signIn';
+  const wanted = !isIdentity && request.account ? canonical(request.account) : undefined;
   // A reader identity comes from a secret key, which a passkey never reveals.
-  const needsSecret = request.method !== 'account' && request.method !== 'sign';
+  const needsSecret = !isIdentity && request.method !== 'sign';
   const choices = wallet.accounts.filter(signsAlone).filter(({ kind, address }) =>
     (!wanted || address === wanted) && (kind === 'key' || !needsSecret));
-  const [chosen, choose] = useState(wallet.current);
+  const site = wallet.sites?.find(({ origin }) => origin === which.origin);
+  const [chosen, choose] = useState(site?.address ?? wallet.current);
   const account = choices.find(({ address }) => address === chosen) ?? choices[0];
-  const chain = chains.find(({ name }) => request.method !== 'account' && name === request.chain);
+  const [isAllowed] = useState(site !== undefined && site.address === account?.address &&
+    (site.maySignIn || request.method === 'account'));
   const refusal = (reason: string) => (
     <>
       <Notice tone="danger">
@@ -182,44 +248,48 @@ function Request({ which, chains }: { which: Asked; chains: Chain[] }) {
       options={choices.map(({ name, address }) => [address, name])}
     />
   );
-  if (request.method === 'account') {
-    const { address } = account;
-    return (
-      <>
-        <Card>
-          <div class="stack">
-            {choice}
-            <Address value={address} full />
-            <p>{t('connectHelp')}</p>
-          </div>
-        </Card>
-        <Decision which={which} onApprove={async () => answer(which, { address })}>
-          {t('connect')}
-        </Decision>
-      </>
-    );
+  if (isIdentity) {
+    return <IdentityRequest {...{ which, account, isAllowed }}>{choice}</IdentityRequest>;
   }
-  if (!chain) return refusal(t('unknownChain', { name: request.chain }));
+  const chain = chains.find(({ name }) => name === request.chain);
   return (
     <>
       {choices.length > 1 && choice}
-      {request.method === 'read' ? (
-        <FileRequest {...{ which, request, chain }} account={account as KeyAccount} />
-      ) : (
-        <SignRequest {...{ which, request, account, chain, chains }} />
-      )}
+      <SignedIn account={account} readable={readable?.filter((one) => one === chain)}>
+        {!chain ? (
+          refusal(t('unknownChain', { name: request.chain }))
+        ) : request.method === 'read' ? (
+          <FileRequest {...{ which, request, chain }} account={account as KeyAccount} />
+        ) : (
+          <SignRequest {...{ which, request, account, chain, chains }} />
+        )}
+      </SignedIn>
     </>
   );
 }
 
-export function RequestsView({ chains }: { chains: Chain[] }) {
+/** On a phone the wallet is a tab, and closing it leads back to the page. */
+function Idle() {
+  const origin = useStore(lastAsker);
+  return (
+    <Heading title={t('noRequest')} subtitle={t('noRequestHelp')}>
+      {origin && (
+        <Button variant="primary" onClick={() => close()}>
+          {t('backTo', { host: new URL(origin).host })}
+        </Button>
+      )}
+    </Heading>
+  );
+}
+
+export function RequestsView(props: ChainsProps) {
   const which = useStore(asked);
-  if (!which) return <Heading title={t('noRequest')} subtitle={t('noRequestHelp')} />;
+  if (!which) return <Idle />;
   return (
     <>
       <Heading title={t(TITLES[which.request.method])} />
       <Asker {...which} />
-      <Request key={which.serial} which={which} chains={chains} />
+      <Request key={which.serial} which={which} {...props} />
     </>
   );
 }

@@ -14,6 +14,7 @@ import { loadEffects } from './effects.js';
 import { checkMoves } from './move-checks.js';
 import { Problem } from './parts.js';
 import { Progress, useConflicts, useSending } from './pending.js';
+import type { Doubt } from './recipients.js';
 import { t } from './strings.js';
 import { Summary } from './summary.js';
 
@@ -49,6 +50,8 @@ interface ReviewProps {
   account: Spender;
   action: Action;
   note?: string;
+  /** What only the form knows about the recipient. */
+  doubt?: Doubt;
   /** What follows once the transaction is final. */
   sequel?: ComponentChildren;
   onClose: (wasSent: boolean) => void;
@@ -60,12 +63,17 @@ export function ReviewDialog({
   account,
   action,
   note,
+  doubt,
   sequel,
   onClose,
 }: ReviewProps) {
   // Several signers may take days, so their transaction does not expire.
   const isKey = signsAlone(account);
-  const review = useQuery(() => loadReview(chain, account, [encodeAction(action)], isKey), []);
+  const review = useQuery(async () => {
+    const loaded = await loadReview(chain, account, [encodeAction(action)], isKey);
+    if (doubt) loaded.effects.doubts.push(doubt);
+    return loaded;
+  }, []);
   // The review is built again when the node comes back, but what was signed must stay.
   const signed = useRef<typeof review.data>();
   // A request id expires, so a review that stays open gets a new one.

@@ -19,11 +19,12 @@ import { optionsOf, useChoices } from './gateway/data.js';
 import { availableOf } from './gateway/parts.js';
 import { useQuote } from './gateway/quote.js';
 import { t as gateway } from './gateway/strings.js';
-import { readAmount, readRecipient } from './input.js';
+import { fold, readAmount, readRecipient } from './input.js';
 import { chooseAct } from './move-checks.js';
 import { MoveList, MoveSequel } from './move-list.js';
 import { loadLinks, MOVE_DEADLINE_MS } from './moves.js';
 import { ChainField, TaskForm, useChain, useFields, WatchOnly, type ViewProps } from './parts.js';
+import { doubtOfTyped } from './recipients.js';
 import { ReviewDialog } from './review.js';
 import { t } from './strings.js';
 import { useContents } from './vault.js';
@@ -150,6 +151,7 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
           account={account}
           action={action}
           onClose={close}
+          doubt={doubtOfTyped(destination, fold(values.to))}
           note={isMove ? t('moveNote') : undefined}
           sequel={
             action.kind === 'move' &&

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says in one sentence what an action does.
-import { TOKEN, type Interface } from '@vtchain/client';
+import { TOKEN } from '@vtchain/client';
 import type { TxInvoke, TxSwitch } from '@vtchain/client/generated/records';
 import type { ComponentChildren } from 'preact';
 import {
-  client,
   consensusName,
   Facts,
   formatNumber,
   Hash,
   JsonValue,
   UserText,
-  useQuery,
   type AnyAction,
 } from '../common/index.js';
 import { isSomebody } from './accounts.js';
@@ -43,7 +41,7 @@ function switchSentence({ at, engine, members }: TxSwitch): ComponentChildren {
 }
 
 /** The method and its arguments, if the input has the form that the contract ABI gives it. */
-function callOf({ input }: TxInvoke): [string, ...unknown[]] | undefined {
+export function callOf({ input }: TxInvoke): [string, ...unknown[]] | undefined {
   try {
     const call: unknown = JSON.parse(input as string);
     // Parsing rounds large numbers, and the text is then all that can be shown.
@@ -123,31 +121,11 @@ export function sentenceOf({ chain, chains, action }: Props): ComponentChildren 
   }
 }
 
-/** The arguments of a call, with the names from the contract's interface on the chain. */
-export function Arguments({ chain, invoke }: { chain: Chain; invoke: TxInvoke }) {
-  const address = invoke.act === 'deploy' ? undefined : invoke.contract;
-  const { data } = useQuery(
-    async () =>
-      address === undefined
-        ? undefined
-        : (await client(chain.name).call('contract.get', { address, count: 1 })).interface,
-    [chain.name, address],
-  );
+/** The arguments of a call that no interface describes. */
+export function RawArguments({ invoke }: { invoke: TxInvoke }) {
   const call = callOf(invoke);
-  if (!call)
-    return invoke.input.length > 0 ? (
-      <pre>
-        <UserText text={invoke.input} />
-      </pre>
-    ) : null;
-  const [method, ...args] = call;
-  const params = (data as Interface | undefined)?.methods?.find((m) => m.name === method)?.params;
-  return args.length === 0 ? null : (
-    <Facts
-      items={args.map((value, i) => [
-        <UserText text={params?.[i]?.name ?? t('argument', { number: i + 1 })} />,
-        <JsonValue value={value} />,
-      ])}
-    />
-  );
+  if (!call) return invoke.input.length > 0 ? <pre><UserText text={invoke.input} /></pre> : null;
+  const items = call.slice(1).map((value, i) =>
+    [t('argument', { number: i + 1 }), <JsonValue value={value} />] as const);
+  return items.length === 0 ? null : <Facts items={items} />;
 }

@@ -33,6 +33,7 @@ import {
   useFields,
   Words,
 } from './parts.js';
+import { Sites } from './sign-in.js';
 import { t } from './strings.js';
 import {
   changePassword,
@@ -261,6 +262,7 @@ export function SettingsView() {
           ]}
         />
       </Card>
+      <Sites />
       <Card title={t('security')}>
         <div class="row between bottom">
           <Field

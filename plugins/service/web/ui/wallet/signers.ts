@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which key may sign for an account. Each chain has its own record of that.
 import {
-  GAS, Key, kinds, parseAmount, type ApiAccountKeys, type DecodedTransaction, type ReceiptCode,
-  type Scheme, type Signer,
+  AccessError, GAS, Key, kinds, parseAmount, type ApiAccountKeys, type DecodedTransaction,
+  type ReceiptCode, type Scheme, type Signer,
 } from '@vtchain/client';
 import { assetInfo, client, type AnyAction } from '../common/index.js';
 import { canonical, keyAccounts, keysOf, signerOf } from './accounts.js';
 import { loadSchemes, type Chain } from './chains.js';
+import { admitGuest } from './keyring.js';
 import { contents, type SoleAccount } from './vault.js';
 
 /** The rule version from which an account's key can be replaced. */
@@ -16,8 +17,12 @@ const ROTATION_RULES = 3;
 export async function loadKeys(chain: Chain, account: string): Promise<ApiAccountKeys | null> {
   const node = client(chain.name);
   if (Number((await node.call('chain.status', {})).rules ?? 1) < ROTATION_RULES) return null;
-  // Unlike `account.keys`, a light node answers this too.
-  return (await node.call('accounts.get', { account })).value ?? {
+  // A light node answers only the first question, and a signed-in guardian only the second.
+  const entry = await node.call('accounts.get', { account }).catch(async (error: unknown) => {
+    if (!(error instanceof AccessError)) throw error;
+    return { value: await node.call('account.keys', { address: account }) };
+  });
+  return entry.value ?? {
     key: account, offered: null, threshold: 0, delay_ms: 0, guardians: [], recovery_key: null,
     recovery_ms: 0, limited: [],
   };
@@ -25,7 +30,12 @@ export async function loadKeys(chain: Chain, account: string): Promise<ApiAccoun
 
 /** The address of the key that owns the account, in its canonical form. */
 export async function ownerKey(chain: Chain, account: string): Promise<string> {
-  return canonical((await loadKeys(chain, account))?.key ?? account);
+  const keys = await loadKeys(chain, account).catch(async (error: unknown) => {
+    if (!(error instanceof AccessError)) throw error;
+    // Of another's keys, a signed-in account learns only which one has replaced the first.
+    return (await client(chain.name).call('moves.key', { account })).value;
+  });
+  return canonical(keys?.key ?? account);
 }
 
 /** Whether the chain has the scheme of this entry's key, and the key owns `address` there. */
@@ -46,7 +56,7 @@ export async function courierFor(chain: Chain, address: string): Promise<Signer>
   const own = contents.value && keyAccounts(contents.value).find((a) => a.address === address);
   if (own && (await maySign(chain, own, keysOf(own).address))) return signerOf(own);
   const scheme = (await loadSchemes(chain)).includes('schnorr') ? 'schnorr' : 'ed25519';
-  return (spareKeys[scheme] ??= Key.generate(scheme));
+  return admitGuest((spareKeys[scheme] ??= Key.generate(scheme)));
 }
 
 function isDelegable({ kind }: AnyAction): boolean {

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import { catalogue } from '../common/index.js';
 import { keyStrings } from './key-strings.js';
+import { signInStrings } from './sign-in-strings.js';
 
 export const t = catalogue({
   ...keyStrings,
+  ...signInStrings,
   // Navigation and words that many views use
   wallet: ['Wallet', '钱包'],
   overview: ['Overview', '总览'],
@@ -36,8 +38,9 @@ export const t = catalogue({
   full: ['The limit is {max}.', '数量上限为 {max}。'],
   tickFirst: ['Tick the box to confirm.', '请先勾选确认框。'],
   noChains: [
-    'The node shows no chains. Enter an access token with the key button above.',
-    '节点未提供任何链。请点击上方的钥匙按钮输入访问令牌。',
+    'The node shows no chains to this account. If its key was replaced, add the new one under '
+      + 'Accounts. Otherwise enter an access token with the key button above.',
+    '节点未向该账户提供任何链。如果密钥已被更换，请在“账户管理”中添加新密钥；否则请点击上方的钥匙按钮输入访问令牌。',
   ],
 
   // Starting, locking and erasing
@@ -228,7 +231,6 @@ export const t = catalogue({
   ],
   sameName: ['Several entries have this name. Enter the address.', '多个条目使用此名称，请直接输入地址。'],
   badAmount: ['Enter an amount above zero, such as 12.5.', '请输入大于零的金额，例如 12.5。'],
-  tooPrecise: ['This asset has {decimals} decimal places.', '该资产最多 {decimals} 位小数。'],
   qrCode: ['QR code of the address', '地址二维码'],
   receiveHelp: [
     'This account is the same on every chain. Tell the payer which chain to use.',
@@ -420,6 +422,8 @@ export const t = catalogue({
   fromTo: ['{before} → {after}', '{before} → {after}'],
   contract: ['Contract', '合约'],
   code: ['Code', '代码'],
+  callValues: ['Contract and arguments', '合约与参数'],
+  resultAndEvents: ['Result and events', '结果与事件'],
   argument: ['Argument {number}', '参数 {number}'],
   simulated: ['The node’s simulation succeeded', '节点模拟执行成功'],
   firstSimulated: ['The simulation of the first transaction succeeded', '第一笔交易模拟执行成功'],
@@ -714,10 +718,10 @@ export const t = catalogue({
   signRequest: ['Sign this?', '是否签名？'],
   asks: ['{origin} asks', '请求来自 {origin}'],
   onBehalf: ['It says that it asks for the application {name}.', '该页面声明其代表应用 {name}。'],
-  ownPage: ['This is the node’s own explorer and application client.', '这是本节点自带的浏览器和应用客户端。'],
+  ownPage: ['This site belongs to the same service as your wallet.', '该网站与您的钱包属于同一服务。'],
   otherPage: [
-    'This is not one of the node’s pages. Continue only if you opened it, as with the IDE.',
-    '这不是本节点的页面。仅在页面由您本人打开时继续，例如 IDE。',
+    'Check that this is the address of the shop or site that you are using. If it is not, decline.',
+    '请核对这是否为您正在使用的商店或网站的网址。如果不是，请拒绝。',
   ],
   connectHelp: [
     'The page learns this address. It cannot spend anything without asking you again.',

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user reads before signing. All of it follows from the drafts' bytes.
 import { GAS } from '@vtchain/client';
+import type { TxInvoke } from '@vtchain/client/generated/records';
 import { expires, isMetered } from '@vtchain/client/salt';
 import {
   actionTitle,
@@ -16,11 +17,13 @@ import {
   receiptLabel,
   Time,
   useAsset,
+  useQuery,
   UserText,
   type AnyAction,
   type Fact,
 } from '../common/index.js';
 import { isSomebody } from './accounts.js';
+import { Claim, claimOf, Flows, keyOf, loadWords, Values, wordsOf } from './call-wording.js';
 import { prefixOf, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
 import { outflowOf, sponsorOf, type Change, type Effects } from './effects.js';
@@ -32,7 +35,8 @@ import { keyWording } from './key-wording.js';
 import { OldKeyWarnings } from './old-keys.js';
 import { AssetId, fill, Money, Party } from './parts.js';
 import { PendingWarning } from './pending.js';
-import { Arguments, sentenceOf } from './sentence.js';
+import { RecipientWarning } from './recipients.js';
+import { RawArguments, sentenceOf } from './sentence.js';
 import { t } from './strings.js';
 
 interface Place {
@@ -108,12 +112,43 @@ function factsOf(chain: Chain, action: AnyAction, effects?: Effects): (Fact | fa
   }
 }
 
+/** The publisher's sentence leads, and the wallet's own account of the call follows it. */
+function CallSummary(props: Place & { invoke: TxInvoke; effects?: Effects }) {
+  const { chain, chains, invoke, effects } = props;
+  const action = { kind: 'invoke', payload: invoke } as const;
+  // A proposal has no effects yet, but its calls still need their units.
+  const loaded = useQuery(async () => effects?.words ?? loadWords(chain, undefined, [action]),
+    [chain.name, keyOf(invoke)]).data;
+  const { wording, application } = wordsOf(invoke, effects?.words ?? loaded);
+  const claim = claimOf(chain, wording);
+  const sentence = sentenceOf({ chain, chains, action });
+  const facts = (
+    <>
+      <Facts items={factsOf(chain, action, effects)} />
+      {wording ? <Values chain={chain} values={wording.values} />
+        : <RawArguments invoke={invoke} />}
+    </>
+  );
+  return (
+    <div class="action">
+      {claim && invoke.act === 'call' && (
+        <Claim contract={invoke.contract} application={application}>{claim}</Claim>
+      )}
+      <p class={claim ? undefined : 'sentence'}>{sentence}</p>
+      {claim ? <details><summary>{t('callValues')}</summary>{facts}</details> : facts}
+    </div>
+  );
+}
+
 /** One action: a sentence and its facts or, for the rarer kinds, its title and every field. */
 export function ActionSummary(props: Place & { action: AnyAction; effects?: Effects }) {
   const { chain, action, effects } = props;
   const wording = wordingOf(chain, action, effects) ??
     fileWording(chain, action, effects?.sender) ?? keyWording(chain, action);
   const sentence = wording?.sentence ?? sentenceOf(props);
+  if (sentence && action.kind === 'invoke') {
+    return <CallSummary {...props} invoke={action.payload} />;
+  }
   return (
     <div class="action">
       <p class="sentence">{sentence ?? <b>{actionTitle(action)}</b>}</p>
@@ -123,7 +158,6 @@ export function ActionSummary(props: Place & { action: AnyAction; effects?: Effe
       ) : (
         <ActionView chain={chain.name} action={action} prefix={prefixOf(chain)} />
       )}
-      {sentence && action.kind === 'invoke' && <Arguments chain={chain} invoke={action.payload} />}
     </div>
   );
 }
@@ -145,8 +179,14 @@ function BalanceChange({ chain, change }: { chain: Chain; change: Change }) {
   );
 }
 
-function Prediction(props: { effects: Effects; actions: AnyAction[]; isBatch: boolean }) {
-  const { effects, actions, isBatch } = props;
+interface PredictionProps {
+  chain: Chain;
+  effects: Effects;
+  actions: AnyAction[];
+  isBatch: boolean;
+}
+
+function Prediction({ chain, effects, actions, isBatch }: PredictionProps) {
   const { trial, refusal, willFail } = effects;
   if (willFail) {
     // This error only says which of the actions failed, and the receipt's code says why.
@@ -167,23 +207,30 @@ function Prediction(props: { effects: Effects; actions: AnyAction[]; isBatch: bo
   }
   if (!trial) return <p class="muted small">{t('notSimulated')}</p>;
   const { result, events = [] } = (!actions.every(isTrade) && trial.run) || {};
+  const isWorded = [...effects.words.calls.values()].some(({ wording }) => wording?.pieces());
   const facts = [
     ...(result === undefined || result === null
       ? []
       : [[t('result'), <JsonValue value={result} />] as const]),
-    ...events.map(({ name, fields, contract }): Fact => [
-      <>
-        <UserText text={name ?? t('event')} />
-        <div class="small">
-          <Address value={contract} />
-        </div>
-      </>,
-      <JsonValue value={fields} />,
-    ]),
+    ...events.map(({ name, fields, contract }, i): Fact => {
+      const values = effects.words.events[i]?.values;
+      return [
+        <>
+          <UserText text={name ?? t('event')} />
+          <div class="small">
+            <Address value={contract} />
+          </div>
+        </>,
+        values ? <Values chain={chain} values={values} /> : <JsonValue value={fields} />,
+      ];
+    }),
   ];
   return (
-    <Notice tone="good" title={t(isBatch ? 'firstSimulated' : 'simulated')}>
-      {facts.length > 0 && <Facts items={facts} />}
+    <Notice tone={effects.doubts.length > 0 ? 'info' : 'good'}
+      title={t(isBatch ? 'firstSimulated' : 'simulated')}>
+      {facts.length > 0 && (isWorded
+        ? <details><summary>{t('resultAndEvents')}</summary><Facts items={facts} /></details>
+        : <Facts items={facts} />)}
     </Notice>
   );
 }
@@ -225,6 +272,7 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
   return (
     <div class="stack summary">
       <PendingWarning chain={chain} drafts={drafts} />
+      {effects.doubts.map((doubt) => <RecipientWarning {...doubt} />)}
       {effects.changes.map(({ info }) => info && <OriginWarning {...info} />)}
       <OldKeyWarnings {...{ chain, chains, actions }} sender={effects.sender} />
       {effects.needsOwnOrders && <OwnOrdersWarning />}
@@ -240,6 +288,10 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
         .map((action) => (
           <ActionSummary chain={chain} chains={chains} action={action} effects={effects} />
         ))}
+      {effects.hasFlows && (
+        <Flows chain={chain} sender={effects.sender} trial={effects.trial!}
+          isBatch={drafts.length > 1} />
+      )}
       <Facts
         items={[
           [t('from'), <Party address={drafts[0]!.decoded.sender} full />],
@@ -252,7 +304,7 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
           ],
         ]}
       />
-      <Prediction effects={effects} actions={actions} isBatch={drafts.length > 1} />
+      <Prediction chain={chain} effects={effects} actions={actions} isBatch={drafts.length > 1} />
       <Details chain={chain} drafts={drafts} />
     </div>
   );

@@ -41,6 +41,13 @@ export type Account =
   | (Contact & { kind: 'watch' })
   | (Contact & { kind: 'multisig'; policy: MultisigPolicy });
 
+/** A site that gets this account without a question, once the wallet is unlocked. */
+export interface Site {
+  origin: string;
+  address: string;
+  maySignIn: boolean;
+}
+
 export interface Contents {
   words?: string;
   accounts: Account[];
@@ -50,6 +57,9 @@ export interface Contents {
   idleMinutes: number;
   /** Encrypts the outbox, which therefore outlasts a change of the password. Made at first use. */
   outboxKey?: string;
+  /** The sign-in tokens of passkeys, by account. */
+  tokens?: Record<string, string>;
+  sites?: Site[];
 }
 
 interface Sealed {

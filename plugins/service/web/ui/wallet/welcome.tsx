@@ -17,6 +17,8 @@ import {
 } from '../common/index.js';
 import { discoverAccounts, keyAccount, wordsAccount } from './accounts.js';
 import { fold, readKeyFile, readNewPassword, readWords, stemOf } from './input.js';
+import { admitGuest } from './keyring.js';
+import { asked as request } from './link.js';
 import { useLinkedConfirmation } from './linked.js';
 import {
   FileField,
@@ -125,7 +127,7 @@ function Restore({ onBack }: StepProps) {
     const password = readNewPassword(values.password, values.again);
     await createWith(password, await wordsAccount(words, 0), words);
     // Without a node, "Add an account" still gives the later ones.
-    discoverAccounts(words).catch(() => undefined);
+    discoverAccounts(words, admitGuest).catch(() => undefined);
   };
   return (
     <TaskForm submit={t('restoreWallet')} onSubmit={restore} others={backButton(onBack)}>
@@ -173,6 +175,8 @@ const WAYS = {
 
 export function Welcome() {
   const [way, setWay] = useState<keyof typeof WAYS>();
+  const origin = useStore(request)?.origin;
+  const help = origin ? t('welcomeFor', { host: new URL(origin).host }) : t('welcomeHelp');
   if (way) {
     const { Step } = WAYS[way];
     return (
@@ -186,7 +190,7 @@ export function Welcome() {
   }
   return (
     <>
-      <Heading title={t('welcome')} subtitle={t('welcomeHelp')} />
+      <Heading title={t('welcome')} subtitle={help} />
       {(Object.keys(WAYS) as (keyof typeof WAYS)[]).map((name) => (
         <button type="button" class="card choice" onClick={() => setWay(name)}>
           <Icon name={WAYS[name].icon} />

@@ -29,7 +29,7 @@ await build({
   platform: 'node',
   format: 'esm',
   sourcemap: 'inline',
-  external: ['playwright-core', 'axe-core'],
+  external: ['playwright-core', 'axe-core', 'oidc-provider'],
   loader: { '.css': 'empty' },
   tsconfig: `${folder}/../tsconfig.json`,
   logLevel: 'warning',

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -128,12 +129,12 @@ export class Network {
 
   /** Kills these nodes, or all. The pages have a node as long as one runs. */
   async kill(...names: string[]): Promise<void> {
-    for (const { name, api, pid } of this.nodes) {
+    for (const { name, pid } of this.nodes) {
       if (this.#killed.has(name) || (names.length > 0 && !names.includes(name))) continue;
       process.kill(pid, 'SIGKILL');
       this.#killed.add(name);
-      await until(`${name} is gone`,
-        () => fetch(`http://${api}/health`).then(() => false, () => true));
+      // A node that no longer answers may still hold its files and ports.
+      await until(`${name} is gone`, () => !existsSync(`/proc/${pid}`));
     }
   }
 
@@ -142,7 +143,10 @@ export class Network {
     if (this.#killed.size === 0) return;
     for (const node of this.nodes.filter(({ name }) => this.#killed.delete(name))) {
       const ini = `${this.dir}/${node.name}/node.ini`;
-      const child = spawn('vtchain', ['node', ini], { stdio: 'ignore' });
+      const child = spawn('vtchain', ['node', ini], { stdio: ['ignore', 'ignore', 'pipe'] });
+      let said = '';
+      child.stderr.on('data', (text: Buffer) => (said = (said + text.toString()).slice(-1000)));
+      child.on('close', (code) => code && console.log(`  ${node.name} has failed: ${said}`));
       node.pid = child.pid!;
       this.#children.push(child);
     }

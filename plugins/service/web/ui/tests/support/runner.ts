@@ -30,6 +30,8 @@ export async function runTests(): Promise<number> {
   const network = await Network.start([
     ...process.env.VT_SETTLEMENT ? ['--settlement'] : [],
     ...process.env.VT_PASSKEY_PAYMENTS ? ['--localhost'] : [],
+    ...process.env.VT_ENROL ? ['--nodes', '1'] : [],
+    ...process.env.VT_SIGN_IN ? ['--localhost', '--nodes', '1'] : [],
     ...process.env.VT_APP ? ['--app', process.env.VT_APP] : [],
   ]);
   const failures: string[] = [];

@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * identify.c - callers who have signed in, with a key or at a provider.
+ */
+#include "api/auth.h"
+
+#include "api/oidc.h"
+#include "api/own/own.h"
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "base/items.h"
+#include "base/status.h"
+#include "net/loop.h"
+
+#include <stdio.h>
+
+/* ---- configuration ------------------------------------------------------- */
+
+/* An origin has no path, and a browser would never sign for one with a slash.
+ */
+static vt_status check_audiences(const char *list, struct vt_err *err)
+{
+    const char *item;
+    size_t len;
+
+    while ((len = vt_item_next(&list, &item)) > 0) {
+        const size_t skip = strncmp(item, "https://", 8) == 0  ? 8
+                            : strncmp(item, "http://", 7) == 0 ? 7
+                                                               : len;
+
+        if (skip >= len || memchr(item + skip, '/', len - skip) != NULL) {
+            return vt_err_set(err, VT_E_INVALID,
+                              "[api] sign_in: '%.*s' is no origin; write it "
+                              "like https://apps.example",
+                              (int)len, item);
+        }
+    }
+    return VT_OK;
+}
+
+/* Anybody can make a key, so any other right would be one for everybody. */
+static vt_status check_sign_in_rights(const char *list, struct vt_err *err)
+{
+    uint32_t rights = 0;
+
+    if (vt_rights_on(list, NULL, &rights, err) == VT_E_INVALID) {
+        return vt_err_wrap(err, "[api] sign_in_rights");
+    }
+    return rights == VT_RIGHT_OWN
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID,
+                            "[api] sign_in_rights must give the right own and "
+                            "no other, as in main:own");
+}
+
+vt_status vt_auth_init_sign_in(struct vt_auth *auth,
+                               const struct vt_node_config *config,
+                               struct vt_err *err)
+{
+    const int has_sign_in =
+        config->api_sign_in != NULL && config->api_sign_in[0] != '\0';
+
+    if (has_sign_in && config->role_bits == 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "[api] sign_in: a light node cannot tell which key "
+                          "rules an account; use a full node");
+    }
+    if (has_sign_in &&
+        (check_audiences(config->api_sign_in, err) != VT_OK ||
+         check_sign_in_rights(config->api_sign_in_rights, err) != VT_OK)) {
+        return VT_E_INVALID;
+    }
+    auth->interfaces = vt_interfaces_new();
+    auth->sign_ins = has_sign_in ? vt_alloc(sizeof *auth->sign_ins) : NULL;
+    if (auth->interfaces == NULL || (has_sign_in && auth->sign_ins == NULL)) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
+    }
+    return vt_oidc_new(config, &auth->oidc, err);
+}
+
+/* ---- accounts ------------------------------------------------------------ */
+
+static void get_schemes(void *ctx, struct vt_schemes *out)
+{
+    const struct vt_api_node *node = ctx;
+
+    for (uint32_t i = 0; i < node->chain_count; i++) {
+        vt_api_add_schemes(node->chains[i], out);
+    }
+}
+
+vt_status vt_auth_identify_account(struct vt_auth *auth, struct vt_view token,
+                                   struct vt_caller *caller, struct vt_err *err)
+{
+    const struct vt_node_config *config = auth->node->args.config;
+    const struct vt_sign_in_terms terms = {
+        .audiences = config->api_sign_in,
+        .now_ms = vt_clock_wall_ms(),
+        .lifetime_max_ms = (int64_t)(config->api_sign_in_max_ns / 1000000),
+        .get_schemes = get_schemes,
+        .ctx = auth->node};
+
+    if (auth->sign_ins == NULL) {
+        return vt_err_set(err, VT_E_DENIED,
+                          "this node offers no sign-in; see [api] sign_in");
+    }
+    caller->is_signed_in = 1;
+    return vt_sign_in_check(&terms, auth->sign_ins, token, &caller->sign_in,
+                            err);
+}
+
+/* ---- staff --------------------------------------------------------------- */
+
+static vt_status add_group(struct vt_auth *auth, const struct vt_json *group,
+                           struct vt_caller *caller, struct vt_err *err)
+{
+    const char *name = vt_json_text_or(group, "", "");
+    struct vt_grant grant = {.kind = VT_GRANT_GROUP};
+    struct vt_err cause = VT_ERR_INIT;
+    vt_status status = VT_E_NOTFOUND;
+
+    name += name[0] == '/'; /* Keycloak sends the path of a group. */
+    if (strlen(name) < sizeof grant.name) {
+        (void)snprintf(grant.name, sizeof grant.name, "%.63s", name);
+        status = vt_grant_load(auth->node->args.config->api_grants_dir, &grant,
+                               &cause);
+    }
+    if (status != VT_OK) {
+        return status == VT_E_NOTFOUND
+                   ? VT_OK
+                   : vt_auth_unreadable_grant(auth, &cause, err);
+    }
+    if (grant.expires_ms != 0 && grant.expires_ms <= vt_clock_wall_ms()) {
+        return VT_OK;
+    }
+    if (caller->group_count == VT_GROUPS_MAX) {
+        return vt_err_set(err, VT_E_DENIED,
+                          "more than %u of the token's groups have a grant",
+                          VT_GROUPS_MAX);
+    }
+    memcpy(caller->groups[caller->group_count++], grant.rights,
+           sizeof grant.rights);
+    if (grant.rate > caller->grant.rate) {
+        caller->grant.rate = grant.rate;
+    }
+    return VT_OK;
+}
+
+/* A claim's name may have dots, as a URL does. Otherwise they make a path. */
+static const struct vt_json *find_claim(const struct vt_json *claims,
+                                        const char *wanted)
+{
+    const struct vt_json *value;
+    const char *name = NULL;
+
+    for (size_t i = 0; (value = vt_json_member(claims, i, &name)) != NULL;
+         i++) {
+        if (strcmp(name, wanted) == 0) {
+            return value;
+        }
+    }
+    return vt_json_at(claims, wanted);
+}
+
+/* Cursors and rates go by this name, so two subjects must never share it. */
+static void name_user(const char *subject, struct vt_caller *caller)
+{
+    char hex[2 * VT_HASH_LEN + 1];
+    struct vt_hash hash;
+
+    vt_hash_plain(subject, strlen(subject), &hash);
+    vt_hex_encode(hash.b, sizeof hash.b, hex);
+    (void)snprintf(caller->principal, sizeof caller->principal, "user %.64s",
+                   strlen(subject) < sizeof hex - 1 ? subject : hex);
+}
+
+vt_status vt_auth_identify_user(struct vt_auth *auth, struct vt_view token,
+                                struct vt_caller *caller, struct vt_err *err)
+{
+    struct vt_json *claims = NULL;
+    const struct vt_json *groups;
+    vt_status status = vt_oidc_check(auth->oidc, token, &claims, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    name_user(vt_json_text_or(claims, "sub", ""), caller);
+    caller->grant.expires_ms =
+        (int64_t)(uint32_t)vt_json_u64_or(claims, "exp", 0) * 1000;
+    groups = find_claim(claims, auth->node->args.config->api_oidc_claim);
+    if (!vt_json_is_array(groups)) {
+        status = add_group(auth, groups, caller, err);
+    }
+    for (size_t i = 0; status == VT_OK && vt_json_item(groups, i) != NULL;
+         i++) {
+        status = add_group(auth, vt_json_item(groups, i), caller, err);
+    }
+    vt_json_free(claims);
+    return status;
+}

@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * calls.c - applies a method's rule for the right `own`, before and after its
+ * handler.
+ */
+#include "api/own/own.h"
+
+#include "api/methods.h"
+
+#include <stdio.h>
+
+int vt_own_is(const struct vt_own *own, const struct vt_address *address)
+{
+    return own->account != NULL && vt_address_eq(own->account, address);
+}
+
+int vt_own_is_at(const struct vt_own *own, const struct vt_json *json,
+                 const char *path)
+{
+    const char *text = vt_json_text_or(json, path, "");
+    struct vt_address address;
+
+    return text[0] == 'v' && vt_address_parse(text, &address, NULL) == VT_OK &&
+           vt_own_is(own, &address);
+}
+
+static struct vt_own own_of(const struct vt_call *call,
+                            const struct vt_snap *snap)
+{
+    const struct vt_caller *caller = &call->batch->caller;
+
+    return (struct vt_own){.account = &caller->sign_in.account,
+                           .state = snap->state,
+                           .config = call->node->args.config,
+                           .interfaces = caller->auth->interfaces};
+}
+
+static int names_her(const struct vt_own *own, const struct vt_args *args)
+{
+    const struct vt_own_rule *rule = args->method->own;
+
+    return rule->param != NULL &&
+           (vt_json_at(args->json, rule->param) == NULL
+                ? rule->param_is_optional
+                : vt_own_is_at(own, args->json, rule->param));
+}
+
+/* The hashes in a proof stand for other entries, and a balance or a payment is
+ * easily guessed from its hash. */
+static int reveals_hashes(const struct vt_own *own, const struct vt_args *args)
+{
+    const enum vt_own_proofs proofs = args->method->own->proofs;
+
+    return !own->config->api_own_proofs &&
+           (proofs == VT_OWN_PROOFS_ALWAYS ||
+            (proofs == VT_OWN_PROOFS_ON_REQUEST && args->proof));
+}
+
+/* Returns NULL, or why the call is refused. */
+static const char *judge(const struct vt_own *own, struct vt_args *args)
+{
+    const struct vt_own_rule *rule = args->method->own;
+
+    if (rule == NULL) {
+        return "the method can show the data of other accounts";
+    }
+    if (rule->param != NULL && rule->member == NULL && !names_her(own, args)) {
+        return VT_OWN_OTHER_ACCOUNT;
+    }
+    if (reveals_hashes(own, args)) {
+        return "this node gives signed-in accounts no proofs of the state "
+               "([api] own_proofs)";
+    }
+    return rule->check != NULL ? rule->check(own, args) : NULL;
+}
+
+int vt_own_admit(struct vt_call *call, struct vt_args *args)
+{
+    const char *refusal = "the chain is not open yet";
+    struct vt_snap snap;
+    struct vt_own own;
+
+    vt_api_snap(args->chain, &snap);
+    own = own_of(call, &snap);
+    if (snap.state != NULL) {
+        refusal = judge(&own, args);
+    }
+    vt_api_snap_fini(&snap);
+    if (refusal != NULL) {
+        vt_call_fail(call, VT_RPC_DENIED,
+                     "a signed-in account cannot have this from %s, because "
+                     "%s; that needs the right %s:%s",
+                     args->method->name, refusal, args->chain->name,
+                     vt_right_name(args->method->access));
+        return 0;
+    }
+    call->own.rule = args->method->own;
+    call->own.is_named = names_her(&own, args);
+    (void)snprintf(call->own.chain, sizeof call->own.chain, "%s",
+                   args->chain->name);
+    return 1;
+}
+
+static int may_have(const struct vt_own *own, const struct vt_call *call,
+                    const struct vt_json *result)
+{
+    const struct vt_own_rule *rule = call->own.rule;
+
+    /* She could choose the place, and so the neighbours, of an absent entry. */
+    if (rule->proofs == VT_OWN_PROOFS_OF_ENTRIES &&
+        !own->config->api_own_proofs && vt_json_at(result, "proof") != NULL &&
+        vt_json_is_null(vt_json_at(result, "value"))) {
+        return 0;
+    }
+    return rule->member == NULL || call->own.is_named ||
+           vt_json_is_null(vt_json_at(result, rule->member)) ||
+           vt_own_is_at(own, result, rule->member);
+}
+
+static vt_status trim(const struct vt_own *own, struct vt_call *call,
+                      struct vt_json **response)
+{
+    const struct vt_json *result = vt_json_at(*response, "result");
+    struct vt_json *trimmed = NULL;
+    struct vt_json_maker m;
+    vt_status status;
+    int is_allowed;
+
+    if (own->state == NULL || !may_have(own, call, result)) {
+        return VT_E_DENIED;
+    }
+    if (call->own.rule->trim == NULL) {
+        return VT_OK;
+    }
+    vt_call_begin(call, &m);
+    is_allowed = call->own.rule->trim(own, result, &m);
+    status = vt_json_end(&m, &trimmed);
+    vt_json_free(*response);
+    *response = trimmed;
+    return is_allowed ? status : VT_E_DENIED;
+}
+
+vt_status vt_own_trim_response(struct vt_call *call, struct vt_json **response)
+{
+    struct vt_api_chain *chain;
+    struct vt_snap snap = {0};
+    struct vt_own own;
+    vt_status status;
+
+    if (call->own.rule == NULL || vt_json_at(*response, "error") != NULL) {
+        return VT_OK;
+    }
+    chain = vt_api_chain_find(call->node, call->own.chain);
+    if (chain != NULL) {
+        vt_api_snap(chain, &snap);
+    }
+    own = own_of(call, &snap);
+    status = trim(&own, call, response);
+    vt_api_snap_fini(&snap);
+    return status;
+}
+
+/* ---- checks of the core's methods ---------------------------------------- */
+
+const char *vt_own_check_block(const struct vt_own *own, struct vt_args *args)
+{
+    (void)own;
+    return args->txs ? "a block has the transactions of others" : NULL;
+}

@@ -1,0 +1,358 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_deploy.c - net init FILE: the passes of a run, and its answer.
+ */
+#include "base/alloc.h"
+#include "cli/net/deploy.h"
+#include "cli/paths.h"
+#include "cli/plugins.h"
+#include "net/loop.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define NOTES_MAX 1048576u
+
+/* ---- the folders --------------------------------------------------------- */
+
+/* Is a host of an earlier run still in the file, and spelt as it was? */
+static void check_known_host(void *ctx, const char *name)
+{
+    struct vt_deploy *run = ctx;
+    const struct vt_doc_row *row =
+        vt_doc_find(&run->file.source, "hosts", name);
+    char path[PATH_MAX];
+
+    if (row != NULL && strcmp(row->key, name) != 0) {
+        (void)vt_cli_bad_input(run->cli,
+                               "%s: this host is called %s; with other letters "
+                               "it would be a new node with new keys",
+                               row->where, name);
+    }
+    if (row == NULL &&
+        vt_deploy_exists(vt_deploy_path(run, path, "%s", name))) {
+        (void)vt_buf_printf(
+            &run->notes,
+            "%s is no longer a host. Once it votes on no chain, stop its node, "
+            "run\n`vtchain ca revoke %s --ca %s/" VT_NET_ADMIN
+            "/ca`, delete %s and repeat this command.\n",
+            name, name, run->dir, path);
+    }
+}
+
+/* Frees what a pass has gathered. */
+static void end_pass(struct vt_deploy *run)
+{
+    SCOPED_JSON changes = NULL;
+
+    (void)vt_json_end(&run->changes, &changes);
+    vt_deploy_chains_fini(run);
+    vt_doc_fini(&run->files);
+    vt_doc_fini(&run->grants);
+    vt_buf_clear(&run->notes);
+    memset(run->needs, 0, sizeof run->needs);
+}
+
+static int pass(struct vt_deploy *run)
+{
+    char path[PATH_MAX];
+    int code;
+
+    (void)vt_dir_each(vt_deploy_path(run, path, VT_NET_ADMIN "/hosts"), ".json",
+                      check_known_host, run);
+    code = run->cli->exit_code != 0 ? run->cli->exit_code : vt_deploy_keys(run);
+    code = code != 0 ? code : vt_deploy_chains(run);
+    for (size_t i = 0; i < run->file.inventory.count && code == 0; i++) {
+        code = vt_deploy_host(run, i);
+    }
+    return code != 0 ? code : vt_deploy_kubernetes(run);
+}
+
+static int lock_admin(struct vt_deploy *run, int *lock)
+{
+    char path[PATH_MAX];
+
+    if (*lock >= 0) {
+        return 0;
+    }
+    *lock = open(vt_deploy_path(run, path, VT_NET_ADMIN),
+                 O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (*lock >= 0 && flock(*lock, LOCK_EX | LOCK_NB) != 0) {
+        return vt_cli_failed(run->cli,
+                             "another command is changing %s; repeat this one "
+                             "when that has ended",
+                             run->dir);
+    }
+    if (vt_deploy_exists(
+            vt_deploy_path(run, path, VT_NET_ADMIN "/" VT_NET_INVENTORY))) {
+        return vt_cli_failed(run->cli,
+                             "%s was written from --hosts; extend it with "
+                             "`vtchain net add`, or choose another --out",
+                             run->dir);
+    }
+    run->is_new =
+        !vt_deploy_exists(vt_deploy_path(run, path, VT_NET_ADMIN "/main.ini"));
+    return 0;
+}
+
+static int write_folders(struct vt_deploy *run, int *lock)
+{
+    struct vt_err err = VT_ERR_INIT;
+    char path[PATH_MAX];
+
+    if (lock_admin(run, lock) != 0 || vt_deploy_check_items(run) != 0 ||
+        pass(run) != 0 || vt_cli_flag(run->cli, "dry_run")) {
+        return run->cli->exit_code;
+    }
+    end_pass(run);
+    vt_json_begin_array(&run->changes);
+    run->writes = 1;
+    if (vt_path_make_parent(vt_deploy_path(run, path, VT_NET_ADMIN "/hosts/"),
+                            &err) != VT_OK) {
+        return vt_cli_fail_err(run->cli, &err);
+    }
+    return lock_admin(run, lock) != 0 ? run->cli->exit_code : pass(run);
+}
+
+/* A restart stays due until the node's uptime shows it. */
+static void check_restart(struct vt_deploy *run, size_t host)
+{
+    SCOPED_JSON status = NULL;
+    char path[PATH_MAX];
+    struct stat mark;
+
+    if (run->needs[host] >= VT_NEEDS_RESTART ||
+        stat(vt_deploy_restart_mark(run, host, path), &mark) != 0) {
+        return;
+    }
+    run->node = &run->file.inventory.hosts[host];
+    (void)vt_deploy_run(run, &status, "rpc", "node.status");
+    vt_cli_forget_error(run->cli);
+    if (status == NULL ||
+        vt_clock_wall_ms() - (int64_t)vt_json_u64_or(status, "uptime_ms", 0) <
+            (int64_t)mark.st_mtim.tv_sec * 1000 +
+                mark.st_mtim.tv_nsec / 1000000) {
+        run->needs[host] = status == NULL ? VT_NEEDS_START : VT_NEEDS_RESTART;
+    } else if (run->writes) {
+        (void)unlink(path);
+    }
+}
+
+/* ---- the answer ---------------------------------------------------------- */
+
+/* A new folder is one line, not one for each of its files. */
+static void print_changes(const struct vt_deploy *run,
+                          const struct vt_json *changes)
+{
+    char last[VT_NET_HOST_TEXT] = "";
+
+    VT_JSON_FOR (change, changes) {
+        const char *action = vt_json_text_or(change, "action", "");
+        const char *what = vt_json_text_or(change, "what", "");
+        const size_t len = strcspn(what, "/") + 1;
+
+        if (run->is_new) {
+            continue;
+        }
+        if (strcmp(action, "create") == 0 && last[0] != '\0' &&
+            strncmp(what, last, len) == 0) {
+            (void)printf(" %s", what + len);
+            continue;
+        }
+        (void)printf("%s%-7s %s",
+                     change == vt_json_item(changes, 0) ? "" : "\n", action,
+                     what);
+        (void)snprintf(last, sizeof last, "%s",
+                       strcmp(action, "create") == 0 ? what : "");
+        VT_JSON_FOR (row, vt_json_at(change, "rows")) {
+            (void)printf("\n          %s", vt_json_text_or(row, "", ""));
+        }
+    }
+    if (run->is_new) {
+        (void)printf("create  %s: " VT_NET_ADMIN " and %zu hosts\n", run->dir,
+                     run->file.inventory.count);
+    } else {
+        (void)printf("%s\n", vt_json_count(changes) == 0
+                                 ? "The folders are up to date."
+                                 : "");
+    }
+}
+
+static void explain_needs(struct vt_deploy *run)
+{
+    static const char *const advice[] = {
+        [VT_NEEDS_COPY] = "Copy these folders; their nodes need no restart:",
+        [VT_NEEDS_RESTART] =
+            "Copy these folders, and restart their nodes one at a time:",
+        [VT_NEEDS_START] = "Copy these folders, and run `vtchain node "
+                           "FOLDER/node.ini` on their hosts:"};
+
+    for (unsigned need = VT_NEEDS_COPY; need <= VT_NEEDS_START; need++) {
+        const char *head = advice[need];
+
+        for (size_t i = 0; i < run->file.inventory.count; i++) {
+            if (run->needs[i] == need) {
+                (void)vt_buf_printf(&run->notes, "%s %s", head,
+                                    run->file.inventory.hosts[i].name);
+                head = "";
+            }
+        }
+        (void)vt_buf_printf(&run->notes, "%s", head[0] == '\0' ? "\n" : "");
+    }
+}
+
+static void explain(struct vt_deploy *run)
+{
+    const struct vt_deployment *d = &run->file;
+
+    explain_needs(run);
+    for (size_t i = 0; i < d->inventory.count; i++) {
+        if (run->needs[i] == VT_NEEDS_START) {
+            vt_net_explain_request(&d->inventory.hosts[i], &run->notes);
+        }
+    }
+    if (!run->writes) {
+        (void)vt_buf_printf(&run->notes,
+                            "This was a dry run; nothing has changed.\n");
+        return;
+    }
+    if (run->is_incomplete) {
+        (void)vt_buf_printf(&run->notes, "Repeat this command for the steps "
+                                         "that wait; --wait 10m waits for the "
+                                         "nodes.\n");
+    }
+    if (run->is_new) {
+        vt_net_explain_admin(run->dir, d->name, &d->inventory, &run->notes);
+    }
+    if (!run->is_incomplete && d->pages.hosts != 0) {
+        (void)vt_buf_printf(&run->notes, "Wallet: %s/wallet/\n",
+                            d->pages.wallet.origin);
+        for (size_t i = 0; i < d->application_count; i++) {
+            (void)vt_buf_printf(&run->notes, "%s: %s/apps/#/%s/%s\n",
+                                d->applications[i].name, d->pages.site.origin,
+                                d->applications[i].chain->name,
+                                d->applications[i].name);
+        }
+    }
+}
+
+static int answer(struct vt_deploy *run, const struct vt_json *changes)
+{
+    static const char *const needs[] = {"nothing", "copy", "restart", "start"};
+    SCOPED_JSON steps = NULL;
+    struct vt_json_maker m;
+
+    (void)vt_json_end(&run->steps, &steps);
+    vt_json_begin(&m);
+    vt_json_put_bool(&m, "dry_run", !run->writes);
+    vt_json_put_bool(&m, "complete", !run->is_incomplete);
+    vt_json_put(&m, "changes", changes);
+    vt_json_put(&m, "steps", steps);
+    vt_json_open_array(&m, "hosts");
+    for (size_t i = 0; i < run->file.inventory.count; i++) {
+        vt_json_open_object(&m, NULL);
+        vt_net_put_host(&m, run->dir, &run->file.inventory.hosts[i]);
+        vt_json_put_text(&m, "needs", needs[run->needs[i]]);
+        vt_json_close(&m);
+    }
+    vt_json_close(&m);
+    vt_json_put_text(&m, "next", vt_buf_text(&run->notes));
+    if (!run->cli->json && run->notes.len > 0) {
+        (void)printf("\n%s", vt_buf_text(&run->notes));
+    }
+    return vt_cli_report(run->cli, run->cli->exit_code, &m);
+}
+
+/* The folders have changed even if a step fails, so the answer comes anyway. */
+static int finish(struct vt_deploy *run)
+{
+    struct vt_cli *cli = run->cli;
+    SCOPED_JSON changes = NULL;
+    struct vt_cli failed;
+
+    (void)vt_json_end(&run->changes, &changes);
+    vt_json_begin_array(&run->changes);
+    if (!cli->json) {
+        print_changes(run, changes);
+    }
+    vt_json_begin_array(&run->steps);
+    if (vt_cli_u64(cli, "wait") > 0) {
+        run->deadline_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "wait");
+    }
+    run->is_incomplete |= vt_deploy_steps(run) != 0;
+    failed = *cli;
+    vt_cli_forget_error(cli);
+    for (size_t i = 0; i < run->file.inventory.count; i++) {
+        check_restart(run, i);
+    }
+    explain(run);
+    if (failed.exit_code != 0) {
+        (void)vt_cli_fail(cli, failed.exit_code, failed.code, "%s",
+                          failed.message);
+    } else if (run->is_incomplete && run->deadline_ns != 0) {
+        (void)vt_cli_fail(cli, VT_EXIT_FAILED, "incomplete",
+                          "some steps still wait; repeat the command");
+    }
+    return answer(run, changes);
+}
+
+/* ---- the command --------------------------------------------------------- */
+
+static int make_scratch(struct vt_deploy *run)
+{
+    const char *base = secure_getenv("TMPDIR");
+    char real[PATH_MAX];
+
+    if (realpath(base == NULL || base[0] == '\0' ? "/tmp" : base, real) !=
+        NULL) {
+        (void)snprintf(run->scratch, sizeof run->scratch,
+                       "%.3000s/vtchain-XXXXXX", real);
+    }
+    if (mkdtemp(run->scratch) != NULL) {
+        return 0;
+    }
+    run->scratch[0] = '\0';
+    return vt_cli_failed(run->cli, "no temporary folder: %s; set TMPDIR",
+                         strerror(errno));
+}
+
+int vt_cmd_net_deploy(struct vt_cli *cli)
+{
+    struct vt_deploy *run = vt_alloc(sizeof *run);
+    int lock = -1;
+    int code;
+
+    if (run == NULL) {
+        return vt_cli_no_memory(cli);
+    }
+    run->cli = cli;
+    run->dir = vt_cli_text(cli, "out");
+    run->notes = (struct vt_buf)VT_BUF_INIT(NOTES_MAX);
+    vt_json_begin_array(&run->changes);
+    code = vt_deployment_read(cli, vt_cli_arg(cli, 0), &run->file);
+    code = code != 0 ? code : vt_cli_registry(cli, &run->registry);
+    code = code != 0 ? code : make_scratch(run);
+    code = code != 0 ? code : write_folders(run, &lock);
+    if (code == 0) {
+        vt_catch_interrupts(0);
+        code = finish(run);
+    }
+    end_pass(run);
+    if (run->scratch[0] != '\0') {
+        vt_dir_remove(run->scratch);
+    }
+    if (lock >= 0) {
+        (void)close(lock);
+    }
+    vt_buf_fini(&run->notes);
+    vt_cli_ca_close(&run->ca);
+    vt_doc_fini(&run->file.source);
+    vt_registry_free(run->registry);
+    vt_free(run);
+    return code;
+}

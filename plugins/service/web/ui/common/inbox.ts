@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+// The notices of one account on one chain: events whose interface names her in `notify`. The
+// browser keeps them, and how far it has looked, so that she also gets those that she has missed.
+import { sleep } from '@vtchain/client/transport';
+import { audienceOf, followEmissions, isSameAddress, type Emission } from './emissions.js';
+import { client } from './node.js';
+import { Store, stored } from './store.js';
+import { GapError } from './streams.js';
+import { loadSource, type Source } from './wording.js';
+
+const NOTES_MAX = 50;
+/** The blocks that are replayed at the first visit, and at a later one. */
+const REPLAY_MAX = { first: 1000, later: 100_000 };
+const RETRY_MS = 5000;
+
+export interface Note {
+  key: string;
+  application: string;
+  contract: string;
+  name: string;
+  fields: unknown;
+  time: number;
+  isRead: boolean;
+}
+
+interface Saved {
+  notes: Note[];
+  /** For each set of contracts, the height up to which all was seen. */
+  heights: Record<string, number>;
+  /** Blocks were skipped since the user last looked. */
+  hasGap?: boolean;
+}
+
+export interface Scope {
+  /** '' for all contracts. */
+  name: string;
+  contracts: string[];
+}
+
+const inboxes = new Map<string, Inbox>();
+
+export class Inbox {
+  readonly text: Store<string>;
+  /** The newest note that this page has added. */
+  readonly arrival = new Store<Note | null>(null);
+  readonly #sources = new Map<string, Promise<Source | undefined>>();
+
+  private constructor(readonly chain: string, readonly account: string, key: string) {
+    this.text = stored<string>(key, '{}');
+  }
+
+  static of(chain: string, chainId: string, account: string): Inbox {
+    const key = `inbox.${chainId}.${account}`;
+    if (!inboxes.has(key)) inboxes.set(key, new Inbox(chain, account, key));
+    return inboxes.get(key)!;
+  }
+
+  get saved(): Saved {
+    return { notes: [], heights: {}, ...JSON.parse(this.text.value) as Partial<Saved> };
+  }
+
+  #save(change: Partial<Saved>): void {
+    this.text.set(JSON.stringify({ ...this.saved, ...change }));
+  }
+
+  markRead(): void {
+    const notes = this.saved.notes.map((note) => ({ ...note, isRead: true }));
+    this.#save({ notes, hasGap: false });
+  }
+
+  /** Records that nothing up to this height is missing. */
+  advance({ name }: Scope, height: number): void {
+    const { heights } = this.saved;
+    if (height > (heights[name] ?? -1)) this.#save({ heights: { ...heights, [name]: height } });
+  }
+
+  source(contract: string): Promise<Source | undefined> {
+    if (!this.#sources.has(contract)) {
+      const source = loadSource(this.chain, contract, this.account);
+      this.#sources.set(contract, source);
+      source.catch(() => this.#sources.delete(contract));
+    }
+    return this.#sources.get(contract)!;
+  }
+
+  /** Keeps the events that are notices for the account. Only those that name her cost a call. */
+  async offer({ events, height, index, time_ms: time }: Emission): Promise<void> {
+    for (const { contract, name, fields } of events) {
+      const named = Object.entries(Object(fields) as object)
+        .filter(([, value]) => isSameAddress(value, this.account)).map(([field]) => field);
+      if (!name || named.length === 0) continue;
+      const declared = (await this.source(contract))?.description.events;
+      if (!named.includes(declared?.find((event) => event.name === name)?.notify ?? '')) continue;
+      // Anybody can deploy a contract, but only a certified publisher has an application.
+      const { value } = await client(this.chain).call('applications.of_contract', { contract });
+      const key = JSON.stringify([height, index, contract, name, fields]);
+      if (value?.name) {
+        this.#add({ key, application: value.name, contract, name, fields, time, isRead: false });
+      }
+    }
+  }
+
+  #add(note: Note): void {
+    const { notes } = this.saved;
+    if (notes.some(({ key }) => key === note.key)) return;
+    this.#save({ notes: [note, ...notes].sort((a, b) => b.time - a.time).slice(0, NOTES_MAX) });
+    if (this.saved.notes[0]!.key === note.key) this.arrival.set(note);
+  }
+
+  /**
+   * Replays what was not seen up to that height, and tries until the signal. Returns false if the
+   * page cannot get this account's events.
+   */
+  async catchUp(scope: Scope, height: number, signal: AbortSignal): Promise<boolean> {
+    const seen = this.saved.heights[scope.name];
+    const oldest = Math.max(0, height - REPLAY_MAX[seen === undefined ? 'first' : 'later']);
+    if (seen !== undefined && seen < oldest) this.#save({ hasGap: true });
+    this.advance(scope, oldest);
+    while (!signal.aborted && this.saved.heights[scope.name]! < height) {
+      try {
+        if (!(await this.#replay(scope, height, signal))) return false;
+      } catch (error) {
+        if (error instanceof GapError) {
+          // The node has pruned the older blocks.
+          if (seen !== undefined) this.#save({ hasGap: true });
+          this.advance(scope, Math.ceil((this.saved.heights[scope.name]! + height) / 2));
+        } else {
+          await sleep(RETRY_MS, signal).catch(() => undefined);
+        }
+      }
+    }
+    return !signal.aborted;
+  }
+
+  async #replay(scope: Scope, height: number, signal: AbortSignal): Promise<boolean> {
+    const audience = await audienceOf(this.chain, signal);
+    const isAnother =
+      audience.kind === 'customer' && !isSameAddress(audience.account, this.account);
+    if (audience.kind === 'old' || isAnother) return false;
+    const done = new AbortController();
+    await followEmissions({
+      chain: this.chain, contracts: scope.contracts, audience, isPatient: true,
+      from: this.saved.heights[scope.name]! + 1,
+      signal: AbortSignal.any([signal, done.signal]),
+      onEmission: (emission) => this.offer(emission),
+      onHeight: (reached) => {
+        this.advance(scope, reached);
+        if (reached >= height) done.abort();
+      },
+    });
+    return true;
+  }
+}

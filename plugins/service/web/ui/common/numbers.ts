@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// The one reader of the numbers that people type. It also runs in an application's frame, which has
+// no storage, so the caller names the language of the errors.
+import { InputError } from '@vtchain/client/errors';
+import type { Language } from './language.js';
+
+const TEXT_MAX = 250;
+/** A comma or a space only groups thousands, as in English and in Chinese. */
+const NUMBER = /^([+-]?)(\d*|[1-9]\d{0,2}(?:,\d{3})+|[1-9]\d{0,2}(?: \d{3})+)(?:\.(\d*))?$/;
+
+export interface NumberRules {
+  language: Language;
+  /** The most decimal places that are not zero. */
+  decimals?: number;
+  /** What may follow the number, such as 'YUAN' or '%'. */
+  symbol?: string;
+}
+
+/** Unlike NFKC, this leaves 10² and ① alone, so that they cannot pass for other numbers. */
+export function foldTyped(text: string): string {
+  return text.replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC'))
+    .replaceAll('。', '.').replaceAll('\u2212', '-').replace(/\p{Cf}/gu, '')
+    .replace(/\s/g, ' ').trim();
+}
+
+function refuse({ language }: NumberRules, english: string, chinese: string): never {
+  throw new InputError(language === 'zh' ? chinese : english);
+}
+
+/** Returns the plain spelling, such as '-13500.5'. It never rounds or guesses. */
+export function readNumber(typed: string, rules: NumberRules): string {
+  const { decimals = Infinity, symbol } = rules;
+  const whole = foldTyped(typed);
+  const hasSymbol = symbol && whole.toLowerCase().endsWith(symbol.toLowerCase())
+    // A symbol such as 5G must not take the last digit of the number.
+    && (!/^[\d.,]/.test(symbol) || whole.at(-symbol.length - 1) === ' ');
+  const text = hasSymbol ? whole.slice(0, -symbol.length).trimEnd() : whole;
+  const [, sign, digits = '', fraction = ''] = (text.length <= TEXT_MAX && NUMBER.exec(text)) || [];
+  if (digits + fraction === '') {
+    const example = decimals === 0 ? '1,250' : '1,250.5';
+    refuse(rules, `Enter a number such as ${example}.`, `请输入数字，例如 ${example}。`);
+  }
+  if (/[1-9]/.test(fraction.slice(decimals))) {
+    if (decimals === 0) refuse(rules, 'Enter a whole number.', '请输入整数。');
+    refuse(rules, `Enter at most ${decimals} decimal places.`, `最多可输入 ${decimals} 位小数。`);
+  }
+  const kept = fraction.slice(0, decimals);
+  const plain = BigInt(digits.replace(/[, ]/g, '')) + (kept && `.${kept}`);
+  return sign === '-' && /[1-9]/.test(plain) ? `-${plain}` : plain;
+}
+
+/** Like `readNumber`, but in steps of the last decimal place: '12.5' is 1250 with two places. */
+export function readScaled(typed: string, rules: NumberRules & { decimals: number }): bigint {
+  const [whole, fraction = ''] = readNumber(typed, rules).split('.');
+  return BigInt(whole + fraction.padEnd(rules.decimals, '0'));
+}
+
+/** An amount in smallest units. It may be zero. */
+export function readUnits(typed: string, rules: NumberRules & { decimals: number }): bigint {
+  const units = readScaled(typed, rules);
+  if (units < 0n) refuse(rules, 'An amount cannot be negative.', '金额不能为负。');
+  if (units >> 128n > 0n) refuse(rules, 'This amount is too large.', '金额过大。');
+  return units;
+}

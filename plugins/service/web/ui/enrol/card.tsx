@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+// One request on the registrar's page.
+import { useState } from 'preact/hooks';
+import {
+  Address, Button, Card, Dialog, ErrorNotice, Facts, Field, Form, Notice, Time, useQuery, UserText,
+  useTask,
+} from '../common/index.js';
+import {
+  approve, isOffered, revoke, rolesAfter, warningsFor, type Desk, type Subject,
+} from './approval.js';
+import {
+  ask, certificateOf, roleLabel, rolesIn, standingOf, type Certificate, type Request,
+} from './model.js';
+import { StandingBadge } from './parts.js';
+import { t } from './strings.js';
+
+/** So many requests from one address are hardly one household's. */
+const SIMILAR_MIN = 3;
+
+interface CardProps {
+  desk: Desk;
+  request: Request;
+  onChange: () => void;
+}
+
+export function RequestCard({ desk, request, onChange }: CardProps) {
+  const { id, application, account } = request;
+  const about = useQuery(() => desk.subjectOf(application), [desk.chain, application]);
+  const known = useQuery(() => certificateOf(desk.chain, account), [id, request.stage]);
+  const [subject, certificate] = [about.data, known.data];
+  const terms = subject?.terms;
+  const labels = rolesIn(request.roles).map((role) => (terms ? roleLabel(terms, role) : role));
+  const changed = () => {
+    known.reload();
+    onChange();
+  };
+  return (
+    <Card title={<UserText text={request.name} />} actions={terms && certificate
+      && <StandingBadge state={standingOf(terms, request, certificate).state} />}>
+      <div class="stack">
+        <Facts items={[
+          [t('contact'), <UserText text={request.contact} />],
+          [t('application'), <><UserText text={subject?.title} /> <code>{application}</code></>],
+          [t('appliedAs'), <UserText text={labels.join(', ')} />],
+          [t('account'), <Address value={account} />],
+          certificate?.status === 'valid'
+            && [t('hasRoles'), <code>{certificate.roles.join(', ')}</code>],
+          [t('sent'), <Time ms={id} />],
+          request.stage === 'declined' && [t('reason'), <UserText text={request.reason} />],
+        ]} />
+        <ErrorNotice error={about.error} onRetry={about.reload} />
+        <ErrorNotice error={known.error} onRetry={known.reload} />
+        {desk.registrar && <Decisions desk={desk} request={request} onChange={changed}
+          subject={subject} certificate={certificate} />}
+      </div>
+    </Card>
+  );
+}
+
+type Choice = 'decline' | 'erase' | 'erase-similar';
+
+/** Declining and erasing work also while the application cannot be loaded. */
+function Decisions(props: CardProps & { subject?: Subject; certificate?: Certificate }) {
+  const { desk, request, subject, certificate, onChange } = props;
+  const [choice, setChoice] = useState<Choice>();
+  const [alias, setAlias] = useState(request.account.slice(-8));
+  const sign = useTask((work: () => Promise<void>) => {
+    desk.registrar!.wallet.open();
+    return work().finally(onChange);
+  });
+  const terms = subject && isOffered(subject, request) ? subject.terms : undefined;
+  const isApproved = terms && certificate
+    && standingOf(terms, request, certificate).state === 'approved';
+  const roles = terms && certificate && !(isApproved && request.stage === 'filed')
+    && rolesAfter(terms, request, certificate);
+  const similar = request.stage === 'filed' ? 0 : request.similar ?? 0;
+  return (
+    <>
+      <Form onSubmit={() => sign.run(() => approve(desk, subject!, request, alias.trim()))}>
+        {subject && !terms && <Notice tone="danger">{t('notOffered')}</Notice>}
+        {roles && (
+          <>
+            {warningsFor(desk, subject!, roles, certificate).map((warning) =>
+              <Notice key={warning} tone="warning">{warning}</Notice>)}
+            {terms.call.includes('{alias}') && <Field label={t('alias')} help={t('aliasHelp')}
+              required maxLength={60} value={alias} onValue={setAlias} />}
+            <p class="muted small">{t('willHave')} <code>{roles.join(', ')}</code></p>
+          </>
+        )}
+        <ErrorNotice error={sign.error} />
+        <div class="row">
+          {roles
+            && <Button type="submit" variant="primary" isBusy={sign.isBusy}>{t('approve')}</Button>}
+          {request.stage === 'open' && !isApproved
+            && <Button onClick={() => setChoice('decline')}>{t('decline')}</Button>}
+          {isApproved && (
+            <Button variant="danger" isBusy={sign.isBusy && !roles}
+              onClick={() => sign.run(() => revoke(desk, request))}>{t('revoke')}</Button>
+          )}
+          <Button variant="quiet" onClick={() => setChoice('erase')}>{t('erase')}</Button>
+          {similar >= SIMILAR_MIN && (
+            <Button variant="quiet" onClick={() => setChoice('erase-similar')}>
+              {t('erase-similar', { count: similar })}
+            </Button>
+          )}
+        </div>
+      </Form>
+      {choice && <Confirmation {...props} choice={choice} onClose={() => setChoice(undefined)} />}
+    </>
+  );
+}
+
+function Confirmation(props: CardProps & { choice: Choice; onClose: () => void }) {
+  const { desk: { chain }, request: { id, name, similar = 0 }, choice, onChange, onClose } = props;
+  const [reason, setReason] = useState('');
+  const task = useTask(async () => {
+    if (choice === 'decline') await ask(choice, chain, { id, reason: reason.trim() });
+    else await ask(choice, chain, { id });
+    onClose();
+    onChange();
+  });
+  const label = t(choice, { count: similar });
+  return (
+    <Dialog title={label} onClose={onClose}>
+      <Form onSubmit={task.run}>
+        <p><strong><UserText text={name} /></strong></p>
+        {choice === 'decline' ? (
+          <Field label={t('reason')} help={t('reasonHelp')} required maxLength={500}
+            pattern=".*\S.*" value={reason} onValue={setReason} />
+        ) : <p>{t(choice === 'erase' ? 'eraseHelp' : 'eraseSimilarHelp')}</p>}
+        <ErrorNotice error={task.error} />
+        <div class="row end">
+          <Button type="submit" variant="danger" isBusy={task.isBusy}>{label}</Button>
+        </div>
+      </Form>
+    </Dialog>
+  );
+}

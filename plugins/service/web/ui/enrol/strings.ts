@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+import { catalogue } from '../common/index.js';
+
+export const t = catalogue({
+  name: ['Enrolment', '入驻申请'],
+  none: ['Not applied', '未申请'],
+  waiting: ['Waiting', '待审核'],
+  approved: ['Approved', '已批准'],
+  declined: ['Declined', '已拒绝'],
+  revoked: ['Revoked', '已吊销'],
+  expired: ['Expired', '已过期'],
+  contact: ['Contact', '联系方式'],
+  reason: ['Reason', '原因'],
+  appliedAs: ['Applied as', '申请身份'],
+  unavailable: ['Enrolment is not set up here', '此处尚未开通入驻申请'],
+  mustSet: [
+    'The operator must set this in the node’s configuration:', '运营方须在节点配置中设置以下内容：',
+  ],
+  noService: ['The service does not answer. Try again.', '服务没有响应，请重试。'],
+  tooMany: [
+    'Too many requests have come from your network. Try again in {wait}.',
+    '来自您所在网络的请求过多。请在 {wait} 后重试。',
+  ],
+  outdated: [
+    'This request has been changed or withdrawn. Look at it again.',
+    '该申请已被修改或撤回，请重新查看。',
+  ],
+
+  // The customer's side
+  formTitle: ['Apply to join', '申请加入'],
+  yourName: ['Your name', '您的姓名'],
+  yourContact: ['Email address or phone number', '电子邮箱或电话号码'],
+  applyAs: ['Apply as', '申请身份'],
+  privacy: [
+    'Only the registrars and staff of {brand} see your name and contact. They are not written to '
+      + 'the chain, and the application does not get them. You can erase them at any time.',
+    '只有 {brand} 的登记员和工作人员能看到您的姓名和联系方式。它们不会写入链上，应用也无法获取。您可以随时删除。',
+  ],
+  chooseRole: ['Choose at least one.', '请至少选择一项。'],
+  apply: ['Apply', '提交申请'],
+  waitingText: ['Your request is waiting for approval.', '您的申请正在等待审核。'],
+  approvedText: ['Your request is approved.', '您的申请已获批准。'],
+  declinedText: ['Your request was declined.', '您的申请被拒绝。'],
+  revokedText: ['Your certificate was revoked.', '您的证书已被吊销。'],
+  expiredText: ['Your certificate has expired.', '您的证书已过期。'],
+  details: ['Your request', '您的申请'],
+  dismiss: ['Dismiss', '知道了'],
+  withdraw: ['Withdraw and erase', '撤回并删除'],
+  desk: ['For registrars: review requests', '登记员入口：审核申请'],
+  noTerms: [
+    'This application takes no requests to join: its app.ini has no [enrolment].',
+    '此应用不接受加入申请：其 app.ini 中没有 [enrolment]。',
+  ],
+  sponsorRefuses: [
+    'The application’s sponsor does not pay this fee: its budget or your allowance is used up, or '
+      + 'the fee is above its limit. Nothing was sent. Try again to pay it yourself, or ask the '
+      + 'operator.',
+    '应用的代付方不支付这笔手续费：其预算或您的额度已用完，或手续费超出其上限。交易未发送。请重试并自行支付，或联系运营方。',
+  ],
+  noDeposit: [
+    'Storing files needs a deposit of {amount} {symbol}, which no sponsor pays. You have '
+      + '{balance} {symbol}. Add funds to your account, or ask the operator.',
+    '存储文件需要 {amount} {symbol} 押金，代付方不支付押金。您现有 {balance} {symbol}。请为账户充值，或联系运营方。',
+  ],
+  noUseFee: [
+    'This application charges a use fee of {amount} {symbol}, which no sponsor pays for you. You '
+      + 'have {balance} {symbol}. Add funds to your account, or ask the operator.',
+    '此应用收取 {amount} {symbol} 使用费，没有代付方为您支付。您现有 {balance} {symbol}。请为账户充值，或联系运营方。',
+  ],
+
+  // The registrar's side
+  intro: [
+    'People who have applied to the applications of this chain.', '申请加入此链上各应用的人。',
+  ],
+  chain: ['Chain', '链'],
+  lists: ['Lists', '列表'],
+  openList: ['To review', '待处理'],
+  filedList: ['Members', '成员'],
+  declinedList: ['Declined', '已拒绝'],
+  search: ['Search by name, contact or account', '按姓名、联系方式或账户搜索'],
+  empty: ['There is no such request.', '没有此类申请。'],
+  first: ['First page', '第一页'],
+  next: ['Next page', '下一页'],
+  whoMay: [
+    'The chain’s registrars sign in with their wallet to decide. Staff with the right to read can '
+      + 'look, with their sign-in or access token.',
+    '此链的登记员用钱包登录后可以审批。有读取权限的工作人员可凭登录或访问令牌查看。',
+  ],
+  notRegistrar: [
+    'You are signed in as {account}, which is no registrar of this chain.',
+    '您当前登录的账户 {account} 不是此链的登记员。',
+  ],
+  readOnly: ['Only a registrar can decide.', '只有登记员可以审批。'],
+  application: ['Application', '应用'],
+  account: ['Account', '账户'],
+  hasRoles: ['Present roles', '现有角色'],
+  sent: ['Sent', '提交时间'],
+  willHave: ['After approval the account has these roles:', '批准后该账户将拥有以下角色：'],
+  alias: ['Public name', '公开名称'],
+  aliasHelp: [
+    'It is written to the chain for ever. Use a real name only with the applicant’s consent.',
+    '它将永久写入链上。只有征得申请人同意才可使用真实姓名。',
+  ],
+  approve: ['Approve', '批准'],
+  decline: ['Decline', '拒绝'],
+  reasonHelp: ['The applicant sees it.', '申请人可以看到。'],
+  revoke: ['Revoke all roles', '吊销全部角色'],
+  erase: ['Erase', '删除'],
+  eraseHelp: [
+    'This erases the request with its name and contact for ever. The account keeps its roles.',
+    '这将永久删除该申请及其姓名和联系方式。账户的角色不受影响。',
+  ],
+  'erase-similar': ['Erase all {count} from this network', '删除来自该网络的全部 {count} 条申请'],
+  eraseSimilarHelp: [
+    'This erases every request that came from the same network address and was never approved '
+      + 'here. Their senders can apply again.',
+    '这将删除来自同一网络地址且从未在此获批的全部申请。申请人可以重新申请。',
+  ],
+  notOffered: [
+    'The application does not offer these roles, so this request cannot be approved.',
+    '该应用不提供这些角色，因此无法批准此申请。',
+  ],
+  foreignOwner: [
+    'The application’s publisher, {owner}, is no registrar. It has chosen these roles and any call '
+      + 'that you will sign, so check both.',
+    '该应用的发布者 {owner} 不是登记员。这些角色和您将签署的调用都由其指定，请仔细核对。',
+  ],
+  cannotTransact: [
+    'The account will not be allowed to transact, which needs one of these roles: {roles}. Add one '
+      + 'to grants in the application’s app.ini.',
+    '该账户仍将无法发送交易，因为这需要以下角色之一：{roles}。请将其加入应用 app.ini 的 grants。',
+  ],
+  noOffer: [
+    'The application’s sponsor has no offer, so members pay their own fees. It makes one with '
+      + '“vtchain sponsor set”.',
+    '应用的代付方尚未设置代付，成员须自付手续费。代付方可用“vtchain sponsor set”进行设置。',
+  ],
+  otherOffer: [
+    'The sponsor pays only for the role {role}, which this approval does not give.',
+    '代付方只为角色 {role} 支付，而此次批准不授予该角色。',
+  ],
+  wasRevoked: ['This account’s certificate was revoked.', '该账户的证书曾被吊销。'],
+  rolesChanged: [
+    'The account’s roles changed during your review, so nothing was sent. Look at it again.',
+    '在您审核期间该账户的角色已变更，因此未发送任何交易。请重新查看。',
+  ],
+});

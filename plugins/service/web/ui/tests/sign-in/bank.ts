@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Turns the development network into a bank's: listed chains, sign-in, a provider and a shop.
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { Client } from '@vtchain/client';
+import { until, type Network } from '../support/index.js';
+import { CLIENT_ID, IdentityProvider, listen } from './provider.js';
+
+export interface Bank {
+  /** The origins of the explorer and of the shop. */
+  site: string;
+  shop: string;
+  /** The URL of the node's API. */
+  node: string;
+  provider: IdentityProvider;
+  /** The contract of the application `counter`. */
+  counter: string;
+  /** A client that may do everything. */
+  staff(chain?: string): Client;
+}
+
+const SHOP_PAGE = '<!doctype html><html lang="en"><title>Shop</title>'
+  + '<link rel="icon" href="data:,">'
+  + '<button id="buy">Buy</button><script type="module" src="shop.js"></script>';
+
+async function createChains(network: Network): Promise<string> {
+  const schemes = async () => (await network.client().call('chain.params', {})).parameters
+    .find(({ name }) => name === 'chain.signatures')!.value;
+  await network.cli('chain', 'set', 'main', `chain.signatures=${await schemes()}, passkey`,
+    '--at', '+100', '--key', 'alice');
+  const alice = (await network.cli('key', 'address', 'alice', '--subchain')).address as string;
+  writeFileSync('market.ini', `[chain]\nname = market\nparent = main\nrules = 3\nconsensus = pbft
+genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = TIN\ntoken_supply = 1000
+[governors]\nalice = ${alice}\n[genesis]\n${alice} = 1000 TIN\n`);
+  await network.cli('chain', 'create', 'market', '--genesis', 'market.ini', '--key', 'alice',
+    '--validators', 'node1');
+  await network.cli('app', 'new', 'counter', '--template', 'counter');
+  await network.cli('app', 'prepare', '--chain', 'main');
+  const { contracts } = await network.cli<{ contracts: { counter: { address: string } } }>(
+    'app', 'publish', 'counter', '--chain', 'main', '--key', 'alice');
+  await until('the chain has passkeys', async () => (await schemes()).includes('passkey'));
+  return contracts.counter.address;
+}
+
+async function open(network: Network): Promise<Bank> {
+  const site = new URL(network.urls.explorer).origin;
+  const node = `http://${network.nodes[0]!.api}`;
+  const ini = `${network.dir}/node1/node.ini`;
+  const provider = await IdentityProvider.start(site);
+  const shop = await listen(({ url }, response) => {
+    response.setHeader('Content-Type', url === '/' ? 'text/html' : 'text/javascript');
+    response.end(url === '/' ? SHOP_PAGE : readFileSync('shop/shop.js'));
+  });
+  const counter = await createChains(network);
+  const { token } = await network.cli<{ token: string }>('access', 'token', 'tests',
+    '--config', ini, '--rights', '*:all');
+  await network.cli('access', 'group', 'auditors', '--config', ini, '--rights', '*:read+subscribe');
+  await network.kill();
+  writeFileSync(ini, readFileSync(ini, 'utf8').replace(/^sign_in.*\n/gm, '').replace('[api]\n',
+    `[api]\nsign_in = ${site}, ${shop}\nsign_in_rights = main:own, market:own\nsign_in_max = 1h
+origins = ${shop}\noidc_issuer = ${provider.issuer}\noidc_audience = ${CLIENT_ID}\n`));
+  // With `origins`, the node no longer trusts local callers.
+  process.env.VTCHAIN_TOKEN = token;
+  await network.restart();
+  const staff = (chain = 'main') => new Client({ nodes: [node], chain, token });
+  for (const { name } of await staff().call('chain.list', {})) {
+    await network.cli('read-policy', 'set', name, '--access=listed', '--certificates=nobody',
+      '--key', 'alice', '--wait', 'executed');
+  }
+  return { site, shop, node, provider, counter, staff };
+}
+
+let opened: Promise<Bank> | undefined;
+
+export function bankOf(network: Network): Promise<Bank> {
+  return (opened ??= open(network));
+}
+
+/** Bundles the manual's example with the packed npm package, and returns the example. */
+export function buildShop(values: Record<string, string>): string {
+  const { VT_TEST_SRC_DIR: source, VT_TEST_BUILD_DIR: build } = process.env;
+  const manual = readFileSync(`${source}/docs/sign-in.md`, 'utf8');
+  const example = /^## Outside sites$.*?^```js\n(.*?)\n```$/ms.exec(manual)![1]!;
+  const folder = 'shop/node_modules/@vtchain/client';
+  mkdirSync(folder, { recursive: true });
+  execFileSync('tar', ['-xzf', `${build}/client-built/typescript/vtchain-client.tgz`,
+    '--strip-components=1', '-C', folder]);
+  writeFileSync('shop/main.js',
+    Object.entries(values).reduce((text, [from, to]) => text.replace(from, to), example));
+  execFileSync('node_modules/.bin/esbuild',
+    ['shop/main.js', '--bundle', '--format=esm', '--outfile=shop/shop.js', '--log-level=error']);
+  return example;
+}

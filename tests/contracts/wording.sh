@@ -1,0 +1,90 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# wording.sh - sentences, simulated postings and warnings of recipients on one real node.
+# shellcheck source=tests/contracts/lib.sh
+. "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+
+cp -R "$VT_TEST_SRC_DIR/tests/contracts/desk" desk
+chmod -R u+w desk
+run vtchain contract build desk --json
+[ "$(json .error.code)" != missing_tool ] || exit 77
+
+echo "== a fault names its file and line, also in a build for an older chain"
+cp -R desk bad
+sed -i 's/ at {rate}//' bad/wording.ini
+for rules in 2 3; do
+    refused 4 "bad/wording.ini:5: en: the sentence leaves out {rate}" \
+        vtchain contract build bad --rules $rules
+done
+
+echo "== a build for rule version 2 is that of a folder without wording"
+rm bad/wording.ini
+sed -i '/customers/,$d' bad/contract.ini
+expect 0 vtchain contract build bad --rules 2
+expect 0 vtchain contract build desk --rules 2
+expect 0 cmp bad/build/desk.vtc desk/build/desk.vtc
+for language in c csharp go java python typescript; do
+    vtchain contract bindings bad --language $language >plain.txt
+    expect 0 vtchain contract bindings desk --language $language
+    same "$out" "$(cat plain.txt)" "the bindings for $language"
+done
+
+start_contract_net dynamic
+mkdir -p "$XDG_DATA_HOME/vtchain/keys"
+cp -p "$net"/keys/*.key "$XDG_DATA_HOME/vtchain/keys"
+alice=$(vtchain key address alice)
+expect 0 vtchain asset register YUAN --key alice --decimals 2 --json
+expect 0 vtchain asset issue "$alice" 9000 "$alice/YUAN" --key alice
+expect 0 vtchain asset show "$alice/YUAN" --json
+yuan=$(json .id)
+expect 0 vtchain contract deploy desk --key alice --json
+desk=$(json .contract)
+
+echo "== a call is announced in the contract's words"
+terms="{\"currency\": \"$yuan\", \"limit\": 530050}"
+expect 0 vtchain contract call desk open "$terms" 1525 129600000 1 --key alice
+has "$err" "in the contract's words: Lend 5,300.5 YUAN in YUAN at 15.25 % after 1 day 12 hours for 1 seat."
+expect 0 vtchain contract call desk open "$terms" 0 0 1200 1800000000000 --key alice
+has "$err" "at 0 % after 0 seconds for 1,200 seats, until 2027-01-15 08:00 UTC."
+expect 0 vtchain contract call desk buy 120000 "$(printf 'a\nb')" --value 1500 --asset "$yuan" --key alice
+has "$err" 'Buy "a?b" for 1,200 YUAN, and send 1,500 YUAN.'
+
+echo "== a simulation lists the money that moves, but not its fee"
+call_rpc contract.simulate "{\"chain\": \"main\", \"address\": \"$desk\",
+    \"caller\": \"$alice\", \"method\": \"buy\", \"args\": [120000, \"\"],
+    \"asset\": \"$yuan\", \"units\": \"150000\"}"
+same "$(json '[.result.postings[] | "\(.from) \(.to) \(.amount) \(.symbol)"] | join(", ")')" \
+    "$alice $desk 1500 YUAN, $desk $alice 300 YUAN" "the postings of a call"
+
+echo "== new wording is a compatible upgrade"
+sed -i 's/= Buy /= Purchase /' desk/wording.ini
+expect 0 vtchain contract upgrade desk desk --key alice
+expect 0 vtchain contract call desk buy 1 pen --value 1 --asset "$yuan" --key alice
+has "$err" 'Purchase "pen" for 0.01 YUAN'
+
+echo "== a recipient that cannot give the money back"
+on_subchain=$(vtchain key address bob --subchain)
+expect 0 vtchain tx send "$desk" 1 --key alice
+has "$err" "warning: on chain main, the recipient is a contract"
+expect 0 vtchain tx send "$on_subchain" 1 --key alice
+has "$err" "warning: on chain main, the recipient's address starts with vs1"
+expect 0 vtchain tx send "$on_subchain" 1 --chain trade --key alice
+same "$(grep -c warning err.txt)" 0 "warnings on a subchain"
+printf 'to,amount\n%s,1\n%s,2\n%s,3\n' "$desk" "$on_subchain" "$(vtchain key address bob)" >pay.csv
+expect 0 vtchain tx import pay.csv --key alice --dry-run
+has "$err" "the recipient is a contract" "starts with vs1"
+same "$(grep -c 'the recipient' err.txt)" 2 "the warnings of an import"
+
+echo "== a chain of rule version 2 takes the folder, but not a package with wording"
+stop_all TERM
+rm -rf "$net" "$XDG_DATA_HOME/vtchain"
+start_single_node 2
+expect 0 vtchain contract build desk
+refused 4 "contract build --rules 2" vtchain contract deploy desk/build/desk.vtc --key alice
+expect 0 vtchain contract deploy desk --key alice
+expect 0 vtchain contract call desk open '{"currency": "BVC", "limit": 1}' 1 1 1 --key alice
+same "$(grep -c words err.txt)" 0 "sentences under rule version 2"
+finish
