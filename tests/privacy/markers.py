@@ -133,7 +133,8 @@ SAMPLES = {
     "raw": [result(STAFF, "tx.proof", id=DONE["note"]["id"])["tx"]],
     "payload": [compound_of(PEEK)], "reference": ["order-17"], "name": ["gold"],
     "ledger": [0, 1, 2, 3], "tag": list(range(1, 9)), "leaves": [1, 64],
-    "txs": [None, True], "proof": [None, True], "holds": [True], "arrived": [None, True]}
+    "txs": [None, True], "proof": [None, True], "holds": [True],
+    "arrived": [None, True]}
 
 
 def samples(param):
@@ -152,7 +153,8 @@ def samples(param):
 
 def questions(method):
     names = [p["name"] for p in method["params"]]
-    choices = [["main"] if p["name"] == "chain" else samples(p) for p in method["params"]]
+    choices = [["main"] if p["name"] == "chain" else samples(p)
+               for p in method["params"]]
     every = list(itertools.product(*choices))
     assert len(every) < 20000, method["name"]
     return [{n: v for n, v in zip(names, values) if v is not None} for values in every]
@@ -179,7 +181,8 @@ def search_methods(document):
             if method["x-own"] == "none" and "chain" in params and name != "access.get":
                 assert "result" not in reply, (name, params, reply)
         if method["x-access"] in ("read", "submit") and any(
-                markers_in(reply, params) for params, reply in ask_all(STAFF, name, asked)):
+                markers_in(reply, params)
+                for params, reply in ask_all(STAFF, name, asked)):
             revealing.add(name)
     missing = set("""block.get tx.get tx.list tx.trace tx.proof tx.submit tx.simulate
         state.scan contract.ask contract.simulate contract.storage contract.get
@@ -228,7 +231,8 @@ def search_routes():
 def check_what_she_sees():
     assert result(EVES, "access.get")["rights"] == ["own"]
     assert "main" in [c["name"] for c in rpc(EVES, "chain.list")["result"]]
-    assert result(EVES, "contract.ask", address=DESK, method="myNote")["result"] == "of eve"
+    note = result(EVES, "contract.ask", address=DESK, method="myNote")
+    assert note["result"] == "of eve"
     entries = result(EVES, "account.statement", address=EVE)["entries"]
     assert {DONE[name]["id"] for name in ("pay-out", "compound", "her-payment")} <= {
         entry["tx"] for entry in entries}

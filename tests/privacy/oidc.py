@@ -66,7 +66,8 @@ def sign(key, algorithm, text):
 
 
 def token(kid="rsa", alg="RS256", key=None, roles=("readers",), **changes):
-    claims = {"iss": ISSUER, "aud": "pages", "sub": "ann", "exp": int(time.time()) + 600,
+    claims = {"iss": ISSUER, "aud": "pages", "sub": "ann",
+              "exp": int(time.time()) + 600,
               "realm_access": {"roles": roles}} | changes
     text = encode({"alg": alg, "kid": kid}) + "." + encode(claims)
     return text + "." + encode(sign(key or KEYS[kid], alg, text.encode()))
@@ -97,8 +98,9 @@ def main():
     until(lambda: "cannot be fetched" in Path("net/node1/node.log").read_text())
     start_provider()
     until(lambda: ask(token()) == ["read"])
-    for good in (token(alg="PS256"), token("ec", "ES256"), token(aud=["other", "pages"]),
-                 token(roles="readers"), token(roles=["/readers", "../x", "a" * 99, 7])):
+    for good in (token(alg="PS256"), token("ec", "ES256"),
+                 token(aud=["other", "pages"]), token(roles="readers"),
+                 token(roles=["/readers", "../x", "a" * 99, 7])):
         assert ask(good) == ["read"], ask(good)
     assert ask(token(roles=["readers", "tellers"])) == ["read", "submit"]
     assert ask(token(roles=["leavers"])) == ask(token(realm_access=None)) == []
@@ -108,7 +110,8 @@ def main():
     forged = f"{head}.{token(roles=['tellers']).split('.')[1]}.{signature}"
     for bad, words in ((forged, "none of the provider's keys"),
                        (token("short"), "none of the provider's keys"),
-                       (token(alg="none").rpartition(".")[0] + ".", "must be signed with"),
+                       (token(alg="none").rpartition(".")[0] + ".",
+                        "must be signed with"),
                        (token(alg="HS256"), "must be signed with"),
                        (token(iss="https://other.example"), "not from"),
                        (token(aud="shop"), "not for"), (token(sub=""), "no subject"),
