@@ -5,23 +5,44 @@
 #include "base/file_access.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
+
+#ifndef STATX_ATTR_MOUNT_ROOT
+#define STATX_ATTR_MOUNT_ROOT 0x2000
+#endif
 
 static int is_our_group(gid_t group)
 {
     return group == getegid() || group_member(group);
 }
 
-static int is_volume(const struct stat *info)
+/* Before Linux 5.8, only the mount of another file system shows. */
+static int is_mount_point(const char *path, const struct stat *info)
+{
+    char above[PATH_MAX + 3];
+    struct statx more;
+    struct stat parent;
+
+    (void)snprintf(above, sizeof above, "%s/..", path);
+    return (stat(above, &parent) == 0 && parent.st_dev != info->st_dev) ||
+           (statx(AT_FDCWD, path, 0, 0, &more) == 0 &&
+            (more.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0);
+}
+
+/* A team's shared folder has the same owner and mode, but is not mounted. */
+static int is_volume(const char *path, const struct stat *info)
 {
     const mode_t marks = S_ISGID | S_IWGRP;
 
     return S_ISDIR(info->st_mode) && info->st_uid == 0 &&
-           (info->st_mode & marks) == marks && is_our_group(info->st_gid);
+           (info->st_mode & marks) == marks && is_our_group(info->st_gid) &&
+           is_mount_point(path, info);
 }
 
 static int is_on_volume(const char *path, const struct stat *info)
@@ -34,7 +55,7 @@ static int is_on_volume(const char *path, const struct stat *info)
 
         *end = '\0';
         if (stat(folder, &above) == 0 && above.st_gid == info->st_gid &&
-            is_volume(&above)) {
+            is_volume(folder, &above)) {
             return 1;
         }
     }
@@ -72,7 +93,7 @@ static int is_read_only_volume(const char *path, const struct stat *info)
 {
     struct statvfs mount;
 
-    return is_volume(info) && statvfs(path, &mount) == 0 &&
+    return is_volume(path, info) && statvfs(path, &mount) == 0 &&
            (mount.f_flag & ST_RDONLY) != 0;
 }
 

@@ -7,9 +7,9 @@
  * file to this process in one of these ways:
  *   - It belongs to root, and one of the process's groups may only read it.
  *     Kubernetes mounts a Secret like this.
- *   - It lies on a volume, and has the volume's group. A volume is a folder of
- *     root's that is setgid and writable for one of the process's groups, which
- *     is what a pod's fsGroup makes of it at each mount.
+ *   - It lies on a volume, and has the volume's group. A volume is a mount
+ *     point of root's that is setgid and writable for one of the process's
+ *     groups, which is what a pod's fsGroup makes of it at each mount.
  *   - It is a credential from systemd, whose ACL shows as a right of the group.
  */
 #ifndef VT_BASE_FILE_ACCESS_H

@@ -40,6 +40,7 @@ done
 chmod a+rX "$net" "$net/main.ini" "$node" "$node"/*.* "$node/..data"
 install -d -g 54322 -m 2775 "$node/data"
 install -d -m 700 "$node/data/lost+found"
+require mount --bind "$node/data" "$node/data"
 
 # give OWNER:GROUP MODE FILE...
 give()
@@ -113,5 +114,12 @@ echo "a shared folder that is not root's volume"
 chmod -R g+rwX "$node/data"
 chown 54321 "$node/data"
 refused "not a folder of this user alone"
+chown 0 "$node/data"
+install -o 54321 -g 54322 -m 660 "$node/node.key" "$node/data/shared.key"
+expect 0 ./pod key show "$node/data/shared.key"
+require umount "$node/data"
+refused "not a folder of this user alone"
+expect 1 ./pod key show "$node/data/shared.key"
+has "$err" "chmod 600"
 umount "$node/trusted"
 finish
