@@ -770,7 +770,7 @@ methods:
 # What the right `own` allows. Every other method is refused to it.
 own:
   chain.status chain.epochs chain.params chain.genesis chain.borders tx.fee asset.get: public
-  account.get account.holds balance.get: address
+  account.get account.holds balance.get tx.waiting: address
   ledger.request: sender
   block.get: check:block trim:block
   tx.submit: check:submit trim:outcome proofs:never

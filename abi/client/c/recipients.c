@@ -119,7 +119,7 @@ static void compare_keys(struct sdk_connection *c, void *context,
     if (!read_key(entry, &there)) {
         return;
     }
-    keys = sdk_call_with(c, "accounts.get", params, error);
+    keys = sdk_call_with(c, "moves.key", params, error);
     /* A chain below rule version 3 denies it, and has only original keys. */
     (void)forget_if_withheld(error);
     q->answer =

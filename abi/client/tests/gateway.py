@@ -25,7 +25,8 @@ class Gateway:
     change the result. `error_message` replaces the message of the node's errors.
     Each contract.get takes the first of `contracts`, which replaces its members.
     A method takes the first of its `failures`: an HTTP status, the code of a JSON-RPC
-    error, or 0 for a lost connection. `results` replaces the result of a method.
+    error, or 0 for a lost connection. Those of "METHOD on CHAIN" apply to one chain.
+    `results` replaces the result of a method.
     """
 
     def __init__(self, target: str, **status: Any) -> None:
@@ -102,7 +103,8 @@ class Gateway:
         """Returns the HTTP status, and a reply in the node's place or None."""
         method = call["method"]
         reply = {"jsonrpc": "2.0", "id": call.get("id")}
-        if failures := self.failures.get(method):
+        placed = f"{method} on {(call.get('params') or {}).get('chain')}"
+        if failures := self.failures.get(method) or self.failures.get(placed):
             if not (failure := failures.pop(0)):
                 raise ConnectionResetError
             error = {"code": failure, "message": "it has failed"}

@@ -38,8 +38,8 @@ CHARGE = Decimal("0.002")
 FEE = Decimal("0.001") + CHARGE
 # The driver asks this node, which is never killed. The last one serves TLS.
 WITNESS = 2
-# The offset of the nonce in a transaction with a key of 32 bytes.
 DENIED, BUSY, NO_METHOD, BAD_PARAMS = -32005, -32002, -32601, -32602
+# The offset of the nonce in a transaction with a key of 32 bytes.
 NONCE_AT = 71
 # The offsets of the guard and the expiry in such a transaction of version 3.
 GUARD_AT, EXPIRY_AT = 72, 105
@@ -1614,6 +1614,9 @@ class Scenario:
         self.connect()
         self.cli("tx", "send", account, "1", "TGAS", "--other-key")
         self.cli(*rotate, key="./stolen.key")
+        # A signed-in account may not read the entries of other accounts.
+        gateway.failures = {"accounts.get": [DENIED] * 100}
+        self.connect(gateway.url)
         assert "result" in pay()
         # A second replacement counts too, and so does a return to the original key.
         vtchain("key", "new", "./third.key", "--no-password")
@@ -1625,7 +1628,7 @@ class Scenario:
 
     def failed_questions_pay_nobody(self, account: str, signed: dict[str, str]) -> None:
         gateway = Gateway(self.nodes[WITNESS])
-        for method in ("chain.status", "moves.key", "accounts.get"):
+        for method in ("chain.status", "moves.key on main", "moves.key on trade"):
             for failure, error in ((403, "AccessError"), (BAD_PARAMS, "RpcError"),
                                    (BUSY, "UnavailableError")):
                 self.connect(gateway.url, timeout_ms=1)

@@ -5,6 +5,7 @@
  */
 #include "cli/acting.h"
 
+#include "api/codes.h"
 #include "cli/multisig/multisig.h"
 #include "cli/paths.h"
 #include "cli/tx.h"
@@ -259,13 +260,23 @@ int vt_cli_owner_key(struct vt_cli *cli, const char *chain,
 {
     SCOPED_JSON status = NULL;
     SCOPED_JSON keys = NULL;
+    int64_t refusal = 0;
+    int is_replaced;
 
     *out = *account;
-    if (vt_cli_chain_status(cli, chain, &status) != 0 ||
-        (vt_json_u64_or(status, "rules", 1) >= ROTATIONS_SINCE &&
-         vt_cli_look_up(cli, "accounts.get", &keys, AS_TEXT("chain", chain),
-                        AS_ADDRESS("account", account)) != 0)) {
+    if (vt_cli_chain_status(cli, chain, &status) != 0) {
         return cli->exit_code;
+    }
+    if (vt_json_u64_or(status, "rules", 1) >= ROTATIONS_SINCE &&
+        vt_cli_look_up(cli, "accounts.get", &keys, AS_TEXT("chain", chain),
+                       AS_ADDRESS("account", account)) != 0) {
+        (void)vt_json_get_i64(cli->details, "node.code", &refusal, NULL);
+        if (refusal != VT_RPC_DENIED) {
+            return cli->exit_code;
+        }
+        /* Of another account, one that has signed in may learn only this. */
+        vt_cli_forget_error(cli);
+        return vt_cli_ruling_key(cli, chain, account, &is_replaced, out);
     }
     return keys == NULL
                ? 0

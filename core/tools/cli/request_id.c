@@ -198,6 +198,16 @@ int vt_cli_find_attempt(struct vt_cli *cli, const char *chain, int *is_found)
     return code;
 }
 
+int vt_cli_request_is_repeat(struct vt_cli *cli, const char *chain)
+{
+    int is_found;
+
+    if (vt_cli_find_attempt(cli, chain, &is_found) != 0) {
+        vt_cli_forget_error(cli); /* The next call reports it. */
+    }
+    return is_found;
+}
+
 int vt_cli_request_id_is_used(struct vt_cli *cli, const char *chain)
 {
     struct vt_hash first;

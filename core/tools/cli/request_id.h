@@ -36,6 +36,9 @@ int vt_cli_request_id_is_used(struct vt_cli *cli, const char *chain);
 /* Asks whether an attempt under --request-id has run or waits at the node.
  * Returns 0 or the exit code of a failed request. */
 int vt_cli_find_attempt(struct vt_cli *cli, const char *chain, int *is_found);
+/* The same, where a failed request counts as no. A command must not refuse a
+ * repeat, because "nothing was sent" would invite a second payment. */
+int vt_cli_request_is_repeat(struct vt_cli *cli, const char *chain);
 
 /*
  * If this step has run already, and is of this kind or has such an action,

@@ -262,7 +262,7 @@ static int check_recipient(struct vt_cli *cli, const char *chain,
 
     /* A repeat must get the outcome of the first transaction. */
     if (may_stop && verdict >= VT_RECIPIENT_RETIRED &&
-        !vt_cli_request_id_is_used(cli, chain)) {
+        !vt_cli_request_is_repeat(cli, chain)) {
         return vt_cli_fail(cli, VT_EXIT_FAILED,
                            vt_tx_code_name(VT_TX_DEAD_RECIPIENT),
                            "nothing was sent, because it would fail: %s (%s)",

@@ -135,7 +135,7 @@ internal sealed class KeyCheck(KeyCheck.Asker ask, string parent, CancellationTo
             return there is not null;
         }
         // A chain below rule version 3 denies the question, and has only original keys.
-        var here = await UnlessWithheldAsync(node.AccountsGetAsync(account, cancellationToken: cancellationToken))
+        var here = await UnlessWithheldAsync(node.MovesKeyAsync(account, cancellationToken: cancellationToken))
             .ConfigureAwait(false);
         var chain = node.Options.Chain;
         _faults[account] = IsSame(entry.Key, here?.Value?.Key ?? account) ? null :

@@ -115,7 +115,7 @@ func (k *keyCheck) compareKeys(ctx context.Context, n *node, account Address) (s
 	if err != nil || there.Value == nil {
 		return "", err
 	}
-	here, err := n.asking(n.chain).rpc().AccountsGet(ctx, api.AccountsGetParams{Account: account})
+	here, err := n.asking(n.chain).rpc().MovesKey(ctx, api.MovesKeyParams{Account: account})
 	// A chain below rule version 3 denies the question, and has only original keys.
 	if err != nil && !isWithheld(err) {
 		return "", err

@@ -156,7 +156,7 @@ final class KeyCheck {
             return "";
         }
         // A chain below rule version 3 denies the question, and has only original keys.
-        String here = unlessWithheld(() -> node.rpc().accountsGet(account).send())
+        String here = unlessWithheld(() -> node.rpc().movesKey(account).send())
                 .map(keys -> keys.value()).map(keys -> keys.key()).orElse(account);
         if (isSame(answer.get().value().key(), here)) {
             return "";

@@ -131,7 +131,7 @@ class KeyCheck:
             return ""
         # A chain below rule version 3 denies it, and has only original keys.
         with _unless_withheld():
-            keys = node.rpc.accounts_get(account=to)["value"]
+            keys = node.rpc.moves_key(account=to)["value"]
         if parse_address(entry["key"]) == parse_address(keys["key"] if keys else to):
             return ""
         return (f"{to} has replaced its key on {self._parent}, but another key, which "

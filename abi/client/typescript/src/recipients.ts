@@ -135,7 +135,7 @@ export class KeyCheck {
     this.#isReadable = there !== undefined;
     if (!there?.value) return '';
     // A chain below rule version 3 denies the question, and has only original keys.
-    const here = await unlessWithheld(node.call('accounts.get', { account }));
+    const here = await unlessWithheld(node.call('moves.key', { account }));
     if (isSame(there.value.key, here?.value?.key ?? account)) return '';
     return `${account} has replaced its key on ${this.parent}, but another key, which may be ` +
       `lost or stolen, rules on ${node.chain}; have its owner run \`vtchain account rotate ` +

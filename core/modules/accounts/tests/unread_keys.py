@@ -11,8 +11,9 @@ from typing import Any
 
 NODE, ACCOUNT = sys.argv[1:]
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-SEND = ("tx", "send", ACCOUNT, "1", "TGAS")
-IMPORT = ("tx", "import", "wages.csv")
+SEND = ("tx", "send", ACCOUNT, "1", "TGAS", "--chain", "trade")
+IMPORT = ("tx", "import", "wages.csv", "--chain", "trade")
+MOVE = ("move", "send", ACCOUNT, "1", "--to-chain", "trade")
 BUSY, DENIED = -32002, -32005
 replies: dict[tuple[str, str], dict[str, Any]] = {}
 
@@ -41,15 +42,15 @@ def failure(code: int) -> dict[str, Any]:
 
 
 def check(command: tuple[str, ...], question: tuple[str, str], reply: dict[str, Any],
-          passes: bool) -> None:
+          passes: bool, error: str = "it has failed") -> None:
     replies.clear()
     replies[question] = reply
     done = subprocess.run(
-        ["vtchain", *command, "--key", "alice", "--chain", "trade", "--dry-run",
+        ["vtchain", *command, "--key", "alice", "--dry-run",
          "--node", f"127.0.0.1:{server.server_port}"],
         capture_output=True, text=True, check=False)
     assert (done.returncode == 0) == passes, (question, done)
-    assert passes or "it has failed" in done.stderr, (question, done)
+    assert passes or error in done.stderr, (question, done)
 
 
 server = ThreadingHTTPServer(("127.0.0.1", 0), Relay)
@@ -62,3 +63,9 @@ check(IMPORT, ("chain.status", "main"), failure(BUSY), False)
 retry = (*SEND, "--request-id", "pending")
 check(retry, ("tx.waiting", "trade"), {"result": {"tx": "00" * 32}}, True)
 check(retry, ("ledger.request", "trade"), failure(BUSY), False)
+retry = (*MOVE, "--request-id", "pending")
+check(retry, ("tx.waiting", "main"), {"result": {"tx": "00" * 32}}, True)
+check(retry, ("tx.waiting", "main"), {"result": {}}, False, "another key")
+# A signed-in account may not read the entries of other accounts.
+for words in (SEND, IMPORT, MOVE):
+    check(words, ("accounts.get", "trade"), failure(DENIED), False, "another key")

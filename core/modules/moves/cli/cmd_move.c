@@ -406,7 +406,6 @@ static int vt_cmd_move_send(struct vt_cli *cli)
     struct vt_move_legs legs = {0};
     struct vt_cargo cargo = {.amount = ""};
     struct vt_address sender;
-    struct vt_tx_move first;
     struct vt_tx_move p;
     struct vt_journey j;
     int code = vt_journey_open(cli, &j);
@@ -418,7 +417,7 @@ static int vt_cmd_move_send(struct vt_cli *cli)
     }
     /* Only the last leg can be a deposit, and a repeat must tell its outcome.
      */
-    if (!vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &first) &&
+    if (!vt_cli_request_is_repeat(cli, start) &&
         (vt_cli_move_check_recipient(cli, j.to, &p.to) != 0 ||
          check_keys(cli, &legs, &p.to) != 0 ||
          vt_cli_move_check_open(cli, &legs) != 0 ||
