@@ -533,7 +533,7 @@ methods:
     params: address id
     compute: chain
     result:
-      tx?: hash The id of the transaction, if one waits.
+      tx: hash|null The id of the transaction, if one waits.
   tx.list:
     help: >-
       Lists the final transactions that name one `address`, `asset` id or certificate `id`, in pages of 50 and at
@@ -848,7 +848,8 @@ events:
   contract:
     help: >-
       Contracts have emitted events, in a transaction or a timer whose id this event has. The parameter `contracts` selects
-      among them. A subscriber that gets the transaction or the timer itself finds them there instead.
+      among them. With `calls=true` and the right `subscribe`, a call of such a contract that emits nothing has this event
+      too. A subscriber that gets the transaction or the timer itself finds them there instead.
     fields:
       chain: *chain
       height index: number The block, and the position in it.

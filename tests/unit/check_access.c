@@ -56,6 +56,11 @@ static const char *sample_of(const char *param)
     return "\"sample\"";
 }
 
+static int is_chain(const struct vt_param *param)
+{
+    return param->name != NULL && strcmp(param->name, "chain") == 0;
+}
+
 /* Calls a method in a batch and leaves the response in rpc_text. */
 static void call(const struct vt_method *method, const char *chain,
                  const char *token)
@@ -68,11 +73,12 @@ static void call(const struct vt_method *method, const char *chain,
     struct vt_json *response = NULL;
 
     (void)vt_buf_printf(&text, "{");
-    for (size_t i = 0; method->params[i].is_required; i++) {
+    for (size_t i = 0;
+         method->params[i].is_required || is_chain(&method->params[i]); i++) {
         const struct vt_param *param = &method->params[i];
 
         (void)vt_buf_printf(&text, "%s\"%s\":", i > 0 ? "," : "", param->name);
-        if (strcmp(param->name, "chain") == 0) {
+        if (is_chain(param)) {
             (void)vt_buf_printf(&text, "\"%s\"", chain);
         } else if (param->type == VT_PARAM_ADDRESS) {
             (void)vt_buf_printf(&text, "\"%s\"", solo_address(rpc_node, 0));
@@ -104,6 +110,21 @@ static void expect_text(const struct vt_method *method, const char *text,
                   "%s, '%s': %.600s", method->name, text, rpc_text);
 }
 
+/* It names exactly the rights, and answers for a hidden chain as for none. */
+static void check_access_get(const struct vt_method *method, const char *token,
+                             uint32_t rights)
+{
+    char text[1024];
+
+    for (uint32_t bit = 1; bit <= VT_RIGHT_OWN; bit <<= 1U) {
+        (void)snprintf(text, sizeof text, "\"%s\"", vt_right_name(bit));
+        expect_text(method, text, (rights & bit) != 0);
+    }
+    (void)snprintf(text, sizeof text, "%.1000s", rpc_text);
+    call(method, "rain", token);
+    ck_assert((strcmp(text, rpc_text) == 0) == (rights == 0));
+}
+
 static void check_method(const struct vt_method *method, const char *token,
                          uint32_t rights)
 {
@@ -112,6 +133,8 @@ static void check_method(const struct vt_method *method, const char *token,
     call(method, "main", token);
     if (method->fn == vt_rpc_rpc_discover) { /* the same for every client */
         expect_text(method, "\"result\":{\"openrpc\"", 1);
+    } else if (strcmp(method->name, "access.get") == 0) {
+        check_access_get(method, token, rights);
     } else if (method->params[0].name == NULL) {
         expect_text(method, "\"result\"", 1);
         if ((rights & VT_RIGHT_READ) == 0) {

@@ -137,7 +137,7 @@ static int has_request(struct sdk_connection *c, const struct vt_tx *tx,
                  sender.text, id.text);
     SDK_JSON ran = NULL;
 
-    if (vt_json_at(waiting, "tx") != NULL) {
+    if (!vt_json_is_null(vt_json_at(waiting, "tx"))) {
         return 1;
     }
     /* An older node or a light node cannot tell. */

@@ -130,5 +130,7 @@ void vt_compute_tx_waiting(struct vt_answer *a, const struct vt_args *args)
 
     if (id != NULL) {
         vt_json_put_hash(&a->json, "tx", id);
+    } else {
+        vt_json_put_null(&a->json, "tx");
     }
 }

@@ -194,7 +194,7 @@ int vt_cli_find_attempt(struct vt_cli *cli, const char *chain, int *is_found)
             vt_cli_look_up(cli, "ledger.request", &ran, AS_TEXT("chain", chain),
                            AS_ADDRESS("sender", &sender), AS_HASH("id", &id));
     }
-    *is_found = vt_json_at(waiting, "tx") != NULL || ran != NULL;
+    *is_found = !vt_json_is_null(vt_json_at(waiting, "tx")) || ran != NULL;
     return code;
 }
 

@@ -56,7 +56,7 @@ def _has_request(node: Connection, sender: str, request: str) -> bool:
     """In this order, an attempt that becomes final meanwhile is not missed."""
     # An older node or a light node cannot tell.
     with suppress(RpcError):
-        if "tx" in node.rpc.tx_waiting(address=sender, id=request):
+        if node.rpc.tx_waiting(address=sender, id=request)["tx"] is not None:
             return True
     return node.rpc.ledger_request(sender=sender, id=request)["value"] is not None
 

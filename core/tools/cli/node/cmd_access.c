@@ -351,7 +351,7 @@ const struct vt_cli_command vt_cli_access_commands[] = {
                         "the site, such as https://apps.example"),
                  DURATION("valid", "1h", "1s..30d", "time until it expires")},
      .example =
-         "vtchain access sign-in --key bob --audience https://apps.example",
+         "vtchain access sign-in --key alice --audience https://apps.example",
      .run = vt_cmd_access_sign_in},
     {.path = "access list",
      .summary = "list a node's grants",
