@@ -209,12 +209,23 @@ LIBS=$vt_save_LIBS
 AC_SUBST([LTDL_LIBS])
 AC_SUBST([SYS_LIBS])
 
+AC_ARG_ENABLE([oidc],
+  [AS_HELP_STRING([--enable-oidc], [accept the tokens of an OpenID Connect provider; by default if cjose is installed])],
+  [], [enable_oidc=auto])
+AS_IF([test "x$enable_oidc" != xno],
+  [PKG_CHECK_MODULES([CJOSE], [cjose >= 0.6.1], [enable_oidc=yes],
+    [AS_IF([test "x$enable_oidc" = xyes],
+      [AC_MSG_ERROR([--enable-oidc needs libcjose-dev])])
+     enable_oidc="no, it needs libcjose-dev"])])
+AM_CONDITIONAL([OIDC], [test "x$enable_oidc" = xyes])
+
 # Programs with plugins inside are for places where files are few: they take
 # libraries as archives. TLS stays shared, because its mends must arrive.
 # So does what plugins link, because an archive may not fit into a .so file.
 AC_SUBST([JANSSON_SHARED_LIBS], [$JANSSON_LIBS])
 AS_IF([test -n "$with_builtin_plugins"],
   [VT_ARCHIVES([EVENT_LIBS])
+   VT_ARCHIVES([CJOSE_LIBS])
    VT_ARCHIVES([INIH_LIBS])
    VT_ARCHIVES([JANSSON_LIBS])
    VT_ARCHIVES([ZSTD_LIBS])
@@ -291,6 +302,7 @@ AS_ECHO(["
     modules left out ${VT_MODULES_OFF:- none}
     plugins          $VT_PLUGINS_ON
     built in          ${with_builtin_plugins:-none}
+    OpenID Connect    $enable_oidc
     client library    $enable_client_library
     desktop IDE       $enable_desktop_ide
     plugin folder     $plugindir

@@ -11,7 +11,6 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
-#include "identity/jwt.h"
 #include "modules/certificates/certificates.h"
 #include "net/https.h"
 #include "plugin/host.h"
@@ -269,8 +268,10 @@ static vt_status check_credentials(struct vt_auth *auth,
     if (vt_is_sign_in_token(token)) {
         return vt_auth_identify_account(auth, token, caller, err);
     }
-    /* The name in a grant's token may have dots, too. */
-    if (auth->oidc != NULL && vt_is_jwt(token) && token.ptr[0] != 'v') {
+    /* A JWT has dots. So may the name in a grant's token, which begins with
+     * "vtc_". */
+    if (auth->oidc != NULL && token.len > 0 && token.ptr[0] != 'v' &&
+        memchr(token.ptr, '.', token.len) != NULL) {
         return vt_auth_identify_user(auth, token, caller, err);
     }
     return find_grant(auth, client, caller, err);

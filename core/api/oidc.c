@@ -4,13 +4,13 @@
  */
 #include "api/oidc.h"
 
+#include "api/jwt.h"
 #include "api/outside.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/pool.h"
 #include "base/status.h"
-#include "identity/jwt.h"
 #include "net/loop.h"
 
 #include <stdatomic.h>
@@ -25,6 +25,7 @@
 #define FETCH_MS 10000U
 #define DOCUMENT_MAX 262144U
 #define CLOCK_SKEW_S 60
+#define CACHED 256U
 
 enum phase { PHASE_IDLE, PHASE_FETCHING, PHASE_FETCHED };
 
@@ -34,6 +35,12 @@ struct vt_oidc {
     struct vt_json *keys; /* NULL until the first fetch has succeeded */
     uint64_t fetched_ns;  /* when the last one ended; 0 before it */
     int has_failed;       /* the last one has */
+    /* The tokens that these keys have signed. An event stream shows its token
+     * again for each burst of events. */
+    struct verified {
+        struct vt_hash token;
+        struct vt_json *claims;
+    } verified[CACHED];
     _Atomic int phase, is_stopping;
     /* These belong to the fetcher in PHASE_FETCHING. */
     struct vt_json *new_keys;
@@ -130,13 +137,22 @@ static void fetch(void *arg)
 
 /* ---- on the loop --------------------------------------------------------- */
 
+static void forget_keys(struct vt_oidc *oidc)
+{
+    for (size_t i = 0; i < CACHED; i++) {
+        vt_json_free(oidc->verified[i].claims);
+        oidc->verified[i].claims = NULL;
+    }
+    vt_json_free(oidc->keys);
+}
+
 static void take_result(struct vt_oidc *oidc)
 {
     if (atomic_load(&oidc->phase) != PHASE_FETCHED) {
         return;
     }
     if (oidc->new_keys != NULL) {
-        vt_json_free(oidc->keys);
+        forget_keys(oidc);
         oidc->keys = oidc->new_keys;
     } else if (!oidc->has_failed) {
         vt_log("api", VT_LOG_WARN,
@@ -196,12 +212,34 @@ static const char *fault_in(const struct vt_node_config *config,
     if (vt_json_text_or(claims, "sub", "")[0] == '\0') {
         return "the token names no subject";
     }
-    if (vt_json_u64_or(claims, "nbf", 0) > now_s + CLOCK_SKEW_S) {
+    if (vt_json_at(claims, "nbf") != NULL &&
+        vt_json_u64_or(claims, "nbf", UINT64_MAX) > now_s + CLOCK_SKEW_S) {
         return "the token is not valid yet; check the clocks";
     }
     return vt_json_u64_or(claims, "exp", 0) <= now_s
                ? "the token has expired; sign in again"
                : NULL;
+}
+
+static vt_status verify(struct vt_oidc *oidc, struct vt_view token,
+                        struct vt_json **claims, struct vt_err *err)
+{
+    struct verified *slot;
+    struct vt_hash hash;
+    vt_status status;
+
+    vt_hash_plain(token.ptr, token.len, &hash);
+    slot = &oidc->verified[vt_get_u64(hash.b) % CACHED];
+    if (slot->claims != NULL && vt_hash_eq(&slot->token, &hash)) {
+        *claims = vt_json_hold(slot->claims);
+        return VT_OK;
+    }
+    status = vt_jwt_verify(oidc->keys, token, claims, err);
+    if (status == VT_OK) {
+        vt_json_free(slot->claims);
+        *slot = (struct verified){hash, vt_json_hold(*claims)};
+    }
+    return status;
 }
 
 vt_status vt_oidc_check(struct vt_oidc *oidc, struct vt_view token,
@@ -211,7 +249,7 @@ vt_status vt_oidc_check(struct vt_oidc *oidc, struct vt_view token,
     vt_status status;
 
     take_result(oidc);
-    status = vt_jwt_verify(oidc->keys, token, claims, err);
+    status = verify(oidc, token, claims, err);
     if (status == VT_E_NOTFOUND &&
         (fetch_if_older(oidc, RETRY_NS) || oidc->has_failed)) {
         return vt_err_set(err, VT_E_STATE,
@@ -248,6 +286,9 @@ vt_status vt_oidc_new(const struct vt_node_config *config, struct vt_oidc **out,
                           "[api] oidc_issuer needs oidc_audience, the client "
                           "id that the provider has given to these pages");
     }
+    if (vt_jwt_check_support(err) != VT_OK) {
+        return vt_err_wrap(err, "[api] oidc_issuer");
+    }
     oidc = vt_alloc(sizeof *oidc);
     if (oidc != NULL) {
         oidc->config = config;
@@ -266,7 +307,7 @@ void vt_oidc_free(struct vt_oidc *oidc)
     if (oidc != NULL) {
         atomic_store(&oidc->is_stopping, 1);
         vt_pool_free(oidc->fetcher);
-        vt_json_free(oidc->keys);
+        forget_keys(oidc);
         vt_json_free(oidc->new_keys);
         vt_free(oidc);
     }

@@ -23,6 +23,7 @@ BuildRequires:  gcc-c++
 BuildRequires:  make
 BuildRequires:  leveldb-devel
 BuildRequires:  libtool-ltdl-devel
+BuildRequires:  pkgconfig(cjose)
 BuildRequires:  pkgconfig(inih)
 BuildRequires:  expat-devel
 BuildRequires:  libcsv-devel

@@ -3,11 +3,11 @@
  * token.c - the fuzz target for the bearer tokens that carry a signature. The
  * input is a token, and after a line break perhaps a provider's key set.
  */
+#include "api/jwt.h"
 #include "api/sign_in.h"
 #include "base/bytes.h"
 #include "base/status.h"
 #include "fuzz/targets.h"
-#include "identity/jwt.h"
 
 static void no_schemes(void *ctx, struct vt_schemes *out)
 {

@@ -35,6 +35,9 @@ function doors(name)
     if (name == "zstd.h") {
         return "core/archive/object.c"
     }
+    if (name ~ /^cjose\//) {
+        return "core/api/jwt.c"
+    }
     if (name == "csv.h") {
         return "core/tools/cli/csv/records.c"
     }
@@ -76,7 +79,7 @@ function doors(name)
         return "core/net/ plugins/common/http/tls_session.c plugins/service/web/certificate.c"
     }
     if (name ~ /^openssl\/(x509|x509v3|x509_vfy|pem|asn1|bio|bn|ec|err|objects)\.h$/) {
-        return "core/identity/ core/net/ plugins/settlement/timestamp/ " \
+        return "core/identity/ core/net/ core/api/jwt.c plugins/settlement/timestamp/ " \
             "plugins/signature/common/ plugins/signature/mldsa/ " \
             "plugins/common/http/tls_session.c plugins/service/web/certificate.c"
     }

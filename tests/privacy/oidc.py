@@ -17,7 +17,8 @@ API, PORT = sys.argv[1], int(sys.argv[2])
 ISSUER = f"https://127.0.0.1:{PORT}/realm/"
 KEYS = {"rsa": rsa.generate_private_key(65537, 2048),
         "short": rsa.generate_private_key(65537, 1024),
-        "ec": ec.generate_private_key(ec.SECP256R1())}
+        "ec": ec.generate_private_key(ec.SECP256R1()),
+        "wide": ec.generate_private_key(ec.SECP384R1())}
 
 
 def encode(data):
@@ -30,9 +31,9 @@ def public(name, key):
     if isinstance(key, rsa.RSAPrivateKey):
         return {"kid": name, "kty": "RSA", "e": "AQAB",
                 "n": encode(numbers.n.to_bytes(key.key_size // 8, "big"))}
-    return {"kid": name, "kty": "EC", "crv": "P-256",
-            "x": encode(numbers.x.to_bytes(32, "big")),
-            "y": encode(numbers.y.to_bytes(32, "big"))}
+    return {"kid": name, "kty": "EC", "crv": f"P-{key.key_size}",
+            "x": encode(numbers.x.to_bytes(key.key_size // 8, "big")),
+            "y": encode(numbers.y.to_bytes(key.key_size // 8, "big"))}
 
 
 class Provider(http.server.BaseHTTPRequestHandler):
@@ -59,7 +60,7 @@ def start_provider():
 def sign(key, algorithm, text):
     if isinstance(key, ec.EllipticCurvePrivateKey):
         pair = utils.decode_dss_signature(key.sign(text, ec.ECDSA(hashes.SHA256())))
-        return b"".join(number.to_bytes(32, "big") for number in pair)
+        return b"".join(number.to_bytes(key.key_size // 8, "big") for number in pair)
     pss = padding.PSS(padding.MGF1(hashes.SHA256()), 32)
     return key.sign(text, pss if algorithm == "PS256" else padding.PKCS1v15(),
                     hashes.SHA256())
@@ -110,6 +111,12 @@ def main():
     forged = f"{head}.{token(roles=['tellers']).split('.')[1]}.{signature}"
     for bad, words in ((forged, "none of the provider's keys"),
                        (token("short"), "none of the provider's keys"),
+                       (token("wide", "ES256"), "none of the provider's keys"),
+                       (token(alg="RS384"), "must be signed with"),
+                       (f"{encode({'kid': 'rsa'})}.e30.AA", "must be signed with"),
+                       (f"{encode({'alg': 'RS256', 'crit': ['b64']})}.e30.AA",
+                        "critical"),
+                       (head + ".e30", "malformed"), (head + ".e30.*", "malformed"),
                        (token(alg="none").rpartition(".")[0] + ".",
                         "must be signed with"),
                        (token(alg="HS256"), "must be signed with"),
@@ -118,10 +125,13 @@ def main():
                        (token(exp=int(time.time()) - 1), "expired"),
                        (token(exp=None), "expired"),
                        (token(nbf=int(time.time()) + 3600), "not valid yet"),
+                       (token(nbf=time.time() + 3600.5), "not valid yet"),
                        ("a.b.c", "malformed")):
         assert ask(bad).startswith("401") and words in ask(bad), (words, ask(bad))
 
-    old = token()
+    old, brief = token(), token(exp=int(time.time()) + 2)
+    assert ask(old) == ["read"]
+    until(lambda: "expired" in ask(brief))
     KEYS["next"] = KEYS.pop("ec")
     del KEYS["rsa"]
     until(lambda: ask(token("next", "ES256")) == ["read"])
