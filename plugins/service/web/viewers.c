@@ -14,7 +14,9 @@
 #define RECHECK_MS 5000U /* the least time between two of one viewer */
 #define GREETING_MS 10000U
 #define SILENCE_MS 40000U /* a node sends a comment every 15 seconds */
-#define TURN_MS 5000U
+#define TURN_MS 2000U
+/* A page's waiting request keeps its other streams from a connection. */
+#define LINE_MS 10000U
 
 /* ---- viewers among sources ----------------------------------------------- */
 
@@ -57,6 +59,28 @@ static int make_room(const struct web_viewers *all)
     return 1;
 }
 
+/* Those whose turn is over come back at once, and must not pass the others. */
+static int has_turn(const struct viewer *v)
+{
+    const struct web_viewers *all = v->all;
+
+    return (TAILQ_EMPTY(&all->in_line) || TAILQ_FIRST(&all->in_line) == v) &&
+           (all->private_count < all->private_max || make_room(all));
+}
+
+static void wait_in_line(struct viewer *v)
+{
+    if (v->queue == NULL) {
+        v->queued_ms = sv_now_ms();
+        web_viewer_enqueue(v, &v->all->in_line);
+    } else if (sv_now_ms() - v->queued_ms >= LINE_MS) {
+        web_viewer_turn_away(v, WEB_UNAVAILABLE,
+                             "too many subscribers wait for a private stream; "
+                             "try again, or ask the operator to raise the "
+                             "option streams");
+    }
+}
+
 void web_viewer_place(struct viewer *v)
 {
     struct web_viewers *all = v->all;
@@ -78,15 +102,32 @@ void web_viewer_place(struct viewer *v)
             best = s;
         }
     }
-    if (best == NULL &&
-        (credentials.len == 0 || all->private_count < all->private_max ||
-         make_room(all))) {
+    if (best == NULL && credentials.len > 0 && !has_turn(v)) {
+        wait_in_line(v);
+        return;
+    }
+    if (v->queue == &all->in_line) {
+        web_viewer_enqueue(v, NULL);
+    }
+    if (best == NULL) {
         best = web_source_open(v, target, credentials);
     }
     if (best == NULL) {
-        web_viewer_turn_away(v, WEB_UNAVAILABLE, "too many subscribers");
+        web_viewer_turn_away(v, WEB_UNAVAILABLE, WEB_BUSY_TEXT);
     } else {
         web_viewer_attach(v, best);
+    }
+}
+
+static void serve_line(struct web_viewers *all)
+{
+    for (struct viewer *v = TAILQ_FIRST(&all->in_line), *next; v != NULL;
+         v = next) {
+        next = TAILQ_NEXT(v, in_queue);
+        web_viewer_place(v);
+        if (next != NULL && TAILQ_FIRST(&all->in_line) != next) {
+            break; /* It still waits, and so do all behind it. */
+        }
     }
 }
 
@@ -242,6 +283,7 @@ static void on_tick(evutil_socket_t fd, short what, void *viewers)
     (void)fd;
     (void)what;
     tend_sources(viewers);
+    serve_line(viewers);
     admit_arrived(viewers);
     recheck_admitted(viewers);
 }
@@ -286,6 +328,7 @@ vt_status web_viewers_new(struct event_base *base,
     TAILQ_INIT(&all->sources);
     TAILQ_INIT(&all->arrived);
     TAILQ_INIT(&all->admitted);
+    TAILQ_INIT(&all->in_line);
     all->on_tick = event_new(base, -1, EV_PERSIST, on_tick, all);
     if (all->on_tick == NULL || event_add(all->on_tick, &tick) != 0) {
         web_viewers_free(all);

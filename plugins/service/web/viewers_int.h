@@ -26,10 +26,10 @@ struct viewer {
     int has_begun;
     int is_waiting; /* for its connection to take more */
 
-    struct queue *queue; /* where it waits for a check, or NULL */
+    struct queue *queue; /* where it waits for a check or its turn, or NULL */
     TAILQ_ENTRY(viewer) in_queue;
     struct check *check; /* under way, or NULL */
-    uint64_t checked_ms;
+    uint64_t checked_ms, queued_ms;
 };
 
 TAILQ_HEAD(queue, viewer);
@@ -65,6 +65,7 @@ struct web_viewers {
     TAILQ_HEAD(, source) sources; /* the oldest first */
     size_t private_count, private_max;
     struct queue arrived, admitted;
+    struct queue in_line; /* for a private stream, the first come first */
     struct check checks[ADMISSIONS_MAX + RECHECKS_PER_TICK];
     struct event *on_tick;
 };
@@ -94,7 +95,8 @@ struct source *web_source_open(struct viewer *v, const char *target,
                                struct vt_view credentials);
 void web_source_free(struct source *s);
 
-/* viewers.c. Attaches an admitted viewer to a source, or turns it away. */
+/* viewers.c. Attaches an admitted viewer to a source, puts it in line for one,
+ * or turns it away. */
 void web_viewer_place(struct viewer *v);
 
 #endif

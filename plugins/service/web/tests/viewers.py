@@ -300,8 +300,13 @@ class Sharing(Case):
     def test_tokens_take_turns_and_leave_room_for_shared_streams(self) -> None:
         oldest, _ = self.get(PLAIN, bearer("ann")), self.get(PLAIN, bearer("bob"))
         self.assertEqual(self.get(SHARED, bearer("eve")).status, 200)
-        until(lambda: self.get(PLAIN, bearer("eve")).status == 200)
+        self.assertEqual(self.get(PLAIN, bearer("eve")).status, 200)
         self.assertIn("others wait", message(oldest)["data"])
+
+    def test_a_fragment_does_not_share_a_private_stream(self) -> None:
+        for token in ("ann", "bob"):
+            self.assertEqual(self.get(PLAIN + "#&shared=true", bearer(token)).status, 200)
+        self.assertEqual(len(Node.streams), 2)
 
 
 unittest.main(argv=sys.argv[:1])
