@@ -100,7 +100,7 @@ uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain);
 int vt_caller_reads(const struct vt_caller *caller, const char *chain);
 /* Whether a grant of its own names the chain, as that of staff does. */
 int vt_caller_is_granted(const struct vt_caller *caller, const char *chain);
-/* Whether it may read the chain, or at least its own part. */
+/* Whether it may read the chain, or at least what is public on it. */
 int vt_caller_sees(const struct vt_caller *caller, const char *chain);
 /* Whether the caller may read every chain of the node. Only such a caller sees
  * data that mixes all chains, such as peers and traffic counters. */

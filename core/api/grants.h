@@ -24,6 +24,9 @@ enum vt_right {
     VT_RIGHT_SUBSCRIBE = 4,
     VT_RIGHT_ADMINISTER = 8,
     VT_RIGHT_OWN = 16, /* only for an account that has signed in */
+    /* Instead of that, for a key that may take the account over. It has no
+     * name, so nobody can grant it or take it for a sign-in. */
+    VT_RIGHT_TAKE_OVER = 128,
     VT_RIGHTS_CLIENT = VT_RIGHT_READ | VT_RIGHT_SUBMIT | VT_RIGHT_SUBSCRIBE,
     VT_RIGHTS_ALL = VT_RIGHTS_CLIENT | VT_RIGHT_ADMINISTER
 };

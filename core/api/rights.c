@@ -78,12 +78,16 @@ static int is_granted(const struct vt_caller *caller, const char *chain,
     return has_entry;
 }
 
-/* A key that may take the account over needs the right to send that. */
-static int may_act(const struct vt_state *state, const struct vt_sign_in *as)
+static uint32_t right_of_key(const struct vt_state *state,
+                             const struct vt_sign_in *as)
 {
-    return vt_key_owns(state, &as->signer, &as->account) ||
-           vt_key_may_accept(state, &as->signer, &as->account,
-                             vt_clock_wall_ms());
+    if (vt_key_owns(state, &as->signer, &as->account)) {
+        return VT_RIGHT_OWN;
+    }
+    return vt_key_may_accept(state, &as->signer, &as->account,
+                             vt_clock_wall_ms())
+               ? VT_RIGHT_TAKE_OVER
+               : 0;
 }
 
 /* A sign-in ends on a chain with the block that replaces its key. */
@@ -95,15 +99,15 @@ static uint32_t own_right(const struct vt_caller *caller,
 
     if (!caller->is_signed_in || chain == NULL ||
         vt_rights_on(chain->node->args.config->api_sign_in_rights, chain->name,
-                     &rights, NULL) != VT_OK) {
+                     &rights, NULL) != VT_OK ||
+        (rights & VT_RIGHT_OWN) == 0) {
         return 0;
     }
     vt_api_snap(chain, &snap);
-    if (snap.state == NULL || !may_act(snap.state, &caller->sign_in)) {
-        rights = 0;
-    }
+    rights =
+        snap.state == NULL ? 0 : right_of_key(snap.state, &caller->sign_in);
     vt_api_snap_fini(&snap);
-    return rights & VT_RIGHT_OWN;
+    return rights;
 }
 
 uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain)
@@ -148,8 +152,8 @@ int vt_caller_is_granted(const struct vt_caller *caller, const char *chain)
 
 int vt_caller_sees(const struct vt_caller *caller, const char *chain)
 {
-    return (vt_caller_rights(caller, chain) & (VT_RIGHT_READ | VT_RIGHT_OWN)) !=
-           0;
+    return (vt_caller_rights(caller, chain) &
+            (VT_RIGHT_READ | VT_RIGHT_OWN | VT_RIGHT_TAKE_OVER)) != 0;
 }
 
 int vt_caller_reads_all(const struct vt_caller *caller)

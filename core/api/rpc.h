@@ -71,7 +71,8 @@ struct vt_call {
     struct {
         const struct vt_own_rule *rule;
         char chain[33];
-        int is_named; /* by the rule's parameter */
+        int is_named;   /* by the rule's parameter */
+        int takes_over; /* its key does not rule the account yet */
     } own;
 };
 

@@ -116,8 +116,9 @@ static int authorize(struct vt_call *call, struct vt_args *args)
             vt_call_fail_no_chain(call, name);
             return 0;
         }
-        return (rights & (method->access | VT_RIGHT_OWN)) == VT_RIGHT_OWN
-                   ? vt_own_admit(call, args)
+        return (rights & method->access) == 0 &&
+                       (rights & (VT_RIGHT_OWN | VT_RIGHT_TAKE_OVER)) != 0
+                   ? vt_own_admit(call, args, rights)
                    : vt_call_require(call, method->access, name);
     }
     if (method->access == VT_ACCESS_PUBLIC) {

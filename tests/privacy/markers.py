@@ -244,6 +244,9 @@ def check_what_she_sees():
         seen = [event["name"] for name, data in events(EVES, query)
                 if name == "contract" for event in data["events"]]
         assert sorted(seen) == expected, (query, seen)
+    assert result(EVES, "tx.waiting", address=EVE, id=GOLD) == {"tx": None}
+    assert is_denied(EVES, "permissions.get", address=BOB)
+    assert "account" in result(sign_in("alice"), "permissions.get", address=BOB)
     photograph = DONE["photograph"]["id"]
     assert "for all customers" in fetch(EVES, f"/files/main/{photograph}/0")[1]
     command("tx", "send", ALICE, "1", "--key", "eve", token=EVES)
@@ -285,6 +288,25 @@ def check_a_new_key_ends_the_sign_in():
     assert result(sign_in("spare", "--account", EVE), "access.get")["account"] == EVE
 
 
+def check_an_offered_key_only_takes_over(document):
+    """Bob's own markers must stay hidden from the key that he has only offered."""
+    heir = command("key", "address", "heir")["address"]
+    command("account", "rotate", "--to", heir, "--key", "victim")
+    token = sign_in("heir", "--account", BOB)
+    access = result(token, "access.get")
+    assert (access["rights"], access["account"]) == ([], None), access
+    assert result(token, "account.get", address=BOB, holds=True)["balances"] == []
+    for method in (m for m in document["methods"] if m["x-own"] != "none"):
+        for params, reply in ask_all(token, method["name"], questions(method)):
+            assert not markers_in(reply, params), (method["name"], params, reply)
+    assert fetch(token, "/events?chain=main&types=posting")[0] == 403
+    assert fetch(token, f"/files/main/{DONE['file']['id']}/0")[0] == 403
+    assert is_denied(token, "tx.submit", raw=unsent("victim", "tx", "send", EVE, "1"))
+    command("account", "accept", "--account", BOB, "--key", "heir", token=token)
+    assert result(token, "access.get")["account"] == BOB
+    assert result(token, "account.get", address=BOB)["balances"]
+
+
 def main():
     document = rpc(EVES, "rpc.discover")["result"]
     while markers_in(events(STAFF, "types=timer")) == [] or "MARKER" not in fetch(
@@ -297,6 +319,7 @@ def main():
     check_ways_around()
     check_tokens()
     check_a_new_key_ends_the_sign_in()
+    check_an_offered_key_only_takes_over(document)
 
 
 main()

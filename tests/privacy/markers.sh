@@ -55,7 +55,7 @@ act()
     printf '%s\n' "$out" >"done/$name.json"
 }
 mkdir "done"
-for name in victim eve spare; do
+for name in victim eve spare heir; do
     expect 0 vtchain key new "$name" --no-password
 done
 bob=$(vtchain key address victim) eve=$(vtchain key address eve)

@@ -24,10 +24,11 @@ struct peers {
 static int may_search(const struct vt_caller *caller, const char *chain,
                       const struct vt_address *account)
 {
-    return caller->is_signed_in &&
-                   vt_address_eq(&caller->sign_in.account, account)
-               ? vt_caller_sees(caller, chain)
-               : vt_caller_reads(caller, chain);
+    const uint32_t rights = vt_caller_rights(caller, chain);
+
+    return (rights & VT_RIGHT_READ) != 0 ||
+           ((rights & VT_RIGHT_OWN) != 0 &&
+            vt_address_eq(&caller->sign_in.account, account));
 }
 
 static void find_peers(struct vt_call *call, const struct vt_api_chain *own,

@@ -24,15 +24,22 @@ int vt_own_is_at(const struct vt_own *own, const struct vt_json *json,
            vt_own_is(own, &address);
 }
 
+int vt_own_is_key(const struct vt_own *own, const struct vt_address *key)
+{
+    return own->key != NULL && vt_address_eq(own->key, key);
+}
+
 static struct vt_own own_of(const struct vt_call *call,
                             const struct vt_snap *snap)
 {
     const struct vt_caller *caller = &call->batch->caller;
 
-    return (struct vt_own){.account = &caller->sign_in.account,
-                           .state = snap->state,
-                           .config = call->node->args.config,
-                           .interfaces = caller->auth->interfaces};
+    return (struct vt_own){
+        .account = call->own.takes_over ? NULL : &caller->sign_in.account,
+        .key = &caller->sign_in.signer,
+        .state = snap->state,
+        .config = call->node->args.config,
+        .interfaces = caller->auth->interfaces};
 }
 
 static int names_her(const struct vt_own *own, const struct vt_args *args)
@@ -74,18 +81,49 @@ static const char *judge(const struct vt_own *own, struct vt_args *args)
     return rule->check != NULL ? rule->check(own, args) : NULL;
 }
 
-int vt_own_admit(struct vt_call *call, struct vt_args *args)
+static int trim_to_nonce(const struct vt_own *own, const struct vt_json *result,
+                         struct vt_json_maker *m)
 {
+    static const char *const kept[] = {"address", "height",     "state_root",
+                                       "nonce",   "next_nonce", "caught_up"};
+
+    (void)own;
+    vt_json_open_object(m, "result");
+    for (size_t i = 0; i < sizeof kept / sizeof *kept; i++) {
+        if (vt_json_at(result, kept[i]) != NULL) {
+            vt_json_put(m, kept[i], vt_json_at(result, kept[i]));
+        }
+    }
+    vt_json_open_array(m, "balances");
+    return 1;
+}
+
+/* The transaction that takes an account over needs its nonce. */
+static int asks_for_nonce(const struct vt_call *call,
+                          const struct vt_args *args)
+{
+    return call->own.takes_over &&
+           strcmp(args->method->name, "account.get") == 0 && !args->proof &&
+           vt_address_eq(&args->address, &call->batch->caller.sign_in.account);
+}
+
+int vt_own_admit(struct vt_call *call, struct vt_args *args, uint32_t rights)
+{
+    static const struct vt_own_rule nonce_only = {.trim = trim_to_nonce};
     const char *refusal = "the chain is not open yet";
     struct vt_snap snap;
     struct vt_own own;
 
+    call->own.takes_over = (rights & VT_RIGHT_OWN) == 0;
     vt_api_snap(args->chain, &snap);
     own = own_of(call, &snap);
     if (snap.state != NULL) {
-        refusal = judge(&own, args);
+        refusal = asks_for_nonce(call, args) ? NULL : judge(&own, args);
     }
     vt_api_snap_fini(&snap);
+    if (refusal != NULL && call->own.takes_over) {
+        refusal = "its key has yet to take the account over";
+    }
     if (refusal != NULL) {
         vt_call_fail(call, VT_RPC_DENIED,
                      "a signed-in account cannot have this from %s, because "
@@ -94,7 +132,8 @@ int vt_own_admit(struct vt_call *call, struct vt_args *args)
                      vt_right_name(args->method->access));
         return 0;
     }
-    call->own.rule = args->method->own;
+    call->own.rule =
+        asks_for_nonce(call, args) ? &nonce_only : args->method->own;
     call->own.is_named = names_her(&own, args);
     (void)snprintf(call->own.chain, sizeof call->own.chain, "%s",
                    args->chain->name);

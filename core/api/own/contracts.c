@@ -16,6 +16,7 @@
 #include "modules/compound/compound.h"
 #include "modules/contracts/files.h"
 #include "modules/contracts/interface.h"
+#include "net/loop.h"
 
 #define CACHED 64U
 
@@ -177,15 +178,13 @@ static const char *check_actions(const struct vt_own *own,
     return refusal;
 }
 
-/* A new key takes an account over before it can sign in for it. */
+/* A new key takes an account over before it has the right `own` for it. */
 static int takes_over(const struct vt_own *own, const struct vt_tx *tx)
 {
-    struct vt_account_keys keys;
-
-    return tx->kind == VT_TX_KEY_ACCEPT && vt_own_is(own, &tx->signer) &&
-           vt_account_keys_get(own->state, &tx->sender, &keys) == VT_OK &&
-           (vt_own_is(own, &keys.offered) || vt_own_is(own, &keys.key) ||
-            vt_own_is(own, &keys.recovery_key));
+    return tx->kind == VT_TX_KEY_ACCEPT && vt_own_is_key(own, &tx->signer) &&
+           (vt_key_owns(own->state, &tx->signer, &tx->sender) ||
+            vt_key_may_accept(own->state, &tx->signer, &tx->sender,
+                              vt_clock_wall_ms()));
 }
 
 const char *vt_own_check_submit(const struct vt_own *own, struct vt_args *args)
@@ -211,6 +210,9 @@ const char *vt_own_check_actions(const struct vt_own *own, struct vt_args *args)
 
 const char *vt_own_check_call(const struct vt_own *own, struct vt_args *args)
 {
+    if (own->account == NULL) {
+        return VT_OWN_OTHER_ACCOUNT;
+    }
     args->caller = *own->account;
     args->has_caller = 1;
     if (args->has_package) {

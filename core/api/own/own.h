@@ -18,7 +18,10 @@ struct vt_interfaces;
 
 /* Who looks, and at which state. */
 struct vt_own {
-    const struct vt_address *account; /* NULL: any customer */
+    /* NULL stands for any customer, and for a key that has yet to take its
+     * account over. */
+    const struct vt_address *account;
+    const struct vt_address *key; /* that has signed in; may be NULL */
     const struct vt_state *state;
     const struct vt_node_config *config;
     struct vt_interfaces *interfaces;
@@ -29,12 +32,13 @@ struct vt_own {
 int vt_own_is(const struct vt_own *own, const struct vt_address *address);
 int vt_own_is_at(const struct vt_own *own, const struct vt_json *json,
                  const char *path);
+int vt_own_is_key(const struct vt_own *own, const struct vt_address *key);
 
 /* ---- calls.c ------------------------------------------------------------- */
 
 /* Applies the method's rule to the parameters. Returns 0 if it has failed the
  * call. */
-int vt_own_admit(struct vt_call *call, struct vt_args *args);
+int vt_own_admit(struct vt_call *call, struct vt_args *args, uint32_t rights);
 /* Applies the rule to a call's response, which it may replace. Returns VT_OK;
  * VT_E_DENIED if she may not have it; VT_E_NOMEM. */
 vt_status vt_own_trim_response(struct vt_call *call, struct vt_json **response);

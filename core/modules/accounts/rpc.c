@@ -27,16 +27,22 @@ void vt_compute_account_keys(struct vt_answer *a, const struct vt_args *args)
 /* Guardians and new keys must see what they approve or accept. */
 const char *vt_own_check_keys(const struct vt_own *own, struct vt_args *args)
 {
+    const char *text = vt_json_text_or(args->json, "account", NULL);
+    struct vt_address account = args->address;
     struct vt_account_keys keys = {0};
-    int has_part = vt_own_is(own, &args->address);
+    int has_part;
 
-    (void)vt_account_keys_get(own->state, &args->address, &keys);
+    if (text != NULL && vt_address_parse(text, &account, NULL) != VT_OK) {
+        return VT_OWN_OTHER_ACCOUNT;
+    }
+    has_part = vt_own_is(own, &account);
+    (void)vt_account_keys_get(own->state, &account, &keys);
     for (uint32_t i = 0; i < keys.guardian_count; i++) {
         has_part |= vt_own_is(own, &keys.guardians[i].address);
     }
-    return has_part || vt_own_is(own, &keys.key) ||
-                   vt_own_is(own, &keys.offered) ||
-                   vt_own_is(own, &keys.recovery_key)
+    return has_part || vt_own_is_key(own, &keys.key) ||
+                   vt_own_is_key(own, &keys.offered) ||
+                   vt_own_is_key(own, &keys.recovery_key)
                ? NULL
                : VT_OWN_OTHER_ACCOUNT;
 }

@@ -104,8 +104,8 @@ queries:
 
 api:
   own:
-    account.keys: check:keys
-    accounts.get accounts.limited: account
+    account.keys accounts.get: check:keys
+    accounts.limited: account
   methods:
     account.keys:
       help: Returns the key, the guardians and the limited keys of an account.

@@ -86,7 +86,9 @@ const char *vt_own_check_permissions(const struct vt_own *own,
     if (!args->has_address || vt_own_is(own, &args->address)) {
         return NULL;
     }
-    return vt_registrars_get(args->chain->rules, own->state, &set) == VT_OK &&
+    return own->account != NULL &&
+                   vt_registrars_get(args->chain->rules, own->state, &set) ==
+                       VT_OK &&
                    vt_address_find(vt_address_list(set.list), set.count,
                                    own->account) != UINT32_MAX
                ? NULL

@@ -12,8 +12,8 @@
 #include "base/status.h"
 #include "modules/accounts/accounts.h"
 #include "modules/hosting/files/file_pass.h"
-#include "modules/hosting/own.h"
 #include "modules/hosting/service/data_chain.h"
+#include "modules/hosting/service/own.h"
 #include "net/loop.h"
 
 #include <stdio.h>

@@ -2,7 +2,7 @@
  *
  * own.c - see own.h.
  */
-#include "modules/hosting/own.h"
+#include "modules/hosting/service/own.h"
 
 #include "api/methods.h"
 #include "config/roles.h"
@@ -30,6 +30,9 @@ static int is_published(const struct vt_own *own,
 int vt_own_sees_file(const struct vt_own *own,
                      const struct vt_hosted_file *file)
 {
+    if (own->account == NULL) {
+        return 0;
+    }
     if (file->is_private) {
         return vt_file_is_for(own->state, file, own->account);
     }
@@ -53,7 +56,8 @@ const char *vt_own_check_grants(const struct vt_own *own, struct vt_args *args)
     struct vt_hosted_file file;
 
     return vt_own_is_at(own, args->json, "reader") ||
-                   (vt_hosted_file_get(own->state, &args->id, &file) == VT_OK &&
+                   (own->account != NULL &&
+                    vt_hosted_file_get(own->state, &args->id, &file) == VT_OK &&
                     vt_file_is_party(&file, own->account))
                ? NULL
                : VT_OWN_OTHER_ACCOUNT;

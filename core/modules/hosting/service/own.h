@@ -3,8 +3,8 @@
  * own.h - the hosted files that a signed-in account may see. Arguments are
  * borrowed, and a failed read counts as a refusal. Thread: loop.
  */
-#ifndef VT_MODULES_HOSTING_OWN_H
-#define VT_MODULES_HOSTING_OWN_H
+#ifndef VT_MODULES_HOSTING_SERVICE_OWN_H
+#define VT_MODULES_HOSTING_SERVICE_OWN_H
 
 #include "api/own/own.h"
 #include "modules/hosting/hosting.h"
