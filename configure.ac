@@ -239,6 +239,12 @@ AM_CONDITIONAL([HAVE_CHECK], [test "x$have_check" = xyes])
 VT_MODULES
 
 # ---- plugins -------------------------------------------------------------------
+# Plugins of several kinds need this library.
+PKG_CHECK_MODULES([SECP256K1], [libsecp256k1], [vt_have_secp=yes], [vt_have_secp=no])
+AS_IF([test "x$vt_have_secp" = xyes],
+  [AC_CHECK_LIB([secp256k1], [secp256k1_ecdsa_recover], [vt_have_recovery=yes],
+     [vt_have_recovery=no], [$SECP256K1_LIBS])],
+  [vt_have_recovery=no])
 m4_include([plugins/plugins.m4])
 for vt_stem in $with_builtin_plugins; do
   AS_CASE([" $VT_PLUGINS_ON "], [*" $vt_stem "*], [],

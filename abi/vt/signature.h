@@ -43,7 +43,10 @@ enum vt_scheme_code {
      * bytes: r and a low s, the length of authenticatorData (2 bytes,
      * little-endian), authenticatorData with the flags UP and UV, and
      * clientDataJSON, whose challenge is the message in base64url. */
-    VT_SCHEME_PASSKEY = 7
+    VT_SCHEME_PASSKEY = 7,
+    /* Ethereum's: x and y in 64 bytes; r, a low s and the parity in 65. The
+     * address has the last 20 bytes of the key's Keccak-256. */
+    VT_SCHEME_SECP256K1 = 8
 };
 
 struct vt_sig_item {

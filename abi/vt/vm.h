@@ -35,6 +35,9 @@ VT_BEGIN_DECLS
 
 struct vt_vm;
 struct vt_code;
+struct vt_evm_host; /* evm.h declares these three */
+struct vt_evm_transaction;
+struct vt_evm_result;
 
 /* Why code runs. */
 enum vt_call_kind {
@@ -214,6 +217,15 @@ struct vt_vm_loaded {
  *           pool.
  * gas_table writes canonical text whose hash is a chain parameter. Returns
  *           VT_OK. Thread: any.
+ *
+ * Since ABI 1.2, a VM for the bytecode of evm.h has `transact` in place of
+ * load, release, execute and the two programs. Chains need rule version 3 for
+ * it.
+ *
+ * transact  runs one transaction, and writes its return or revert data to
+ *           `output`. With VT_EVM_INVALID it has not used the host, and err has
+ *           the reason. Returns VT_OK with *result, or a fault of this node.
+ *           Thread: pool.
  */
 struct vt_vm_table {
     uint32_t size;
@@ -238,6 +250,10 @@ struct vt_vm_table {
     /* Since 1.2: the bytes of the largest runtime that the VM takes from rule
      * version 3, if that is above VT_VM_CODE_MAX. */
     uint64_t runtime_max;
+    vt_status (*transact)(struct vt_vm *vm, struct vt_evm_host *host,
+                          const struct vt_evm_transaction *transaction,
+                          struct vt_evm_result *result, struct vt_sink *output,
+                          struct vt_err *err) VT_POOL;
 };
 
 VT_END_DECLS

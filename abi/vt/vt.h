@@ -10,6 +10,7 @@
 #include <vt/consensus.h>
 #include <vt/dryrun.h>
 #include <vt/engine.h>
+#include <vt/evm.h>
 #include <vt/extension.h>
 #include <vt/host.h>
 #include <vt/plugin.h>

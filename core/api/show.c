@@ -145,7 +145,9 @@ void vt_show_machines(struct vt_json_maker *m, const struct vt_rules *rules)
         vt_json_open_object(m, NULL);
         vt_json_put_text(m, "bytecode", vt_machine_bytecode(machine));
         vt_show_u64(m, "revision", machine->revision);
-        vt_json_put_bool(m, "packages", machine->stable != NULL);
+        vt_json_put_bool(m, "packages",
+                         machine->stable != NULL &&
+                             machine->stable->load != NULL);
         vt_json_close(m);
     }
     vt_json_close(m);

@@ -8,6 +8,7 @@
 #include "modules/contracts/contracts.h"
 #include "modules/contracts/files.h"
 #include "modules/governance/amendment.h"
+#include "wire/ethereum.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -46,6 +47,14 @@ vt_status vt_setup_runs(const struct vt_module *module,
                           "%u; install the plugin that matches this release "
                           "and restart the node",
                           module->stem, (unsigned)vt_rules_version(rules));
+    }
+    if (vm != NULL && vm->transact != NULL && rules != NULL &&
+        (vt_rules_version(rules) < VT_RULES_ETHEREUM ||
+         vt_tx_kind_name(VT_TX_KIND_ETHEREUM) == NULL)) {
+        return vt_err_set(err, VT_E_UNSUPPORTED,
+                          "engine %s needs rule version 3 (`vtchain chain "
+                          "upgrade`), and a node with the module evm",
+                          module->stem);
     }
     if (want >= min && want <= max) {
         return VT_OK;

@@ -212,7 +212,7 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
     const struct vt_tx *tx = d->tx;
     uint32_t code;
 
-    if (tx->version == VT_TX_VERSION_3 &&
+    if (tx->version >= VT_TX_VERSION_3 &&
         x->rules->version < VT_RULES_REQUEST_IDS) {
         return VT_TX_BAD_ENCODING;
     }

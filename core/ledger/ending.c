@@ -24,8 +24,8 @@ int vt_address_is_void(const struct vt_address *address)
 
 static int is_bundled(struct vt_view stem)
 {
-    static const char *const stems[] = {"schnorr", "ed25519", "p256",
-                                        "sm2",     "mldsa",   "passkey"};
+    static const char *const stems[] = {"schnorr", "ed25519", "p256",     "sm2",
+                                        "mldsa",   "passkey", "secp256k1"};
 
     for (size_t i = 0; i < sizeof stems / sizeof stems[0]; i++) {
         if (vt_view_eq(stem, vt_view_str(stems[i]))) {
@@ -56,15 +56,17 @@ static int may_have_key(const struct vt_rules *rules, uint8_t scheme)
 {
     return scheme != 0 &&
            scheme <= (rules->has_other_schemes ? SCHEME_CODE_MAX
-                                               : (uint32_t)VT_SCHEME_PASSKEY);
+                                               : (uint32_t)VT_SCHEME_SECP256K1);
 }
 
 enum vt_standing vt_address_standing(struct vt_ledger_store *store,
                                      const struct vt_address *address)
 {
+    const int may_have_code =
+        address->b[0] == 0 || address->b[0] == VT_SCHEME_SECP256K1;
     enum vt_standing standing = VT_STANDING_NONE;
 
-    for (size_t i = 0; address->b[0] == 0 && i < vt_ledger_module_count &&
+    for (size_t i = 0; may_have_code && i < vt_ledger_module_count &&
                        standing == VT_STANDING_NONE;
          i++) {
         if (vt_ledger_modules[i].standing != NULL) {

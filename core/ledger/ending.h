@@ -21,8 +21,8 @@ enum vt_standing {
     VT_STANDING_RETIRED
 };
 
-/* For an address of scheme 0. Returns VT_STANDING_NONE unless the address is
- * one of the module's. */
+/* For an address of scheme 0 or of Ethereum. Returns VT_STANDING_NONE unless
+ * the address is one of the module's. */
 typedef enum vt_standing vt_standing_hook(struct vt_ledger_store *store,
                                           const struct vt_address *address);
 /* Runs when a contract is paused, resumed or retired, and again if that is
@@ -34,7 +34,7 @@ typedef uint32_t vt_notice_hook(struct vt_exec *x,
                                 const struct vt_address *address,
                                 enum vt_standing standing);
 
-/* Asks the modules. An address of another scheme than 0 costs no read. */
+/* Asks the modules. An address of any other scheme costs no read. */
 enum vt_standing vt_address_standing(struct vt_ledger_store *store,
                                      const struct vt_address *address);
 /* Whether what the address has set up, such as an order, must not act for it

@@ -157,6 +157,31 @@ void vt_exec_mark_rotated(struct vt_exec *x, const struct vt_address *address,
     vt_account_save(x->store, address, &account);
 }
 
+void vt_exec_set_nonce(struct vt_exec *x, const struct vt_address *address,
+                       uint64_t nonce)
+{
+    struct vt_account account;
+
+    vt_account_load(x->store, address, &account);
+    account.nonce = nonce;
+    vt_account_save(x->store, address, &account);
+}
+
+void vt_exec_refund(struct vt_exec *x, struct vt_amount amount)
+{
+    struct vt_account payer;
+
+    if (!vt_amount_is_zero(amount)) {
+        vt_account_load(x->store, &x->payer, &payer);
+        (void)!vt_amount_add(payer.gas, amount, &payer.gas);
+        (void)!vt_amount_sub(x->fees, amount, &x->fees);
+        (void)!vt_amount_sub(x->receipt.fee, amount, &x->receipt.fee);
+        vt_account_save(x->store, &x->payer, &payer);
+        post_gas(x, VT_FEES, vt_party_at(&x->payer, payer.gas), amount,
+                 VT_REASON_FEE_REFUND);
+    }
+}
+
 /* Returns unused gas and the unused part of the charge. The fee covered both.
  */
 static void settle_fee(struct vt_exec *x, const struct vt_tx *tx)
@@ -165,22 +190,13 @@ static void settle_fee(struct vt_exec *x, const struct vt_tx *tx)
         vt_tx_gas_price(x->rules, tx, tx->gas_limit - x->receipt.gas_used),
         vt_tx_charge(x->rules, tx));
     const size_t posted = x->store->postings.len;
-    struct vt_account payer;
 
     (void)!vt_amount_sub(refund, x->listed, &refund);
     (void)!vt_amount_sub(refund, x->spent, &refund);
     (void)!vt_amount_sub(x->fees, x->spent, &x->fees);
     (void)!vt_amount_add(x->listed_fees, x->listed, &x->listed_fees);
-    if (!vt_amount_is_zero(refund)) {
-        vt_account_load(x->store, &x->payer, &payer);
-        (void)!vt_amount_add(payer.gas, refund, &payer.gas);
-        (void)!vt_amount_sub(x->fees, refund, &x->fees);
-        (void)!vt_amount_sub(x->receipt.fee, refund, &x->receipt.fee);
-        vt_account_save(x->store, &x->payer, &payer);
-        post_gas(x, VT_FEES, vt_party_at(&x->payer, payer.gas), refund,
-                 VT_REASON_FEE_REFUND);
-        (void)vt_dispatch_spend(x, tx, posted);
-    }
+    vt_exec_refund(x, refund);
+    (void)vt_dispatch_spend(x, tx, posted);
     post_gas(x, VT_FEES, VT_ESCROW, x->spent, VT_REASON_USE_FEE);
 }
 
@@ -199,6 +215,15 @@ static void add_receipt(struct execution *e)
                   vt_buf_put(&e->receipts, &x->receipt, sizeof x->receipt));
     vt_store_fail(x->store, vt_buf_put(&e->results, &result, sizeof result));
     e->count++;
+}
+
+static void announce_sender(struct vt_exec *x, const struct vt_tx *tx)
+{
+    for (size_t i = 0; i < vt_ledger_module_count; i++) {
+        if (vt_ledger_modules[i].on_signed != NULL) {
+            vt_ledger_modules[i].on_signed(x, tx);
+        }
+    }
 }
 
 static _Thread_local struct vt_exec_count counted;
@@ -222,6 +247,7 @@ vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
     vt_dispatch_init(&d, x->rules, tx);
     *code = vt_exec_charge(x, &d);
     if (*code == VT_TX_DONE) {
+        announce_sender(x, tx);
         x->receipt = (struct vt_receipt){.tx = tx->id, .fee = tx->fee};
         vt_buf_clear(&x->result);
         *code = x->receipt.code = lookahead == NULL

@@ -98,7 +98,9 @@ struct vt_receipt {
     uint64_t gas_used;
     struct vt_hash result; /* of the bytes that vt_exec_results returns */
 };
-#define VT_RUN_RESULT_MAX 65536u
+/* Only the logs of the EVM can make a result longer than the first of these. */
+#define VT_CALL_RESULT_MAX 65536u
+#define VT_RUN_RESULT_MAX 1048576u
 /* What a receipt has of it: H("VTC/result/1", bytes). */
 void vt_run_result_hash(struct vt_view bytes, struct vt_hash *out);
 void vt_receipt_leaf(const struct vt_receipt *r, struct vt_hash *out);
@@ -144,7 +146,7 @@ uint32_t vt_ledger_waives_fee(const struct vt_rules *rules,
 /* One block being executed on a parent version. */
 struct vt_exec;
 struct vt_exec_block {
-    struct vt_hash chain_id;
+    struct vt_hash chain_id, parent;
     uint64_t height;
     int64_t time_ms, parent_time_ms;
     struct vt_address proposer;

@@ -185,6 +185,17 @@ typedef const struct vt_refusal *vt_guard_call_hook(
     struct vt_exec *x, const struct vt_address *caller,
     const struct vt_address *callee, struct vt_view method);
 
+/* Runs after a transaction's fee was taken. Its writes stay. */
+typedef void vt_on_signed_hook(struct vt_exec *x, const struct vt_tx *tx);
+
+struct vt_xctx;
+struct vt_run_message;
+/* Runs a call to code that the module keeps, after its amount has been paid;
+ * modules/contracts/run.h defines the arguments. It ignores other addresses. */
+typedef void vt_run_code_hook(struct vt_xctx *frame,
+                              struct vt_run_message *message,
+                              struct vt_sink *output);
+
 struct vt_ledger_module {
     const char *name;
     uint32_t since;
@@ -197,6 +208,8 @@ struct vt_ledger_module {
     vt_authorize_hook *authorize;
     vt_spend_hook *spend;
     vt_screen_hook *screen;
+    vt_on_signed_hook *on_signed;
+    vt_run_code_hook *run_code;
     vt_guard_call_hook *guard_call;
     vt_label_asset_hook *label_asset;
     vt_defer_archive_hook *defer_archive;
@@ -230,6 +243,10 @@ uint32_t vt_exec_action(struct vt_exec *x, const struct vt_tx *action);
 /* For a kind with VT_KIND_SPENDS_CHARGE: takes a part of its charge out of the
  * fee. The caller credits it to somebody. */
 void vt_exec_spend(struct vt_exec *x, struct vt_amount amount);
+/* For a `settle` hook: returns a part of x->receipt.fee to its payer. */
+void vt_exec_refund(struct vt_exec *x, struct vt_amount amount);
+void vt_exec_set_nonce(struct vt_exec *x, const struct vt_address *address,
+                       uint64_t nonce);
 /* While an account is marked, its original key needs `authorize`, too. */
 void vt_exec_mark_rotated(struct vt_exec *x, const struct vt_address *address,
                           int is_rotated);

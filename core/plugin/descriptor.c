@@ -5,6 +5,7 @@
  */
 #include "config.h"
 
+#include <vt/evm.h>
 #include <vt/extension.h>
 
 #include "base/alloc.h"
@@ -377,12 +378,16 @@ static int vm_is_incomplete(const struct reader *r, const void *table)
 {
     const struct vt_vm_table *t = table;
 
-    return t->create == NULL || t->destroy == NULL || t->load == NULL ||
-           t->release == NULL || t->execute == NULL || t->gas_table == NULL ||
-           t->revision_min == 0 || t->revision_max < t->revision_min ||
-           !program_ok(r, t->sample) || !program_ok(r, t->endless) ||
-           !text_ok(r, t->bytecode) ||
-           !vt_bytecode_name_is_good(vt_view_str(t->bytecode));
+    if (t->create == NULL || t->destroy == NULL || t->gas_table == NULL ||
+        t->revision_min == 0 || t->revision_max < t->revision_min ||
+        !text_ok(r, t->bytecode) ||
+        !vt_bytecode_name_is_good(vt_view_str(t->bytecode))) {
+        return 1;
+    }
+    return t->transact != NULL
+               ? t->load != NULL || strcmp(t->bytecode, VT_EVM_BYTECODE) != 0
+               : t->load == NULL || t->release == NULL || t->execute == NULL ||
+                     !program_ok(r, t->sample) || !program_ok(r, t->endless);
 }
 
 static int settlement_is_incomplete(const struct reader *r, const void *table)

@@ -16,15 +16,15 @@
 struct vt_schemes {
     const struct vt_signature *scheme[8];
     uint32_t count;
-    /* The rules accept the version-3 envelope. Otherwise it is as invalid as a
-     * wrong signature, also in the proof that a batch is invalid. */
+    /* The rules accept envelopes from version 3. Otherwise they are as invalid
+     * as a wrong signature, also in the proof that a batch is invalid. */
     int accepts_version_3;
 };
 
 static inline int vt_schemes_accept(const struct vt_schemes *schemes,
                                     const struct vt_tx *tx)
 {
-    return tx->version != VT_TX_VERSION_3 || schemes->accepts_version_3;
+    return tx->version < VT_TX_VERSION_3 || schemes->accepts_version_3;
 }
 
 /* NULL when not loaded. */

@@ -6,11 +6,19 @@
 #include "plugin/host.h"
 
 #include "base/alloc.h"
+#include "base/bytes.h"
+#include "wire/ethereum.h"
 #include "wire/listed.h"
 
 #include <string.h>
 
+/* What an Ethereum transaction has only in encoded form. */
+struct decoded {
+    uint8_t hash[32], signature[VT_ETH_SIGNATURE_LEN];
+};
+
 struct group {
+    struct decoded *decoded, *next_decoded;
     struct vt_sig_item *items;
     uint32_t *index; /* items[k] is of txs[index[k]] */
     uint8_t *verdicts;
@@ -25,6 +33,19 @@ static void add(struct group *g, uint32_t index, const struct vt_tx *tx,
     g->items[g->count].sig = sig;
     g->index[g->count] = index;
     g->count++;
+}
+
+static void add_ethereum(struct group *g, uint32_t index,
+                         const struct vt_tx *tx)
+{
+    struct decoded *d = g->next_decoded++;
+    struct vt_eth_tx inner;
+
+    (void)vt_eth_tx_decode(tx->payload, &inner); /* Parsing has checked it. */
+    vt_eth_tx_signing_hash(&inner, d->hash);
+    memcpy(d->signature, inner.signature, sizeof d->signature);
+    add(g, index, tx, tx->pk, vt_view_of(d->signature, sizeof d->signature));
+    g->items[g->count - 1].msg = d->hash;
 }
 
 /* Returns 0, with nothing added, when this scheme does not decide, or no
@@ -55,6 +76,7 @@ static void gather(struct group *g, const struct vt_signature *scheme,
                    uint8_t *verdicts)
 {
     g->count = 0;
+    g->next_decoded = g->decoded;
     for (size_t i = 0; i < count; i++) {
         const struct vt_tx *tx = txs[i];
 
@@ -63,7 +85,11 @@ static void gather(struct group *g, const struct vt_signature *scheme,
                 verdicts[i] = VT_GOOD;
             }
         } else if (tx->scheme == scheme->code && tx->pk.len == scheme->pk_len) {
-            add(g, (uint32_t)i, tx, tx->pk, tx->sig);
+            if (tx->version == VT_TX_VERSION_ETHEREUM) {
+                add_ethereum(g, (uint32_t)i, tx);
+            } else {
+                add(g, (uint32_t)i, tx, tx->pk, tx->sig);
+            }
             verdicts[i] = VT_GOOD;
         }
     }
@@ -98,15 +124,20 @@ vt_status vt_txs_verify(const struct vt_schemes *schemes,
     struct group g = {.count = 0};
     vt_status status = VT_OK;
     size_t room = 0;
+    size_t ethereum = 0;
 
     for (size_t i = 0; i < count; i++) {
         room += vt_tx_sig_count(txs[i]);
+        ethereum += txs[i]->version == VT_TX_VERSION_ETHEREUM;
     }
+    g.decoded =
+        ethereum == 0 ? NULL : vt_alloc_array(ethereum, sizeof *g.decoded);
     g.items = vt_alloc_array(room, sizeof *g.items);
     g.index = vt_alloc_array(room, sizeof *g.index);
     g.verdicts = vt_alloc_array(room, 1);
     memset(verdicts, VT_BAD, count);
-    if (g.items == NULL || g.index == NULL || g.verdicts == NULL) {
+    if (g.items == NULL || g.index == NULL || g.verdicts == NULL ||
+        (ethereum > 0 && g.decoded == NULL)) {
         status = VT_E_NOMEM;
     }
     for (uint32_t s = 0; s < schemes->count && status == VT_OK; s++) {
@@ -117,6 +148,7 @@ vt_status vt_txs_verify(const struct vt_schemes *schemes,
             verdicts[i] = VT_BAD;
         }
     }
+    vt_free(g.decoded);
     vt_free(g.items);
     vt_free(g.index);
     vt_free(g.verdicts);

@@ -4,9 +4,12 @@
  */
 #include "wire/tx.h"
 
+#include <vt/signature.h>
+
 #include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "wire/ethereum.h"
 
 #include <string.h>
 
@@ -31,8 +34,12 @@ void vt_address_from_key(uint8_t scheme, struct vt_view pk,
     struct vt_view parts[2] = {vt_view_of(&scheme, 1), pk};
     struct vt_hash hash;
 
-    vt_hash_tagged("VTC/address/1", parts, 2, &hash);
     out->b[0] = scheme;
+    if (scheme == VT_SCHEME_SECP256K1 && pk.len == VT_ETH_KEY_LEN) {
+        vt_eth_address_of_key(pk.ptr, out->b + 1);
+        return;
+    }
+    vt_hash_tagged("VTC/address/1", parts, 2, &hash);
     memcpy(out->b + 1, hash.b, VT_ADDRESS_LEN - 1);
 }
 

@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/hash_batch.h"
 #include "base/status.h"
+#include "wire/ethereum.h"
 #include "wire/listed.h"
 #include "wire/request_queue.h"
 
@@ -186,6 +187,10 @@ vt_status vt_tx_parse(struct vt_view bytes, struct vt_tx *out,
     memset(out, 0, sizeof *out);
     vt_rd_init(&rd, bytes);
     out->version = vt_rd_u16(&rd);
+    if (out->version == VT_TX_VERSION_ETHEREUM) {
+        out->raw = bytes;
+        return vt_ethereum_parse(&rd, out, err);
+    }
     out->form = out->version == VT_TX_VERSION_3 ? vt_rd_u8(&rd) : VT_FORM_KEY;
     if (out->form > VT_FORM_ACCOUNT) {
         return vt_err_set(err, VT_E_CORRUPT,
@@ -226,7 +231,11 @@ void vt_txs_hash(struct vt_tx *txs, size_t count)
         const struct vt_view raw = txs[i].raw;
         const size_t unsigned_len = raw.len - sizeof(uint32_t) - txs[i].sig.len;
 
-        vt_hash_batch_add(&ids, raw.ptr, unsigned_len, &txs[i].id);
+        if (txs[i].version == VT_TX_VERSION_ETHEREUM) {
+            vt_keccak256(txs[i].payload, txs[i].id.b);
+        } else {
+            vt_hash_batch_add(&ids, raw.ptr, unsigned_len, &txs[i].id);
+        }
         vt_hash_batch_add(&leaves, raw.ptr, raw.len, &txs[i].leaf);
     }
     vt_hash_batch_flush(&ids);

@@ -20,13 +20,15 @@
 #define VT_TX_VERSION_3 3u
 #define VT_TX_LARGE_PK_MAX 4096u
 #define VT_TX_LARGE_SIG_MAX 8192u
+#define VT_TX_VERSION_ETHEREUM 4u /* also of rule version 3; see ethereum.h */
 /* The `nonce` of a transaction with a request id. No account reaches it, and
  * every JSON reader can represent it. */
 #define VT_TX_NO_NONCE ((UINT64_C(1) << 53) - 1)
 #define VT_SYMBOL_MAX 16u
 #define VT_ADDRESS_LEN 21u
 
-/* scheme code, then 20 bytes of H("VTC/address/1", scheme || public key). */
+/* scheme code, then 20 bytes of H("VTC/address/1", scheme || public key), or
+ * for VT_SCHEME_SECP256K1 the Ethereum address. */
 struct vt_address {
     uint8_t b[VT_ADDRESS_LEN];
 };

@@ -7,6 +7,7 @@
 # itself. A part of core/chain sees the parts below it, through one header each.
 # The HTTP server in plugins/common is for core/api and the service plugins,
 # and its TLS sessions also for core/net/https.h.
+# Its Ethereum encodings are for all plugins, and for core/wire/ethereum.h.
 # Contracts and their SDKs see nothing of the node. The C client library sits on
 # top of the core, like the command line, but sees only what a client needs; its
 # public header sees nothing of it. Tests see everything.
@@ -114,6 +115,9 @@ function in_core(name, line,    part, room)
     if (FILENAME == "core/net/https.h" && name == "../../plugins/common/http/tls_session.h") {
         return
     }
+    if (FILENAME == "core/wire/ethereum.h" && name ~ /^\.\.\/\.\.\/plugins\/common\/ethereum\//) {
+        return
+    }
     if (name !~ /^[a-z]+\//) {
         report("say \"" part[2] "/" name "\": includes in core start with their room")
         return
@@ -142,6 +146,9 @@ function in_plugin(name, line,    part)
         return
     }
     if (part[2] == "service" && name ~ /^\.\.\/\.\.\/common\/http\/(http|tls_session)\.h$/) {
+        return
+    }
+    if (name ~ /^\.\.\/\.\.\/common\/ethereum\/[a-z]+\.h$/) {
         return
     }
     if (part[2] == "consensus" && name ~ /^(\.\.\/)?common\/[a-z0-9_]+\.h$/) {

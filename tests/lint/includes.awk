@@ -94,7 +94,8 @@ function doors(name)
         return "core/isolate/"
     }
     if (name ~ /^secp256k1/) {
-        return "plugins/signature/schnorr/ plugins/settlement/"
+        return "plugins/signature/schnorr/ plugins/settlement/ " \
+            "plugins/signature/secp256k1/ plugins/common/ethereum/recover.h"
     }
     if (name ~ /^p11-kit\//) {
         return "plugins/signer/pkcs11/"

@@ -297,6 +297,7 @@ vt_status vt_epochs_exec_in(const struct vt_epochs *epochs,
                             struct vt_exec **out)
 {
     struct vt_exec_block args = {.chain_id = epochs->ctx->chain_id,
+                                 .parent = header->parent,
                                  .height = header->height,
                                  .time_ms = header->time_ms,
                                  .parent_time_ms = parent_time_ms,

@@ -22,13 +22,12 @@ struct vt_address vt_action_callee(const struct vt_tx *action)
 
 static uint32_t call(struct vt_contract_job *job, const struct vt_tx *action)
 {
-    struct vt_contract contract;
     struct vt_tx_invoke p;
     uint32_t code;
 
     if (job->x->rules->machines == NULL ||
         vt_tx_invoke_decode(action->payload, &p) != VT_OK ||
-        !vt_contract_load(job->x->store, &p.contract, &contract)) {
+        !vt_run_can_call(job->x, &p.contract)) {
         return VT_TX_NO_CONTRACT;
     }
     /* A call does not pass through vt_exec_action, which does this for others.

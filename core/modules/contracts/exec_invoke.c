@@ -115,7 +115,7 @@ static uint32_t check_needs(struct vt_exec *x, const struct vt_package *package)
         vt_machines_find(x->rules->machines, package->bytecode);
     struct vt_code_file runtime;
 
-    if (m == NULL || m->stable == NULL) {
+    if (m == NULL || m->stable == NULL || m->stable->load == NULL) {
         return VT_TX_NO_MACHINE;
     }
     return vt_hash_is_zero(&package->runtime) ||
@@ -173,8 +173,10 @@ static uint32_t act(struct vt_contract_job *job, const struct vt_tx *tx,
     m->asset = p->asset;
     m->amount = p->amount;
     m->input = p->input;
-    if (p->act != VT_INVOKE_DEPLOY &&
-        !vt_contract_load(job->x->store, &m->to, &c)) {
+    if (p->act == VT_INVOKE_CALL
+            ? !vt_run_can_call(job->x, &m->to)
+            : p->act != VT_INVOKE_DEPLOY &&
+                  !vt_contract_load(job->x->store, &m->to, &c)) {
         return VT_TX_NO_CONTRACT;
     }
     if (p->act != VT_INVOKE_CALL) {

@@ -3,7 +3,6 @@
  * host.c - the functions of struct vt_vm_host, with their prices and limits.
  */
 #include "base/bytes.h"
-#include "base/keccak.h"
 #include "base/sm3.h"
 #include "base/status.h"
 #include "ledger/timer.h"
@@ -11,6 +10,7 @@
 #include "modules/certificates/certificates.h"
 #include "modules/contracts/frame.h"
 #include "modules/contracts/kept.h"
+#include "wire/ethereum.h"
 
 static struct vt_frame *own(struct vt_vm_frame *frame)
 {
@@ -499,6 +499,7 @@ static uint64_t scheme_price(uint32_t code)
     case VT_SCHEME_P256:
         return VT_GAS_VERIFY;
     case VT_SCHEME_PASSKEY:
+    case VT_SCHEME_SECP256K1:
         return VT_GAS_VERIFY_PASSKEY;
     case VT_SCHEME_MLDSA:
         return VT_GAS_VERIFY_MLDSA;

@@ -118,7 +118,7 @@ void vt_contract_add_version(struct vt_contract_job *job, struct vt_contract *c)
 
 int vt_block_has_room(const struct vt_block_usage *used)
 {
-    return used->result_bytes + VT_RUN_RESULT_MAX <=
+    return used->result_bytes + VT_CALL_RESULT_MAX <=
                VT_BLOCK_RESULT_BYTES_MAX &&
            vt_map_count(used->slots) + used->entries + VT_RUN_SLOTS_MAX <=
                VT_BLOCK_SLOTS_MAX &&

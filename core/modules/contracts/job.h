@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * job.h - a transaction, timer or query that runs a contract, from its gas to
- * its result. Private to this module. Ownership, threads and errors are as in
- * ledger/module.h.
+ * its result. For this module, and for those with a run_code hook. Ownership,
+ * threads and errors are as in ledger/module.h.
  */
 #ifndef VT_MODULES_CONTRACTS_JOB_H
 #define VT_MODULES_CONTRACTS_JOB_H

@@ -6,7 +6,7 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/keccak.h"
+#include "wire/ethereum.h"
 
 #include <string.h>
 

@@ -39,18 +39,18 @@ vt_status vt_contract_ask(const struct vt_rules *rules, struct vt_state *state,
                                         .time_ms = question->time_ms,
                                         .seed = question->seed};
     struct vt_contract_job job;
-    struct vt_contract c;
     struct vt_exec *x = NULL;
     vt_status status;
 
     if (question->bytecode[0] != '\0') {
         return ask_about_code(rules, question, out);
     }
-    status = vt_contract_get(state, &question->contract, &c);
-    if (status == VT_OK) {
-        status = vt_exec_new(rules, state, &block, &x);
+    status = vt_exec_new(rules, state, &block, &x);
+    if (status == VT_OK && !vt_run_can_call(x, &question->contract)) {
+        status = x->store->failed == VT_OK ? VT_E_NOTFOUND : x->store->failed;
     }
     if (status != VT_OK) {
+        vt_exec_free(x);
         return status;
     }
     vt_exec_trace(x, question->trace);

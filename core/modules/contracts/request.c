@@ -296,7 +296,6 @@ static int request_call(struct vt_request *r)
     struct vt_frame *f = r->f;
     const struct vt_token *address = r->next;
     struct vt_run_message m = {0};
-    struct vt_contract callee;
     uint32_t outcome;
     int has_limit = 0;
 
@@ -310,7 +309,7 @@ static int request_call(struct vt_request *r)
         return vt_request_fail(r, "ReadOnly",
                                "a view or a query cannot send assets");
     }
-    if (!vt_contract_load(f->x->store, &m.to, &callee)) {
+    if (!vt_run_can_call(f->x, &m.to)) {
         (void)vt_run_count_account(f->context);
         return vt_request_fail(r, "NoContract",
                                "there is no contract at this address");

@@ -117,28 +117,21 @@ void vt_run_count_changes(struct vt_run *run, const struct vt_slot_usage *slot,
 
 /* ---- the parts of a call ------------------------------------------------- */
 
-struct mark {
-    size_t savepoint, undos, floor, events, removals;
-    uint32_t event_count;
-    int64_t refund;
-    struct vt_amount burned;
-};
-
-static struct mark here(const struct vt_run *run)
+struct vt_run_mark vt_run_here(const struct vt_run *run)
 {
-    const struct mark mark = {vt_store_savepoint(run->x->store),
-                              run->changes.len,
-                              run->floor,
-                              run->events.len,
-                              vt_loops_time(run->loops),
-                              run->event_count,
-                              run->refund,
-                              run->burned};
+    const struct vt_run_mark mark = {vt_store_savepoint(run->x->store),
+                                     run->changes.len,
+                                     run->floor,
+                                     run->events.len,
+                                     vt_loops_time(run->loops),
+                                     run->event_count,
+                                     run->refund,
+                                     run->burned};
 
     return mark;
 }
 
-static void go_back(struct vt_run *run, const struct mark *mark)
+void vt_run_go_back(struct vt_run *run, const struct vt_run_mark *mark)
 {
     vt_store_rollback(run->x->store, mark->savepoint);
     vt_loops_undo(run->loops, mark->removals);
@@ -383,6 +376,15 @@ static void refuse(const struct vt_xctx *frame, struct vt_run_message *m,
     vt_buf_fini(&failure);
 }
 
+int vt_run_can_call(struct vt_exec *x, const struct vt_address *address)
+{
+    struct vt_contract contract;
+
+    return vt_contract_load(x->store, address, &contract) ||
+           (x->rules->version >= VT_RULES_ENDINGS &&
+            vt_address_standing(x->store, address) != VT_STANDING_NONE);
+}
+
 static void enter(struct vt_xctx *frame, struct vt_run_message *m,
                   struct vt_sink *output)
 {
@@ -391,6 +393,11 @@ static void enter(struct vt_xctx *frame, struct vt_run_message *m,
     struct vt_contract contract;
 
     if (!vt_contract_load(x->store, &m->to, &contract)) {
+        for (size_t i = 0; i < vt_ledger_module_count; i++) {
+            if (vt_ledger_modules[i].run_code != NULL) {
+                vt_ledger_modules[i].run_code(frame, m, output);
+            }
+        }
         return; /* without code it just got the amount */
     }
     vt_run_deployment(x, &m->to, &deployment);
@@ -415,7 +422,7 @@ static void enter(struct vt_xctx *frame, struct vt_run_message *m,
 void vt_run_send(struct vt_run *run, const struct vt_xctx *from,
                  struct vt_run_message *m, struct vt_sink *output)
 {
-    const struct mark mark = here(run);
+    const struct vt_run_mark mark = vt_run_here(run);
     struct vt_xctx frame = {.run = run,
                             .parent = from,
                             .self = m->to,
@@ -445,7 +452,7 @@ void vt_run_send(struct vt_run *run, const struct vt_xctx *from,
         m->result.outcome = VT_OUT_NO_FUNDS;
     }
     if (run->x->store->failed != VT_OK || m->result.outcome != VT_OUT_DONE) {
-        go_back(run, &mark);
+        vt_run_go_back(run, &mark);
     } else {
         run->refund += m->result.gas_refund;
     }

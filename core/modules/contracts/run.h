@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * run.h - one call tree: code of contracts runs, calls others, and what a
- * failed call did is undone. Private to this module.
+ * failed call did is undone. For this module, and for those with a run_code
+ * hook.
  *
  *   CONTRACT transaction, or a question -> vt_run_call -> execute of a machine
  *                                              ^                |
@@ -101,6 +102,18 @@ struct vt_run_message {
     int is_json;      /* the output, which then explains every outcome */
     uint32_t refusal; /* the code of a control that stopped the payment, or 0 */
 };
+
+/* A point of a call tree, to which a failed call goes back. */
+struct vt_run_mark {
+    size_t savepoint, undos, floor, events, removals;
+    uint32_t event_count;
+    int64_t refund;
+    struct vt_amount burned;
+};
+struct vt_run_mark vt_run_here(const struct vt_run *run);
+void vt_run_go_back(struct vt_run *run, const struct vt_run_mark *mark);
+/* Whether the address has code, here or in a module with a run_code hook. */
+int vt_run_can_call(struct vt_exec *x, const struct vt_address *address);
 
 /* Returns VT_OK or VT_E_NOMEM. vt_run_end follows in both cases. */
 vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run);

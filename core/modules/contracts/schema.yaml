@@ -18,6 +18,8 @@ limits:
   VT_RUN_OUTPUT_MAX: 16384
   VT_RUN_EVENTS_MAX: 256
   VT_RUN_DATA_MAX: 32768
+  VT_LOGS_MAX: 40000
+  VT_LOG_BYTES_MAX: 983040
   VT_BLOCK_SLOTS_MAX: 500000
   VT_BLOCK_ACCOUNTS_MAX: 200000
   VT_BLOCK_RESULT_BYTES_MAX: 16777216
@@ -48,7 +50,7 @@ records:
     fields:
       contract: {type: address, help: The contract.}
       topic: {type: array, of: word, length: u8, max: 4, json: topics, help: The topics.}
-      data: {type: bytes, max: VT_RUN_DATA_MAX, help: The data.}
+      data: {type: bytes, max: VT_LOG_BYTES_MAX, help: The data.}
   run_result:
     help: The result of a call, which is stored with its receipt.
     fields:
@@ -56,7 +58,7 @@ records:
       gas_used: {type: u64, help: The gas charged.}
       contract: {type: address, help: The contract that was called.}
       output: {type: bytes, max: VT_RUN_OUTPUT_MAX, help: The return value or the reason for reverting.}
-      events: {type: list, of: run_event, count: event_count, max: VT_RUN_EVENTS_MAX, help: The events in order.}
+      events: {type: list, of: run_event, count: event_count, max: VT_LOGS_MAX, help: The events in order.}
       is_json: {type: bytes, length: rest, max: 1, check: vt_marker_is_good, json: false, help: The byte 1 if the contract has an interface and the output is JSON; otherwise absent.}
   package:
     help: The file that `invoke` deploys.

@@ -5,8 +5,8 @@
  */
 #include "base/bech32.h"
 #include "base/bytes.h"
-#include "base/keccak.h"
 #include "modules/custody/custody.h"
+#include "wire/ethereum.h"
 
 #define BASE58_BYTES 25u /* a version, a hash of 20 bytes, and a checksum */
 #define ETHEREUM_DIGITS 40u

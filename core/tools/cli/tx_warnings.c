@@ -183,9 +183,10 @@ static enum vt_cli_recipient judge_scheme(struct vt_cli *cli, const char *chain,
                                           uint8_t scheme)
 {
     static const char *const stems[] = {
-        [VT_SCHEME_SCHNORR] = "schnorr", [VT_SCHEME_ED25519] = "ed25519",
-        [VT_SCHEME_P256] = "p256",       [VT_SCHEME_SM2] = "sm2",
-        [VT_SCHEME_MLDSA] = "mldsa",     [VT_SCHEME_PASSKEY] = "passkey"};
+        [VT_SCHEME_SCHNORR] = "schnorr",    [VT_SCHEME_ED25519] = "ed25519",
+        [VT_SCHEME_P256] = "p256",          [VT_SCHEME_SM2] = "sm2",
+        [VT_SCHEME_MLDSA] = "mldsa",        [VT_SCHEME_PASSKEY] = "passkey",
+        [VT_SCHEME_SECP256K1] = "secp256k1"};
     const char *stem =
         scheme < sizeof stems / sizeof stems[0] ? stems[scheme] : NULL;
     SCOPED_JSON answer = NULL;

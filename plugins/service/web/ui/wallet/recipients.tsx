@@ -11,7 +11,7 @@ import { t } from './review-strings.js';
 
 /** The names of the schemes in `chain.signatures`, by the first byte of an address. */
 const SCHEMES: Record<number, string> =
-  { 1: 'schnorr', 2: 'ed25519', 4: 'p256', 5: 'sm2', 6: 'mldsa', 7: 'passkey' };
+  { 1: 'schnorr', 2: 'ed25519', 4: 'p256', 5: 'sm2', 6: 'mldsa', 7: 'passkey', 8: 'secp256k1' };
 
 export interface Doubt {
   kind: 'burns' | 'dead' | 'contract' | 'application' | 'unlisted' | 'otherChain';
