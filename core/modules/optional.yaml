@@ -45,3 +45,9 @@ checkout:
   since: 3
   kinds: [185, 186, 187, 188, 189]
   tags: {log: [180, 181, 182, 183, 184, 185]}
+evm:
+  code: 1007
+  since: 3
+  ledger: contract
+  kinds: [200, 201]
+  tags: {contract: [220, 221, 222, 223, 224, 225]}

@@ -48,13 +48,6 @@ static void write_run(struct vt_job *job)
 
 /* ---- standing on it ------------------------------------------------------ */
 
-static uint64_t next_nonce(const void *state, const struct vt_address *sender)
-{
-    struct vt_account account;
-
-    return vt_account_get(state, sender, &account) == VT_OK ? account.nonce : 0;
-}
-
 /* The chain forgets where it was, as in a crash: the engine may have promised
  * blocks that it STOREd, so the log keeps those. */
 static void stand(struct vt_chain *chain, struct vt_landing *l,
@@ -67,7 +60,7 @@ static void stand(struct vt_chain *chain, struct vt_landing *l,
     vt_prune_rebase(chain);
     vt_snapshot_fini(&chain->sync);
     vt_commit_jump(&chain->pipe, &point->tip, l->block);
-    vt_mempool_rebase(chain->intake.pool, next_nonce, point->tip.state);
+    vt_intake_rebase(&chain->intake, point->tip.state);
     vt_mempool_expire(chain->intake.pool, l->height + 1, point->tip.time_ms);
     vt_submit_drop_used_requests(&chain->intake);
 }

@@ -104,7 +104,10 @@ int vt_unpayable_holds(const struct vt_intake *in,
 void vt_intake_drop_if_closed(struct vt_intake *in);
 /* Whether a transaction that has passed no admission is its sender's own. */
 int vt_intake_is_authorized(const struct vt_intake *in, const struct vt_tx *tx);
-/* Drops the transactions of the keys that this block, the tip, has ended. */
+/* Drops the transactions whose nonces this state has used. */
+void vt_intake_rebase(struct vt_intake *in, const struct vt_state *state);
+/* Drops the transactions of the keys that this block, the tip, has ended, and
+ * those whose nonces its authorizations (EIP-7702) have used. */
 void vt_intake_drop_ended_keys(struct vt_intake *in,
                                const struct vt_block *block);
 /* Checks the next part of the mempool. */

@@ -12,6 +12,7 @@
 #include "modules/accounts/schema.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/schema.h"
+#include "wire/ethereum.h"
 
 /* The limits of one sweep. The next one continues where it stopped. */
 #define VISITS_MAX 1024u
@@ -127,14 +128,29 @@ static int tell_if_ended(const void *ctx, const struct vt_pooled *p)
 }
 
 /* Without memory, it leaves them to the sweeps. */
+static uint64_t next_nonce(const void *state, const struct vt_address *sender)
+{
+    struct vt_account account;
+
+    return vt_account_get(state, sender, &account) == VT_OK ? account.nonce : 0;
+}
+
+void vt_intake_rebase(struct vt_intake *in, const struct vt_state *state)
+{
+    vt_mempool_rebase(in->pool, next_nonce, state);
+}
+
 void vt_intake_drop_ended_keys(struct vt_intake *in,
                                const struct vt_block *block)
 {
     struct key_changes changes = {in, NULL};
+    int has_authorizations = 0;
 
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         const struct vt_tx *tx = &block->txs[i];
 
+        has_authorizations |= tx->version == VT_TX_VERSION_ETHEREUM &&
+                              tx->payload.ptr[0] == VT_ETH_SET_CODE;
         if (tx->kind != VT_TX_KEY_ACCEPT && tx->kind != VT_TX_KEY_REVOKE) {
             continue;
         }
@@ -145,6 +161,9 @@ void vt_intake_drop_ended_keys(struct vt_intake *in,
         if (changes.accounts != NULL) {
             (void)vt_map_put(changes.accounts, tx->sender.b, in, NULL);
         }
+    }
+    if (has_authorizations) {
+        vt_intake_rebase(in, in->ctx->tip.state);
     }
     if (changes.accounts != NULL) {
         vt_mempool_remove_if(in->pool, tell_if_ended, &changes);

@@ -1,0 +1,222 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * addresses.c - which account an Ethereum address stands for.
+ *
+ * Twenty bytes do not say which scheme they are of. They belong to their alias
+ * until a native account with those bytes has shown that it exists, by signing.
+ * That account then gets what the alias has received.
+ */
+#include "modules/evm/private.h"
+
+/* The ids of the two native assets end in zeros, so these are their contracts.
+ */
+static const uint8_t token_contract[VT_ETH_ADDRESS_LEN] = {[18] = 0x10, 0x00};
+static const uint8_t gas_contract[VT_ETH_ADDRESS_LEN] = {[18] = 0x10, 0x01};
+
+struct vt_address vt_evm_alias(const uint8_t address[20])
+{
+    struct vt_address alias = {{VT_SCHEME_SECP256K1}};
+
+    memcpy(alias.b + 1, address, VT_ETH_ADDRESS_LEN);
+    return alias;
+}
+
+void vt_evm_token_address(const struct vt_hash *asset, uint8_t out[20])
+{
+    memcpy(out,
+           vt_hash_eq(asset, &vt_asset_token) ? token_contract
+           : vt_hash_eq(asset, &vt_asset_gas)
+               ? gas_contract
+               : asset->b + VT_HASH_LEN - VT_ETH_ADDRESS_LEN,
+           VT_ETH_ADDRESS_LEN);
+}
+
+/* For an address whose entry says nothing about it. */
+static void recognise(struct vt_exec *x, const uint8_t address[20],
+                      struct vt_evm_place *place)
+{
+    const int is_gas = memcmp(address, gas_contract, VT_ETH_ADDRESS_LEN) == 0;
+    struct vt_address keyless = place->alias;
+
+    keyless.b[0] = 0;
+    if (is_gas || memcmp(address, token_contract, VT_ETH_ADDRESS_LEN) == 0) {
+        place->entry.role = VT_EVM_ROLE_TOKEN;
+        place->entry.id = is_gas ? vt_asset_gas : vt_asset_token;
+    } else if (vt_address_eq(&keyless, &vt_address_black_hole) ||
+               vt_address_standing(x->store, &keyless) != VT_STANDING_NONE) {
+        place->owner = keyless;
+    }
+}
+
+void vt_evm_find(struct vt_exec *x, const uint8_t address[20],
+                 struct vt_evm_place *out)
+{
+    out->owner = out->alias = vt_evm_alias(address);
+    vt_evm_address_load(x->store, &out->alias, &out->entry);
+    if (out->entry.role == VT_EVM_ROLE_LINKED) {
+        out->owner.b[0] = out->entry.scheme;
+    } else if (out->entry.role == VT_EVM_ROLE_PLAIN) {
+        recognise(x, address, out);
+    }
+}
+
+struct vt_address vt_evm_owner(struct vt_exec *x, const uint8_t address[20])
+{
+    struct vt_evm_place place;
+
+    vt_evm_find(x, address, &place);
+    return place.owner;
+}
+
+void vt_evm_keep(struct vt_exec *x, const struct vt_evm_place *place)
+{
+    const struct vt_evm_address *e = &place->entry;
+
+    if (e->role == VT_EVM_ROLE_PLAIN && e->remainder == 0 && !e->has_receipts) {
+        vt_evm_address_delete(x->store, &place->alias);
+    } else {
+        vt_evm_address_save(x->store, &place->alias, e);
+    }
+}
+
+int vt_evm_is_foreign(const struct vt_evm_place *place)
+{
+    return place->owner.b[0] == 0 &&
+           !vt_address_eq(&place->owner, &vt_address_black_hole);
+}
+
+enum vt_standing vt_evm_standing(struct vt_ledger_store *store,
+                                 const struct vt_address *address)
+{
+    struct vt_evm_address entry = {0};
+
+    if (address->b[0] == VT_SCHEME_SECP256K1) {
+        vt_evm_address_load(store, address, &entry);
+    }
+    return entry.role == VT_EVM_ROLE_CONTRACT || entry.role == VT_EVM_ROLE_TOKEN
+               ? VT_STANDING_ACTIVE
+               : VT_STANDING_NONE;
+}
+
+void vt_evm_add_token(struct vt_exec *x, const struct vt_hash *asset)
+{
+    uint8_t address[VT_ETH_ADDRESS_LEN];
+    struct vt_evm_place place;
+
+    vt_evm_token_address(asset, address);
+    vt_evm_find(x, address, &place);
+    if (place.entry.role == VT_EVM_ROLE_PLAIN) {
+        place.entry.role = VT_EVM_ROLE_TOKEN;
+        place.entry.id = *asset;
+        vt_evm_keep(x, &place);
+    }
+}
+
+/* ---- what an alias has received ------------------------------------------ */
+
+/* The controls apply, so an issuer's freeze of the alias holds. The owner can
+ * try again with `evm_token`. */
+static uint32_t collect(struct vt_exec *x, const struct vt_evm_place *place,
+                        const struct vt_hash *asset)
+{
+    struct vt_amount amount;
+
+    if (vt_address_eq(&place->alias, &place->owner)) {
+        return VT_TX_DONE;
+    }
+    amount = vt_bank_balance(x, &place->alias, asset);
+    return vt_amount_is_zero(amount)
+               ? VT_TX_DONE
+               : vt_bank_send(x, &place->alias, &place->owner, asset, amount,
+                              NULL, VT_CAUSE(TRANSFER));
+}
+
+static void collect_receipts(struct vt_exec *x, struct vt_evm_place *place)
+{
+    for (uint32_t i = 0; i < VT_EVM_CLAIMS_PER_TX; i++) {
+        struct vt_scan scan;
+        struct vt_hash asset;
+
+        vt_evm_receipt_seek(&place->alias, &(struct vt_hash){{0}},
+                            VT_ADDRESS_LEN, &scan);
+        if (!vt_evm_receipt_next(x->store, &scan, &asset)) {
+            place->entry.has_receipts = 0;
+            vt_evm_keep(x, place);
+            return;
+        }
+        vt_evm_receipt_delete(x->store, &place->alias, &asset);
+        (void)collect(x, place, &asset);
+    }
+}
+
+static int has_signed(struct vt_exec *x, const struct vt_address *address)
+{
+    struct vt_account account;
+
+    vt_account_load(x->store, address, &account);
+    return account.nonce > 0 || account.is_rotated;
+}
+
+/* Only a collision of hashes gives two owners the same 20 bytes. The first to
+ * use them then keeps them, as in EIP-3607. */
+void vt_evm_link(struct vt_exec *x, const struct vt_address *address)
+{
+    struct vt_evm_place place = {.alias = vt_evm_alias(vt_evm_shown(address)),
+                                 .owner = *address};
+    const int is_native = address->b[0] != VT_SCHEME_SECP256K1;
+
+    vt_evm_address_load(x->store, &place.alias, &place.entry);
+    if (is_native && place.entry.role == VT_EVM_ROLE_PLAIN &&
+        !has_signed(x, &place.alias)) {
+        place.entry.role = VT_EVM_ROLE_LINKED;
+        place.entry.scheme = address->b[0];
+        vt_evm_keep(x, &place);
+        (void)collect(x, &place, &vt_asset_gas);
+        (void)collect(x, &place, &vt_asset_token);
+    }
+    if (place.entry.has_receipts &&
+        (!is_native || (place.entry.role == VT_EVM_ROLE_LINKED &&
+                        place.entry.scheme == address->b[0]))) {
+        collect_receipts(x, &place);
+    }
+}
+
+void vt_evm_on_signed(struct vt_exec *x, const struct vt_tx *tx)
+{
+    if (vt_evm_is_on(x->rules)) {
+        vt_evm_link(x, &tx->sender);
+    }
+}
+
+void vt_evm_note_receipt(struct vt_exec *x, const struct vt_address *alias,
+                         const struct vt_hash *asset)
+{
+    struct vt_evm_place place;
+
+    vt_evm_find(x, vt_evm_shown(alias), &place);
+    if (!vt_address_eq(&place.owner, alias)) {
+        (void)collect(x, &place, asset);
+    } else if (place.entry.role == VT_EVM_ROLE_PLAIN &&
+               !vt_asset_is_native(asset) && !has_signed(x, alias)) {
+        vt_evm_receipt_save(x->store, alias, asset, asset);
+        place.entry.has_receipts = 1;
+        vt_evm_keep(x, &place);
+    }
+}
+
+uint32_t vt_evm_token_execute(struct vt_exec *x, const struct vt_tx *tx,
+                              const struct vt_hash *p)
+{
+    struct vt_evm_place place;
+    struct vt_asset asset;
+
+    if (!vt_evm_is_on(x->rules)) {
+        return VT_TX_NO_MACHINE;
+    }
+    if (!vt_bank_asset(x, p, &asset)) {
+        return VT_TX_NO_ASSET;
+    }
+    vt_evm_add_token(x, p);
+    vt_evm_find(x, vt_evm_shown(&tx->sender), &place);
+    return collect(x, &place, p);
+}
