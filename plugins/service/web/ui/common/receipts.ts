@@ -263,6 +263,9 @@ const chinese: Record<Code, string> = {
   too_many_refunds: '一张收款单最多有 16 笔退款',
   refund_recipient: '退款需要外部地址或领取密钥，且只能提供其一',
   refund_to_checkout: '这是该收款单自己的收款地址，顾客将收不到退款；请填写顾客钱包的地址',
+  evm_off: '本链没有 EVM，需由治理者添加',
+  evm_invalid: '该以太坊交易的 Gas 不足以启动、超出区块上限，或不被本链的分叉版本支持',
+  evm_fee_changed: '基础费用已变化，请重新发送该以太坊交易',
   not_action: '某个操作格式有误，或必须作为单独的交易发送',
 };
 

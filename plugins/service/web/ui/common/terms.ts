@@ -121,6 +121,8 @@ export const kindLabel = glossary<Kind>({
   checkout_refund: ['Refund a checkout', '为收款单退款'],
   checkout_claim: ['Claim a refund', '领取退款'],
   checkout_update: ['Announce the state of a checkout', '通告收款单状态'],
+  ethereum: ['Ethereum transaction', '以太坊交易'],
+  evm_token: ['Give an asset its ERC-20 contract', '为资产创建 ERC-20 合约'],
 });
 
 /** Fields whose names mean something else in other records. */
@@ -402,6 +404,7 @@ export const termLabel = glossary<Term | (typeof HOMONYMS)[number]>({
   tick: ['Price step', '最小价格变动'],
   minimum: ['Minimum quantity', '最小数量'],
   rows: ['Rows', '行数'],
+  raw: ['Signed bytes', '已签名的字节'],
 });
 
 export function fieldLabel(record: string, name: string): string {
