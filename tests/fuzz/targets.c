@@ -115,6 +115,9 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"multisig", vt_fuzz_multisig},
 #endif
     {"interface", vt_fuzz_interface},
+#ifdef VT_FUZZ_SOLIDITY
+    {"solidity", vt_fuzz_solidity},
+#endif
     {"contract_test", vt_fuzz_contract_test},
     {"csv", vt_fuzz_csv},
     {"xlsx", vt_fuzz_xlsx},

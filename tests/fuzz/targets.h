@@ -35,6 +35,9 @@ void vt_fuzz_multisig(const struct vt_fuzz_target *self, struct vt_view bytes);
 /* interface.c */
 void vt_fuzz_interface(const struct vt_fuzz_target *self, struct vt_view bytes);
 
+/* solidity.c */
+void vt_fuzz_solidity(const struct vt_fuzz_target *self, struct vt_view bytes);
+
 /* contract_test.c */
 void vt_fuzz_contract_test(const struct vt_fuzz_target *self,
                            struct vt_view bytes);

@@ -93,6 +93,15 @@ seeds 2 --workload +move-in,+appoint-known,+appoint-stale,+forge-succession --co
 seeds 2 --workload +register-controlled,+move-controlled --consensus raft --txs 20
 seeds 2 --workload +rotate-key,+move-in,+move-out,close-subchain --consensus raft --txs 30
 
+# Without the EVM's plugins, its kinds can only fail.
+never_done='"evidence"'
+if [ ! -f "$VT_TEST_PLUGIN_DIR/evm.so" ] || [ ! -f "$VT_TEST_PLUGIN_DIR/secp256k1.so" ]; then
+    never_done='"evidence", "ethereum", "evm_token"'
+fi
+if grep -qx pay-coin generators; then
+    seeds 2 --workload +evm,+register-controlled --consensus raft --txs 80
+fi
+
 # kinds_without COUNTER EXCEPTIONS: the kinds for which it is zero over all runs.
 kinds_without()
 {
@@ -101,7 +110,7 @@ kinds_without()
         map(select(map(.value[$counter]) | add == 0)[0].key) - $exceptions' results.json
 }
 # Only validators send valid evidence, and only if one of them equivocates.
-same "$(kinds_without 'done' '["evidence"]')" '[]' 'kinds that never succeeded'
+same "$(kinds_without 'done' "[$never_done]")" '[]' 'kinds that never succeeded'
 # Only the ledger sends a migration's step, and a converter's error stops the migration instead.
 same "$(kinds_without failed '["migration_step"]')" '[]' 'kinds that never failed'
 

@@ -113,12 +113,15 @@ make_lean()
 
 # Loading costs gas, so a source without parts does without the lines from
 # "full: parts" to "lean:", and one without the word sm3 does without "full: sm3".
+# The same holds for rawCall.
 trim_sdk()
 {
     awk -v parts="$(grep -c '^part ' "$work/needs")" \
+        -v raw="$(grep -cw rawCall "$work/contract.js")" \
         -v sm3="$(grep -cw sm3 "$work/contract.js")" '
         /^ *\/\/ (full|lean):/ {
-            is_unused = $3 == "parts" && parts == 0 || $3 == "sm3" && sm3 == 0
+            is_unused = $3 == "parts" && parts == 0 || $3 == "sm3" && sm3 == 0 ||
+                $3 == "rawCall" && raw == 0
             next
         }
         !is_unused' "$scripts/vtchain.js"

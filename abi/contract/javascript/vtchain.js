@@ -363,6 +363,12 @@ export const chain = Object.freeze({
   // full: sm3
   sm3: (data) => loader.hash(HASH, 'sm3', data),
   // lean:
+  // full: rawCall
+  rawCall(address, input, { amount = 0n, asset = null, gas = null } = {}) {
+    writes.push([]);
+    return Uint8Array.fromHex(request(CALL, address, input, amount, asset, gas));
+  },
+  // lean:
   verify: (scheme, publicKey, digest, signature) =>
     request(VERIFY, scheme, publicKey, digest, signature),
   roles: (address) => request(ROLES, address),

@@ -110,6 +110,8 @@ declare module 'vtchain' {
     keccak256(data: Uint8Array | string): Uint8Array;
     /** Needs rule version 3. */
     sm3(data: Uint8Array | string): Uint8Array;
+    /** Calls a contract without an interface, such as one in Solidity. */
+    rawCall(address: string, input: Uint8Array, options?: CallOptions): Uint8Array;
     verify(
       scheme: string, publicKey: Uint8Array, digest: Uint8Array,
       signature: Uint8Array,

@@ -216,6 +216,7 @@ static int admit_typed(struct vt_frame *f)
 {
     static const char *const methods[] = {NULL, "init", "migrate"};
     static const char *const inputs[] = {"", "[\"init\"]", "[\"migrate\"]"};
+    const struct vt_translator *translator = f->message->translator;
     const char *required = methods[f->message->kind];
     struct vt_view input = f->message->input;
 
@@ -228,7 +229,8 @@ static int admit_typed(struct vt_frame *f)
         }
         input = vt_view_str(inputs[f->message->kind]);
     }
-    return check_input(f, input) && admit_method(f, required);
+    return (translator == NULL || translator->read(f, &input)) &&
+           check_input(f, input) && admit_method(f, required);
 }
 
 static int passes_guards(struct vt_frame *f)
@@ -359,6 +361,10 @@ void vt_frame_run(struct vt_xctx *context, const struct vt_contract *contract,
     }
     if (is_admitted && message->row != NULL && f.outcome == VT_OUT_DONE) {
         vt_frame_end_row(&f);
+    }
+    if (f.method != NULL && message->translator != NULL &&
+        f.outcome == VT_OUT_DONE) {
+        message->translator->write(&f);
     }
     if (f.outcome > VT_OUT_REVERTED) {
         f.shown.gas = 0;

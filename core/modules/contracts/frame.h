@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * frame.h - one running call on a stable VM. Private to this module.
+ * frame.h - one running call on a stable VM. For this module and translators.
  *
  * A function that returns int returns 0 if the call has ended, and one that
  * returns a status then returns VT_E_STATE. A fault of the node ends the call
@@ -28,6 +28,13 @@ struct vt_frame {
     uint32_t outcome;
     struct vt_buf input, output, answer, scratch, tokens, stored_tokens;
     uint8_t found_key[VT_STORAGE_KEY_MAX];
+};
+
+/* Lets a caller without JSON use an interface. `read` replaces the input, and
+ * `write` sees the output of a call that has succeeded. */
+struct vt_translator {
+    int (*read)(struct vt_frame *f, struct vt_view *input);
+    void (*write)(const struct vt_frame *f);
 };
 
 /* frame.c */

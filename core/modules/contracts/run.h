@@ -98,6 +98,7 @@ struct vt_run_message {
     struct vt_migration_row *row; /* of a migration, instead of an input */
     int64_t gas;
     struct vt_view input;
+    struct vt_translator *translator; /* see frame.h; NULL for none */
     struct vt_vm_result result;
     int is_json;      /* the output, which then explains every outcome */
     uint32_t refusal; /* the code of a control that stopped the payment, or 0 */

@@ -4,11 +4,135 @@
  * one call tree, and so its savepoints, events and read-only mode.
  */
 #include "base/bytes.h"
+#include "base/list.h"
 #include "base/status.h"
+#include "modules/contracts/frame.h"
+#include "modules/evm/abi.h"
 #include "modules/evm/private.h"
 
 /* What Ethereum charges for calling a cold account. */
 #define ENTRY_GAS 2600u
+#define REVERT_DATA_MAX 1024u /* that a calling contract gets to see */
+
+/* ---- from the EVM -------------------------------------------------------- */
+
+/* A call to a contract of another VM. */
+struct outgoing {
+    struct vt_translator translator;
+    struct vt_abi abi;
+    struct vt_buf json;
+    struct vt_buf result; /* in Solidity's ABI */
+};
+
+static struct outgoing *outgoing_of(const struct vt_frame *f)
+{
+    struct outgoing *call =
+        VT_CONTAINER(f->message->translator, struct outgoing, translator);
+
+    call->abi = (struct vt_abi){
+        .x = f->x, .gas_max = (uint64_t)f->shown.gas, .err = VT_ERR_INIT};
+    return call;
+}
+
+static int read_input(struct vt_frame *f, struct vt_view *input)
+{
+    struct outgoing *call = outgoing_of(f);
+    const int is_good =
+        vt_abi_read_call(&call->abi, f->interface, *input, &call->json);
+
+    if (vt_frame_charge(f, call->abi.gas) && !is_good) {
+        vt_frame_fail(f, VT_OUT_REVERTED, call->abi.error,
+                      vt_view_str(call->abi.err.text));
+    }
+    *input = vt_buf_view(&call->json);
+    call->abi.gas = 0;
+    call->abi.error = NULL;
+    return !f->has_ended;
+}
+
+/* The frame has ended, so conclude() takes the gas and reports an error. */
+static void write_output(const struct vt_frame *f)
+{
+    struct outgoing *call = outgoing_of(f);
+
+    if (f->method->result != NULL) {
+        (void)vt_abi_write_result(&call->abi, f->method->result,
+                                  vt_buf_view(&f->output), &call->result);
+    }
+}
+
+/* Turns ["Name","message","place"] into "Name: message". */
+static void explain_failure(struct vt_exec *x, struct vt_view json,
+                            struct vt_buf *out)
+{
+    struct vt_buf tokens = VT_TOKENS_INIT;
+    struct vt_err err = VT_ERR_INIT;
+    const struct vt_token *root;
+
+    if (vt_tokens_parse(json, &tokens, &root, &err) == VT_OK &&
+        root->kind == VT_TOKEN_ARRAY && root->count >= 2 &&
+        root[1].kind == VT_TOKEN_STRING && root[2].kind == VT_TOKEN_STRING) {
+        vt_token_put_text(&root[1], out);
+        vt_put_literal(out, root[2].text.len > 0 ? ": " : "");
+        vt_token_put_text(&root[2], out);
+    }
+    vt_run_check_memory(x, &tokens);
+    vt_buf_fini(&tokens);
+}
+
+/* Replaces the callee's JSON in s->answer. If this makes the call fail, the EVM
+ * leaves its frame with that outcome, which undoes the callee's work. */
+static void conclude(struct vt_evm_session *s, struct outgoing *call,
+                     struct vt_vm_result *result)
+{
+    struct vt_buf *text = &call->json;
+
+    vt_buf_clear(text);
+    if (result->outcome != VT_OUT_DONE) {
+        call->abi.gas += VT_GAS_JSON_BYTE * s->answer.len;
+        explain_failure(s->x, vt_buf_view(&s->answer), text);
+    } else if (call->abi.error != NULL) {
+        result->outcome = VT_OUT_REVERTED;
+        (void)vt_buf_printf(text, "%s: %s", call->abi.error,
+                            call->abi.err.text);
+    }
+    result->gas_left -= (int64_t)call->abi.gas;
+    if (result->gas_left < 0) {
+        result->gas_left = 0;
+        result->outcome =
+            result->outcome > VT_OUT_REVERTED ? result->outcome : VT_OUT_NO_GAS;
+    }
+    vt_buf_clear(&s->answer);
+    if (result->outcome == VT_OUT_DONE) {
+        (void)vt_buf_put(&s->answer, call->result.data, call->result.len);
+    } else if (result->outcome == VT_OUT_REVERTED) {
+        vt_evm_put_error(&s->answer, vt_buf_text(text));
+    } else {
+        (void)vt_buf_put(&s->answer, text->data, text->len);
+    }
+    vt_run_check_memory(s->x, text);
+}
+
+static void send_message(struct vt_evm_session *s, struct vt_run_message *m)
+{
+    struct outgoing call = {.translator = {read_input, write_output},
+                            .json = VT_BUF_INIT(VT_VM_TEXT_MAX),
+                            .result = VT_BUF_INIT(VT_ABI_BYTES_MAX)};
+    struct vt_sink output;
+
+    s->context.self = m->caller;
+    vt_buf_clear(&s->answer);
+    vt_buf_sink(&s->answer, &output);
+    m->translator = &call.translator;
+    vt_run_send(s->context.run, &s->context, m, &output);
+    m->translator = NULL;
+    if (m->is_json) {
+        conclude(s, &call, &m->result);
+    }
+    vt_run_check_memory(s->x, &s->answer);
+    vt_buf_fini(&call.json);
+    vt_buf_fini(&call.result);
+}
 
 void vt_evm_call_foreign(struct vt_evm_session *s,
                          const struct vt_evm_message *message,
@@ -21,7 +145,6 @@ void vt_evm_call_foreign(struct vt_evm_session *s,
         .is_read_only = (message->flags & VT_EVM_READ_ONLY) != 0,
         .gas = (int64_t)(message->gas * VT_ETHEREUM_GAS_FACTOR),
         .input = message->input};
-    struct vt_sink output;
     struct vt_wei value;
 
     if (!vt_wei_of_word(s->x->rules, message->value, &value) ||
@@ -34,19 +157,21 @@ void vt_evm_call_foreign(struct vt_evm_session *s,
         vt_evm_refuse(s, answer, "another VM takes at most 65536 bytes");
         return;
     }
+    if (s->context.depth >= VT_RUN_DEPTH_MAX) {
+        vt_evm_refuse(s, answer, "another VM cannot be called from this depth");
+        return;
+    }
     if (!m.is_read_only) {
         vt_evm_link(s->x, &m.to);
     }
     m.amount = value.units;
-    s->context.self = m.caller;
-    vt_buf_clear(&s->answer);
-    vt_buf_sink(&s->answer, &output);
-    vt_run_send(s->context.run, &s->context, &m, &output);
-    vt_run_check_memory(s->x, &s->answer);
+    send_message(s, &m);
     answer->outcome = (uint32_t)m.result.outcome;
     answer->gas_left = (uint64_t)m.result.gas_left / VT_ETHEREUM_GAS_FACTOR;
     answer->output = vt_buf_view(&s->answer);
 }
+
+/* ---- to the EVM ---------------------------------------------------------- */
 
 /* A contract that calls is no transaction's origin. It gets the zero address,
  * so that it cannot pass for a person. */
@@ -118,6 +243,27 @@ static const char *find_obstacle(const struct vt_xctx *frame,
                : "another account has the caller's Ethereum address";
 }
 
+/* A contract gets revert data as an error of docs/contract-abi.md. */
+static void translate_revert(struct vt_exec *x, struct vt_buf *bytes)
+{
+    struct vt_buf failure = VT_BUF_INIT(VT_RUN_OUTPUT_MAX);
+    char digits[2 * REVERT_DATA_MAX + 1];
+    struct vt_view text;
+
+    if (vt_abi_read_error(vt_buf_view(bytes), &text)) {
+        vt_put_failure(&failure, "Error", text);
+    } else {
+        vt_hex_encode(bytes->data,
+                      bytes->len < REVERT_DATA_MAX ? bytes->len
+                                                   : REVERT_DATA_MAX,
+                      digits);
+        vt_put_failure(&failure, "Reverted", vt_view_str(digits));
+    }
+    vt_run_check_memory(x, bytes);
+    vt_buf_fini(bytes);
+    *bytes = failure;
+}
+
 void vt_evm_run_code(struct vt_xctx *frame, struct vt_run_message *message,
                      struct vt_sink *output)
 {
@@ -138,6 +284,10 @@ void vt_evm_run_code(struct vt_xctx *frame, struct vt_run_message *message,
         message->result.gas_left = 0;
     } else {
         run_inner(frame, message, &bytes);
+    }
+    if (message->result.outcome == VT_OUT_REVERTED && frame->parent != NULL) {
+        translate_revert(x, &bytes);
+        message->is_json = 1;
     }
     vt_run_check_memory(x, &bytes);
     vt_run_deliver(frame, message, vt_buf_view(&bytes), output);

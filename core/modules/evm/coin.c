@@ -176,6 +176,7 @@ static int add_remainder(void *ctx, const struct vt_hash *key,
     return 0;
 }
 
+/* The reserve can have more, because a contract may pay any address. */
 const char *vt_evm_invariants(const struct vt_rules *rules,
                               const struct vt_state *state)
 {
@@ -190,8 +191,7 @@ const char *vt_evm_invariants(const struct vt_rules *rules,
                           &reserve) == VT_OK &&
                    vt_amount_mul_u64(reserve, vt_evm_wei_per_unit(rules),
                                      &reserve) &&
-                   vt_amount_cmp(reserve, remainders) == 0
+                   vt_amount_cmp(reserve, remainders) >= 0
                ? NULL
-               : "the remainders of Ethereum's balances differ from the "
-                 "reserve";
+               : "the remainders of Ethereum's balances exceed the reserve";
 }

@@ -301,11 +301,12 @@ static int runs_as_caller(const struct vt_evm_message *m)
 }
 
 /* Each session has transient storage of its own, so a contract's own guard
- * against re-entry would not see a call that comes back through another VM. */
+ * against re-entry would not see a call that comes back through another VM.
+ * The last frame is that VM's contract, which its own rules guard. */
 static int is_waiting(const struct vt_evm_session *s, const uint8_t address[20])
 {
     for (s = s->outer; s != NULL; s = s->outer) {
-        for (size_t i = 0; i < vt_evm_depth(s); i++) {
+        for (size_t i = 0; i + 1 < vt_evm_depth(s); i++) {
             if (memcmp(vt_evm_frame_at(s, i)->self, address,
                        VT_ETH_ADDRESS_LEN) == 0) {
                 return 1;

@@ -4,7 +4,7 @@ help: >-
   is an ERC-20 token. The alias of an Ethereum address is the scheme code 8 and its 20 bytes.
 since: 3
 ledger: contract
-uses: [bank, contracts, permissions]
+uses: [bank, contracts, governance, permissions]
 hooks: [screen, on_signed, run_code, standing, end_block, release, merge, invariants]
 limits:
   VT_EVM_CODE_MAX: 24576

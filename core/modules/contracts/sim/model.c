@@ -241,7 +241,7 @@ void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         predict_deploy(c, o);
     } else if (o->kind == VT_TX_INVOKE && p->act == VT_INVOKE_UPGRADE) {
         (void)owned_till(c, &p->contract, o->tx);
-    } else if (o->kind == VT_TX_INVOKE) {
+    } else if (o->kind == VT_TX_INVOKE && p->contract.b[0] == 0) {
         predict_call(c, &o->tx->sender, p);
     }
 }

@@ -67,7 +67,10 @@ static void sign(struct lsim_pending *p, struct vt_tx tx)
     struct vt_buf old = p->raw;
 
     vt_buf_init(&p->raw, VT_TX_MAX);
-    if (!vt_sim_sign(cluster, &cluster->clients[p->signer], &tx, &p->raw) ||
+    if (!(tx.raw.len > 0 && !vt_tx_has_request_id(&tx)
+              ? vt_buf_put(&p->raw, tx.raw.ptr, tx.raw.len) == VT_OK
+              : vt_sim_sign(cluster, &cluster->clients[p->signer], &tx,
+                            &p->raw)) ||
         vt_tx_decode(vt_buf_view(&p->raw), &p->tx, NULL) != VT_OK) {
         p->chain->world->failed = VT_E_INTERNAL;
     }
@@ -209,7 +212,7 @@ static enum vt_lsim_actor key_of(struct lsim_chain *c,
                                                &keys.key);
 }
 
-/* Takes the kind and the payload from `tx`. */
+/* Takes the kind and the payload from `tx`, or a whole envelope in tx.raw. */
 static uint32_t transmit(struct lsim_chain *c, enum vt_lsim_actor sender,
                          enum vt_lsim_actor signer, struct vt_tx tx, int waits)
 {
@@ -225,7 +228,7 @@ static uint32_t transmit(struct lsim_chain *c, enum vt_lsim_actor sender,
     tx.gas_limit = vt_tx_has_flag(&tx, VT_KIND_METERED) ? GAS_LIMIT : 0;
     tx.fee = vt_amount_add_or_max(vt_tx_fee_min(c->shown.rules, &tx),
                                   vt_amount_u64(tx.gas_limit + FEE_MARGIN));
-    set_guard(c, !waits, &tx);
+    set_guard(c, !waits && tx.raw.len == 0, &tx);
     signer = signer == CURRENT_KEY ? key_of(c, sender) : signer;
     if (signer != sender) {
         tx.version = VT_TX_VERSION_3;
@@ -308,6 +311,15 @@ uint32_t vt_lsim_offer(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
                     tx, twist != VT_TWIST_NO_WAIT);
     vt_buf_fini(&bytes);
     return code;
+}
+
+uint32_t vt_lsim_submit(struct vt_lsim_chain *c, struct vt_view raw,
+                        int is_offer)
+{
+    struct lsim_chain *inside = vt_lsim_inside(c);
+
+    return transmit(inside, VT_ALICE, VT_ALICE, (struct vt_tx){.raw = raw},
+                    !is_offer || inside->world->twist != VT_TWIST_NO_WAIT);
 }
 
 void vt_lsim_settle(struct vt_lsim_chain *c)

@@ -366,6 +366,7 @@ static void begin_epoch(struct lsim_chain *c, const struct vt_chain *node,
 
     vt_chain_get_status(node, &status);
     c->shown.epoch = epoch;
+    c->shown.new_rules = status.rules;
     c->shown.fee_min = vt_rules_fee_min(status.rules).lo;
     (void)snprintf(c->shown.consensus, sizeof c->shown.consensus, "%s",
                    status.engine_stem);

@@ -56,7 +56,8 @@ struct vt_lsim_chain {
     uint64_t height, epoch, time_ms;
     struct vt_sim_range validators;
     char consensus[64];
-    uint64_t fee_min; /* known from the second epoch on */
+    uint64_t fee_min;                 /* known from the second epoch on */
+    const struct vt_rules *new_rules; /* valid only in `begin_epoch` */
     struct vt_lsim_asset assets[VT_LSIM_ASSETS_MAX];
     uint32_t asset_count;
     /* Parts set these three. */
@@ -160,6 +161,9 @@ uint32_t vt_lsim_offer(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
 uint32_t vt_lsim_send_by(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
                          enum vt_lsim_actor signer, uint16_t kind,
                          const void *payload);
+/* For an envelope that the part has signed. Only `no-wait` twists it. */
+uint32_t vt_lsim_submit(struct vt_lsim_chain *c, struct vt_view raw,
+                        int is_offer);
 /* Does not wait for the outcome. vt_lsim_settle() waits for all of them. */
 void vt_lsim_post(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
                   uint16_t kind, const void *payload);
@@ -250,6 +254,7 @@ void vt_lsim_expect_listed(struct vt_lsim_chain *c,
 
 /* ---- nodes --------------------------------------------------------------- */
 
+struct vt_registry *vt_lsim_registry(struct vt_lsim_chain *c);
 /* Returns NULL while that node is down. */
 struct vt_chain *vt_lsim_node(struct vt_lsim_chain *c, uint32_t index);
 /* Appends validators in the encoding of a switch. */

@@ -525,6 +525,11 @@ void *vt_lsim_data(struct vt_lsim_chain *c, const struct vt_lsim_part *part)
     return vt_lsim_inside(c)->data[i];
 }
 
+struct vt_registry *vt_lsim_registry(struct vt_lsim_chain *c)
+{
+    return vt_lsim_inside(c)->world->args->registry;
+}
+
 struct vt_lsim_chain *vt_lsim_chain_at(struct vt_lsim_chain *c, uint32_t index)
 {
     struct lsim_world *w = vt_lsim_inside(c)->world;

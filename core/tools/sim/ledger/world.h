@@ -9,7 +9,7 @@
 #include "sim/cluster.h"
 #include "sim/ledger/run.h"
 
-#define LSIM_ACCOUNTS_MAX 24u
+#define LSIM_ACCOUNTS_MAX 32u
 #define LSIM_VOTES_MAX (2 * VT_LSIM_STEPS_MAX)
 #define LSIM_PENDING_MAX 64u
 #define LSIM_TEXTS 8u

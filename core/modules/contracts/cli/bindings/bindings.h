@@ -13,12 +13,13 @@
 #include "json/json.h"
 #include "modules/contracts/interface.h"
 
-#define VT_BINDING_LANGUAGES "typescript|python|java|csharp|go|c"
+#define VT_BINDING_LANGUAGES "typescript|python|java|csharp|go|c|solidity"
 
 /* The build makes these from the files LANGUAGE.tmpl. */
 extern const char vt_template_c_bindings[], vt_template_csharp_bindings[],
     vt_template_go_bindings[], vt_template_java_bindings[],
-    vt_template_python_bindings[], vt_template_typescript_bindings[];
+    vt_template_python_bindings[], vt_template_solidity_bindings[],
+    vt_template_typescript_bindings[];
 
 /* Describes an interface for the templates of all languages. `package` is names
  * with dots between them, or "" for the default. The caller frees *out, also

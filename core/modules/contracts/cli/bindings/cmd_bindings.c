@@ -26,6 +26,7 @@ static const char *template_of(const char *language)
                      {"go", vt_template_go_bindings},
                      {"java", vt_template_java_bindings},
                      {"python", vt_template_python_bindings},
+                     {"solidity", vt_template_solidity_bindings},
                      {"typescript", vt_template_typescript_bindings}};
 
     for (size_t i = 0; i < sizeof templates / sizeof *templates; i++) {
