@@ -14,11 +14,12 @@ static void load_plugins(void)
 {
     const struct vt_registry_policy policy = {
         .path = getenv("VT_TEST_PLUGIN_DIR"), .trust_any_owner = 1};
+    static char stem[] = "evm";
     struct vt_chain_config *config = f.box.config;
     struct vt_err err = VT_ERR_INIT;
     const struct vt_module *module = NULL;
 
-    (void)snprintf(config->engines[0], sizeof config->engines[0], "evm");
+    config->engines[0] = stem;
     config->engine_revisions[0] = 1;
     config->engine_count = 1;
     ck_assert_int_eq(vt_registry_new(&policy, &f.registry, NULL), VT_OK);
@@ -63,6 +64,7 @@ void tear_down(void)
 {
     ck_assert_pstr_eq(vt_ledger_violation(f.box.rules, f.box.state), NULL);
     vt_setup_free_machines(&f.setup);
+    f.box.config->engines[0] = NULL;
     vt_box_end(&f.box);
     vt_registry_free(f.registry);
     vt_buf_fini(&f.envelope);
