@@ -63,7 +63,7 @@ function doors(name)
     }
     if (name ~ /^curl\//) {
         return "core/net/libcurl.h plugins/service/webhook/ plugins/signer/remote/ " \
-            "plugins/service/web/upstream.c"
+            "plugins/service/common/upstream.c"
     }
     if (name == "libpq-fe.h") {
         return "plugins/common/postgres.h"
@@ -73,20 +73,21 @@ function doors(name)
     }
     if (name ~ /^event2\//) {
         return "core/net/ core/api/ core/tools/cli/web_server.c " \
-            "plugins/common/http/ plugins/service/web/"
+            "plugins/common/http/ plugins/service/common/ plugins/service/web/ " \
+            "plugins/service/ethrpc/"
     }
     if (name == "openssl/ssl.h") {
-        return "core/net/ plugins/common/http/tls_session.c plugins/service/web/certificate.c"
+        return "core/net/ plugins/common/http/tls_session.c plugins/service/common/certificate.c"
     }
     if (name ~ /^openssl\/(x509|x509v3|x509_vfy|pem|asn1|bio|bn|ec|err|objects)\.h$/) {
         return "core/identity/ core/net/ core/api/jwt.c plugins/settlement/timestamp/ " \
             "plugins/signature/common/ plugins/signature/mldsa/ " \
-            "plugins/common/http/tls_session.c plugins/service/web/certificate.c"
+            "plugins/common/http/tls_session.c plugins/service/common/certificate.c"
     }
     if (name ~ /^openssl\//) {
         return "core/base/ core/identity/ plugins/signature/ed25519/ " \
             "plugins/signature/common/ plugins/signature/mldsa/ " \
-            "plugins/signature/passkey/ " \
+            "plugins/signature/passkey/ plugins/service/ethrpc/websocket.c " \
             "plugins/settlement/ plugins/service/webhook/ " \
             "packaging/kit/signature/"
     }
@@ -105,6 +106,9 @@ function doors(name)
     }
     if (name ~ /^leveldb\//) {
         return "plugins/storage/leveldb/"
+    }
+    if (name ~ /^wslay\//) {
+        return "plugins/service/ethrpc/websocket.c"
     }
     if (name ~ /^nats\//) {
         return "plugins/service/nats/"

@@ -53,6 +53,7 @@ static void forget_request(struct vt_gate_conn *conn)
     conn->scan = (struct vt_head_scan){0};
     conn->call = NULL;
     conn->on_drained = NULL;
+    conn->on_input = NULL;
 }
 
 void vt_gate_cut(struct vt_gate_conn *conn)

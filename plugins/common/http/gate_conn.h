@@ -45,6 +45,7 @@ struct vt_gate_conn {
     struct vt_chunked chunks;  /* also holds a body that came in one piece */
     struct vt_http_call *call; /* NULL unless it waits for its answer */
     void (*on_drained)(void *ctx);
+    void (*on_input)(void *ctx, struct evbuffer *in); /* after an upgrade */
     void *ctx;
 };
 

@@ -237,6 +237,10 @@ void vt_gate_on_input(struct bufferevent *socket, void *ctx)
         break;
     case VT_CONN_BUSY:
     case VT_CONN_FLUSH:
+        if (conn->on_input != NULL) {
+            conn->on_input(conn->ctx, in);
+            break;
+        }
         /* who does not wait for an answer gets no second one */
         conn->must_close = 1;
         throw_away(conn, in);

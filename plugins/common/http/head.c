@@ -514,6 +514,9 @@ vt_status vt_head_parse(struct vt_view head, const struct vt_head_rules *rules,
     }
     if (status == VT_OK && !rules->is_for_pages) {
         status = check_site(&r);
+        if (status != VT_OK && rules->site_refusal != NULL) {
+            fault->text = rules->site_refusal;
+        }
     }
     if (status == VT_OK) {
         *out = result;

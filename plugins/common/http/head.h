@@ -63,6 +63,8 @@ struct vt_head_rules {
      * target, and it streams to HTTP/1.0 clients. Its handler must check Host
      * and Origin, because the rule differs from path to path. */
     int is_for_pages;
+    /* What a refused Host or Origin is told; NULL names the keys of [api]. */
+    const char *site_refusal;
 };
 
 struct vt_head {

@@ -165,7 +165,8 @@ static const char *reason_of(int status)
     static const struct {
         int status;
         const char *reason;
-    } names[] = {{200, "OK"},
+    } names[] = {{101, "Switching Protocols"},
+                 {200, "OK"},
                  {201, "Created"},
                  {202, "Accepted"},
                  {204, "No Content"},
@@ -184,6 +185,7 @@ static const char *reason_of(int status)
                  {414, "URI Too Long"},
                  {415, "Unsupported Media Type"},
                  {417, "Expectation Failed"},
+                 {426, "Upgrade Required"},
                  {429, "Too Many Requests"},
                  {431, "Request Header Fields Too Large"},
                  {500, "Internal Server Error"},
@@ -445,6 +447,32 @@ vt_status vt_http_stream(struct vt_http_call *call, const char *type,
     return VT_OK;
 }
 
+void vt_http_upgrade(struct vt_http_call *call, const char *protocol,
+                     void (*on_input)(void *ctx, struct evbuffer *in),
+                     void (*on_drained)(void *ctx), void *ctx)
+{
+    struct vt_gate_conn *conn = call->conn;
+
+    conn->must_close = 0;
+    vt_http_add_field(call, "Upgrade", protocol);
+    vt_http_add_field(call, "Connection", "Upgrade");
+    send_head(call, 101, NULL);
+    (void)event_del(conn->timer);
+    conn->on_input = on_input;
+    conn->on_drained = on_drained;
+    conn->ctx = ctx;
+    vt_http_pause(call, 0);
+    vt_gate_write(conn);
+}
+
+void vt_http_pause(struct vt_http_call *call, int is_paused)
+{
+    if (call->conn != NULL && call->conn->state == VT_CONN_BUSY) {
+        (void)(is_paused ? bufferevent_disable
+                         : bufferevent_enable)(call->conn->socket, EV_READ);
+    }
+}
+
 /* An empty chunk ends the stream. A chunk that finds no memory is not sent, so
  * the stream can still say why it ends. */
 static vt_status send_chunk(struct vt_gate_conn *conn, struct vt_view bytes)
@@ -456,7 +484,7 @@ static vt_status send_chunk(struct vt_gate_conn *conn, struct vt_view bytes)
     if (chunk == NULL) {
         return VT_E_NOMEM;
     }
-    if (!conn->head.is_http10) {
+    if (!conn->head.is_http10 && conn->on_input == NULL) {
         size_t len = (size_t)snprintf(chunk, LINE_SIZE, "%zx\r\n", bytes.len);
 
         memcpy(chunk + len, bytes.ptr, bytes.len);

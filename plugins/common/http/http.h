@@ -70,4 +70,12 @@ size_t vt_http_backlog(const struct vt_http_call *call);
 /* Ends the stream and the call. */
 void vt_http_end(struct vt_http_call *call);
 
+/* Answers 101, and makes the call a stream in both directions, whose bytes pass
+ * unchanged. on_input drains what it takes. The client must not be gone. */
+void vt_http_upgrade(struct vt_http_call *call, const char *protocol,
+                     void (*on_input)(void *ctx, struct evbuffer *in),
+                     void (*on_drained)(void *ctx), void *ctx);
+/* Stops or resumes the reading of such a stream. */
+void vt_http_pause(struct vt_http_call *call, int is_paused);
+
 #endif

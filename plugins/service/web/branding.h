@@ -7,8 +7,8 @@
 #ifndef WEB_BRANDING_H
 #define WEB_BRANDING_H
 
+#include "../common/reply.h"
 #include "../common/worker.h"
-#include "reply.h"
 
 #include <jansson.h>
 

@@ -10,7 +10,7 @@
 #ifndef WEB_ENROLMENT_H
 #define WEB_ENROLMENT_H
 
-#include "upstream.h"
+#include "../common/upstream.h"
 
 #define WEB_ENROLMENT_PREFIX "/enrolment/"
 

@@ -7,8 +7,8 @@
 #ifndef WEB_ENROLMENT_INPUT_H
 #define WEB_ENROLMENT_INPUT_H
 
+#include "../common/reply.h"
 #include "enrolment_store.h"
-#include "reply.h"
 
 #define WEB_NUMBER_SIZE 24u
 

@@ -6,7 +6,7 @@
 #ifndef WEB_FAUCET_H
 #define WEB_FAUCET_H
 
-#include "reply.h"
+#include "../common/reply.h"
 
 #define WEB_FAUCET_PREFIX "/faucet/"
 

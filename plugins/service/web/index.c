@@ -4,11 +4,11 @@
  */
 #include "index.h"
 
+#include "../common/rights.h"
 #include "catalogue.h"
 #include "proxy.h"
 #include "query.h"
 #include "queue.h"
-#include "rights.h"
 #include "statements.h"
 
 #include <stdio.h>

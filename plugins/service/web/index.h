@@ -10,7 +10,7 @@
 #ifndef WEB_INDEX_H
 #define WEB_INDEX_H
 
-#include "upstream.h"
+#include "../common/upstream.h"
 
 #define WEB_INDEX_PREFIX "/index/"
 

@@ -5,7 +5,7 @@
 #ifndef WEB_PAGES_H
 #define WEB_PAGES_H
 
-#include "reply.h"
+#include "../common/reply.h"
 
 /* It ends with the list of what a page may contact, so that one can add to it.
  */

@@ -7,7 +7,7 @@
 #ifndef WEB_PROXY_H
 #define WEB_PROXY_H
 
-#include "upstream.h"
+#include "../common/upstream.h"
 
 void web_proxy_call(struct web_upstream *upstream,
                     struct vt_http_call *request);

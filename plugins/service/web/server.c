@@ -5,7 +5,6 @@
 #include "server.h"
 
 #include <errno.h>
-#include <netinet/tcp.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -49,12 +48,8 @@ static void on_notice(void *listener, enum vt_gate_notice what, int value)
 /* Returns 0 or an errno. */
 static int take_port(struct web_listener *l)
 {
-    const int on = 1;
-    const int fd = socket(l->address.any.sa_family,
-                          SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    const struct vt_gate_args args = {
+    struct vt_gate_args args = {
         .base = l->server->base,
-        .socket = fd,
         .rules = {.body_max_bytes = BODY_MAX,
                   .is_tls = l->server->certificate != NULL,
                   .is_for_pages = 1},
@@ -67,27 +62,9 @@ static int take_port(struct web_listener *l)
         .on_call = on_call,
         .on_notice = on_notice,
         .ctx = l};
-    int error;
+    const int error = web_take_port(&l->address, &args, &l->gate);
 
-    if (fd < 0) {
-        return errno;
-    }
-    /* Connections inherit these. Keep-alive probes find a vanished client of an
-     * idle stream, and the end of an answer is not held back. */
-    if (setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
-        setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof on) != 0 ||
-        setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on) != 0 ||
-        bind(fd, &l->address.any, sizeof l->address) != 0 ||
-        listen(fd, SOMAXCONN) != 0) {
-        error = errno;
-    } else {
-        l->socket = fd;
-        l->gate = vt_gate_new(&args);
-        error = l->gate == NULL ? ENOMEM : 0;
-    }
-    if (error != 0) {
-        (void)close(fd);
-    }
+    l->socket = args.socket;
     return error;
 }
 

@@ -5,18 +5,11 @@
 #ifndef WEB_SERVER_H
 #define WEB_SERVER_H
 
-#include "certificate.h"
+#include "../common/certificate.h"
+#include "../common/port.h"
 #include "routes.h"
 
-#include <netinet/in.h>
-
 struct web_server;
-
-union web_address {
-    struct sockaddr any;
-    struct sockaddr_in v4;
-    struct sockaddr_in6 v6;
-};
 
 struct web_listener {
     struct web_server *server;

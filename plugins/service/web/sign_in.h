@@ -6,7 +6,7 @@
 #ifndef WEB_SIGN_IN_H
 #define WEB_SIGN_IN_H
 
-#include "upstream.h"
+#include "../common/upstream.h"
 
 #define WEB_SIGN_IN_PATH "/sign-in/"
 

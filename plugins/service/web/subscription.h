@@ -6,7 +6,7 @@
 #ifndef WEB_SUBSCRIPTION_H
 #define WEB_SUBSCRIPTION_H
 
-#include "reply.h"
+#include "../common/reply.h"
 
 #define WEB_BLOCK_DIGITS 64U
 #define WEB_ID_SIZE 112U

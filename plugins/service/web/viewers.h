@@ -13,7 +13,7 @@
 #ifndef WEB_VIEWERS_H
 #define WEB_VIEWERS_H
 
-#include "upstream.h"
+#include "../common/upstream.h"
 
 struct web_viewers;
 

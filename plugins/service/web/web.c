@@ -95,22 +95,6 @@ static const struct vt_key web_keys[] = {
      "0.1"},
 };
 
-static int read_address(const char *text, union web_address *out)
-{
-    int len = sizeof *out;
-
-    /* Both families have the port in the same place. */
-    return evutil_parse_sockaddr_port(text, &out->any, &len) == 0 &&
-           out->v4.sin_port != 0;
-}
-
-static int is_loopback(const union web_address *address)
-{
-    return address->any.sa_family == AF_INET6
-               ? IN6_IS_ADDR_LOOPBACK(&address->v6.sin6_addr)
-               : ntohl(address->v4.sin_addr.s_addr) >> 24 == IN_LOOPBACKNET;
-}
-
 static int is_wildcard(const union web_address *address)
 {
     return address->any.sa_family == AF_INET6
@@ -139,8 +123,9 @@ static vt_status read_site(const struct vt_cfg *cfg, uint32_t site,
     const char *scheme = is_tls ? "https://" : "http://";
     union web_address *address = &s->listeners[site].address;
 
-    if (!read_address(listen, address) ||
-        (!is_loopback(address) && !is_tls && cfg->u64(cfg, KEY_EXPOSE) == 0)) {
+    if (!web_read_address(listen, address) ||
+        (!web_is_loopback(address) && !is_tls &&
+         cfg->u64(cfg, KEY_EXPOSE) == 0)) {
         return sv_error(err, VT_E_INVALID,
                         "%s: give 127.0.0.1:PORT; another IP address needs "
                         "certificate, or expose = on behind a proxy with TLS",

@@ -11,8 +11,8 @@
 #ifndef WEB_UPSTREAM_H
 #define WEB_UPSTREAM_H
 
-#include "../common/worker.h"
 #include "reply.h"
+#include "worker.h"
 
 #include <event2/event.h>
 

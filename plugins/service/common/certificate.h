@@ -7,7 +7,7 @@
 #define WEB_CERTIFICATE_H
 
 #include "../../common/http/http.h"
-#include "../common/worker.h"
+#include "worker.h"
 
 struct web_certificate;
 
