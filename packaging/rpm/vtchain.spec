@@ -30,6 +30,7 @@ BuildRequires:  libcsv-devel
 BuildRequires:  libzip-devel
 BuildRequires:  pkgconfig(jansson)
 BuildRequires:  pkgconfig(nettle)
+BuildRequires:  wslay-devel
 BuildRequires:  pkgconfig(libcurl)
 BuildRequires:  pkgconfig(libzstd)
 BuildRequires:  pkgconfig(libevent)

@@ -13,8 +13,11 @@
 #define VT_CLI_EXTENSIONS_MAX 16u
 #define VT_CLI_EXTENSION_OPTIONS_MAX 12u
 
+struct vt_deploy;
 struct vt_devnet;
 struct vt_devnet_child;
+struct vt_doc;
+struct vt_registry;
 struct vt_state;
 struct vt_tx;
 
@@ -31,6 +34,9 @@ struct vt_cli_extension {
     enum vt_dev_stage dev_stage;
     /* Checks the options before the network is created. */
     int (*dev_check)(struct vt_cli *cli);
+    /* Changes the network's files before its nodes start. */
+    int (*dev_prepare)(struct vt_cli *cli, const struct vt_devnet *net,
+                       struct vt_registry *registry);
     /* Starts a child on the running network, if the options ask for one. */
     int (*dev_start)(struct vt_cli *cli, const struct vt_devnet *net,
                      struct vt_devnet_child *child);
@@ -45,6 +51,11 @@ struct vt_cli_extension {
     void (*dev_poll)(const struct vt_cli *cli, const struct vt_devnet *net,
                      uint64_t *state);
 
+    /* For `net init FILE`: turns the module's own keys into ordinary rows. */
+    int (*net_expand)(struct vt_deploy *run);
+    /* Then adds rows to the INI of each of the deployment's own hosts. */
+    void (*net_host)(const struct vt_deploy *run, size_t host,
+                     struct vt_doc *ini);
     /* For `net init` and `net add`: appends further steps for the network in
      * `dir`. */
     void (*net_explain)(const char *dir, struct vt_buf *steps);

@@ -6,9 +6,9 @@
 #ifndef ETHRPC_SERVICE_H
 #define ETHRPC_SERVICE_H
 
-#include "../common/worker.h"
-
 #include <vt/extension.h>
+
+#include "../common/worker.h"
 
 #include <jansson.h>
 
@@ -24,6 +24,7 @@ struct ethrpc_filter;
 
 struct vt_sv {
     const struct vt_sv_api *api;
+    struct eth_listener *listener; /* NULL without a port of its own */
     struct ethrpc_filter *filters; /* a list */
     uint64_t filters_max, filter_timeout_ms;
 };

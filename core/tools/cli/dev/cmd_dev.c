@@ -315,7 +315,12 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
     int has_context;
     int code = 0;
 
-    (void)registry;
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        if (vt_cli_extensions[i]->dev_prepare != NULL &&
+            vt_cli_extensions[i]->dev_prepare(cli, net, registry) != 0) {
+            return cli->exit_code;
+        }
+    }
     if (vt_devnet_start(net, &err) != VT_OK ||
         vt_devnet_wait_ready(net, READY_MS, &err) != VT_OK) {
         code = vt_interrupted ? 0 : vt_cli_fail_err(cli, &err);

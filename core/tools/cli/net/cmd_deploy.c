@@ -3,6 +3,7 @@
  * cmd_deploy.c - net init FILE: the passes of a run, and its answer.
  */
 #include "base/alloc.h"
+#include "cli/extension.h"
 #include "cli/net/deploy.h"
 #include "cli/paths.h"
 #include "cli/plugins.h"
@@ -336,6 +337,11 @@ int vt_cmd_net_deploy(struct vt_cli *cli)
     vt_json_begin_array(&run->changes);
     code = vt_deployment_read(cli, vt_cli_arg(cli, 0), &run->file);
     code = code != 0 ? code : vt_cli_registry(cli, &run->registry);
+    for (size_t i = 0; code == 0 && vt_cli_extensions[i] != NULL; i++) {
+        if (vt_cli_extensions[i]->net_expand != NULL) {
+            code = vt_cli_extensions[i]->net_expand(run);
+        }
+    }
     code = code != 0 ? code : make_scratch(run);
     code = code != 0 ? code : write_folders(run, &lock);
     if (code == 0) {

@@ -4,6 +4,7 @@
  */
 #include "cli/config/config_file.h"
 
+#include "cli/extension.h"
 #include "cli/net/deploy.h"
 #include "cli/net/net_node.h"
 
@@ -249,6 +250,11 @@ static int add_services(struct folder *f, const struct vt_net_node *node)
         (is_in(f, d->pages.hosts) && add_pages(f, node) != 0) ||
         (is_in(f, d->archive_hosts) && add_archive(f) != 0)) {
         return f->run->cli->exit_code;
+    }
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        if (vt_cli_extensions[i]->net_host != NULL) {
+            vt_cli_extensions[i]->net_host(f->run, f->index, &f->ini);
+        }
     }
     vt_deployment_pass_on(d, "nodes", "node", &f->ini);
     return 0;

@@ -125,8 +125,8 @@ void vt_net_node_index(const char *service, struct vt_doc *ini)
 }
 
 /* The host's own name may resolve only elsewhere, so it uses loopback. */
-static void add_own_node(const struct vt_net_node *node, const char *section,
-                         struct vt_doc *ini)
+void vt_net_node_own_api(const struct vt_net_node *node, const char *section,
+                         const char *key, struct vt_doc *ini)
 {
     struct vt_net_host self = node->network->hosts[node->index];
     const int is_v6 = self.type == VT_HOST_IPV6;
@@ -136,7 +136,7 @@ static void add_own_node(const struct vt_net_node *node, const char *section,
         (void)snprintf(self.address, sizeof self.address, "%s",
                        is_v6 ? "::1" : "127.0.0.1");
     }
-    vt_doc_extend(ini, section, "nodes", api_url(node, &self, url));
+    vt_doc_extend(ini, section, key, api_url(node, &self, url));
     vt_doc_extend(ini, "api", "proxies", is_v6 ? "::1" : "127.0.0.1");
     vt_doc_set(ini, section, "ca", "ca.crt");
 }
@@ -179,7 +179,7 @@ void vt_net_node_pages(const struct vt_net_node *node,
     /* The nodes of one machine take turns at the same ports, so all of them
      * need the same order. */
     if (!node->is_development) {
-        add_own_node(node, section, ini);
+        vt_net_node_own_api(node, section, "nodes", ini);
         others &= ~(UINT64_C(1) << node->index);
     }
     add_nodes(node, others, 1, section, ini);

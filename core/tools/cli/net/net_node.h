@@ -41,5 +41,8 @@ void vt_net_node_index(const char *service, struct vt_doc *ini);
  * because only those answer for statements. */
 void vt_net_node_pages(const struct vt_net_node *node,
                        const struct vt_net_pages *pages, struct vt_doc *ini);
+/* Lets a service pass its clients' requests on to its own node. */
+void vt_net_node_own_api(const struct vt_net_node *node, const char *section,
+                         const char *key, struct vt_doc *ini);
 
 #endif

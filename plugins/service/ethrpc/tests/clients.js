@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// clients.js DEV-JSON: viem, ethers and plain subscriptions on a development network.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { ethers } from 'ethers';
+import * as viem from 'viem';
+import { privateKeyToAddress } from 'viem/accounts';
+import { GAS_TOKEN, Socket, account, connect, done, until } from './common.js';
+
+const { evm } = JSON.parse(readFileSync(process.argv[2]));
+// Its code logs the call data under the topic 7: CALLDATACOPY(0, 0, size); LOG1(0, size, 7).
+const LOGGER = '0x68365f5f376007365fa15f5260096017f3';
+const SEVEN = viem.pad('0x07');
+const stranger = (n) => viem.pad(viem.toHex(0xabc000 + n), { size: 20 });
+
+assert.equal(evm.accounts.length, 10);
+evm.accounts.forEach(({ address, private_key: key }, i) => {
+  assert.equal(address, account(i).address);
+  assert.equal(address, privateKeyToAddress(key));
+});
+
+async function withViem(url, n) {
+  const client = await connect(url, n);
+  const token = viem.getContract({ address: GAS_TOKEN, abi: viem.erc20Abi, client });
+  assert.equal(client.chain.id, evm.chain_id);
+  assert.equal(await client.getBalance(client.account), viem.parseEther('10000'));
+  await done(client, client.sendTransaction({ to: stranger(n), value: 1n }));
+  await done(client, token.write.transfer([stranger(n), 5n]));
+  assert.equal(await client.getBalance({ address: stranger(n) }), 5n * 10n ** 10n + 1n);
+  await assert.rejects(token.simulate.transfer([stranger(n), 10n ** 30n]), /reverted/);
+}
+
+async function withEthers(provider, n) {
+  const wallet = new ethers.Wallet(evm.accounts[n].private_key, provider);
+  const token = new ethers.Contract(GAS_TOKEN, viem.erc20Abi, wallet);
+  const seen = [];
+  await token.on(token.filters.Transfer(wallet), (from, to, value) => seen.push(value));
+  await provider.send('eth_chainId', []); // Its subscription or filter comes first.
+  await (await wallet.sendTransaction({ to: stranger(n), value: 1n })).wait();
+  await (await token.transfer(stranger(n), 5n)).wait();
+  assert.equal(await token.balanceOf(stranger(n)), 5n);
+  await until(() => seen.includes(5n));
+}
+
+async function withSubscriptions() {
+  const client = await connect(evm.rpc, 5);
+  const { contractAddress: to } = await done(client, client.sendTransaction({ data: LOGGER }));
+  const filter = { address: to, topics: [SEVEN] };
+  const socket = await Socket.open(evm.websocket);
+  const heads = await socket.subscribe('newHeads');
+  const logs = await socket.subscribe('logs', filter);
+  const pending = await socket.subscribe('newPendingTransactions');
+  const ended = await socket.subscribe('logs');
+  assert.equal((await socket.call('eth_unsubscribe', ended.id)).result, true);
+  assert.equal((await socket.call('eth_unsubscribe', ended.id)).result, false);
+  const endedCount = ended().length;
+
+  // A client that reads nothing meanwhile gets it all later.
+  socket.ws.pause();
+  const hashes = [];
+  for (let nonce = 1; nonce <= 40; nonce++) {
+    const data = viem.pad(viem.toHex(nonce), { size: 30_000 });
+    hashes.push(await client.sendTransaction({ to, data, nonce, gas: 700_000n }));
+  }
+  await done(client, hashes.at(-1));
+  socket.ws.resume();
+  await until(() => logs().length >= hashes.length && pending().includes(hashes.at(-1)));
+  assert.deepEqual(logs().map((log) => log.transactionHash), hashes);
+  assert.deepEqual(pending().filter((hash) => hashes.includes(hash)).sort(), hashes.sort());
+  await socket.compare(heads, logs, filter);
+  assert.equal(ended().length, endedCount);
+  assert.equal(heads()[0].transactions, undefined);
+}
+
+const options = { pollingInterval: 200, cacheTimeout: -1 };
+await Promise.all([
+  withViem(evm.rpc, 1),
+  withViem(evm.websocket, 2),
+  withEthers(new ethers.JsonRpcProvider(evm.rpc, undefined, options), 3),
+  withEthers(new ethers.WebSocketProvider(evm.websocket, undefined, options), 4),
+]);
+await withSubscriptions();
+process.exit(0);
