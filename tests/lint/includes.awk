@@ -81,15 +81,20 @@ function doors(name)
     }
     if (name ~ /^openssl\/(x509|x509v3|x509_vfy|pem|asn1|bio|bn|ec|err|objects)\.h$/) {
         return "core/identity/ core/net/ core/api/jwt.c plugins/settlement/timestamp/ " \
+            "plugins/engine/evm/precompile_ " \
             "plugins/signature/common/ plugins/signature/mldsa/ " \
             "plugins/common/http/tls_session.c plugins/service/common/certificate.c"
     }
     if (name ~ /^openssl\//) {
         return "core/base/ core/identity/ plugins/signature/ed25519/ " \
             "plugins/signature/common/ plugins/signature/mldsa/ " \
+            "plugins/engine/evm/precompile_ " \
             "plugins/signature/passkey/ plugins/service/ethrpc/websocket.c " \
             "plugins/settlement/ plugins/service/webhook/ " \
             "packaging/kit/signature/"
+    }
+    if (name == "gmp.h" || name == "blst.h") {
+        return "plugins/engine/evm/precompile_"
     }
     if (name == "seccomp.h") {
         return "core/isolate/"

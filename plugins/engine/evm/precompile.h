@@ -36,6 +36,11 @@ extern const struct evm_precompile evm_ecrecover, evm_p256_verify;
 extern const struct evm_precompile evm_sha256, evm_ripemd160, evm_identity,
     evm_blake2f;
 extern const struct evm_precompile evm_modexp;
+extern const struct evm_precompile evm_bn254_add, evm_bn254_mul,
+    evm_bn254_pairing;
+extern const struct evm_precompile evm_point_evaluation, evm_bls_g1_add,
+    evm_bls_g2_add, evm_bls_g1_msm, evm_bls_g2_msm, evm_bls_g1_map,
+    evm_bls_g2_map, evm_bls_pairing;
 
 vt_status evm_sha256_of(struct vt_view data, uint8_t out[32]);
 

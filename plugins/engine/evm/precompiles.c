@@ -14,8 +14,15 @@ struct evm_precompiles {
 };
 
 static const struct evm_precompile *const by_address[] = {
-    [0x01] = &evm_ecrecover, [0x02] = &evm_sha256, [0x03] = &evm_ripemd160,
-    [0x04] = &evm_identity,  [0x05] = &evm_modexp, [0x09] = &evm_blake2f,
+    [0x01] = &evm_ecrecover,   [0x02] = &evm_sha256,
+    [0x03] = &evm_ripemd160,   [0x04] = &evm_identity,
+    [0x05] = &evm_modexp,      [0x06] = &evm_bn254_add,
+    [0x07] = &evm_bn254_mul,   [0x08] = &evm_bn254_pairing,
+    [0x09] = &evm_blake2f,     [0x0a] = &evm_point_evaluation,
+    [0x0b] = &evm_bls_g1_add,  [0x0c] = &evm_bls_g1_msm,
+    [0x0d] = &evm_bls_g2_add,  [0x0e] = &evm_bls_g2_msm,
+    [0x0f] = &evm_bls_pairing, [0x10] = &evm_bls_g1_map,
+    [0x11] = &evm_bls_g2_map,
 };
 
 static const struct evm_precompile *find(enum evm_fork fork,

@@ -9,7 +9,7 @@
 
 enum evm_fork { EVM_CANCUN, EVM_OSAKA };
 
-/* Shared by threads. It sets a library up when that is first used. */
+/* Threads may share it. Calls keep nothing, and need 256 KiB of stack. */
 struct evm_precompiles;
 
 /* Returns VT_OK or VT_E_NOMEM. The caller frees *out after its last call has
