@@ -25,6 +25,9 @@ void vt_api_chain_free(struct vt_api_chain *chain)
     if (chain == NULL) {
         return;
     }
+    for (size_t i = 0; vt_module_followers[i] != NULL; i++) {
+        vt_module_followers[i]->forget(chain);
+    }
     vt_api_snap_fini(&chain->snap);
     vt_map_free(chain->waiters);
     vt_map_free(chain->assets_known);
@@ -255,6 +258,9 @@ void vt_api_look(struct vt_api_chain *chain, const struct vt_chain_event *event)
     vt_api_snap_fini(&old);
     if (event != NULL && event->type == VT_CHAIN_FINAL) {
         add_issued(chain, event);
+    }
+    for (size_t i = 0; vt_module_followers[i] != NULL; i++) {
+        vt_module_followers[i]->look(chain, event);
     }
 }
 

@@ -11,6 +11,7 @@
 #include "api/hop.h"
 #include "api/host.h"
 #include "base/map.h"
+#include "ledger/module.h"
 #include "modules/bank/bank.h"
 
 #include <stdatomic.h>
@@ -58,6 +59,7 @@ struct vt_api_chain {
         uint32_t held_ticks, ahead_ticks;
     } readers;             /* see events/seen.c */
     uint64_t first_height; /* the first block that is new to the API */
+    void *modules[VT_LEDGER_MODULES_MAX]; /* see struct vt_module_follower */
 
     pthread_mutex_t lock;  /* of all below */
     char far_trouble[256]; /* why nobody says anything about it; "" */

@@ -48,6 +48,7 @@ formats:
   value: {type: &any [object, array, string, integer, boolean, "null"], description: "A contract's value as canonical JSON; see the page on the contract ABI."}
   stored_value: {type: *any, or: {"{}_hex": hex}, description: "A contract's value. If it is not JSON that this API can carry, it appears as `KEY_hex` instead."}
   step_value: {type: [object, array, string, number, boolean, "null"], description: "Any JSON value. A number of more than 15 characters becomes a string."}
+  ethereum: {type: [object, array, string, boolean, "null"], description: "A value in the form of Ethereum's JSON-RPC."}
   organisation: {type: string, description: The name of an organisation without escapes.}
   action: {type: [object, "null"], required: [kind], description: "`kind` and the fields of the payload, as in a transaction of that kind."}
   openrpc: {type: object, required: [openrpc, info, methods], description: An OpenRPC 1.3 document.}

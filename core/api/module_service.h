@@ -51,6 +51,18 @@ struct vt_module_service {
 extern const struct vt_module_service
     *const vt_module_services[VT_MODULE_SERVICES_MAX + 1];
 
+/* With `node: [follower]`, vt_NAME_follower keeps data for the module's methods
+ * in each chain's `modules`, at VT_MODULE_INDEX_NAME. */
+struct vt_api_chain;
+struct vt_module_follower {
+    /* Follows vt_api_look(); `event` may be NULL. Thread: the chain's. */
+    void (*look)(struct vt_api_chain *chain,
+                 const struct vt_chain_event *event);
+    /* Ends its hops and frees the data, after that thread has ended. */
+    void (*forget)(struct vt_api_chain *chain);
+};
+extern const struct vt_module_follower *const vt_module_followers[];
+
 struct vt_api_node *vt_api_node_of(struct vt_api *api);
 /* Returns the `self` of a service, for the module's RPC methods. */
 void *vt_api_module_service(const struct vt_api_node *node,

@@ -52,6 +52,17 @@ vt_status vt_stored_execute(struct vt_chain *chain,
                             const struct vt_block *block,
                             struct vt_state *parent, int64_t parent_time_ms,
                             struct vt_exec **out);
+/* The rules and the facts with which a final block ran, but for its parent's
+ * time. Returns VT_OK, VT_E_CORRUPT, or the consensus plugin's error. */
+vt_status vt_stored_context(struct vt_chain *chain,
+                            const struct vt_header *header,
+                            const struct vt_rules **rules,
+                            struct vt_exec_block *out);
+/* Runs a reader on the pool, as vt_world_ops.run does. Also returns VT_E_STATE
+ * while the chain changes its epoch or stops. Thread: the chain's. */
+vt_status vt_stored_run(struct vt_chain *chain, struct vt_job *job,
+                        void (*fn)(struct vt_job *job),
+                        void (*finish)(struct vt_job *job));
 /* The highest block that this subchain's parent has accepted, or 0. */
 uint64_t vt_stored_attested_height(const struct vt_chain *chain);
 

@@ -6,6 +6,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "chain/driver/driver.h"
+#include "chain/stored.h"
 #include "ledger/module.h"
 #include "modules/accounts/accounts.h"
 #include "modules/contracts/contracts.h"
@@ -163,6 +164,15 @@ static int may_run(const struct vt_chain *chain)
     return !chain->ctx.is_suspended && !chain->ctx.is_stopping;
 }
 
+vt_status vt_stored_run(struct vt_chain *chain, struct vt_job *job,
+                        void (*fn)(struct vt_job *job),
+                        void (*finish)(struct vt_job *job))
+{
+    return may_run(chain) ? vt_ctx_run(&chain->ctx, VT_LANE_POOL, job,
+                                       VT_STAGE_EXECUTE, fn, finish)
+                          : VT_E_STATE;
+}
+
 static void next(struct vt_chain *chain);
 
 static void done(struct vt_job *job)
@@ -189,9 +199,7 @@ static vt_status start(struct question *q)
     (void)vt_buf_put_u64(&q->result, chain->ctx.tip.height);
     (void)vt_buf_put_u64(&q->result, (uint64_t)q->about.time_ms);
     q->state = vt_state_ref(chain->ctx.tip.state);
-    return may_run(chain) ? vt_ctx_run(&chain->ctx, VT_LANE_POOL, &q->job,
-                                       VT_STAGE_EXECUTE, run, done)
-                          : VT_E_STATE;
+    return vt_stored_run(chain, &q->job, run, done);
 }
 
 static void next(struct vt_chain *chain)

@@ -269,6 +269,22 @@ const struct vt_hash *vt_chain_waiting(const struct vt_chain *chain,
     return p == NULL ? NULL : &p->tx.id;
 }
 
+const struct vt_tx *vt_chain_waiting_tx(const struct vt_chain *chain,
+                                        const struct vt_hash *id)
+{
+    const struct vt_pooled *p = vt_mempool_get(chain->intake.pool, id);
+
+    return p == NULL ? NULL : &p->tx;
+}
+
+const struct vt_tx *vt_chain_next_waiting(const struct vt_chain *chain,
+                                          size_t *position)
+{
+    const struct vt_pooled *p = vt_mempool_next(chain->intake.pool, position);
+
+    return p == NULL ? NULL : &p->tx;
+}
+
 vt_status vt_chain_history(const struct vt_chain *chain,
                            const struct vt_concern *concern,
                            struct vt_history_place before,

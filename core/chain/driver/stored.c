@@ -154,6 +154,24 @@ vt_status vt_stored_execute(struct vt_chain *chain,
     return status;
 }
 
+vt_status vt_stored_context(struct vt_chain *chain,
+                            const struct vt_header *header,
+                            const struct vt_rules **rules,
+                            struct vt_exec_block *out)
+{
+    struct vt_epochs *epochs = &chain->epochs;
+    vt_status status = VT_E_CORRUPT;
+
+    (void)pthread_rwlock_rdlock(&epochs->lock);
+    if (header->epoch < epochs->count) {
+        *rules = epochs->list[header->epoch]->rules;
+        status = vt_epochs_context(epochs, epochs->list[header->epoch], header,
+                                   header->time_ms, out);
+    }
+    (void)pthread_rwlock_unlock(&epochs->lock);
+    return status;
+}
+
 uint64_t vt_stored_attested_height(const struct vt_chain *chain)
 {
     return chain->ctx.attested_height;

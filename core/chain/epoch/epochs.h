@@ -65,6 +65,11 @@ vt_status vt_epochs_exec_in(const struct vt_epochs *epochs,
                             const struct vt_header *header,
                             struct vt_state *parent, int64_t parent_time_ms,
                             struct vt_exec **out);
+/* What that execution knows of its block. It borrows from the header. */
+vt_status vt_epochs_context(const struct vt_epochs *epochs,
+                            const struct vt_epoch *epoch,
+                            const struct vt_header *header,
+                            int64_t parent_time_ms, struct vt_exec_block *out);
 /* Does seal make header final? end: last height of the current epoch, 0 when
  * it is not known. Returns VT_OK, VT_E_CORRUPT, what the engine's check_proof()
  * says. Thread: any, while jobs of this chain run. */

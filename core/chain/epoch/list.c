@@ -290,26 +290,37 @@ vt_status vt_epochs_exec(const struct vt_epochs *epochs,
                              parent_time_ms, out);
 }
 
+vt_status vt_epochs_context(const struct vt_epochs *epochs,
+                            const struct vt_epoch *epoch,
+                            const struct vt_header *header,
+                            int64_t parent_time_ms, struct vt_exec_block *out)
+{
+    *out = (struct vt_exec_block){.chain_id = epochs->ctx->chain_id,
+                                  .parent = header->parent,
+                                  .height = header->height,
+                                  .time_ms = header->time_ms,
+                                  .parent_time_ms = parent_time_ms,
+                                  .proposer = header->proposer,
+                                  .now = epoch->electorate,
+                                  .seed = epochs->ctx->args.seed};
+    if (vt_header_is_recovery(header)) {
+        out->recovery = header->payload;
+    }
+    return header->height == 0
+               ? VT_OK
+               : vt_epoch_random(epoch, header, out->random, &out->has_random);
+}
+
 vt_status vt_epochs_exec_in(const struct vt_epochs *epochs,
                             const struct vt_epoch *epoch,
                             const struct vt_header *header,
                             struct vt_state *parent, int64_t parent_time_ms,
                             struct vt_exec **out)
 {
-    struct vt_exec_block args = {.chain_id = epochs->ctx->chain_id,
-                                 .parent = header->parent,
-                                 .height = header->height,
-                                 .time_ms = header->time_ms,
-                                 .parent_time_ms = parent_time_ms,
-                                 .proposer = header->proposer,
-                                 .now = epoch->electorate,
-                                 .seed = epochs->ctx->args.seed};
+    struct vt_exec_block args;
     const vt_status status =
-        vt_epoch_random(epoch, header, args.random, &args.has_random);
+        vt_epochs_context(epochs, epoch, header, parent_time_ms, &args);
 
-    if (vt_header_is_recovery(header)) {
-        args.recovery = header->payload;
-    }
     return status == VT_OK ? vt_exec_new(epoch->rules, parent, &args, out)
                            : status;
 }

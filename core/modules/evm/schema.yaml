@@ -6,6 +6,7 @@ since: 3
 ledger: contract
 uses: [bank, contracts, governance, permissions]
 hooks: [screen, on_signed, run_code, standing, end_block, release, merge, invariants]
+node: [follower]
 limits:
   VT_EVM_CODE_MAX: 24576
   VT_EVM_BLOCK_HASHES: 8191
@@ -91,3 +92,63 @@ errors:
   evm_off: {code: 380, void: true, text: "this chain has no EVM; its governors can add `evm` to chain.engines and `secp256k1` to chain.signatures with `vtchain chain set`"}
   evm_invalid: {code: 381, void: true, text: "the Ethereum transaction has too little gas to start, too much for a block, or is not one that the chain's fork has"}
   evm_fee_changed: {code: 382, void: true, text: "the envelope's fee is not the one that the Ethereum transaction offers at the present base fee; send it again"}
+
+api:
+  params:
+    at: {schema: {type: [string, object]}, help: "a block as Ethereum names it: a number, a hash, a tag or an object of EIP-1898; by default the latest"}
+    holder: {schema: {type: string}, help: an Ethereum address}
+    slot: {schema: {type: string}, help: a storage slot as an Ethereum quantity}
+    hash: {schema: {type: string}, help: "a transaction's hash with 0x"}
+    index: {schema: {type: string}, help: a position in the block as an Ethereum quantity}
+    blocks: {schema: {type: [string, integer]}, help: a number of blocks; at most 1024 are returned}
+    percentiles: {schema: {type: array, items: {type: number}}, help: ascending numbers from 0 to 100}
+    message: {schema: {type: object}, help: a transaction as in eth_call}
+    overrides: {schema: {type: object, maxProperties: 0}, help: "the state overrides of eth_call, which must be empty"}
+    options: {schema: {type: object}, help: '`tracer`, which must be "callTracer", and its `tracerConfig`'}
+    filter: {schema: {type: [object, string]}, help: 'a filter as in eth_getLogs; for evm.changes also "blocks" or "transactions"'}
+    sender_key: {type: hex, min: 64, max: 64, help: "the public key that has signed the transaction: x and y in hexadecimal"}
+  methods:
+    evm.status:
+      help: >-
+        Returns the numeric chain id, the height and the base fee. Like all methods `evm.*`, it serves the service
+        `ethrpc`, and uses the forms of Ethereum's JSON-RPC.
+      state: true
+      errors: [refused]
+      result:
+        network: string The chain id in decimal digits.
+        chainId blockNumber gasPrice peerCount: string The chain id, the executed height, the base fee and the connected peers.
+        syncing: ethereum As in eth_syncing.
+    evm.send:
+      help: Puts an Ethereum transaction into its envelope and into the mempool, and returns its hash.
+      access: submit
+      params: raw sender_key
+      errors: [refused]
+      result: string
+    evm.account:
+      help: Returns the balance and the nonce of an Ethereum address. The `pending` nonce counts the mempool.
+      params: holder [at]
+      errors: [refused]
+      result:
+        balance nonce: string The balance in wei, and the next nonce.
+    evm.code: {help: Answers eth_getCode., params: "holder [at]", errors: [refused], result: string}
+    evm.storage: {help: Answers eth_getStorageAt., params: "holder slot [at]", errors: [refused], result: string}
+    evm.call: {help: Answers eth_call. A revert is an error with `data.output`., params: "message [at] [overrides]", errors: [refused], result: string}
+    evm.estimate: {help: Answers eth_estimateGas. It fails as evm.call does., params: "message [at] [overrides]", errors: [refused], result: string}
+    evm.trace: {help: Answers debug_traceTransaction., params: "hash [options]", errors: [refused, pruned], result: ethereum}
+    evm.trace_call: {help: Answers debug_traceCall., params: "message [at] [options]", errors: [refused], result: ethereum}
+    evm.block: {help: Answers eth_getBlockByNumber and eth_getBlockByHash., params: "at [txs]", errors: [refused, pruned], result: ethereum}
+    evm.count: {help: Returns the number of transactions that evm.block lists., params: at, errors: [refused, pruned], result: string|null}
+    evm.transaction: {help: Answers eth_getTransactionByHash., params: hash, errors: [refused, pruned], result: ethereum}
+    evm.transaction_at: {help: Returns the transaction at a position in a block., params: at index, errors: [refused, pruned], result: ethereum}
+    evm.receipt: {help: Answers eth_getTransactionReceipt., params: hash, errors: [refused, pruned], result: ethereum}
+    evm.receipts: {help: Answers eth_getBlockReceipts., params: at, errors: [refused, pruned], result: ethereum}
+    evm.fees: {help: Answers eth_feeHistory., params: "blocks at [percentiles]", errors: [refused, pruned], result: ethereum}
+    evm.logs: {help: Answers eth_getLogs., params: filter, errors: [refused, pruned], result: "ethereum[]"}
+    evm.changes:
+      help: Returns what a filter finds from the block `first` on. Without `first`, it only returns where to begin.
+      params: filter [first]
+      errors: [refused, pruned]
+      result:
+        items: ethereum[] The logs, or the hashes of the blocks or of their transactions.
+        pending?: string[] For transactions, once the newest block is reached, the hashes of the oldest 1024 in the mempool.
+        next: number The value of `first` for the next call.

@@ -452,8 +452,8 @@ class Module:
         self.api: Spec = sections.pop("api", {})
         self.params: Spec = sections.pop("params", {})
         self.node: list[str] = sections.pop("node", [])
-        if not set(self.node) <= {"settings", "service", "monitor"}:
-            raise SchemaError("node lists some of settings, service and monitor")
+        if not set(self.node) <= {"settings", "service", "monitor", "follower"}:
+            raise SchemaError("node lists some of settings, service, monitor, follower")
         self.limits: dict[str, int] = sections.pop("limits", {})
 
         def section(make: Callable[..., T], key: str) -> list[T]:
