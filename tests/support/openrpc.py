@@ -6,6 +6,7 @@
     openrpc.py --exchange HOST:PORT OWNER
     openrpc.py --checkout HOST:PORT MERCHANT
     openrpc.py --custody HOST:PORT ASSET
+    openrpc.py --evm HOST:PORT TX_HASH RAW KEY
     openrpc.py --events HOST:PORT CHAIN NAME...
 
 TX_ID is a final transaction of the chain `main`. Every method must give a valid
@@ -18,6 +19,8 @@ The methods in NEEDS_PACKAGE are left to the second form, whose TX_ID is a call 
 the contract in tests/contracts/vault. Those in NEEDS_MARKET are left to the third,
 whose OWNER has open orders on the chain `trade`. Those in NEEDS_CUSTODY are left to the
 fourth, whose ASSET is an outside one. It also checks the pages of what waits.
+The methods `evm.*` are left to the fifth, whose TX_HASH is an Ethereum transaction with
+a log. RAW is one to send, and KEY has signed it.
 
 The last form validates the chain's events from its first block on, until it has seen
 each NAME. A NAME is an event of the stream, or one that a module adds to a `run`.
@@ -224,6 +227,7 @@ def main(address: str, tx_id: str, record: str = "") -> None:
     names = [name for name, method in node.methods.items()
              if (method["x-light-node"] or not is_light)
              and name not in NEEDS_PACKAGE + NEEDS_MARKET + NEEDS_CUSTODY
+             and not name.startswith("evm.")
              and (record or name not in NEEDS_FIXTURE)]
     # The node must leave the subchain before it can join it.
     for name in sorted(names, key=lambda name: name == "subchain.join"):
@@ -335,6 +339,21 @@ def check_checkout(address: str, merchant: str) -> None:
     check_strictness(node)
 
 
+def check_evm(address: str, tx_hash: str, raw: str, key: str) -> None:
+    node = Node(address)
+    samples = {"chain": "main", "hash": tx_hash}
+    tx = node.call("evm.transaction", samples)
+    samples |= {"raw": raw, "sender_key": key, "holder": tx["to"], "slot": "0x0",
+                "at": tx["blockHash"], "index": tx["transactionIndex"], "txs": True,
+                "message": {"to": tx["to"], "input": tx["input"]}, "overrides": {},
+                "options": {"tracer": "callTracer"}, "blocks": 2, "percentiles": [50],
+                "filter": {"fromBlock": tx["blockNumber"]}, "first": 1}
+    for name in (name for name in node.methods if name.startswith("evm.")):
+        params = {p["name"]: samples[p["name"]] for p in node.methods[name]["params"]}
+        require(node.call(name, params), f"{name} {params}: {node.errors.get(name)}")
+    node.call("evm.changes", {"chain": "main", "filter": "transactions"})
+
+
 def read_events(node: Node, query: str) -> Iterator[tuple[str, Json]]:
     """Yields the name and data of each event, and of the modules' events in it."""
     connection = http.client.HTTPConnection(node.address, timeout=90)
@@ -388,6 +407,8 @@ if __name__ == "__main__":
         check_exchange(*sys.argv[2:])
     elif sys.argv[1] == "--custody":
         check_custody(*sys.argv[2:])
+    elif sys.argv[1] == "--evm":
+        check_evm(*sys.argv[2:])
     elif sys.argv[1] == "--contract":
         check_contract(*sys.argv[2:])
     else:

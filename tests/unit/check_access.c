@@ -21,7 +21,7 @@
 /* The documented rights, stated independently of the table. */
 static uint32_t right_for(const char *method)
 {
-    if (strcmp(method, "tx.submit") == 0 ||
+    if (strcmp(method, "tx.submit") == 0 || strcmp(method, "evm.send") == 0 ||
         strcmp(method, "chain.check_params") == 0) {
         return VT_RIGHT_SUBMIT;
     }
@@ -84,6 +84,8 @@ static void call(const struct vt_method *method, const char *chain,
             (void)vt_buf_printf(&text, "\"%s\"", solo_address(rpc_node, 0));
         } else if (param->type == VT_PARAM_HASH) {
             (void)vt_buf_printf(&text, "%s", ZERO_ID);
+        } else if (param->type == VT_PARAM_HEX && param->min > 1) {
+            (void)vt_buf_printf(&text, "\"%0*d\"", 2 * (int)param->min, 0);
         } else {
             (void)vt_buf_printf(&text, "%s", sample_of(param->name));
         }
