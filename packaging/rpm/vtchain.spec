@@ -24,6 +24,7 @@ BuildRequires:  make
 BuildRequires:  leveldb-devel
 BuildRequires:  libtool-ltdl-devel
 BuildRequires:  pkgconfig(cjose)
+BuildRequires:  pkgconfig(gmp)
 BuildRequires:  pkgconfig(inih)
 BuildRequires:  expat-devel
 BuildRequires:  libcsv-devel

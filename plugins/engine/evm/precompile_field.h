@@ -31,20 +31,20 @@
 #define f262 field_add_wide_mod
 
 #define FIELD_STEP static inline __attribute__((always_inline))
-#define FIELD_FOR(i, n) _Pragma("GCC unroll 8") for (size_t i = 0; i < (n); i++)
+#define UNROLLED _Pragma("GCC unroll 8")
 
 FIELD_STEP void limbs_load(u64 *out, struct mcl *m, u32 from, size_t n)
 {
-    FIELD_FOR(i, n)
-    {
+    UNROLLED
+    for (size_t i = 0; i < n; i++) {
         out[i] = load64(AT(from, 8 * i));
     }
 }
 
 FIELD_STEP void limbs_store(struct mcl *m, u32 to, const u64 *limbs, size_t n)
 {
-    FIELD_FOR(i, n)
-    {
+    UNROLLED
+    for (size_t i = 0; i < n; i++) {
         store64(AT(to, 8 * i), limbs[i]);
     }
 }
@@ -54,8 +54,8 @@ FIELD_STEP u32 limbs_add(u64 *x, const u64 *y, size_t n)
 {
     uint8_t carry = 0;
 
-    FIELD_FOR(i, n)
-    {
+    UNROLLED
+    for (size_t i = 0; i < n; i++) {
 #ifdef __x86_64__
         unsigned long long sum;
 
@@ -75,8 +75,8 @@ FIELD_STEP u32 limbs_subtract(u64 *x, const u64 *y, size_t n)
 {
     uint8_t borrow = 0;
 
-    FIELD_FOR(i, n)
-    {
+    UNROLLED
+    for (size_t i = 0; i < n; i++) {
 #ifdef __x86_64__
         unsigned long long rest;
 
@@ -96,8 +96,8 @@ FIELD_STEP void limbs_restore(u64 x[4], const u64 p[4], u32 borrow)
 {
     u64 masked[4];
 
-    FIELD_FOR(i, 4)
-    {
+    UNROLLED
+    for (size_t i = 0; i < 4; i++) {
         masked[i] = p[i] & -(u64)borrow;
     }
     (void)limbs_add(x, masked, 4);
@@ -109,8 +109,8 @@ FIELD_STEP u64 limbs_add_multiple(u64 x[4], const u64 y[4], u64 factor)
     u64 low[4];
     u64 high[4];
 
-    FIELD_FOR(i, 4)
-    {
+    UNROLLED
+    for (size_t i = 0; i < 4; i++) {
         const __uint128_t product = (__uint128_t)y[i] * factor;
 
         low[i] = (u64)product;
@@ -126,8 +126,8 @@ FIELD_STEP void limbs_product(u64 out[8], struct mcl *m, u32 x, u32 y)
 
     limbs_load(a, m, x, 4);
     memset(out, 0, 4 * sizeof *out);
-    FIELD_FOR(i, 4)
-    {
+    UNROLLED
+    for (size_t i = 0; i < 4; i++) {
         out[4 + i] = limbs_add_multiple(out + i, a, load64(AT(y, 8 * i)));
     }
 }
@@ -142,8 +142,8 @@ FIELD_STEP void limbs_reduce(struct mcl *m, u32 z, u64 wide[8], u32 p)
     u64 carries[4];
 
     limbs_load(modulus, m, p, 4);
-    FIELD_FOR(i, 4)
-    {
+    UNROLLED
+    for (size_t i = 0; i < 4; i++) {
         carries[i] = limbs_add_multiple(wide + i, modulus, wide[i] * inverse);
     }
     (void)limbs_add(wide + 4, carries, 4);

@@ -2,6 +2,8 @@
  *
  * precompiles.c - finds the precompile at an address, and charges for it.
  */
+#include "precompiles.h"
+
 #include "precompile.h"
 
 #include <stdlib.h>

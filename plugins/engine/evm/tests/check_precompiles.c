@@ -4,6 +4,7 @@
  * precompile_cases.py has the results and the prices.
  */
 #include "precompile_caller.h"
+
 #include "unit/suite.h"
 
 #include <openssl/crypto.h>

@@ -18,8 +18,8 @@ def simple(random: Random) -> Candidates:
         yield name, f"{length} bytes", Case(address, random.randbytes(length))
     yield "blake2f", "100000 rounds", Case(9, words(100000)[28:] + bytes(209))
     yield "P-256", "valid", list(p256(random))[27]
-    for fork, length, bits in product(
-            (CANCUN, OSAKA), (8, 16, 24, 32, 40, 64, 192, 1024), (2, 32, 64, 256, 8192)):
+    lengths = 8, 16, 24, 32, 40, 64, 192, 1024
+    for fork, length, bits in product((CANCUN, OSAKA), lengths, (2, 32, 64, 256, 8192)):
         if length * length * bits < 2**26:
             exponent = (2**bits - 1).to_bytes((bits + 7) // 8, "big")
             data = words(length, len(exponent), length) + random.randbytes(length)
