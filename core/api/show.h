@@ -77,7 +77,9 @@ void vt_show_placed(struct vt_json_maker *m, const char *key,
                     const struct vt_placed *placed);
 
 #define VT_SHOW_EVENT_MAX 131072u /* bytes of one event */
-#define VT_SHOW_TX_MAX 1048000u   /* of a transaction, perhaps with its proof */
+/* Of a transaction, perhaps with its proof, and with the most logs of the EVM.
+ */
+#define VT_SHOW_TX_MAX 8388000u
 /* m's value, ended, in one line. */
 void vt_show_line(struct vt_json_maker *m, struct vt_buf *out);
 /* Data of an event, appended to out; check out->failed. */

@@ -10,7 +10,7 @@
 
 #include "base/buf.h"
 
-#define VT_SSE_LINE_MAX 1048576u
+#define VT_SSE_LINE_MAX 8388608u
 #define VT_SSE_NAME_MAX 63u
 
 /* One event; name is "message" when the stream gives none. Non-zero stops. */

@@ -7,6 +7,7 @@
 #include "base/alloc.h"
 #include "chain/statement.h"
 #include "chain/stored.h"
+#include "modules/bank/changes.h"
 #include "modules/contracts/contracts.h"
 #include "modules/evm/rpc/rpc.h"
 
@@ -152,10 +153,10 @@ static vt_status read_effects(struct reading *r)
     const uint64_t height = r->final->block->header.height;
     vt_status status = VT_OK;
 
-    if (height == 0) { /* This reads only the chain's genesis rules. */
-        status = vt_chain_postings(r->chain, 0, &r->postings);
-        r->final->has_all_logs = status == VT_OK;
-        return status == VT_E_NOMEM ? status : VT_OK;
+    if (height == 0) {
+        vt_bank_post_genesis(vt_chain_rules(r->chain), &r->postings);
+        r->final->has_all_logs = 1;
+        return r->postings.failed;
     }
     if ((vt_stored_effects(r->chain, height) & wanted) == wanted) {
         status = r->is_stored
@@ -328,9 +329,9 @@ static struct vt_evm_final *held_at(const struct vt_evm_job *job, size_t index)
 
 static void hold(struct vt_evm_job *job, struct vt_evm_final *final)
 {
-    if (final != NULL &&
-        vt_evm_fail_on(job, vt_buf_put(&job->held, (const void *)&final,
-                                       sizeof(struct vt_evm_final *)))) {
+    if (final != NULL && vt_buf_put(&job->held, (const void *)&final,
+                                    sizeof(struct vt_evm_final *)) != VT_OK) {
+        (void)vt_evm_fail_on(job, VT_E_NOMEM);
         vt_evm_final_unref(final);
     }
 }

@@ -26,7 +26,7 @@
 struct search {
     struct vt_evm_job job;
     enum { LOGS, BLOCKS, TRANSACTIONS } subject;
-    int is_poll, has_position;
+    int is_poll, has_position, is_cut;
     struct vt_evm_tag from, to;
     struct vt_buf addresses, topics[TOPICS]; /* Empty ones allow all. */
     uint32_t topic_count;
@@ -126,18 +126,28 @@ static void add_block(struct search *s, uint64_t height)
 
 /* ---- a range ------------------------------------------------------------- */
 
-/* A narrower range cannot help if the first block alone has too many. */
-static void check_size(struct search *s)
+/* The last block began at `len` bytes. A poll leaves it to the next one if it
+ * does not fit. Nothing helps if it is the only block. */
+static void check_size(struct search *s, size_t len)
 {
+    struct vt_buf *out = &s->job.out;
     const uint64_t height = s->next - 1;
 
-    if (!s->is_poll && height > s->first &&
-        (s->log_count > LOGS_MAX || s->job.out.failed == VT_E_LIMIT)) {
+    if (height == s->first ||
+        (s->log_count <= LOGS_MAX && out->failed != VT_E_LIMIT)) {
+        return;
+    }
+    if (!s->is_poll) {
         vt_evm_fail(&s->job, VT_RPC_BUSY,
                     "query returned more than %u results or 7 MiB. Try with "
                     "this block range [0x%" PRIx64 ", 0x%" PRIx64 "].",
                     LOGS_MAX, s->first, height - 1);
+        return;
     }
+    out->len = len;
+    out->failed = VT_OK;
+    s->next = height;
+    s->is_cut = 1;
 }
 
 static void finish(struct search *s)
@@ -160,7 +170,7 @@ static void finish(struct search *s)
 
 static int is_over(const struct search *s)
 {
-    return s->next > s->last || s->job.code != 0 ||
+    return s->next > s->last || s->is_cut || s->job.code != 0 ||
            s->job.out.failed != VT_OK ||
            (s->is_poll &&
             (s->job.out.len > POLL_BYTES || s->steps > POLL_STEPS));
@@ -173,11 +183,13 @@ static int work(struct vt_evm_job *job)
 
     s->steps++;
     while (!is_over(s)) {
+        const size_t len = job->out.len;
+
         if (can_skip(s, s->next++)) {
             continue;
         }
         add_block(s, s->next - 1);
-        check_size(s);
+        check_size(s, len);
         if (vt_clock_mono_ns() > end_ns) {
             return 0;
         }

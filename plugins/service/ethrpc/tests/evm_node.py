@@ -138,12 +138,11 @@ class Published:
 
 
 class EvmNode(Chain):
-    """`sections` are added to the node's file. Every answer is validated."""
+    """It compares every result with the published schemas."""
 
-    def __init__(self, sections: str = "") -> None:
+    def __init__(self) -> None:
         need("cast")
         super().__init__()
-        self.sections = sections
         self.published = Published()
         self.ini = Path("net/node1/node.ini")
         self.is_configured = False
@@ -163,16 +162,21 @@ class EvmNode(Chain):
     def start(self) -> None:
         if not self.is_configured:
             genesis = Path("net/chains/main.ini")
-            self.edit(genesis, "chain", engines="wasm, evm",
+            self.edit(genesis, "chain", engines="wasm, evm", fee_min=1000,
                       signatures="schnorr, secp256k1")
             self.edit(genesis, "contracts", block_gas=10**9)
+            genesis.write_text(re.sub(r"(?m)^(vt1\w+).*", r"\g<0>\n\1 = 100 BVG",
+                                      genesis.read_text()))
             self.edit(genesis, "genesis", **{alias_of(SENDER): "1000 BVG"})
             self.edit(self.ini, "services", eth="ethrpc")
             self.edit(self.ini, "service.eth", chains="main")
-            self.ini.write_text(self.ini.read_text() + self.sections)
             self.is_configured = True
         super().start()
         self.url = f"http://{self.api}/services/eth/rpc"
+
+    def is_ready(self) -> bool:
+        assert self.running[0].poll() is None, "the node has ended"
+        return bool(super().is_ready())
 
     def post(self, request: Any, token: str = "") -> Any:
         connection = http.client.HTTPConnection(self.api, timeout=60)
@@ -226,7 +230,7 @@ class EvmNode(Chain):
         return str(receipt["contractAddress"])
 
     def settle(self, receipt: Any) -> int:
-        """Waits for the five blocks that follow a transaction; returns the last."""
+        """Waits for the fifth block after a transaction. Only one more may follow."""
         last = int(receipt["blockNumber"], 16) + 5
         wait_until("the trailing blocks",
                    lambda: self.number("eth_blockNumber") >= last, pause=0.02)

@@ -113,12 +113,12 @@ def main() -> None:
         height = check_new_price(node, stored)
         while height < 140:
             height = node.settle(node.send(PAYEE))
-        assert node.number("eth_getBalance", SENDER, hex(height - 128)) > 0
+        assert node.number("eth_getBalance", SENDER, hex(height - 127)) > 0
         node.fails(-32000, TOO_OLD, "eth_getBalance", SENDER, hex(height - 129))
 
         node.stop()
         node.start()
-        assert node.number("eth_getBalance", SENDER, hex(height - 1)) > 0
+        assert node.number("eth_getBalance", SENDER, hex(height)) > 0
         node.fails(-32000, TOO_OLD, "eth_getCode", contract, stored["blockNumber"])
         check_flood(node, flood)
         for _ in range(2):  # The second search skips blocks by their summaries.

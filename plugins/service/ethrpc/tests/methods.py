@@ -129,10 +129,13 @@ def check_burst(node: EvmNode, contract: str) -> None:
     last = node.settle(receipts[-1])
     pending, blocks, logs = (node.eth("eth_getFilterChanges", w) for w in watchers)
     assert pending == hashes[:1] and logs == [r["logs"][0] for r in receipts]
-    assert blocks == [node.eth("eth_getBlockByNumber", hex(height), False)["hash"]
-                      for height in range(last + 1 - len(blocks), last + 1)]
-    assert receipts[0]["blockHash"] in blocks
-    assert all(node.eth("eth_getFilterChanges", w) == [] for w in watchers)
+    heights = [int(node.eth("eth_getBlockByHash", block, False)["number"], 16)
+               for block in blocks]
+    assert heights == list(range(heights[0], heights[0] + len(heights))), heights
+    assert receipts[0]["blockHash"] in blocks and last in heights
+    for watcher, reported in zip(watchers, (hashes, blocks, logs)):
+        assert all(item not in reported
+                   for item in node.eth("eth_getFilterChanges", watcher))
     assert all(node.eth("eth_uninstallFilter", w) for w in watchers)
     node.fails(-32000, "filter not found", "eth_getFilterChanges", watchers[0])
     check_block(node, receipts[-1]["blockNumber"])
@@ -179,7 +182,8 @@ def check_calls(node: EvmNode, contract: str) -> None:
     assert node.eth("eth_call", call(probe.BLOCK), old) == "0x" + "".join(
         word(block[key]) for key in (
             "number", "timestamp", "parentHash", "mixHash", "baseFeePerGas"))
-    assert int(node.eth("eth_call", call(probe.BLOCK), "pending")[:66], 16) == last + 1
+    pending = int(node.eth("eth_call", call(probe.BLOCK), "pending")[:66], 16)
+    assert last < pending <= node.number("eth_blockNumber") + 1
     for method in ("eth_call", "eth_estimateGas"):
         assert node.fails(3, 'execution reverted: a "no"', method,
                           call(probe.REVERT + ERROR))["data"] == "0x" + ERROR
@@ -234,7 +238,7 @@ def check_native_payments(node: EvmNode) -> None:
     alice, bob = node.account("alice"), node.account("bob")
     alias, gold = probe.alias_of(SENDER), f"{alice}/GOLD"
     for key, *command in [
-            ("alice", "asset", "register", "GOLD"),
+            ("alice", "asset", "register", "GOLD", "--decimals", 8),
             ("alice", "asset", "issue", bob, 100, gold),
             ("bob", "tx", "send", alias, 30, gold, "--memo", "ERC-20"),
             ("bob", "tx", "send", alice, 9, gold),
