@@ -286,7 +286,7 @@ def check_native_payments(node: EvmNode) -> None:
 def check_rights(node: EvmNode) -> None:
     raw = node.sign(PAYEE)
     node.stop()
-    node.edit(node.ini, "api", anonymous="read")
+    node.edit(node.ini, "api", expose="on", anonymous="read")
     node.edit(node.ini, "service.eth", filters_max=1, filter_timeout="2s")
     for name, rights in (("reader", "main:read"), ("writer", "main:submit")):
         node.run("access", "token", name, "--config", node.ini, "--rights", rights,
