@@ -4,6 +4,7 @@
  * signed.
  */
 #include "modules/contracts/contracts.h"
+
 #include "modules/evm/rpc/rpc.h"
 
 #include <inttypes.h>

@@ -3,6 +3,7 @@
  * show.c - blocks, transactions, receipts and logs in Ethereum's form.
  */
 #include "modules/bank/bank.h"
+
 #include "modules/evm/rpc/rpc.h"
 
 #define MS_PER_SECOND 1000

@@ -81,8 +81,8 @@ def check_without_postings(node: EvmNode) -> None:
     """A node that had no service and no other reason to keep them lacks them."""
     with_service = node.ini.read_text()
     node.stop()
-    node.ini.write_text(re.sub(r"(?ms)^\[(services|service\.\w+|archive)\].*?(?=^\[|\Z)",
-                               "", with_service))
+    node.ini.write_text(re.sub(
+        r"(?ms)^\[(services|service\.\w+|archive)\].*?(?=^\[|\Z)", "", with_service))
     node.edit(node.ini, "node", roles="consensus")
     node.start()
     paid = [node.run("tx", "send", node.account("bob"), 1, key="alice") for _ in "123"]

@@ -17,6 +17,7 @@ NOBODY = "0x" + "00" * 20
 TOKEN = "0x" + "1000".zfill(40)
 ESCROW = "0x" + "1002".zfill(40)
 UNKNOWN = "0x" + "ab" * 32
+OPENRPC = Path(os.environ["VT_TEST_SRC_DIR"], "tests/support/openrpc.py")
 NO_FUNDS = "insufficient funds for gas * price + value"
 TRACER = {"tracer": "callTracer"}
 ERROR = "08c379a0" + word(32) + word(6) + b'a "no"'.hex().ljust(64, "0")
@@ -101,7 +102,8 @@ def check_refusals(node: EvmNode) -> None:
         node.fails(-32602, "", method, *params)
     for method, *params in [
             ("eth_getTransactionReceipt", UNKNOWN), ("eth_getBlockReceipts", UNKNOWN),
-            ("eth_getTransactionByHash", UNKNOWN), ("eth_getBlockByHash", UNKNOWN, True),
+            ("eth_getTransactionByHash", UNKNOWN),
+            ("eth_getBlockByHash", UNKNOWN, True),
             ("eth_getBlockByNumber", "0xffff", False),
             ("eth_getTransactionByBlockNumberAndIndex", "0x1", "0x99")]:
         assert node.eth(method, *params) is None
@@ -159,7 +161,8 @@ def check_block(node: EvmNode, number: str) -> None:
     assert logs == node.eth("eth_getLogs", {"blockHash": block["hash"]})
     for part in [logs[0]["address"], *logs[0]["topics"]]:
         digest = node.cast("keccak", part)
-        assert all(bloom >> (int(digest[at:at + 4], 16) & 2047) & 1 for at in (2, 6, 10))
+        assert all(bloom >> (int(digest[at:at + 4], 16) & 2047) & 1
+                   for at in (2, 6, 10))
     base = int(block["baseFeePerGas"], 16)
     tips = [int(receipt["effectiveGasPrice"], 16) - base for receipt in receipts]
     fees = node.eth("eth_feeHistory", "0x2", number, [0, 100.0])
@@ -228,7 +231,8 @@ def check_traces(node: EvmNode, contract: str) -> None:
     assert failed["status"] == "0x0" and failed["logs"] == []
     assert node.eth("debug_traceTransaction", failed["transactionHash"],
                     TRACER)["output"] == "0x" + ERROR
-    node.fails(-32000, "transaction not found", "debug_traceTransaction", UNKNOWN, TRACER)
+    node.fails(-32000, "transaction not found", "debug_traceTransaction", UNKNOWN,
+               TRACER)
     # It pins a height, and reads the state there.
     assert "successfully" in node.cast("run", receipt["transactionHash"])
 
@@ -297,9 +301,8 @@ def check_rights(node: EvmNode) -> None:
     node.fails(-32005, "main:read", "eth_getBalance", SENDER, token=writer)
     node.receipt(node.eth("eth_sendRawTransaction", raw, token=writer))
     # One batch, so that the filter cannot expire in between.
-    made, refused = sorted(node.post([
-        dict(jsonrpc="2.0", id=i, method="eth_newBlockFilter") for i in (0, 1)], reader),
-        key=lambda reply: reply["id"])
+    batch = [dict(jsonrpc="2.0", id=i, method="eth_newBlockFilter") for i in (0, 1)]
+    made, refused = sorted(node.post(batch, reader), key=lambda reply: reply["id"])
     assert "too many filters" in refused["error"]["message"]
     node.fails(-32000, "filter not found", "eth_getFilterChanges", made["result"])
     assert node.eth("eth_uninstallFilter", made["result"]) is False
@@ -320,8 +323,7 @@ def main() -> None:
         check_native_payments(node)
         tx = node.send(contract, probe.STORE + word(1))["transactionHash"]
         subprocess.run(
-            [sys.executable, os.environ["VT_TEST_SRC_DIR"] + "/tests/support/openrpc.py",
-             "--evm", node.api, tx, node.sign(PAYEE)[2:],
+            [sys.executable, OPENRPC, "--evm", node.api, tx, node.sign(PAYEE)[2:],
              node.cast("wallet", "public-key", "--private-key", probe.KEY)[2:]],
             check=True)
         check_rights(node)
