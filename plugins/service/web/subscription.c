@@ -154,9 +154,8 @@ int web_subscription_read(const struct vt_http_call *request,
     char *query = strchr(web_target(request, given), '?');
 
     *out = (struct web_subscription){0};
-    /* libcurl would cut the target at a '#', and with it `shared`. */
-    if (query == NULL || strchr(query, '#') != NULL ||
-        !split(query + 1, values, target) || wants_findings(request)) {
+    if (query == NULL || !split(query + 1, values, target) ||
+        wants_findings(request)) {
         return 0;
     }
     out->is_shared = is(values[SHARED], "true");

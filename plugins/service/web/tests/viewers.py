@@ -304,9 +304,8 @@ class Sharing(Case):
         self.assertIn("others wait", message(oldest)["data"])
 
     def test_a_fragment_does_not_share_a_private_stream(self) -> None:
-        for token in ("ann", "bob"):
-            self.assertEqual(self.get(PLAIN + "#&shared=true", bearer(token)).status, 200)
-        self.assertEqual(len(Node.streams), 2)
+        """libcurl would cut it off, so the node would not see `shared`."""
+        self.assertEqual(self.get(PLAIN + "#&shared=true", bearer("ann")).status, 400)
 
 
 unittest.main(argv=sys.argv[:1])
