@@ -263,6 +263,17 @@ def check_ways_around():
     assert result(sign_in("eve", "--account", BOB), "access.get")["account"] is None
 
 
+def check_exit_proofs():
+    def is_refused(chain):
+        reply = rpc(EVES, "exit.proofs", chain=chain, id=main, address=EVE, height=1)
+        return reply.get("error", {}).get("code") == -32005
+
+    main = result(STAFF, "chain.status")["chain_id"]
+    assert is_refused("main") and is_refused("gold")
+    command("exit", "close", "gold", "--key", "alice")
+    assert is_refused("main") and not is_refused("gold")
+
+
 def check_tokens():
     def refusal(token):
         reply = rpc(token, "chain.list")
@@ -318,6 +329,7 @@ def main():
     check_what_she_sees()
     check_ways_around()
     check_tokens()
+    check_exit_proofs()
     check_a_new_key_ends_the_sign_in()
     check_an_offered_key_only_takes_over(document)
 

@@ -35,7 +35,7 @@ refused "sign_in = $site/apps\nsign_in_rights = main:own" 'is no origin'
 refused 'oidc_issuer = http://id.example\noidc_audience = pages' 'must begin with https://'
 refused 'oidc_issuer = https://id.example' 'needs oidc_audience'
 
-sed "s|^\[api\]|&\nsign_in = $site\nsign_in_rights = main:own|" plain.ini >"$ini"
+sed "s|^\[api\]|&\nsign_in = $site\nsign_in_rights = main:own, gold:own|" plain.ini >"$ini"
 cat >>"$ini" <<END
 [services]
 index = sql
@@ -65,8 +65,8 @@ expect 0 vtchain tx send "$eve" 1000 --key alice
 cp -R "$here/desk" desk
 act deploy alice contract deploy desk
 desk=$(json .contract)
-expect 0 vtchain chain create gold --ini "$VT_TEST_SRC_DIR/configs/chains/pbft.ini" \
-    --members node1 --key alice
+printf '[channel]\naccess = listed\n' | cat "$VT_TEST_SRC_DIR/configs/chains/pbft.ini" - >gold.ini
+expect 0 vtchain chain create gold --ini gold.ini --members node1 --key alice
 eventually 'any(.name == "gold")' chain list
 
 echo 'the MARKER of a document' >document

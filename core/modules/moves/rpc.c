@@ -373,6 +373,30 @@ void vt_compute_exit_get(struct vt_answer *a, const struct vt_args *args)
     put_funds(a, args, &s.what.chain);
 }
 
+/* These proofs have the hashes of others' balances, so she gets them only when
+ * she needs them. A request to exit does not count, since anybody can make one.
+ */
+const char *vt_own_check_exit(const struct vt_own *own, struct vt_args *args)
+{
+    struct vt_api_chain *parent =
+        vt_api_chain_find(args->chain->node, args->chain->rules->parent_name);
+    struct vt_exit_status status = {0};
+    struct vt_snap snap = {0};
+
+    if (parent != NULL) {
+        vt_api_snap(parent, &snap);
+    }
+    if (snap.state != NULL) {
+        (void)vt_exit_status_get(snap.state, &args->chain->id, &status);
+    }
+    vt_api_snap_fini(&snap);
+    return own->config->api_own_proofs || status.phase == VT_EXIT_CLOSING ||
+                   status.phase == VT_EXIT_CLOSED
+               ? NULL
+               : "this node does not see the chain closing, and gives no "
+                 "proofs of the state before that ([api] own_proofs)";
+}
+
 void vt_compute_exit_proofs(struct vt_answer *a, const struct vt_args *args)
 {
     struct vt_state *state = vt_attest_kept(args->chain->chain, args->height);

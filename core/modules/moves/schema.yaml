@@ -376,7 +376,7 @@ api:
     move.get move.prove_controls moves.key moves.destination moves.destinations exit.get: public
     move.list: trim:moves
     move.proof: check:move
-    exit.proofs: address
+    exit.proofs: address check:exit
     moves.free_sends: account
     moves.payout: owner
   params:
