@@ -7,12 +7,38 @@
 
 #include "api/module_service.h"
 
+#include <stdio.h>
+#include <string.h>
+
+/* The web service keeps a copy of each request to join beside its store. */
+static void add_enrolment(const struct vt_node_config *config,
+                          struct vt_file_roots *out)
+{
+    static const struct vt_file_root root = {"enrolment", "*.json", 0, 0, ""};
+    char store[PATH_MAX] = "";
+
+    for (size_t i = 0; i < config->service_count; i++) {
+        const struct vt_service_entry *service = &config->services[i];
+
+        for (size_t n = 0; n < service->row_count && store[0] == '\0'; n++) {
+            const char *path = service->rows[n]->value;
+
+            if (strcmp(service->plugin, "web") == 0 && path[0] != '\0' &&
+                strcmp(service->rows[n]->key, "enrolment") == 0) {
+                (void)snprintf(store, sizeof store, "%.2000s/%.2000s",
+                               path[0] == '/' ? "" : config->dir, path);
+            }
+        }
+    }
+    vt_file_roots_add(out, &root, store, ".copies");
+}
+
 static void add_node_roots(const struct vt_node_config *config,
                            struct vt_file_roots *out)
 {
     static const struct vt_file_root cursors = {"cursors", "cursors", 0, 0, ""};
     static const struct vt_file_root grants = {
-        "grants", "token-*.ini|certificate-*.ini", 0, 1, ""};
+        "grants", "token-*.ini|certificate-*.ini|group-*.ini", 0, 1, ""};
     static const struct vt_file_root left = {"left", "*.left", 0, 0, ""};
     static const struct vt_file_root receipts = {"receipts", "*.json", 2, 0,
                                                  ""};
@@ -21,6 +47,7 @@ static void add_node_roots(const struct vt_node_config *config,
                                                     "known-crls.pem", 0, 0, ""};
 
     vt_file_roots_add(out, &cursors, config->data_dir, "");
+    add_enrolment(config, out);
     vt_file_roots_add(out, &grants, config->api_grants_dir, "");
     vt_file_roots_add(out, &left, config->data_dir, "/subchains");
     vt_file_roots_add(out, &receipts, config->data_dir, "/settlements");

@@ -4,6 +4,8 @@
  */
 #include "enrolment_store.h"
 
+#include "enrolment_copies.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -76,7 +78,7 @@ static int try_to_open(struct sql_database *db)
     for (size_t i = 0; ok && i < sizeof setup / sizeof *setup; i++) {
         ok = sql_query(db, setup[i], value);
     }
-    return ok;
+    return ok && web_copies_open(db);
 }
 
 /* Nodes that stand by for each other open one file. If two switch a new one to
@@ -175,11 +177,12 @@ json_t *web_store_list(struct web_store *store, const struct web_store_args *a)
 /* ---- writing ------------------------------------------------------------- */
 
 /* The write-ahead log would keep erased text until it is overwritten. */
-static int empty_log(struct sql_database *db)
+static int end_change(struct sql_database *db)
 {
     char unused[SQL_VALUE_SIZE];
 
-    return sql_query(db, "PRAGMA wal_checkpoint(TRUNCATE)", unused);
+    return web_copies_update(db) &&
+           sql_query(db, "PRAGMA wal_checkpoint(TRUNCATE)", unused);
 }
 
 /* Refusing requests once the store is full would let one flood shut everybody
@@ -214,7 +217,7 @@ json_t *web_store_apply(struct web_store *store, const struct web_store_args *a)
                            a->account, a->name, a->contact, a->roles,
                            a->source) &&
                    make_room(store) && sql_run(db, "COMMIT", NULL, 0) &&
-                   empty_log(db)
+                   end_change(db)
                ? web_store_get(store, a)
                : NULL;
 }
@@ -224,7 +227,7 @@ json_t *web_store_withdraw(struct web_store *store,
 {
     return SQL_RUN(&store->db, "DELETE FROM requests" OWN, a->chain_id,
                    a->application, a->account) &&
-                   empty_log(&store->db)
+                   end_change(&store->db)
                ? web_store_get(store, a)
                : NULL;
 }
@@ -237,7 +240,7 @@ static json_t *change(struct web_store *store, const char *statement,
 
     if (!sql_run(&store->db, statement, params, text == NULL ? 2 : 3) ||
         !sql_query(&store->db, "SELECT changes()", count) ||
-        !empty_log(&store->db)) {
+        !end_change(&store->db)) {
         return NULL;
     }
     return number_of(count) == 0

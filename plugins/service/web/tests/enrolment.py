@@ -40,8 +40,12 @@ def appoint(registrar: str) -> None:
     vtchain("registrars", "set", "main", address, "--key", "alice")
 
 
+def stored_files() -> list[Path]:
+    return [path for path in Path("store").rglob("*") if path.is_file()]
+
+
 def stored_bytes() -> bytes:
-    return b"".join(path.read_bytes() for path in Path("store").iterdir())
+    return b"".join(path.read_bytes() for path in stored_files())
 
 
 class Case(unittest.TestCase):
@@ -181,7 +185,7 @@ class Routes(Case):
         self.assertEqual(self.own("wei"), request)
         self.done("alice", "erase", id=request["id"])
         self.assertNotIn(b"second-marker", stored_bytes())
-        modes = {path.stat().st_mode & 0o777 for path in Path("store").iterdir()}
+        modes = {path.stat().st_mode & 0o777 for path in stored_files()}
         self.assertEqual(modes, {0o600})
 
     def test_a_flood_displaces_only_itself(self) -> None:

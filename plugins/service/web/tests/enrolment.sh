@@ -100,6 +100,24 @@ ask Routes
 stop_node KILL 1
 start_node 1
 ready 1
+
+echo "== a backup brings back the requests, and the grants of groups"
+expect 0 vtchain access group auditors --config "$ini" --rights main:read
+expect 0 vtchain backup create saved
+stop_node TERM 1
+requests=$(cat store/enrolment.db.copies/*)
+rm -r store
+expect 0 vtchain backup restore saved "$ini" --replace
+has "$err" group-auditors.ini
+start_node 1
+ready 1
+stop_node TERM 1
+# The store has the last word.
+rm store/enrolment.db.copies/*
+echo '{}' >store/enrolment.db.copies/1.json
+start_node 1
+ready 1
+same "$(cat store/enrolment.db.copies/*)" "$requests" "the requests"
 expect 0 vtchain read-policy set main --access listed --key alice
 ask AfterRestart
 stop_node TERM 1
