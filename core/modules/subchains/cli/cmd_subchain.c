@@ -27,6 +27,7 @@
 
 #define INI_MAX 65536u
 #define POLL_MS 50u
+#define CLOSED_SINCE 3u /* the rule version */
 
 /* ---- what a registration says -------------------------------------------- */
 
@@ -53,6 +54,22 @@ static int has_row(const struct vt_buf *ini, const char *section,
     (void)vt_doc_read(&rows, "", vt_buf_view(ini), &err);
     return key == NULL ? vt_doc_count(&rows, section) > 0
                        : vt_doc_find(&rows, section, key) != NULL;
+}
+
+/* In release 0.2.0, --private left a file as it was, and scripts may run or
+ * read the chain that it gives. None could do so with a file that needs rule
+ * version 3, or one whose validators the command adds. */
+static int may_be_closed(const struct vt_buf *ini, const char *members)
+{
+    SCOPED_DOC rows = {.first = NULL};
+    struct vt_err err = VT_ERR_INIT;
+    uint64_t rules = 1;
+
+    (void)vt_doc_read(&rows, "", vt_buf_view(ini), &err);
+    (void)vt_typed_u64(vt_doc_value(&rows, "chain", "rules", "1"), &rules,
+                       NULL);
+    return rules >= CLOSED_SINCE ||
+           (members[0] != '\0' && vt_doc_count(&rows, "validators") == 0);
 }
 
 /* Lets only the validators and these nodes read a chain whose file has no read
@@ -98,7 +115,7 @@ static int make_ini(struct vt_cli *cli, const char *members,
                                     changes[i].value);
             }
         }
-        if (readers != NULL) {
+        if (readers != NULL && may_be_closed(&text, members)) {
             close_to_others(readers, &made);
         }
         code = members[0] == '\0' ? 0 : vt_cli_members_ini(cli, members, &made);
@@ -250,10 +267,12 @@ static int keep_private(struct vt_cli *cli, const struct vt_setup *setup,
     (void)snprintf(path, sizeof path, "%s-%s.ini", setup->config->name, digits);
     error = vt_file_create(path, vt_buf_view(ini), 0600);
     if (error != 0 && error != EEXIST) {
-        return vt_cli_failed(cli,
-                             "%s: %s; run the command in a folder where it can "
-                             "save the complete genesis file",
-                             path, strerror(error));
+        vt_cli_note(cli,
+                    "warning: the complete genesis file cannot be saved as %s: "
+                    "%s; operators can join with your file until the chain's "
+                    "nodes change",
+                    path, strerror(error));
+        return 0;
     }
     vt_cli_note(cli,
                 "send the complete genesis file %s to its nodes' operators, "
