@@ -103,6 +103,20 @@ same "$(steps)" "run main: upgrade shop 2; run main: run setup.sh of shop" "a ne
 expect 0 deploy
 same "$(steps)" "" "steps after it"
 
+# Somebody else has taken a name.
+require vtchain key new rival --no-password
+require vtchain tx send "$(vtchain key address rival)" 100 BVG --key governor
+require vtchain certificates enroll "$(vtchain key address rival)" rival --publisher --key governor
+mkdir taken
+cp -R shop/web taken
+sed 's/^name = shop/name = taken/' shop/app.ini >taken/app.ini
+require vtchain app publish taken --key rival
+cp d.ini before.ini
+printf '%s\n' '[application.taken]' 'folder = taken' >>d.ini
+expect 1 deploy
+has "$(json .error.message)" "belongs to $(vtchain key address rival)"
+mv before.ini d.ini
+
 sed -i 's/^decimals = 3/decimals = 2/' d.ini
 expect 4 deploy
 has "$(json .error.message)" "ORE is registered"
@@ -127,4 +141,13 @@ is_paid() { admin 2 account show "$bob" --chain club | satisfies 'any(.balances[
 eventually 60 is_paid
 expect 0 at 1 chain list
 same "$(json 'map(.name) | join(" ")')" main "the chains that a stranger sees"
+
+# A file that release 0.2.0 could register and run still gives its own, open chain.
+sed '/^rules/d; /^access/d; /^certificates/d; /^.channel/d; s/^name = club/name = old/' \
+    club-*.ini >old.ini
+expect 0 vtchain chain create old --private --genesis old.ini --key governor
+has "$err" "old is open"
+expect 0 admin 1 rpc subchain.join \
+    "$(jq -n --rawfile ini old.ini '{chain: "main", name: "old", ini: $ini}')"
+expect 0 at 1 chain status old
 finish

@@ -145,6 +145,42 @@ same "$(contents)" "$before" "files after a conflict"
 expect 0 deploy --overwrite
 expect 0 grep -x '; mine' net/admin/edited/a/node.ini
 expect 0 grep -x 'log = debug' net/a/node.ini
+echo '; mine too' >>net/a/node.ini
+expect 0 deploy --overwrite
+expect 0 grep -x '; mine' net/admin/edited/a/node.ini
+expect 0 grep -x '; mine too' net/admin/edited/a/node.ini.2
+echo '# another root' >>net/a/ca.crt
+echo >net/admin/api.token
+expect 0 deploy
+expect 0 grep -x '# another root' net/a/ca.crt
+expect 0 grep -q . net/admin/api.token
+
+amend '[nodes]' 'services.hook = webhook' 'service.hook.url = https://127.0.0.1:1/MARKER' \
+    'service.hook.secret = whsec_MARKERMARKERMARKERMARKERMARKERMA'
+if [ -e "$VT_PLUGIN_PATH/webhook.so" ]; then
+    expect 0 deploy --dry-run
+    has "$out" "url = (hidden)"
+    same "$(echo "$out" | grep -c MARKER)" 0 "secrets in the list of changes"
+fi
+
+# Another organisation's host sees neither the token nor the settings of a store.
+require vtchain net request "guest=127.0.0.1:$((first_port + 4)):$((first_port + 5))" --out .
+describe 'guest = guest/request.json' '[chain.main]' 'storage = segment' \
+    'storage.segment.segment_size = 16MiB'
+require vtchain net init d.ini --out shared
+expect 0 grep -q segment_size shared/a/main.ini
+expect 1 grep segment shared/guest/main.ini
+mkfifo hold
+openssl s_server -accept "127.0.0.1:$((first_port + 5))" -cert shared/guest/api.crt \
+    -cert_chain shared/guest/api.crt -key guest/tls.key <>hold >heard 2>&1 &
+server=$!
+eventually 60 grep -q ACCEPT heard
+vtchain net init d.ini --out shared >/dev/null 2>&1 &
+asker=$!
+eventually 60 grep -q node.status heard
+kill "$server"
+wait "$asker"
+expect 1 grep -i authorization heard
 
 sed 's/^b =/B =/' first.ini >d.ini
 expect 4 deploy

@@ -64,6 +64,13 @@ same "$(stat -c %a "$net/kubernetes/secrets/a.yaml")" 600 "the mode of a Secret"
 deploy 0 'a b c d' '[archive]' 'hosts = b'
 has "$out" 'up to date'
 
+echo "no Secret loses a key"
+mv "$net/a/node.key" .
+deploy 1 'a b c d' '[archive]' 'hosts = b'
+has "$err" 'a/node.key is missing'
+expect 0 grep -q node.key "$net/kubernetes/secrets/a.yaml"
+mv node.key "$net/a"
+
 echo "a host leaves the cluster"
 deploy 0 'a b c d' 'hosts = a, b, c'
 expect 1 test -e "$net/kubernetes/secrets/d.yaml"

@@ -34,7 +34,9 @@ issue_currency()
 {
     describe "$currency" >/dev/null 2>&1 || act asset register "$currency" --decimals 2
     if [ -n "${APP_SUPPLY:-}" ] && [ "$(describe "$currency" | member supply)" = 0 ]; then
-        act asset issue "$operator" "$APP_SUPPLY" "$operator/$currency"
+        # An interrupted run may have left its transaction pending.
+        act asset issue "$operator" "$APP_SUPPLY" "$operator/$currency" \
+            --request-id "supply.$currency"
     fi
 }
 

@@ -36,7 +36,9 @@ enum vt_deploy_need {
 struct vt_deploy_chain {
     struct vt_doc wanted;  /* as the deployment describes it now */
     struct vt_doc applied; /* as it did when the chain last followed it */
-    struct vt_buf genesis; /* the file for the hosts */
+    struct vt_buf genesis; /* the file for the operator's hosts */
+    struct vt_buf genesis_of_others; /* the same without the stores' settings */
+    struct vt_hash id;
     /* The parameters of the first two, with their defaults. */
     struct vt_doc wanted_parameters, applied_parameters;
     int is_pending; /* the chain has yet to follow a change */

@@ -260,6 +260,29 @@ static int has_version(const struct vt_json *app, const char *label)
     return 0;
 }
 
+/* Somebody else may have taken the name first, and customers must not be sent
+ * there. One that this deployment has published may have changed hands. */
+static int check_owner(struct vt_deploy *run,
+                       const struct vt_deployment_item *app,
+                       const struct vt_json *known, const char *copy)
+{
+    const char *text = vt_json_text_or(known, "application.owner", "");
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_address governor;
+    struct vt_address owner;
+
+    return known == NULL || vt_deploy_exists(copy) ||
+                   (vt_address_parse(text, &owner, &err) == VT_OK &&
+                    vt_address_parse(run->operator, & governor, &err) ==
+                        VT_OK &&
+                    vt_address_eq(&owner, &governor))
+               ? 0
+               : vt_cli_failed(run->cli,
+                               "%s: the application %s on %s belongs to %s, "
+                               "not to the governor; choose another name",
+                               app->where, app->name, app->chain->name, text);
+}
+
 static int publish(struct vt_deploy *run, const struct vt_deployment_item *app,
                    const char *copy)
 {
@@ -275,6 +298,7 @@ static int publish(struct vt_deploy *run, const struct vt_deployment_item *app,
     (void)vt_deploy_run(run, &known, "app", "show", app->name, "--chain",
                         chain);
     if (vt_deploy_allow_missing(run) != 0 ||
+        check_owner(run, app, known, copy) != 0 ||
         (known != NULL &&
          (version[0] == '\0' || has_version(known, version))) ||
         !vt_deploy_step(run, chain, "%s %s%s%s",

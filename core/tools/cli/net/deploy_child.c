@@ -41,8 +41,10 @@ static int offer_password(const struct vt_secret *password)
            setenv("VTCHAIN_PASSWORD_FILE", path, 1) == 0;
 }
 
+/* Another organisation's node could use the token at ours. */
 static int offer_node(const struct vt_deploy *run, const char *admin)
 {
+    const size_t host = (size_t)(run->node - run->file.inventory.hosts);
     char endpoint[VT_NET_HOST_TEXT];
     char text[PATH_MAX + 32];
     int failed;
@@ -52,7 +54,9 @@ static int offer_node(const struct vt_deploy *run, const char *admin)
         vt_net_host_endpoint(run->node, run->node->api_port, endpoint));
     failed = setenv("VTCHAIN_NODE", text, 1);
     (void)snprintf(text, sizeof text, "%s/api.token", admin);
-    failed |= setenv("VTCHAIN_TOKEN_FILE", text, 1);
+    failed |= (run->file.own_hosts & VT_HOST_BIT(host)) != 0
+                  ? setenv("VTCHAIN_TOKEN_FILE", text, 1)
+                  : unsetenv("VTCHAIN_TOKEN_FILE");
     (void)snprintf(text, sizeof text, "%s/ca/trust.crt", admin);
     failed |= setenv("VTCHAIN_TLS_CA", text, 1);
     failed |= unsetenv("VTCHAIN_TOKEN") | unsetenv("VTCHAIN_TLS_CERT") |

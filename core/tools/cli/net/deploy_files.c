@@ -64,11 +64,15 @@ int vt_deploy_file_is(const char *path, struct vt_view bytes)
 
 /* ---- the list of changes ------------------------------------------------- */
 
-/* The output may go to a log, and a database's URL may hold a password. */
+/* The output may go to a log, and any part of a plugin's URL may be secret. */
 static int may_be_secret(const struct vt_doc_row *row)
 {
+    const int is_of_plugin = strchr(row->section, '.') != NULL;
+
     return (strstr(row->value, "://") != NULL &&
             strpbrk(row->value, "@?") != NULL) ||
+           (is_of_plugin &&
+            vt_list_has("url index_urls proxy token pin", row->key)) ||
            strstr(row->key, "secret") != NULL ||
            strstr(row->key, "password") != NULL;
 }
@@ -184,6 +188,12 @@ static int release_edited(struct vt_deploy *run, const char *what,
             path, run->file.path, record);
     }
     (void)vt_deploy_path(run, copy, VT_NET_ADMIN "/edited/%s", what);
+    for (unsigned number = 2;
+         vt_deploy_exists(copy) && !vt_deploy_file_is(copy, vt_buf_view(&text));
+         number++) {
+        (void)vt_deploy_path(run, copy, VT_NET_ADMIN "/edited/%s.%u", what,
+                             number);
+    }
     (void)vt_buf_printf(&run->notes, "The edited %s is kept as %s.\n", path,
                         copy);
     return vt_deploy_save(run, copy, vt_buf_view(&text));

@@ -408,6 +408,23 @@ static int check_stores(struct vt_deploy *run,
     return 0;
 }
 
+/* They may hold a database's password, and another organisation has its own. */
+static void print_without_stores(const struct vt_doc *doc, struct vt_buf *out)
+{
+    SCOPED_DOC shared = {.first = NULL};
+
+    VT_DOC_FOR (row, doc) {
+        if (strncmp(row->section, "storage.", 8) != 0 &&
+            strncmp(row->section, "ledger.", 7) != 0 &&
+            !(strcmp(row->section, "chain") == 0 &&
+              vt_list_has("storage log_storage", row->key))) {
+            vt_doc_add(&shared, row);
+        }
+    }
+    (void)vt_buf_printf(out, HEAD);
+    vt_doc_print(&shared, out);
+}
+
 static int compare(struct vt_deploy *run, size_t index, struct vt_doc *founded)
 {
     const struct vt_deployment_chain *chain = &run->file.chains[index];
@@ -429,6 +446,8 @@ static int compare(struct vt_deploy *run, size_t index, struct vt_doc *founded)
     }
     (void)vt_buf_printf(&c->genesis, HEAD);
     vt_doc_print(&merged, &c->genesis);
+    print_without_stores(&merged, &c->genesis_of_others);
+    c->id = first[0];
     return 0;
 }
 
@@ -511,6 +530,7 @@ static int plan_chain(struct vt_deploy *run, size_t index)
     char record[PATH_MAX];
 
     c->genesis = (struct vt_buf)VT_BUF_INIT(VT_DEPLOY_TEXT_MAX);
+    c->genesis_of_others = c->genesis;
     (void)vt_deploy_path(run, path, VT_NET_ADMIN "/%s.ini", chain->name);
     if (read_if_there(run, path, &founded) != 0 ||
         describe(run, chain, &founded, &c->wanted) != 0 ||
@@ -530,7 +550,9 @@ static int plan_chain(struct vt_deploy *run, size_t index)
         return run->cli->exit_code;
     }
     report_pending(run, index);
-    return c->genesis.failed == VT_OK ? 0 : vt_cli_no_memory(run->cli);
+    return c->genesis.failed == VT_OK && c->genesis_of_others.failed == VT_OK
+               ? 0
+               : vt_cli_no_memory(run->cli);
 }
 
 /* A misspelt name must not take a chain with its funds off all nodes. */
@@ -576,5 +598,6 @@ void vt_deploy_chains_fini(struct vt_deploy *run)
         vt_doc_fini(&c->wanted_parameters);
         vt_doc_fini(&c->applied_parameters);
         vt_buf_fini(&c->genesis);
+        vt_buf_fini(&c->genesis_of_others);
     }
 }

@@ -290,13 +290,16 @@ static int put_chains(struct folder *f)
     int code = 0;
 
     for (size_t i = 0; i < d->chain_count && code == 0; i++) {
+        const struct vt_deploy_chain *c = &f->run->chains[i];
         char name[64];
 
         if (is_in(f, d->chains[i].hosts)) {
             (void)snprintf(name, sizeof name, "%s.ini", d->chains[i].name);
             vt_doc_set(&f->ini, "chains", d->chains[i].name, "%s", name);
             code = vt_deploy_put(f->run, f->name, name,
-                                 vt_buf_view(&f->run->chains[i].genesis),
+                                 vt_buf_view(is_in(f, d->own_hosts)
+                                                 ? &c->genesis
+                                                 : &c->genesis_of_others),
                                  VT_NEEDS_RESTART);
         }
     }

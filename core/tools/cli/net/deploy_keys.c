@@ -259,7 +259,8 @@ static int add_token(struct vt_deploy *run, const char *holder,
     char path[PATH_MAX];
 
     if (vt_file_head(vt_deploy_path(run, path, "%s", name), token,
-                     sizeof token) > 0) {
+                     sizeof token) > 0 &&
+        strcspn(token, "\r\n") > 0) {
         vt_hash_plain(token, strcspn(token, "\r\n"), &grant->hash);
         return add_grant(run, holder, grant, path);
     }
@@ -414,25 +415,17 @@ static int refresh(struct vt_deploy *run, size_t index, const char *from,
                    const char *name)
 {
     SCOPED_BUF text = VT_BUF_INIT(VT_DEPLOY_TEXT_MAX);
-    char what[128];
     char path[PATH_MAX];
+    const int error = vt_file_read(
+        vt_deploy_path(run, path, VT_NET_ADMIN "/ca/%s", from), &text);
 
-    (void)snprintf(what, sizeof what, "%s/%s",
-                   run->file.inventory.hosts[index].name, name);
-    if (vt_file_read(vt_deploy_path(run, path, VT_NET_ADMIN "/ca/%s", from),
-                     &text) == 0 &&
-        vt_deploy_file_is(vt_deploy_path(run, path, "%s", what),
-                          vt_buf_view(&text))) {
-        return 0;
+    /* The first pass finds no CA for a new network. */
+    if (error != 0 && (run->writes || !run->is_new)) {
+        return vt_cli_failed(run->cli, "%s: %s; restore it from your backup",
+                             path, strerror(error));
     }
-    vt_deploy_report(run,
-                     vt_deploy_exists(vt_deploy_path(run, path, "%s", what))
-                         ? "update"
-                         : "create",
-                     what, NULL, NULL);
-    return vt_deploy_require(run, index, VT_NEEDS_COPY) != 0
-               ? run->cli->exit_code
-               : vt_deploy_save(run, path, vt_buf_view(&text));
+    return vt_deploy_put(run, run->file.inventory.hosts[index].name, name,
+                         vt_buf_view(&text), VT_NEEDS_COPY);
 }
 
 int vt_deploy_certificates(struct vt_deploy *run, size_t host)

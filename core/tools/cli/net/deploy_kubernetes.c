@@ -68,6 +68,30 @@ static int is_object_name(const char *name)
            strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-") == len;
 }
 
+/* Applying a Secret without them would delete the cluster's copy, which may be
+ * the last one. */
+static int check_keys(struct vt_deploy *run, const char *host)
+{
+    static const char *const names[] = {"node.key", "tls.key"};
+    char path[PATH_MAX];
+
+    if (!vt_deploy_exists(
+            vt_deploy_path(run, path, VT_NET_ADMIN "/hosts/%s.json", host))) {
+        return 0;
+    }
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if (!vt_deploy_exists(
+                vt_deploy_path(run, path, "%s/%s", host, names[i]))) {
+            return vt_cli_failed(run->cli,
+                                 "%s is missing, and the Secret %s would lose "
+                                 "it; copy it back from that Secret or from "
+                                 "your backup",
+                                 path, host);
+        }
+    }
+    return 0;
+}
+
 static int check_host(struct vt_deploy *run, const struct vt_net_host *host)
 {
     const struct vt_deployment *d = &run->file;
@@ -93,7 +117,7 @@ static int check_host(struct vt_deploy *run, const struct vt_net_host *host)
                                 "%s, or the address of a load balancer",
                                 where, host->name, host->address, service);
     }
-    return 0;
+    return check_keys(run, host->name);
 }
 
 static int check_section(struct vt_deploy *run)

@@ -171,6 +171,25 @@ static int certify_operator(struct vt_deploy *run, const char *chain)
 
 /* ---- subchains ----------------------------------------------------------- */
 
+/* On an open main chain, anybody may have taken the name first. */
+static int check_registration(struct vt_deploy *run, size_t index,
+                              const struct vt_json *entry)
+{
+    const struct vt_deployment_chain *chain = &run->file.chains[index];
+    struct vt_hash id;
+
+    return vt_json_get_hash(entry, "id", &id, NULL) == VT_OK &&
+                   vt_hash_eq(&id, &run->chains[index].id)
+               ? 0
+               : vt_cli_failed(
+                     run->cli,
+                     "%s: %s has registered another chain as %s on "
+                     "main; choose another name, and move %s/" VT_NET_ADMIN
+                     "/%s.ini away",
+                     chain->where, vt_json_text_or(entry, "owner", ""),
+                     chain->name, run->dir, chain->name);
+}
+
 /* The nodes run it from their own files. The registration lets funds move
  * between it and the main chain. */
 static int register_chain(struct vt_deploy *run, size_t index)
@@ -182,10 +201,15 @@ static int register_chain(struct vt_deploy *run, size_t index)
     struct vt_err err = VT_ERR_INIT;
     char path[PATH_MAX];
 
-    if (vt_deploy_run(run, &registry, "chain", "registry") != 0 ||
-        vt_json_named(registry, chain->name) != NULL ||
-        !vt_deploy_step(run, chain->name, "register it on main")) {
+    if (vt_deploy_run(run, &registry, "chain", "registry") != 0) {
         return run->cli->exit_code;
+    }
+    if (vt_json_named(registry, chain->name) != NULL) {
+        return check_registration(run, index,
+                                  vt_json_named(registry, chain->name));
+    }
+    if (!vt_deploy_step(run, chain->name, "register it on main")) {
+        return 0;
     }
     (void)vt_deploy_path(run, path, VT_NET_ADMIN "/%s.ini", chain->name);
     if (vt_doc_read(&founded, path, vt_view_of(NULL, 0), &err) != VT_OK) {
