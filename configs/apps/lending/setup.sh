@@ -48,7 +48,7 @@ fund_timers()
     missing=$(awk -v gas="${APP_TIMER_GAS:-100000000000}" -v has="${has:-0}" \
         -v price="$(parameter contracts.gas_price)" -v places="$(parameter economy.gas_decimals)" \
         'BEGIN { gap = gas * price / 10 ^ places - has; if (gap > 0) printf "%.0f", int(gap) + 1 }')
-    [ -z "$missing" ] || act tx send "$1" "$missing" --asset "$gas"
+    [ -z "$missing" ] || act tx send "$1" "$missing" "$gas"
 }
 
 # A repetition must not refill the budget, so terms that exist stay.
