@@ -10,16 +10,18 @@
 #include <cjose/cjose.h>
 #include <openssl/err.h>
 
+#include <stdio.h>
 #include <string.h>
 
-#define KEY_TEXT_MAX 65536U /* with its certificates */
+#define KEY_TEXT_MAX 4096U
 
 static const struct algorithm {
     const char *name, *key_type;
+    const char *numbers[2]; /* the members of the public key */
     size_t bits_min, bits_max;
-} algorithms[] = {{"RS256", "RSA", 2048, 8192},
-                  {"PS256", "RSA", 2048, 8192},
-                  {"ES256", "EC", 256, 256}};
+} algorithms[] = {{"RS256", "RSA", {"n", "e"}, 2048, 8192},
+                  {"PS256", "RSA", {"n", "e"}, 2048, 8192},
+                  {"ES256", "EC", {"x", "y"}, 256, 256}};
 
 vt_status vt_jwt_check_support(struct vt_err *err)
 {
@@ -27,19 +29,54 @@ vt_status vt_jwt_check_support(struct vt_err *err)
     return VT_OK;
 }
 
+/* cjose 0.6.2.1 aborts the process at a misplaced '=', so all text that it
+ * decodes must pass here first. */
+static int is_base64url(struct vt_view text)
+{
+    static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+                                 "abcdefghijklmnopqrstuvwxyz0123456789-_";
+
+    for (size_t i = 0; i < text.len; i++) {
+        if (memchr(digits, text.ptr[i], sizeof digits - 1) == NULL) {
+            return 0;
+        }
+    }
+    return text.len > 0 && text.len % 4 != 1;
+}
+
+/* Returns the text before the next dot, and leaves what follows the dot. */
+static struct vt_view take_part(struct vt_view *rest)
+{
+    const uint8_t *dot =
+        rest->len == 0 ? NULL : memchr(rest->ptr, '.', rest->len);
+    const struct vt_view part =
+        vt_view_of(rest->ptr, dot == NULL ? 0 : (size_t)(dot - rest->ptr));
+
+    *rest = dot == NULL ? part : vt_view_of(dot + 1, rest->len - part.len - 1);
+    return part;
+}
+
+static int has_three_parts(struct vt_view token)
+{
+    const struct vt_view header = take_part(&token);
+    const struct vt_view claims = take_part(&token);
+
+    return is_base64url(header) && is_base64url(claims) && is_base64url(token);
+}
+
 /* cjose 0.6.2.1 leaks memory when it refuses a header, and anybody can send
  * one. So the header is judged before the library gets the token. */
 static struct vt_json *read_header(struct vt_view token)
 {
-    const uint8_t *dot =
-        token.len == 0 ? NULL : memchr(token.ptr, '.', token.len);
+    const int is_short = token.len <= VT_JWT_MAX;
+    const struct vt_view text = take_part(&token);
     struct vt_json *header = NULL;
     uint8_t *bytes = NULL;
     size_t len = 0;
 
-    if (dot != NULL && token.len <= VT_JWT_MAX &&
-        cjose_base64url_decode((const char *)token.ptr,
-                               (size_t)(dot - token.ptr), &bytes, &len, NULL)) {
+    if (is_short && is_base64url(text) &&
+        cjose_base64url_decode((const char *)text.ptr, text.len, &bytes, &len,
+                               NULL)) {
         (void)vt_json_parse(vt_view_of(bytes, len), VT_JWT_MAX, &header, NULL);
         cjose_get_dealloc()(bytes);
     }
@@ -75,14 +112,30 @@ static int fits(const struct vt_json *jwk, const struct vt_json *header)
            has_or_lacks(header, "kid", vt_json_text_or(jwk, "kid", ""));
 }
 
+/* The library gets only the checked members. Returns NULL for a bad key. */
+static cjose_jwk_t *import_key(const struct vt_json *jwk,
+                               const struct algorithm *algorithm)
+{
+    const char *const *names = algorithm->numbers;
+    const char *first = vt_json_text_or(jwk, names[0], "");
+    const char *second = vt_json_text_or(jwk, names[1], "");
+    char text[KEY_TEXT_MAX];
+    const int len = snprintf(
+        text, sizeof text,
+        "{\"kty\":\"%s\",\"crv\":\"P-256\",\"%s\":\"%s\",\"%s\":\"%s\"}",
+        algorithm->key_type, names[0], first, names[1], second);
+
+    return has_or_lacks(jwk, "crv", "P-256") &&
+                   is_base64url(vt_view_str(first)) &&
+                   is_base64url(vt_view_str(second)) && len < (int)sizeof text
+               ? cjose_jwk_import(text, (size_t)len, NULL)
+               : NULL;
+}
+
 static int is_signed_by(cjose_jws_t *jws, const struct vt_json *jwk,
                         const struct algorithm *algorithm)
 {
-    struct vt_buf text = VT_BUF_INIT(KEY_TEXT_MAX);
-    cjose_jwk_t *key =
-        vt_json_print(jwk, 0, &text) == VT_OK
-            ? cjose_jwk_import(vt_buf_text(&text), text.len, NULL)
-            : NULL;
+    cjose_jwk_t *key = import_key(jwk, algorithm);
     const size_t bits = key == NULL ? 0 : cjose_jwk_get_keysize(key, NULL);
     const int is_good = bits >= algorithm->bits_min &&
                         bits <= algorithm->bits_max &&
@@ -91,7 +144,6 @@ static int is_signed_by(cjose_jws_t *jws, const struct vt_json *jwk,
     if (key != NULL) {
         (void)cjose_jwk_release(key);
     }
-    vt_buf_fini(&text);
     ERR_clear_error(); /* TLS on this thread would take them for its own. */
     return is_good;
 }
@@ -136,8 +188,9 @@ vt_status vt_jwt_verify(const struct vt_json *key_set, struct vt_view token,
     const int is_allowed =
         find_algorithm(header) != NULL && vt_json_at(header, "crit") == NULL;
     cjose_jws_t *jws =
-        is_allowed ? cjose_jws_import((const char *)token.ptr, token.len, NULL)
-                   : NULL;
+        is_allowed && has_three_parts(token)
+            ? cjose_jws_import((const char *)token.ptr, token.len, NULL)
+            : NULL;
     vt_status status;
 
     *claims = NULL;

@@ -126,6 +126,8 @@ def main():
                        (token(exp=None), "expired"),
                        (token(nbf=int(time.time()) + 3600), "not valid yet"),
                        (token(nbf=time.time() + 3600.5), "not valid yet"),
+                       ("A===.e30.AA", "malformed"), (head + ".A===.AA", "malformed"),
+                       (head + ".e30.A===", "malformed"),
                        ("a.b.c", "malformed")):
         assert ask(bad).startswith("401") and words in ask(bad), (words, ask(bad))
 

@@ -65,7 +65,7 @@ check(retry, ("tx.waiting", "trade"), {"result": {"tx": "00" * 32}}, True)
 check(retry, ("ledger.request", "trade"), failure(BUSY), False)
 retry = (*MOVE, "--request-id", "pending")
 check(retry, ("tx.waiting", "main"), {"result": {"tx": "00" * 32}}, True)
-check(retry, ("tx.waiting", "main"), {"result": {}}, False, "another key")
+check(retry, ("tx.waiting", "main"), {"result": {"tx": None}}, False, "another key")
 # A signed-in account may not read the entries of other accounts.
 for words in (SEND, IMPORT, MOVE):
     check(words, ("accounts.get", "trade"), failure(DENIED), False, "another key")
