@@ -265,6 +265,7 @@ methods:
       rights: name[] The rights on `chain`; none for one that is hidden, unknown or not given.
       granted: bool Whether they come from a grant to this client, and not from what anybody may do or from a sign-in.
       account: optional_address The account that is signed in on `chain`, or without it on any chain.
+      audience: string|null The site for which the sign-in was made.
       principal: string|null The token, certificate or OIDC user.
       expires_ms: number|null When the credentials expire.
       sign_in: string[] The origins for which an account may sign in.

@@ -68,6 +68,21 @@ static int is_listed(const char *list, struct vt_view audience)
     return 0;
 }
 
+struct vt_view vt_sign_in_audience(const struct vt_sign_in *sign_in,
+                                   const char *audiences)
+{
+    const char *item;
+    struct vt_hash id;
+
+    for (size_t len; (len = vt_item_next(&audiences, &item)) > 0;) {
+        chain_id_of(vt_view_of(item, len), &id);
+        if (vt_hash_eq(&id, &sign_in->audience)) {
+            return vt_view_of(item, len);
+        }
+    }
+    return vt_view_of(NULL, 0);
+}
+
 static vt_status verify(const struct vt_sign_in_terms *terms,
                         struct vt_view token, struct vt_sign_in *out,
                         struct vt_err *err)
@@ -98,7 +113,8 @@ static vt_status verify(const struct vt_sign_in_terms *terms,
                           "the sign-in has a wrong signature, or one of a "
                           "scheme that this node's chains do not list");
     }
-    *out = (struct vt_sign_in){tx.sender, tx.signer, (int64_t)tx.expires_ms};
+    *out = (struct vt_sign_in){tx.sender, tx.signer, (int64_t)tx.expires_ms,
+                               tx.chain_id};
     return VT_OK;
 }
 

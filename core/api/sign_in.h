@@ -18,6 +18,7 @@
 struct vt_sign_in {
     struct vt_address account, signer;
     int64_t expires_ms;
+    struct vt_hash audience; /* see vt_sign_in_audience */
 };
 
 /* The tokens whose signatures were good. A zeroed one is empty. */
@@ -40,6 +41,9 @@ struct vt_sign_in_terms {
  * or VT_E_IO if the system has no random numbers. */
 vt_status vt_sign_in_envelope(struct vt_view audience, int64_t expires_ms,
                               struct vt_tx *out);
+/* Returns the item of the list that the token is for, or an empty view. */
+struct vt_view vt_sign_in_audience(const struct vt_sign_in *sign_in,
+                                   const char *audiences);
 int vt_is_sign_in_token(struct vt_view token);
 /* Returns VT_OK; VT_E_DENIED or VT_E_STATE, with a text for the client. */
 vt_status vt_sign_in_check(const struct vt_sign_in_terms *terms,

@@ -22,7 +22,16 @@ static void put_caller(struct vt_json_maker *m, const struct vt_caller *caller)
 {
     const int64_t expires_ms = caller->is_signed_in ? caller->sign_in.expires_ms
                                                     : caller->grant.expires_ms;
+    const struct vt_view audience = vt_sign_in_audience(
+        &caller->sign_in, caller->is_signed_in
+                              ? caller->auth->node->args.config->api_sign_in
+                              : "");
 
+    if (audience.len > 0) {
+        vt_json_put_view(m, "audience", audience);
+    } else {
+        vt_json_put_null(m, "audience");
+    }
     if (caller->principal[0] != '\0') {
         vt_json_put_text(m, "principal", caller->principal);
     } else {

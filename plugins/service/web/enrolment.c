@@ -32,6 +32,7 @@ enum { CALL_ACCESS = 1, CALL_STATUS, CALL_SUBJECT };
 
 struct web_enrolment {
     struct web_upstream *upstream;
+    const char *origin;
     struct web_queue *queue;
     struct web_store store; /* the queue's */
     unsigned job_count;
@@ -142,6 +143,16 @@ static int is_staff(const struct job *job)
            has_text(member_of(job, CALL_ACCESS, "rights"), "read");
 }
 
+/* The node also accepts the sign-ins that outside sites hold. These must get
+ * neither their customer's data nor a registrar's powers. */
+static int is_for_another_site(const struct job *job)
+{
+    const char *audience =
+        json_string_value(member_of(job, CALL_ACCESS, "audience"));
+
+    return audience == NULL || strcmp(audience, job->enrolment->origin) != 0;
+}
+
 static int is_allowed(const struct job *job, const char *account)
 {
     const enum web_audience audience = job->order.verb->audience;
@@ -215,6 +226,9 @@ static void judge(struct job *job)
                !json_is_string(member_of(job, CALL_ACCESS, "principal"))) {
         refuse(job, HTTP_UNAUTHORIZED,
                "sign in first; the node offers that with [api] sign_in");
+    } else if (account != NULL && is_for_another_site(job)) {
+        refuse(job, WEB_FORBIDDEN,
+               "the sign-in is for another site; sign in to this origin");
     } else if (chain_id == NULL) {
         refuse(job, WEB_FORBIDDEN,
                "the node has no such chain, or [api] sign_in_rights lacks it");
@@ -350,6 +364,7 @@ vt_status web_enrolment_new(const struct web_enrolment_args *args,
     }
     evutil_secure_rng_get_bytes(&e->seed, sizeof e->seed);
     e->upstream = args->upstream;
+    e->origin = args->origin;
     e->interval_ms = HOUR_MS / args->per_hour;
     e->store.unfiled_max = args->unfiled_max;
     e->store.db.worker = args->worker;

@@ -20,7 +20,8 @@ struct web_enrolment_args {
     struct event_base *base;
     struct web_upstream *upstream; /* is freed before the enrolment */
     const struct sv_worker *worker;
-    const char *path; /* copied */
+    const char *path;   /* copied */
+    const char *origin; /* of the pages; outlives the enrolment */
     uint64_t unfiled_max;
     uint64_t per_hour; /* from one network; at least 1 */
 };

@@ -243,6 +243,7 @@ static vt_status make_enrolment(const struct vt_cfg *cfg, struct web_server *s,
         .upstream = s->routes.upstream,
         .worker = &s->worker,
         .path = sv_option(cfg, KEY_ENROLMENT),
+        .origin = s->routes.origins[WEB_MAIN],
         .unfiled_max = cfg->u64(cfg, KEY_ENROLMENT_MAX),
         .per_hour = cfg->u64(cfg, KEY_ENROLMENT_RATE)};
 

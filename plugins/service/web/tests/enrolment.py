@@ -141,6 +141,19 @@ class Routes(Case):
         self.assertEqual(self.site.ask("/enrolment/get", foreign, b"{}").status, 403)
         self.assertEqual(self.site.ask("/enrolment/get").status, 405)
 
+    def test_an_outside_site_gets_nothing_with_its_sign_ins(self) -> None:
+        request = self.apply("lina")
+        for key in "lina", "alice":
+            Path("shop.token").write_text(vtchain(
+                "access", "sign-in", "--key", key, "--audience", "https://shop.example"))
+            token_of.cache_clear()
+            self.assertEqual(self.send("shop").status, 403)
+            for verb in "get", "withdraw", "list", *DECISIONS:
+                answer = self.post("shop", verb, id=request["id"], reason="No")
+                self.assertEqual(answer.status, 403, (key, verb))
+                self.assertIn(b"for another site", answer.body)
+        self.assertEqual(self.own("lina"), request)
+
     def test_a_former_registrar_sees_nothing(self) -> None:
         appoint("bob")
         statuses = [self.post(who, "list").status for who in ("alice", "bob")]

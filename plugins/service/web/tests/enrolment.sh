@@ -18,7 +18,8 @@ ini=$net/node1/node.ini
 port=$((${api_1##*:} + 1))
 site=http://127.0.0.1:$port
 sed -i '/^sign_in/d' "$ini"
-sed "s|^\[api\]|&\nsign_in = $site\nsign_in_rights = main:own|" "$ini" >plain.ini
+sed "s|^\[api\]|&\nsign_in = $site, https://shop.example\nsign_in_rights = main:own|" \
+    "$ini" >plain.ini
 
 echo '<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>' >logo.svg
 echo '<html></html>' >page.png

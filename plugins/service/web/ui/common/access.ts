@@ -11,7 +11,7 @@ export type Access = ApiAccessGetResult;
 /** A node of release 0.2.0 has no sign-in, and whoever sees one of its chains may read it. */
 const OLD_NODE: Access = {
   rights: ['read', 'submit', 'subscribe'], account: null, principal: null, expires_ms: null,
-  granted: false, sign_in: [], sign_in_max_ms: 0, oidc: null,
+  audience: null, granted: false, sign_in: [], sign_in_max_ms: 0, oidc: null,
 };
 
 export function loadAccess(node: Client, signal?: AbortSignal): Promise<Access> {
