@@ -32,6 +32,15 @@ for language in c csharp go java python typescript; do
     same "$out" "$(cat plain.txt)" "the bindings for $language"
 done
 
+echo "== a language without images has its wording in NAME.vti too"
+expect 0 vtchain contract new plain --language c
+printf '[method.add]\nen = Add {n}.\nzh = 加 {n}。\n' >plain/wording.ini
+run vtchain contract build plain --json
+if [ "$(json .error.code)" != missing_tool ]; then
+    same "$(json '.interface.methods[] | select(.name == "add").sentence.en')" "Add {n}." "$out"
+    same "$(grep -lc 'Add {n}' plain/build/plain.vt?)" plain/build/plain.vti "the worded file"
+fi
+
 start_contract_net dynamic
 mkdir -p "$XDG_DATA_HOME/vtchain/keys"
 cp -p "$net"/keys/*.key "$XDG_DATA_HOME/vtchain/keys"
@@ -78,12 +87,15 @@ expect 0 vtchain tx import pay.csv --key alice --dry-run
 has "$err" "the recipient is a contract" "starts with vs1"
 same "$(grep -c 'the recipient' err.txt)" 2 "the warnings of an import"
 
-echo "== a chain of rule version 2 takes the folder, but not a package with wording"
+echo "== a chain of rule version 2 takes the folder and NAME.vtc, but no wording"
 stop_all TERM
 rm -rf "$net" "$XDG_DATA_HOME/vtchain"
 start_single_node 2
 expect 0 vtchain contract build desk
-refused 4 "contract build --rules 2" vtchain contract deploy desk/build/desk.vtc --key alice
+has "$err" "desk.vtc has no wording"
+refused 4 "contract build --rules 2" vtchain contract deploy desk/build/desk.vti --key alice
+expect 0 vtchain contract deploy desk/build/desk.vtc --key alice --json
+expect 0 vtchain contract verify "$(json .contract)" desk
 expect 0 vtchain contract deploy desk --key alice
 expect 0 vtchain contract call desk open '{"currency": "BVC", "limit": 1}' 1 1 1 --key alice
 same "$(grep -c words err.txt)" 0 "sentences under rule version 2"

@@ -49,8 +49,8 @@ static void describe(const struct vt_cli_package *p,
     if (!vt_hash_is_zero(&p->parts.runtime)) {
         vt_json_put_hash(m, "runtime", &p->parts.runtime);
     }
-    if (vt_json_parse(p->parts.interface, VT_INTERFACE_MAX, &interface, NULL) ==
-        VT_OK) {
+    if (vt_json_parse(image->parts.interface, VT_INTERFACE_MAX, &interface,
+                      NULL) == VT_OK) {
         vt_json_put(m, "interface", interface);
     }
 }
@@ -67,6 +67,14 @@ static int open_image(struct vt_cli *cli, const struct vt_cli_package *package,
     return vt_cli_package_open(cli,
                                access(path, R_OK) == 0 ? path : package->path,
                                VT_REBUILD_IF_CHANGED, out);
+}
+
+/* Only wording makes the interfaces of one interpreter's packages differ. */
+static int has_other_wording(const struct vt_cli_package *package,
+                             const struct vt_cli_package *image)
+{
+    return vt_hash_eq(&image->parts.runtime, &package->parts.runtime) &&
+           !vt_view_eq(image->parts.interface, package->parts.interface);
 }
 
 int vt_cmd_contract_build(struct vt_cli *cli)
@@ -95,6 +103,13 @@ int vt_cmd_contract_build(struct vt_cli *cli)
                     "version 2, and its answers can differ from CPython's. "
                     "Tests use CPython, and so does the image file.",
                     package.path);
+    }
+    if (code == 0 && has_other_wording(&package, &image)) {
+        vt_cli_note(cli,
+                    "%s has no wording and no [customers], so that chains at "
+                    "rule version 2 take it. For others, deploy the folder or "
+                    "%s.",
+                    package.path, image.path);
     }
     if (code == 0) {
         describe(&package, &image, &m);
@@ -226,19 +241,39 @@ static uint64_t version_of(const struct vt_json *contract,
     return version_with(contract, id);
 }
 
+/* Two packages with the same code differ only in their wording. */
+static int is_closer(struct vt_cli *cli, const struct vt_cli_package *deployed,
+                     const struct vt_cli_package *other,
+                     const struct vt_cli_package *best)
+{
+    const struct vt_view code = deployed->parts.code;
+    SCOPED_JSON to_other = NULL;
+    SCOPED_JSON to_best = NULL;
+
+    if (code.len < 4 || memcmp(code.ptr, "VTI1", 4) == 0 ||
+        other->interface == NULL) {
+        return 0;
+    }
+    if (!vt_view_eq(other->parts.code, best->parts.code)) {
+        return 1;
+    }
+    to_other = vt_cli_package_compare(cli, deployed, other);
+    to_best = vt_cli_package_compare(cli, deployed, best);
+    return vt_json_count(to_other) < vt_json_count(to_best);
+}
+
 /* Takes `other` over, and keeps the package of the contract's later version. If
  * neither is one, it keeps the one that has the deployed package's form. */
-static void keep_better(const struct vt_json *contract, struct vt_view deployed,
+static void keep_better(struct vt_cli *cli, const struct vt_json *contract,
+                        const struct vt_cli_package *deployed,
                         struct vt_cli_package *best,
                         struct vt_cli_package *other)
 {
     const struct vt_cli_package before = *best;
-    const int is_source =
-        deployed.len >= 4 && memcmp(deployed.ptr, "VTI1", 4) != 0;
 
     if (version_of(contract, other) > version_of(contract, best) ||
-        (version_of(contract, best) == 0 && is_source &&
-         other->interface != NULL)) {
+        (version_of(contract, best) == 0 &&
+         is_closer(cli, deployed, other, best))) {
         *best = *other;
         *other = before;
     }
@@ -246,7 +281,7 @@ static void keep_better(const struct vt_json *contract, struct vt_view deployed,
 }
 
 /* A folder may have been deployed as an image or as source, and under rule
- * version 2 perhaps with another runtime. */
+ * version 2 without its wording and perhaps with another runtime. */
 static int rebuild(struct vt_cli *cli, const struct vt_json *contract,
                    const struct vt_cli_package *deployed,
                    struct vt_cli_package *out)
@@ -257,7 +292,7 @@ static int rebuild(struct vt_cli *cli, const struct vt_json *contract,
     int code =
         vt_cli_package_for(cli, path, VT_REBUILD_ALWAYS, VT_RULES_NEWEST, out);
 
-    if (code != 0 || vt_hash_is_zero(&out->parts.runtime)) {
+    if (code != 0) {
         return code;
     }
     (void)vt_json_get_hash(contract, "runtime", &runtime, NULL);
@@ -268,7 +303,7 @@ static int rebuild(struct vt_cli *cli, const struct vt_json *contract,
     if (code != 0) {
         vt_cli_forget_error(cli); /* The source needs rule version 3. */
     }
-    keep_better(contract, deployed->parts.code, out, &other);
+    keep_better(cli, contract, deployed, out, &other);
     return 0;
 }
 

@@ -4,8 +4,9 @@
  *
  *   DIR/build/code, runtime, interface.json   from the compiler
  *   DIR/build/NAME.vtc                        the package
- *   DIR/build/NAME.vti                        the package with an image, unless
- *                                             NAME.vtc has to be that one
+ *   DIR/build/NAME.vti                        the package with the image and
+ *                                             the wording, unless NAME.vtc has
+ *                                             to be that one
  *   DIR/build/image-runtime                   that of NAME.vti, if it differs
  *   DIR/build/messages                        what the compiler said
  *   DIR/build/sources                         what it was built from
@@ -145,9 +146,10 @@ struct build {
     char root[PATH_MAX], dir[PATH_MAX];
     char package[PATH_MAX], image_package[PATH_MAX];
     struct vt_buf code, runtime, interface, image;
+    struct vt_buf worded;    /* the interface with its wording */
     struct vt_buf *messages; /* NULL for a build that shows none */
     int is_portable;
-    int keeps_wording; /* also in the packages beside the main one */
+    int keeps_wording; /* also if a build for version 2 stands in for it */
     int is_lean;       /* The SDK leaves out what release 0.2.0 did not have. */
 };
 
@@ -157,6 +159,7 @@ static void init_outputs(struct build *b)
     vt_buf_init(&b->runtime, b->rules >= VT_RULES_IMAGES ? VT_RUNTIME_FILE_MAX
                                                          : VT_CODE_FILE_MAX);
     vt_buf_init(&b->interface, INTERFACE_FILE_MAX);
+    vt_buf_init(&b->worded, INTERFACE_FILE_MAX);
     vt_buf_init(&b->image, IMAGE_MAX);
 }
 
@@ -165,6 +168,7 @@ static void free_outputs(struct build *b)
     vt_buf_fini(&b->code);
     vt_buf_fini(&b->runtime);
     vt_buf_fini(&b->interface);
+    vt_buf_fini(&b->worded);
     vt_buf_fini(&b->image);
 }
 
@@ -244,10 +248,10 @@ static int add_wording(struct build *b, const struct vt_json *plain)
         return vt_cli_fail(b->cli, VT_EXIT_BAD_INPUT, "build_failed", "%s%s",
                            path, err.text);
     }
-    vt_buf_clear(&b->interface);
-    return vt_json_print(b->keeps_wording ? worded : plain, 0, &b->interface) ==
+    vt_buf_clear(&b->worded);
+    return vt_json_print(b->keeps_wording ? worded : plain, 0, &b->worded) ==
                    VT_OK
-               ? 0
+               ? vt_tools_record(b->cli, b->dir, &b->worded)
                : vt_cli_no_memory(b->cli);
 }
 
@@ -284,10 +288,13 @@ static int tidy_interface(struct build *b)
 static int write_package(struct build *b, const struct vt_buf *code,
                          const char *path)
 {
-    struct vt_package parts = {.magic = VT_PACKAGE_MAGIC,
-                               .bytecode = vt_view_str(VT_SDK_BYTECODE),
-                               .interface = vt_buf_view(&b->interface),
-                               .code = vt_buf_view(code)};
+    /* Scripts deploy any other NAME.vtc to chains that refuse wording. */
+    const int is_new = code == &b->image || path == b->image_package;
+    struct vt_package parts = {
+        .magic = VT_PACKAGE_MAGIC,
+        .bytecode = vt_view_str(VT_SDK_BYTECODE),
+        .interface = vt_buf_view(is_new ? &b->worded : &b->interface),
+        .code = vt_buf_view(code)};
     SCOPED_BUF bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
     struct vt_err err = VT_ERR_INIT;
 
@@ -376,8 +383,13 @@ static int write_packages(struct build *b)
     }
     /* Source that fits must not be refused for the size of its image. */
     if (b->image.len > 0 &&
-        b->image.len + b->interface.len + HEADER_MAX <= VT_CODE_FILE_MAX &&
+        b->image.len + b->worded.len + HEADER_MAX <= VT_CODE_FILE_MAX &&
         write_package(b, &b->image, b->image_package) != 0) {
+        return b->cli->exit_code;
+    }
+    if (b->worded.len != b->interface.len &&
+        access(b->image_package, F_OK) != 0 &&
+        write_package(b, &b->code, b->image_package) != 0) {
         return b->cli->exit_code;
     }
     return write_package(b, &b->code, b->package);

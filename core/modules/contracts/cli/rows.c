@@ -63,7 +63,8 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
                 "of the evaluated source, which needs rule version 3. "
                 "NAME.vtc is the image itself if only that can be deployed. "
                 "Python's NAME.vtc runs on MicroPython if it can, and its "
-                "NAME.vti on CPython. "
+                "NAME.vti on CPython. In every language, wording.ini and "
+                "[customers] go into NAME.vti too. "
                 "Other commands build by themselves when the source has "
                 "changed. VTCHAIN_SDK_DIR names other SDKs than the installed "
                 "ones.",
