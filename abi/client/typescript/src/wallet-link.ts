@@ -195,6 +195,11 @@ export class WalletLink {
     return this.#identify({ method: 'account', application });
   }
 
+  /** Like `connect`, but later requests that name no account let the user choose again. */
+  account({ application }: Asker = {}): Promise<LinkAccount> {
+    return this.#ask({ method: 'account', application });
+  }
+
   /** Like `connect`, and also returns a token that proves the account to this page's origin. */
   signIn({ application }: Asker = {}): Promise<LinkSession> {
     return this.#identify({ method: 'signIn', application });
