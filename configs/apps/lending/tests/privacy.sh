@@ -46,6 +46,7 @@ ready 1
 echo "== both applications share the currency, and setup.sh can be repeated"
 as alice app publish cars
 set_up "$work/cars"
+set_up "$app"
 run vtchain account show "$(address alice)" --chain lending --json
 nonce=$(json .nonce)
 set_up "$work/cars"

@@ -40,6 +40,20 @@ function requestForm() {
     { check: true, ...(pledge ? { amount: pledge, asset } : {}) }), 'main');
 }
 
+function payerForm() {
+  return form(t('Let somebody else pay', '授权他人代还'), [
+    {
+      label: t('Account', '账户'), type: 'address',
+      hint: t('It can pay all your loans, and so learn what you owe.',
+        '该账户可代还您的所有借款，并因此得知欠款金额。'),
+    },
+    {
+      label: t('Permission', '授权'),
+      options: [['give', t('Give it', '授予')], ['end', t('End it', '撤销')]],
+    },
+  ], (payer, choice) => market.call('allowPayer', payer, choice === 'give'));
+}
+
 /** @param {bigint} id @param {Debt} debt */
 function paymentForms(id, { payable, payoff }) {
   /** @param {string} title @param {bigint} proposed */
@@ -47,8 +61,10 @@ function paymentForms(id, { payable, payoff }) {
     { label: t('Amount', '金额'), type: 'decimal', value: proposed > 0n ? whole(proposed) : null },
     { label: t('Pay with', '支付资产'), options: assetOptions() },
   ], (text, asset) => callWithFunds(units(text), asset, 'repay', [id, units(text)]), className);
-  return payoff > 0n
-    && [payment(t('Pay', '还款'), payable, 'main'), payment(t('Pay it off', '全部结清'), payoff)];
+  return payoff > 0n && [
+    payment(t('Pay', '还款'), payable, 'main'), payment(t('Pay it off', '全部结清'), payoff),
+    !world.admitsStrangers && payerForm(),
+  ];
 }
 
 /** @param {Deal} deal */

@@ -78,10 +78,18 @@ function exposure() {
       () => records.call('setMarket', marketAddress()), 'main')));
 }
 
+function strangersCard() {
+  return card(t('Anybody may pay a loan', '任何人均可代还借款'), null,
+    faint(t('Anybody can therefore find out what a loan still owes.', '因此任何人都能得知某笔借款的欠款金额。')),
+    h('footer', {}, button(t('Refuse strangers', '拒绝无关人员'),
+      () => market.call('refuseStrangers', true))));
+}
+
 export async function operatorView() {
   const [providers, reader] = await Promise.all([records.ask('providers'), records.ask('reader')]);
   return [
     reader !== marketAddress() && exposure(),
+    world.admitsStrangers && strangersCard(),
     h('div', { className: 'pair' }, assetCard(), rulesCard()),
     providerList(providers),
   ];

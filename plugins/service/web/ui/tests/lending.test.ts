@@ -171,6 +171,13 @@ async function repay(network: Network, maria: User): Promise<void> {
   const before = await holding(network, 'pine', 'DCNY');
   await maria.submit(loan, 'Pay', { Amount: '2060' });
   await maria.sees(loan, /this month0\.00 DCNYTo pay it off4,000\.00 DCNY/);
+  await invoke(network, 'call', 'market', 'refuseStrangers', 'true', '--key', 'alice');
+  const { id: yuan } = await holding(network, 'lina', 'DCNY');
+  const help = () => invoke(network, 'ask', 'market', 'repay', '5', '100', '--value', '1',
+    '--asset', yuan, '--key', 'lina');
+  await assert.rejects(help(), /have access/);
+  await maria.submit(loan, 'Let somebody else pay', { Account: await addressOf(network, 'lina') });
+  assert.equal(await help(), '100');
   await maria.look('loan');
   await maria.use(loan, 'Show the plan');
   await maria.sees(maria.frame.getByRole('dialog'), /2,060\.00.*784\.1640\.000\.00824\.16/);
