@@ -87,6 +87,8 @@ for module in $optional; do
     seeds 4 --workload "+$module" --consensus raft
 done
 seeds 2 --workload +keep-timer,+award-payment --txs 10
+seeds 3 --workload +bundle-next,+enroll --consensus raft --txs 30
+same "$(json '.kinds.compound | .done > 0 and .failed > 0')" true 'enrollments as actions'
 seeds 2 --workload +upload --consensus raft --txs 20
 seeds 2 --workload +set-read-policy --consensus raft --txs 30
 seeds 2 --workload +move-in,+appoint-known,+appoint-stale,+forge-succession --consensus raft --txs 20
