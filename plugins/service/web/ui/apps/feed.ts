@@ -3,9 +3,10 @@
 import { Contract } from '@vtchain/client';
 import { sleep } from '@vtchain/client/transport';
 import {
-  audienceOf, followEmissions, isSameAddress, type Audience, type Emission, type Follower,
+  audienceOf, followEmissions, isSameAddress, RightsError,
+  type Audience, type Emission, type Follower,
 } from '../common/emissions.js';
-import { client } from '../common/node.js';
+import { client, reloadAll } from '../common/node.js';
 import { GapError } from '../common/streams.js';
 import type { Application } from './application.js';
 
@@ -57,24 +58,33 @@ async function plan(chain: string, contracts: string[], audience: Audience, list
 export const nodeFeed: Feed = async ({ chain, index, height }, listener) => {
   const { signal } = listener;
   const contracts = Object.values(index.contracts).map(({ address }) => address);
-  let hasBeenLive = false;
+  let [hasBeenLive, wasRefused] = [false, false];
   while (contracts.length > 0 && !signal.aborted) {
+    const attempt = new AbortController();
     try {
       const audience = await audienceOf(chain, signal);
       const streams = await plan(chain, contracts, audience, listener);
       const heights = streams.map(() => height);
       await Promise.all(streams.map((stream, i) => followEmissions({
         ...listener, chain, contracts, audience, from: height + 1, withCalls: true, ...stream,
+        signal: AbortSignal.any([signal, attempt.signal]),
         onHeight(reached) {
           [heights[i], hasBeenLive] = [reached, true];
           listener.onHeight(Math.min(...heights));
         },
       })));
     } catch (error) {
+      attempt.abort();
       if (signal.aborted) return;
       listener.onLive(false);
       // The page shows what the chain no longer has, and only a new start can mend that.
       if (error instanceof GapError) return hasBeenLive ? location.reload() : undefined;
+      if (error instanceof RightsError) {
+        // Nothing that the old rights have loaded may stay. The client may then ask for a sign-in.
+        if (hasBeenLive) return location.reload();
+        if (!wasRefused) reloadAll();
+        wasRefused = true;
+      }
       await sleep(RETRY_MS * (0.5 + Math.random()), signal);
     }
   }

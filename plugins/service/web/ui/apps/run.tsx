@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-import { formatAmount, GAS, type ApiAppStatusResult } from '@vtchain/client';
+import { formatAmount, GAS, UnavailableError, type ApiAppStatusResult } from '@vtchain/client';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Bell } from '../common/bell.js';
 import {
   Address, Badge, Button, Card, client, ErrorNotice, Facts, Hash, href, Icon, Loading, navigate,
-  Notice, setTitle, Tabs, useAsset, useQuery, useRoute, UserText, useStore,
+  Notice, reloadAll, setTitle, Tabs, useAsset, useQuery, useRoute, UserText, useStore,
 } from '../common/index.js';
 import { Enrolment, EnrolmentCard } from '../enrol/form.js';
 import { withSponsor } from '../enrol/sponsor.js';
@@ -43,7 +43,10 @@ function useStatus(chain: string, name: string, isLive: boolean): ApiAppStatusRe
     };
   }, [tick]);
   const load = (signal: AbortSignal) => client(chain).call('app.status', { name }, { signal });
-  const { data } = useQuery(load, [chain, name], tick);
+  const { data, error } = useQuery(load, [chain, name], tick);
+  // The chain may have become listed, and then the client must ask for a sign-in.
+  const isRefused = error !== undefined && !(error instanceof UnavailableError);
+  useEffect(() => void (isRefused && reloadAll()), [isRefused]);
   return useLatest(data);
 }
 

@@ -13,6 +13,8 @@ export interface Input {
   type: string;
   help?: string;
   unit?: Unit;
+  /** The parameters or fields beside it. */
+  siblings?: readonly Typed[];
 }
 
 export interface Parameter extends Typed {
@@ -53,7 +55,8 @@ export function inputsOf(
       && path.length < NESTING_MAX;
     // A list is written in JSON, as the contract takes it.
     const unit = type.includes('[') ? undefined : unitOf(param);
-    return isSpread ? inputsOf(description, fields, path) : [{ path, type, help, unit }];
+    return isSpread ? inputsOf(description, fields, path)
+      : [{ path, type, help, unit, siblings: params }];
   });
 }
 
@@ -175,12 +178,13 @@ export async function readInputs(
     parent[input.path.at(-1)!] = null;
     return { ...input, parent, i, isAmount: input.unit !== undefined && isMoney(input.unit) };
   });
-  const read = async ({ type, unit, parent, i, isAmount }: (typeof lines)[number]) => {
+  const read = async (line: (typeof lines)[number]) => {
+    const { type, unit, siblings = [], parent, i, isAmount } = line;
     const text = texts[i]!;
     if (!isAmount || (text === '' && type.endsWith('?'))) {
       return parseInput(description, type, text, unit);
     }
-    const asset = await assets.of(unit!, parent);
+    const asset = await assets.of(unit!, siblings, parent);
     if (!asset) throw new InputError(t('expectAsset'));
     const units = readUnits(text, { ...asset, language: language.value });
     return checkRange(type.replace(/\?$/, ''), units);

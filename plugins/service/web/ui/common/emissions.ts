@@ -38,6 +38,11 @@ export interface Follower extends Omit<Subscription, 'query' | 'isAnonymous' | '
   onEmission(emission: Emission): Promise<void> | void;
 }
 
+/** The page may not have the events, or not by the stream that it has chosen. */
+export class RightsError extends Error {
+  override name = 'RightsError';
+}
+
 export function isSameAddress(first: unknown, second: string): boolean {
   try {
     return formatAddress(parseAddress(String(first))) === formatAddress(parseAddress(second));
@@ -56,7 +61,7 @@ async function askAccess(chain: string, isAnonymous: boolean, signal: AbortSigna
   };
 }
 
-/** Throws if the node does not answer, or gives this page no events. */
+/** Throws if the node does not answer, and a RightsError if it gives this page no events. */
 export async function audienceOf(chain: string, signal: AbortSignal): Promise<Audience> {
   const { result, error } = await askAccess(chain, false, signal);
   if (error?.code === NO_METHOD) return { kind: 'old' };
@@ -67,7 +72,7 @@ export async function audienceOf(chain: string, signal: AbortSignal): Promise<Au
   if (result?.account && result.rights.includes('own')) {
     return { kind: 'customer', account: result.account };
   }
-  throw new Error(`the node gives no events of ${chain}`);
+  throw new (result ? RightsError : Error)(`the node gives no events of ${chain}`);
 }
 
 /** Undefined unless the run has called one of the contracts or made it emit an event. */
@@ -97,5 +102,12 @@ export function followEmissions(follower: Follower): Promise<void> {
       : emissionOf({ ...whole, id: 'tx' in whole ? whole.tx.id : null }, contracts);
     if (emission) await follower.onEmission(emission);
   };
-  return subscribe({ ...follower, query, isAnonymous: kind === 'public', onEvent });
+  // A chain can become listed while its stream is open.
+  const onRefusal = async () => {
+    const now = await audienceOf(chain, follower.signal).catch((error: unknown) => {
+      if (error instanceof RightsError) throw error;
+    });
+    if (now && now.kind !== kind) throw new RightsError(`the page has other rights on ${chain}`);
+  };
+  return subscribe({ ...follower, query, isAnonymous: kind === 'public', onEvent, onRefusal });
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { Client, type ClientOptions, type Fetch } from '@vtchain/client';
-import { Store, stored } from './store.js';
+import { rewriteStored, Store, stored } from './store.js';
 
 const PROBE_MS = 1000;
 const PROBE_TIMEOUT_MS = 5000;
@@ -53,6 +53,10 @@ export function beginSession(bearer: string): void {
 export function endSession(how: 'expired' | 'signedOut'): void {
   ending.set(how);
   token.set('');
+  // The next user of this browser must not find the notices of inbox.ts.
+  if (how === 'signedOut') {
+    rewriteStored('inbox.', (text) => JSON.stringify({ ...JSON.parse(text) as object, notes: [] }));
+  }
 }
 
 async function answers(): Promise<boolean> {

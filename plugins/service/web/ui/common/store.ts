@@ -34,6 +34,22 @@ export function useStore<T>(store: Store<T>): T {
   return value;
 }
 
+/** Rewrites the stores in local storage whose keys begin so. Undefined removes one. */
+export function rewriteStored(prefix: string, rewrite: (text: string) => string | undefined): void {
+  try {
+    for (const name of Object.keys(localStorage)) {
+      if (!name.startsWith(`vtchain.${prefix}`)) continue;
+      const text = rewrite(localStorage.getItem(name)!);
+      if (text === undefined) localStorage.removeItem(name);
+      else localStorage.setItem(name, text);
+    }
+  } catch (error) {
+    if (!(error instanceof DOMException)) throw error;
+  }
+  // The browser tells only the other tabs.
+  dispatchEvent(new Event('storage'));
+}
+
 /**
  * A store in the browser's storage. In local storage, all tabs of the origin follow its changes.
  * Where storage is forbidden, it lasts as long as the page.

@@ -16,6 +16,8 @@ const GRACE_MS = 3000;
 const PATIENCE = 6;
 /** The statuses for a position on another history, and for pruned blocks. */
 const GAPS = [409, 410];
+/** The statuses for a caller without the right, and for a chain that is hidden from it. */
+const REFUSALS = [401, 403, 404];
 
 export interface Subscription {
   query: Record<string, string>;
@@ -29,12 +31,16 @@ export interface Subscription {
   /** All events up to this height have been delivered. */
   onHeight?(height: number): void;
   onLive?(isLive: boolean): void;
+  /** The node has refused the stream. It is tried again, unless this throws. */
+  onRefusal?(): Promise<void>;
 }
 
 /** The node cannot continue where the stream has stopped. */
 export class GapError extends Error {
   override name = 'GapError';
 }
+
+class Refusal extends Error {}
 
 /** Waits for one of the origin's connections, and holds it until the signal. */
 function takeSlot(signal: AbortSignal): Promise<void> {
@@ -82,6 +88,8 @@ async function* messages(body: ReadableStream<Uint8Array>) {
       yield { type: field('event'), id: field('id'), data: field('data') };
     }
   }
+  // The node refuses a reconnection with a comment, so that an EventSource tries again.
+  if (REFUSALS.includes(Number(/^: (\d+) /.exec(pending)?.[1]))) throw new Refusal(pending);
 }
 
 class Stream {
@@ -138,6 +146,7 @@ class Stream {
       }
     } catch (error) {
       if (error instanceof GapError) throw error;
+      if (error instanceof Refusal) await this.wish.onRefusal?.();
     } finally {
       clearInterval(watch);
       turn.abort();
@@ -154,6 +163,7 @@ class Stream {
     const init: RequestInit = { headers, signal, cache: 'no-store' };
     const response = await (isAnonymous ? fetch(url, init) : nodeFetch(url, init));
     if (GAPS.includes(response.status)) throw new GapError(await response.text());
+    if (REFUSALS.includes(response.status)) throw new Refusal(await response.text());
     if (!response.ok) throw new Error(`HTTP ${response.status}`);
     return response.body!;
   }
@@ -177,7 +187,7 @@ class Stream {
   }
 }
 
-/** Delivers each event once and in order, until the signal. It throws only a GapError. */
+/** Delivers each event once and in order, until the signal. A GapError or `onRefusal` ends it. */
 export function subscribe(wish: Subscription): Promise<void> {
   return new Stream(wish).run();
 }

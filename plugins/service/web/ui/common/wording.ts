@@ -105,13 +105,22 @@ export class Assets {
     });
   }
 
-  /** `values` are the parameters or fields beside the one that has the unit. */
-  async of(unit: Unit, values: Values): Promise<KnownAsset | undefined> {
+  /** `values` are those of the `members` beside the parameter or field that has the unit. */
+  async of(unit: Unit, members: readonly Typed[], values: Values): Promise<KnownAsset | undefined> {
     if (unit.kind !== 'asset') return this.named(unit.kind === 'sent' ? this.sent : TOKEN);
-    if (unit.view === undefined) return this.named(unit.path.reduce(own, values));
-    const result = await this.#ask(unit.view, (unit.args ?? []).map((name) => own(values, name)));
-    const name = unit.path.reduce(own, result);
-    return typeof name === 'string' ? this.named(name) : undefined;
+    const start = unit.view === undefined ? values
+      : await this.#ask(unit.view, (unit.args ?? []).map((name) => own(values, name)));
+    const name = unit.path.reduce(own, start);
+    if (typeof name === 'string') return this.named(name);
+    // A missing asset is the token. Only the contract knows what replaces an optional one.
+    const isToken = unit.view === undefined && this.#isRequired(members, unit.path);
+    return isToken ? this.named(name) : undefined;
+  }
+
+  #isRequired(members: readonly Typed[], [first, ...rest]: readonly string[]): boolean {
+    const type = members.find(({ name }) => name === first)?.type;
+    const fields = this.source.description.types?.find(({ name }) => name === type)?.fields;
+    return rest.length === 0 ? type === 'asset' : this.#isRequired(fields ?? [], rest);
   }
 
   #ask(method: string, args: unknown[]): Promise<unknown> {
@@ -152,8 +161,8 @@ async function showFields(
       return { kind: 'plain', type: base, value };
     }
     const number = BigInt(value as string);
-    return isMoney(unit) ? { kind: 'amount', units: number, asset: await assets.of(unit, values) }
-      : { kind: 'number', value: number, unit };
+    return !isMoney(unit) ? { kind: 'number', value: number, unit }
+      : { kind: 'amount', units: number, asset: await assets.of(unit, members, values) };
   };
   const names = new Set([...members.map(({ name }) => name), ...Object.keys(values)]);
   return new Map(await Promise.all([...names].map(async (name) => {

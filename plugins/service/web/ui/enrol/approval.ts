@@ -4,6 +4,7 @@ import { compound, Contract, InputError, type Action } from '@vtchain/client';
 import { openRelease, proveRelease } from '../apps/application.js';
 import type { Index } from '../apps/protocol.js';
 import { client } from '../common/index.js';
+import { formatTime } from '../common/values.js';
 import type { WalletLink } from '../common/wallet-link.js';
 import {
   ask, certificateOf, OutdatedError, rolesIn, termsOf, type Certificate, type Request, type Terms,
@@ -13,6 +14,8 @@ import { t } from './strings.js';
 
 const DAY_MS = 86_400_000;
 const DAYS_MAX = 36_500;
+/** A certificate that gets no more than this longer is not worth a warning. */
+const LEEWAY_DAYS = 1;
 
 /** An application, as far as approvals depend on it. */
 export interface Subject {
@@ -50,12 +53,19 @@ export function rolesAfter(terms: Terms, request: Request, certificate: Certific
 export function warningsFor(desk: Desk, subject: Subject, roles: string[], known: Certificate) {
   const { owner, terms, offer } = subject;
   const { transacting } = known;
+  const own = [...terms?.roles ?? [], ...terms?.grants ?? []];
+  const others = known.roles.filter((role) => !own.includes(role));
+  // One certificate carries all roles, so those that were given for a short time last longer too.
+  const isLonger = roles.some((role) => !known.roles.includes(role))
+    && known.notAfterMs < Date.now() + ((terms?.days ?? 0) - LEEWAY_DAYS) * DAY_MS;
   return [
     !desk.registrars.includes(owner) && t('foreignOwner', { owner }),
     transacting.length > 0 && !transacting.some((role) => roles.includes(role))
       && t('cannotTransact', { roles: transacting.join(', ') }),
     terms?.sponsor && !offer && t('noOffer'),
     offer?.role && !roles.includes(offer.role) && t('otherOffer', { role: offer.role }),
+    isLonger && others.length > 0
+      && t('extends', { roles: others.join(', '), end: formatTime(known.notAfterMs) }),
     known.status === 'revoked' && t('wasRevoked'),
   ].filter((warning) => typeof warning === 'string' && warning !== '') as string[];
 }
@@ -63,7 +73,7 @@ export function warningsFor(desk: Desk, subject: Subject, roles: string[], known
 /** A new certificate replaces the old one, so it must take over all that this one gave. */
 async function enrollment(chain: string, terms: Terms, request: Request, old: Certificate) {
   const roles = rolesAfter(terms, request, old);
-  if (roles.length === old.roles.length) return [];
+  if (roles.every((role) => old.roles.includes(role))) return [];
   const left = Math.ceil((old.notAfterMs - await client(chain).time()) / DAY_MS);
   const days = Math.min(Math.max(terms.days, left), DAYS_MAX);
   const { account } = request;
@@ -77,7 +87,9 @@ async function admission(chain: string, subject: Subject, request: Request, alia
   const values = new Map([
     ['{account}', request.account], ['{alias}', alias], ['{roles}', request.roles],
   ]);
-  const contract = await Contract.at(client(chain), subject.contracts[name]?.address ?? name);
+  // The registrar often owns other contracts, which a manifest must not make her call.
+  if (!Object.hasOwn(subject.contracts, name)) throw new InputError(t('foreignCall', { name }));
+  const contract = await Contract.at(client(chain), subject.contracts[name]!.address);
   return [await contract.action(method, words.map((word) => values.get(word)))];
 }
 

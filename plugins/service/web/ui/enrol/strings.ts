@@ -139,6 +139,15 @@ export const t = catalogue({
     'The sponsor pays only for the role {role}, which this approval does not give.',
     '代付方只为角色 {role} 支付，而此次批准不授予该角色。',
   ],
+  extends: [
+    'Approval also extends the account’s other roles, which would end on {end}: {roles}.',
+    '批准后，该账户原定于 {end} 到期的其他角色也将一并延期：{roles}。',
+  ],
+  foreignCall: [
+    'The manifest wants a call of {name}, which is no contract of this application. '
+      + 'Nothing was sent; ask the publisher to correct it.',
+    '清单要求调用 {name}，但它不是本应用的合约。未发送任何交易，请联系发布者更正。',
+  ],
   wasRevoked: ['This account’s certificate was revoked.', '该账户的证书曾被吊销。'],
   rolesChanged: [
     'The account’s roles changed during your review, so nothing was sent. Look at it again.',

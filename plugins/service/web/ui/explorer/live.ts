@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page asks for all heights once a second, and a view reloads when its chain has grown. So
 // the cost does not depend on how many blocks or transactions arrive, as it would with events.
-import type { ApiChainSummary } from '@vtchain/client';
+import { AccessError, type ApiChainSummary } from '@vtchain/client';
 import { client, isAway, session, setStale, Store, token, useStore } from '../common/index.js';
 
 const POLL_MS = 1000;
@@ -28,8 +28,9 @@ async function poll(): Promise<void> {
   const next = await client().call('chain.list', {}, { timeoutMs: 0 })
     .then((list) => ({ list }), (error: unknown) => ({ error }));
   if (asked !== session.value) return;
-  // The frame's notice explains why the old data stays.
-  failures = 'error' in next && chains.value.list ? failures + 1 : 0;
+  // The frame's notice explains why the old data stays. A refusal asks for a sign-in instead.
+  const isOutage = 'error' in next && !(next.error instanceof AccessError);
+  failures = isOutage && chains.value.list ? failures + 1 : 0;
   setStale(chains, failures >= FAILURES_MAX);
   if (failures > 0) return;
   if (JSON.stringify(next) !== JSON.stringify(chains.value)) chains.set(next);

@@ -154,7 +154,10 @@ test('enrol: from Apply to the first sponsored call', async (session) => {
   const { token } = await network.cli<{ token: string }>('access', 'token', 'tests',
     '--config', `${network.dir}/node1/node.ini`, '--rights', '*:all');
   process.env.VTCHAIN_TOKEN = token;
-  await network.cli('read-policy', 'set', 'trade', '--access=listed', '--key', 'alice');
+  // Her page starts afresh with the new rights, and its next request opens another window.
+  await Promise.all([page.waitForEvent('load'),
+    network.cli('read-policy', 'set', 'trade', '--access=listed', '--key', 'alice')]);
+  for (const old of page.context().pages()) if (old.url().includes('#/link')) await old.close();
   await desk.goto(new URL('/enrol/#/trade', network.urls.apps).href);
   await press(desk, 'Sign in with your wallet');
   await approve(desk.context());
@@ -205,9 +208,11 @@ test('enrol: from Apply to the first sponsored call', async (session) => {
   await app.getByText(/^NoSponsor: /).waitFor();
 
   // Another approval at the same moment has left only its own roles.
-  await network.cli('certificates', 'enroll', 'lina', 'customer', ...AS_ALICE);
+  await network.cli('certificates', 'enroll', 'lina', 'customer,auditor', '--days', '7',
+    ...AS_ALICE);
   await page.reload();
   await isIn('waiting');
+  await shows(desk, /also extends the account’s other roles.*: auditor\./);
   await press(desk, 'Approve');
   await approve(desk.context());
   await isIn('approved');

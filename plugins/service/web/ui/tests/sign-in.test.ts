@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { AccessError, Client, decodeSignIn, Key, signIn, verifySignIn } from '@vtchain/client';
 import { generateWords, keyFromWords } from '@vtchain/client/recovery';
 import type { Page } from 'playwright-core';
-import { bid, openSale, sees } from './live.js';
+import { bid, frameOf, openSale, sees } from './live.js';
 import { bankOf, buildShop, type Bank } from './sign-in/bank.js';
 import {
   checkAccessibility, screenshots, test as anyTest, until, type Session,
@@ -335,4 +335,35 @@ test('customers share the public events, and get only their own', async (session
   const wallet = await session.newPage();
   await openWallet({ network, page: wallet }, 'dave');
   await wallet.getByRole('button', { name: 'Notices: 1 new' }).waitFor();
+
+  const stored = () => dave.page.evaluate<string>('JSON.stringify(localStorage)');
+  assert.match(await stored(), /Outbid/);
+  await signOut(dave.page);
+  await shows(dave.page, 'Your wallet proves who you are');
+  assert.doesNotMatch(await stored(), /Outbid/);
+});
+
+test('an open page follows its chain when that becomes listed', async (session, bank) => {
+  const { network, page: guest, allowErrors } = session;
+  allowErrors(/status of 40[134]/);
+  const setAccess = (...options: string[]) =>
+    network.cli('read-policy', 'set', 'main', ...options, '--key', 'alice', '--wait', 'executed');
+  await setAccess('--access=open');
+  const carol = await session.newPage();
+  const token =
+    await network.output('access', 'sign-in', '--key', 'carol', '--audience', bank.site);
+  await carol.goto(network.urls.apps);
+  await carol.evaluate((text) => localStorage.setItem('vtchain.token', text), token.trim());
+  await carol.reload();
+  const frames = [await openSale(network, guest), await openSale(network, carol)];
+  await bid(network, 8);
+  for (const frame of frames) await sees(frame, 'Bid8 Outbid8 .');
+
+  await Promise.all([carol.waitForEvent('load'),
+    setAccess('--access=listed', '--certificates=nobody')]);
+  await shows(guest, 'Your wallet proves who you are');
+  const frame = await frameOf(carol);
+  await bid(network, 9);
+  await sees(frame, 'Bid9 .');
+  for (const tab of [guest, carol]) assert.equal(await tab.getByText('is not live').count(), 0);
 });

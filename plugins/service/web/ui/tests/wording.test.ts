@@ -65,8 +65,10 @@ test('wording: forms take units, and reviews show sentence and money', async (se
   assert.ok(opening.includes('Lend 5,300 DESK in DESK at 15 % after 3 days 12 hours for 1 seat, '
     + 'until 2031-01-15 09:30:00.'), opening);
   assert.match(opening, /You pay Nothing You receive Nothing/);
-  await submit(page, 'open', ['BVC', '1', '0', '0', '2', '']);
-  assert.match(flat(await approve(context)), /at 0 % after 0 seconds for 2 seats\. /);
+  // Anybody can register another DESK, and no payment shows which one this is.
+  assert.match(opening, new RegExp(`terms.currency DESK ${yuan.slice(0, 4)}`));
+  await submit(page, 'open', ['', '1', '0', '0', '2', '']);
+  assert.match(flat(await approve(context)), /1 BVC in BVC at 0 % after 0 seconds for 2 seats\. /);
   await form.getByText(/Confirmed in block/).waitFor();
 
   const before = Number(await network.client().balance(network.address('bob')));
@@ -85,6 +87,20 @@ test('wording: forms take units, and reviews show sentence and money', async (se
   await submit(page, 'tip', ['1,000.25']);
   await wallet.getByText('1,000.25 BVC').waitFor();
   await decline(context);
+
+  // An absent asset is the token, unless it is optional.
+  for (const [type, amount] of [['asset', '0.00000002 BVC'], ['asset?', '2 smallest units']]) {
+    const undo = await editAnswers(wallet, 'contract.get', (answer: { interface: Interface }) => {
+      const { params } = answer.interface.methods!.find(({ name }) => name === 'open')!;
+      Object.assign(params![3]!, { unit: { kind: 'asset', path: ['until'] } });
+      Object.assign(params![4]!, { type });
+      return answer;
+    });
+    await submit(page, 'open', ['BVC', '1', '0', '0', '2', '']);
+    await wallet.locator('.claim').waitFor();
+    assert.match(flat(await decline(context)), new RegExp(`seconds for ${amount}`));
+    await undo();
+  }
 
   // Only a build checks a sentence, and a publisher need not use one.
   const all = '{note} {price} {$sent}';

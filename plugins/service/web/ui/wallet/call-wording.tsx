@@ -90,6 +90,20 @@ function factsOf(chain: Chain, values: Map<string, Shown>): Fact[] {
     : [[<UserText text={name} />, <Value chain={chain} shown={shown} />]]));
 }
 
+/** Whether a value names an account or an asset, which a look-alike could stand in for. */
+export function namesAnother(shown: Shown): boolean {
+  switch (shown.kind) {
+    case 'list':
+      return shown.items.some(namesAnother);
+    case 'record':
+      return [...shown.fields.values()].some(namesAnother);
+    case 'plain':
+      return shown.type === 'address' && Boolean(shown.value);
+    default:
+      return shown.kind === 'asset';
+  }
+}
+
 export function Values({ chain, values }: { chain: Chain; values: Map<string, Shown> }) {
   return values.size === 0 ? null : <Facts items={factsOf(chain, values)} />;
 }

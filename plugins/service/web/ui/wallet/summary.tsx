@@ -23,7 +23,9 @@ import {
   type Fact,
 } from '../common/index.js';
 import { isSomebody } from './accounts.js';
-import { Claim, claimOf, Flows, keyOf, loadWords, Values, wordsOf } from './call-wording.js';
+import {
+  Claim, claimOf, Flows, keyOf, loadWords, namesAnother, Values, wordsOf,
+} from './call-wording.js';
 import { prefixOf, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
 import { outflowOf, sponsorOf, type Change, type Effects } from './effects.js';
@@ -121,6 +123,8 @@ function CallSummary(props: Place & { invoke: TxInvoke; effects?: Effects }) {
     [chain.name, keyOf(invoke)]).data;
   const { wording, application } = wordsOf(invoke, effects?.words ?? loaded);
   const claim = claimOf(chain, wording);
+  // A sentence has only the ends of an address, and only the symbol of an asset.
+  const isAbridged = [...wording?.values.values() ?? []].some(namesAnother);
   const sentence = sentenceOf({ chain, chains, action });
   const facts = (
     <>
@@ -135,7 +139,8 @@ function CallSummary(props: Place & { invoke: TxInvoke; effects?: Effects }) {
         <Claim contract={invoke.contract} application={application}>{claim}</Claim>
       )}
       <p class={claim ? undefined : 'sentence'}>{sentence}</p>
-      {claim ? <details><summary>{t('callValues')}</summary>{facts}</details> : facts}
+      {!claim || isAbridged ? facts
+        : <details><summary>{t('callValues')}</summary>{facts}</details>}
     </div>
   );
 }

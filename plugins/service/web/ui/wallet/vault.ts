@@ -6,6 +6,7 @@ import { randomBytes } from '@noble/hashes/utils.js';
 import { fromHex, InputError, toHex, type MultisigPolicy, type Scheme } from '@vtchain/client';
 import { utf8 } from '@vtchain/client/bytes';
 import { Store, useStore } from '../common/index.js';
+import { rewriteStored } from '../common/store.js';
 import type { Passkey } from './passkey.js';
 import { t } from './strings.js';
 
@@ -176,6 +177,7 @@ export function erase(): void {
   localStorage.removeItem(ENTRY);
   hasWallet.set(false);
   lock();
+  rewriteStored('inbox.', () => undefined);
 }
 
 /** It compares times, because timers stand still while a computer sleeps. */
