@@ -145,7 +145,7 @@ class Routes(Case):
         request = self.apply("lina")
         for key in "lina", "alice":
             Path("shop.token").write_text(vtchain(
-                "access", "sign-in", "--key", key, "--audience", "https://shop.example"))
+                "access", "sign-in", "--key", key, "--audience=https://shop.example"))
             token_of.cache_clear()
             self.assertEqual(self.send("shop").status, 403)
             for verb in "get", "withdraw", "list", *DECISIONS:
