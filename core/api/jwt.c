@@ -102,10 +102,9 @@ static int has_or_lacks(const struct vt_json *json, const char *name,
     return strcmp(vt_json_text_or(json, name, value), value) == 0;
 }
 
-static int fits(const struct vt_json *jwk, const struct vt_json *header)
+static int fits(const struct vt_json *jwk, const struct vt_json *header,
+                const struct algorithm *algorithm)
 {
-    const struct algorithm *algorithm = find_algorithm(header);
-
     return strcmp(vt_json_text_or(jwk, "kty", ""), algorithm->key_type) == 0 &&
            has_or_lacks(jwk, "alg", algorithm->name) &&
            has_or_lacks(jwk, "use", "sig") &&
@@ -149,17 +148,18 @@ static int is_signed_by(cjose_jws_t *jws, const struct vt_json *jwk,
 }
 
 static vt_status check_signature(const struct vt_json *keys,
-                                 const struct vt_json *header, cjose_jws_t *jws,
-                                 struct vt_err *err)
+                                 const struct vt_json *header,
+                                 const struct algorithm *algorithm,
+                                 cjose_jws_t *jws, struct vt_err *err)
 {
     int has_key = 0;
 
     for (size_t i = 0; vt_json_item(keys, i) != NULL; i++) {
         const struct vt_json *jwk = vt_json_item(keys, i);
 
-        if (fits(jwk, header)) {
+        if (fits(jwk, header, algorithm)) {
             has_key = 1;
-            if (is_signed_by(jws, jwk, find_algorithm(header))) {
+            if (is_signed_by(jws, jwk, algorithm)) {
                 return VT_OK;
             }
         }
@@ -185,8 +185,9 @@ vt_status vt_jwt_verify(const struct vt_json *key_set, struct vt_view token,
                         struct vt_json **claims, struct vt_err *err)
 {
     struct vt_json *header = read_header(token);
+    const struct algorithm *algorithm = find_algorithm(header);
     const int is_allowed =
-        find_algorithm(header) != NULL && vt_json_at(header, "crit") == NULL;
+        algorithm != NULL && vt_json_at(header, "crit") == NULL;
     cjose_jws_t *jws =
         is_allowed && has_three_parts(token)
             ? cjose_jws_import((const char *)token.ptr, token.len, NULL)
@@ -201,7 +202,8 @@ vt_status vt_jwt_verify(const struct vt_json *key_set, struct vt_view token,
     } else if (jws == NULL) {
         status = vt_err_set(err, VT_E_DENIED, "the token is malformed");
     } else {
-        status = check_signature(vt_json_at(key_set, "keys"), header, jws, err);
+        status = check_signature(vt_json_at(key_set, "keys"), header, algorithm,
+                                 jws, err);
     }
     if (status == VT_OK) {
         status = read_claims(jws, claims, err);
