@@ -37,6 +37,15 @@ export interface Scope {
   contracts: string[];
 }
 
+/** How an inbox lies in the browser's storage. */
+export interface Cover {
+  keyOf(name: string): string;
+  close(json: string): string;
+  open(text: string): string;
+}
+
+const PLAIN: Cover = { keyOf: (name) => `inbox.${name}`, close: String, open: String };
+
 const inboxes = new Map<string, Inbox>();
 
 export class Inbox {
@@ -45,22 +54,28 @@ export class Inbox {
   readonly arrival = new Store<Note | null>(null);
   readonly #sources = new Map<string, Promise<Source | undefined>>();
 
-  private constructor(readonly chain: string, readonly account: string, key: string) {
-    this.text = stored<string>(key, '{}');
+  private constructor(
+    readonly chain: string,
+    readonly account: string,
+    key: string,
+    private readonly cover: Cover,
+  ) {
+    this.text = stored<string>(key, cover.close('{}'));
   }
 
-  static of(chain: string, chainId: string, account: string): Inbox {
-    const key = `inbox.${chainId}.${account}`;
-    if (!inboxes.has(key)) inboxes.set(key, new Inbox(chain, account, key));
+  static of(chain: string, chainId: string, account: string, cover = PLAIN): Inbox {
+    const key = cover.keyOf(`${chainId}.${account}`);
+    if (!inboxes.has(key)) inboxes.set(key, new Inbox(chain, account, key, cover));
     return inboxes.get(key)!;
   }
 
   get saved(): Saved {
-    return { notes: [], heights: {}, ...JSON.parse(this.text.value) as Partial<Saved> };
+    const saved = JSON.parse(this.cover.open(this.text.value)) as Partial<Saved>;
+    return { notes: [], heights: {}, ...saved };
   }
 
   #save(change: Partial<Saved>): void {
-    this.text.set(JSON.stringify({ ...this.saved, ...change }));
+    this.text.set(this.cover.close(JSON.stringify({ ...this.saved, ...change })));
   }
 
   markRead(): void {

@@ -10,7 +10,7 @@ import { Store, type AssetInfo } from '../common/index.js';
 import type { Chain } from './chains.js';
 import type { OrderOutcome } from './gateway/flows.js';
 import { t } from './strings.js';
-import { contents, hasWallet, update } from './vault.js';
+import { contents, hasWallet, storageKey } from './vault.js';
 
 const DATABASE = 'vtchain.outbox';
 const TABLE = 'transactions';
@@ -144,9 +144,7 @@ function withAdded(old: Entry[], added: readonly Entry[]): Entry[] {
 /** If this throws, the transactions must not leave the wallet. */
 export async function addEntries(added: readonly Entry[]): Promise<void> {
   try {
-    if (!contents.value?.outboxKey) {
-      update(({ outboxKey }) => ({ outboxKey: outboxKey ?? toHex(randomBytes(32)) }));
-    }
+    storageKey();
     await rewrite((old) => withAdded(old, added));
   } catch (cause) {
     if (cause instanceof InputError) throw cause;

@@ -11,6 +11,7 @@ import type { Passkey } from './passkey.js';
 import { t } from './strings.js';
 
 const ENTRY = 'vtchain.wallet';
+export const NOTICES = 'notices.';
 const VERSION = 1;
 const SCRYPT = { N: 2 ** 16, r: 8, p: 1, dkLen: 32 };
 
@@ -56,7 +57,7 @@ export interface Contents {
   current: string;
   contacts: Contact[];
   idleMinutes: number;
-  /** Encrypts the outbox, which therefore outlasts a change of the password. Made at first use. */
+  /** Encrypts the outbox and the notices, which therefore outlast a change of the password. */
   outboxKey?: string;
   /** The sign-in tokens of passkeys, by account. */
   tokens?: Record<string, string>;
@@ -161,6 +162,14 @@ export function update(change: (value: Contents) => Partial<Contents>): void {
   contents.set(value);
 }
 
+/** The key for what the wallet stores outside of the vault. It is made at first use. */
+export function storageKey(): string {
+  if (!contents.value?.outboxKey) {
+    update(({ outboxKey }) => ({ outboxKey: outboxKey ?? toHex(randomBytes(32)) }));
+  }
+  return contents.value!.outboxKey!;
+}
+
 function lockHere(): void {
   session?.key.fill(0);
   session = undefined;
@@ -177,7 +186,7 @@ export function erase(): void {
   localStorage.removeItem(ENTRY);
   hasWallet.set(false);
   lock();
-  rewriteStored('inbox.', () => undefined);
+  rewriteStored(NOTICES, () => undefined);
 }
 
 /** It compares times, because timers stand still while a computer sleeps. */
