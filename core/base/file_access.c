@@ -35,6 +35,13 @@ static int is_mount_point(const char *path, const struct stat *info)
             (more.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0);
 }
 
+/* A primary group with the user's own number is by convention that user's
+ * alone. */
+static int is_private_group(gid_t group)
+{
+    return group == getegid() && group == geteuid();
+}
+
 /* A team's shared folder has the same owner and mode, but is not mounted. */
 static int is_volume(const char *path, const struct stat *info)
 {
@@ -42,7 +49,7 @@ static int is_volume(const char *path, const struct stat *info)
 
     return S_ISDIR(info->st_mode) && info->st_uid == 0 &&
            (info->st_mode & marks) == marks && is_our_group(info->st_gid) &&
-           is_mount_point(path, info);
+           (is_private_group(info->st_gid) || is_mount_point(path, info));
 }
 
 static int is_on_volume(const char *path, const struct stat *info)

@@ -10,6 +10,7 @@
  *   - It lies on a volume, and has the volume's group. A volume is a mount
  *     point of root's that is setgid and writable for one of the process's
  *     groups, which is what a pod's fsGroup makes of it at each mount.
+ *     With the user's private group, it need not be a mount point.
  *   - It is a credential from systemd, whose ACL shows as a right of the group.
  */
 #ifndef VT_BASE_FILE_ACCESS_H
