@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { dirname } from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { checkAccessibility, screenshots, test, until, type Network } from './support/index.js';
-import { approve, decline, setUpWallet } from './wallet.js';
+import { approve, decline, PASSWORD, press, setUpWallet } from './wallet.js';
 
 const MARKUP = '<img src=x onerror=alert(1)>';
 const TEMPLATES = ['counter', 'token', 'collectible', 'notary', 'vote', 'escrow', 'trace'];
@@ -155,6 +155,14 @@ test('apps: every template works through the wallet', async (session) => {
   }
   const { application } = await network.client('trade').call('app.status', { name: 'gallery' });
   assert.equal(application?.earned, String(0.5 * rounds.length));
+
+  const wallet = await context.newPage();
+  await wallet.goto(network.urls.wallet);
+  await wallet.locator('input[type=password]').fill(PASSWORD);
+  await press(wallet, 'Unlock');
+  await wallet.getByRole('list', { name: 'Tokens of applications' }).getByText('380').waitFor();
+  await screenshots(wallet, 'wallet-application-tokens');
+  await wallet.close();
 
   const frame = page.frames()[1]!;
   await page.getByRole('button', { name: '中文' }).click();

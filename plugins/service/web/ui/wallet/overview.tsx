@@ -23,6 +23,7 @@ import {
   UserText,
   useStore,
 } from '../common/index.js';
+import { AppTokens } from './app-tokens.js';
 import { clock, hasFaucet, loadBalances, type Chain } from './chains.js';
 import { ExitList } from './exit-list.js';
 import { loadExits, type Exit } from './exits.js';
@@ -94,6 +95,7 @@ function Holdings({ chain, account, exit }: { chain: Chain; account: Account; ex
           </ul>
         )}
       </Loaded>
+      <AppTokens chain={chain.name} owner={account.address} />
       {holds && (holds.items.length > 0 || !holds.isComplete) && (
         <>
           <h3 class="holds-title">{holdText('holds')}</h3>

@@ -190,6 +190,8 @@ export const t = catalogue({
   // Balances, payments and history
   balanceOn: ['Balance on {chain}', '{chain} 链余额'],
   assetsOn: ['Assets on {chain}', '{chain} 链上的资产'],
+  appTokens: ['Tokens of applications', '应用的通证'],
+  keptBy: ['As the application {application} reports it', '以应用 {application} 的记录为准'],
   mainChain: ['Main chain', '主链'],
   subchain: ['Subchain', '子链'],
   token: ['Token', '代币'],
