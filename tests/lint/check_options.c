@@ -300,7 +300,10 @@ static void check_configs(struct vt_registry *registry)
                        places[i]);
         if (glob(pattern, 0, NULL, &found) == 0) {
             for (size_t k = 0; k < found.gl_pathc; k++) {
-                check_config(registry, found.gl_pathv[k]);
+                /* tests/operations/deployment_file.sh reads those. */
+                if (strstr(found.gl_pathv[k], "/deployments/") == NULL) {
+                    check_config(registry, found.gl_pathv[k]);
+                }
             }
         }
         globfree(&found);
