@@ -34,7 +34,9 @@ issue_currency()
 {
     describe "$currency" >/dev/null 2>&1 || act asset register "$currency" --decimals 2
     if [ -n "${APP_SUPPLY:-}" ] && [ "$(describe "$currency" | member supply)" = 0 ]; then
-        act asset issue "$operator" "$APP_SUPPLY" "$operator/$currency"
+        # An interrupted run may have left its transaction pending.
+        act asset issue "$operator" "$APP_SUPPLY" "$operator/$currency" \
+            --request-id "supply.$currency"
     fi
 }
 
@@ -46,7 +48,7 @@ fund_timers()
     missing=$(awk -v gas="${APP_TIMER_GAS:-100000000000}" -v has="${has:-0}" \
         -v price="$(parameter contracts.gas_price)" -v places="$(parameter economy.gas_decimals)" \
         'BEGIN { gap = gas * price / 10 ^ places - has; if (gap > 0) printf "%.0f", int(gap) + 1 }')
-    [ -z "$missing" ] || act tx send "$1" "$missing" --asset "$gas"
+    [ -z "$missing" ] || act tx send "$1" "$missing" "$gas"
 }
 
 # A repetition must not refill the budget, so terms that exist stay.
@@ -82,5 +84,15 @@ if [ -n "${APP_SCORING:-}" ] && [ "$(echo "$overview" | member scoring)" != "$AP
 fi
 [ "$(ask "$records" reader | member result)" = "$market_address" ] ||
     act contract call "$records" setMarket "$market_address"
+case ${APP_STRANGERS:-refused} in
+refused) is_refused=true ;;
+admitted) is_refused=false ;;
+*)
+    echo "setup.sh: strangers is '$APP_STRANGERS'; write refused or admitted" >&2
+    exit 1
+    ;;
+esac
+[ "$(ask "$market" admitsStrangers | member result)" != $is_refused ] ||
+    act contract call "$market" refuseStrangers $is_refused
 fund_timers "$market_address"
 sponsor

@@ -40,8 +40,12 @@ def appoint(registrar: str) -> None:
     vtchain("registrars", "set", "main", address, "--key", "alice")
 
 
+def stored_files() -> list[Path]:
+    return [path for path in Path("store").rglob("*") if path.is_file()]
+
+
 def stored_bytes() -> bytes:
-    return b"".join(path.read_bytes() for path in Path("store").iterdir())
+    return b"".join(path.read_bytes() for path in stored_files())
 
 
 class Case(unittest.TestCase):
@@ -137,6 +141,19 @@ class Routes(Case):
         self.assertEqual(self.site.ask("/enrolment/get", foreign, b"{}").status, 403)
         self.assertEqual(self.site.ask("/enrolment/get").status, 405)
 
+    def test_an_outside_site_gets_nothing_with_its_sign_ins(self) -> None:
+        request = self.apply("lina")
+        for key in "lina", "alice":
+            Path("shop.token").write_text(vtchain(
+                "access", "sign-in", "--key", key, "--audience=https://shop.example"))
+            token_of.cache_clear()
+            self.assertEqual(self.send("shop").status, 403)
+            for verb in "get", "withdraw", "list", *DECISIONS:
+                answer = self.post("shop", verb, id=request["id"], reason="No")
+                self.assertEqual(answer.status, 403, (key, verb))
+                self.assertIn(b"for another site", answer.body)
+        self.assertEqual(self.own("lina"), request)
+
     def test_a_former_registrar_sees_nothing(self) -> None:
         appoint("bob")
         statuses = [self.post(who, "list").status for who in ("alice", "bob")]
@@ -181,7 +198,7 @@ class Routes(Case):
         self.assertEqual(self.own("wei"), request)
         self.done("alice", "erase", id=request["id"])
         self.assertNotIn(b"second-marker", stored_bytes())
-        modes = {path.stat().st_mode & 0o777 for path in Path("store").iterdir()}
+        modes = {path.stat().st_mode & 0o777 for path in stored_files()}
         self.assertEqual(modes, {0o600})
 
     def test_a_flood_displaces_only_itself(self) -> None:

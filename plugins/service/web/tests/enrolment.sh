@@ -18,7 +18,8 @@ ini=$net/node1/node.ini
 port=$((${api_1##*:} + 1))
 site=http://127.0.0.1:$port
 sed -i '/^sign_in/d' "$ini"
-sed "s|^\[api\]|&\nsign_in = $site\nsign_in_rights = main:own|" "$ini" >plain.ini
+sed "s|^\[api\]|&\nsign_in = $site, https://shop.example\nsign_in_rights = main:own|" \
+    "$ini" >plain.ini
 
 echo '<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>' >logo.svg
 echo '<html></html>' >page.png
@@ -100,6 +101,24 @@ ask Routes
 stop_node KILL 1
 start_node 1
 ready 1
+
+echo "== a backup brings back the requests, and the grants of groups"
+expect 0 vtchain access group auditors --config "$ini" --rights main:read
+expect 0 vtchain backup create saved
+stop_node TERM 1
+requests=$(cat store/enrolment.db.copies/*)
+rm -r store
+expect 0 vtchain backup restore saved "$ini" --replace
+has "$err" group-auditors.ini
+start_node 1
+ready 1
+stop_node TERM 1
+# The store has the last word.
+rm store/enrolment.db.copies/*
+echo '{}' >store/enrolment.db.copies/1.json
+start_node 1
+ready 1
+same "$(cat store/enrolment.db.copies/*)" "$requests" "the requests"
 expect 0 vtchain read-policy set main --access listed --key alice
 ask AfterRestart
 stop_node TERM 1

@@ -6,10 +6,12 @@ import { randomBytes } from '@noble/hashes/utils.js';
 import { fromHex, InputError, toHex, type MultisigPolicy, type Scheme } from '@vtchain/client';
 import { utf8 } from '@vtchain/client/bytes';
 import { Store, useStore } from '../common/index.js';
+import { rewriteStored } from '../common/store.js';
 import type { Passkey } from './passkey.js';
 import { t } from './strings.js';
 
 const ENTRY = 'vtchain.wallet';
+export const NOTICES = 'notices.';
 const VERSION = 1;
 const SCRYPT = { N: 2 ** 16, r: 8, p: 1, dkLen: 32 };
 
@@ -55,7 +57,7 @@ export interface Contents {
   current: string;
   contacts: Contact[];
   idleMinutes: number;
-  /** Encrypts the outbox, which therefore outlasts a change of the password. Made at first use. */
+  /** Encrypts the outbox and the notices, which therefore outlast a change of the password. */
   outboxKey?: string;
   /** The sign-in tokens of passkeys, by account. */
   tokens?: Record<string, string>;
@@ -160,6 +162,14 @@ export function update(change: (value: Contents) => Partial<Contents>): void {
   contents.set(value);
 }
 
+/** The key for what the wallet stores outside of the vault. It is made at first use. */
+export function storageKey(): string {
+  if (!contents.value?.outboxKey) {
+    update(({ outboxKey }) => ({ outboxKey: outboxKey ?? toHex(randomBytes(32)) }));
+  }
+  return contents.value!.outboxKey!;
+}
+
 function lockHere(): void {
   session?.key.fill(0);
   session = undefined;
@@ -176,6 +186,7 @@ export function erase(): void {
   localStorage.removeItem(ENTRY);
   hasWallet.set(false);
   lock();
+  rewriteStored(NOTICES, () => undefined);
 }
 
 /** It compares times, because timers stand still while a computer sleeps. */
