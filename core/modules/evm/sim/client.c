@@ -4,11 +4,11 @@
  */
 #include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
-#include "modules/contracts/machines.h"
 
 #include "modules/evm/sim/model.h"
 #include "modules/governance/sim/votes.h"
 #include "plugin/registry.h"
+#include "sim/cheap_sig.h"
 
 #include <stdio.h>
 
@@ -52,7 +52,8 @@ int vt_evm_sim_turn_on(struct vt_lsim_chain *c)
     if (!m->is_on && (m->scheme != NULL || make_keys(c))) {
         (void)snprintf(
             schemes, sizeof schemes, "chain.signatures=%s, secp256k1",
-            vt_machines_at(c->rules->machines, 0)->schemes[0]->scheme);
+            c->actors[0].b[0] == VT_SCHEME_SCHNORR ? "schnorr"
+                                                   : vt_sim_cheap_sig.scheme);
         (void)vt_lsim_amend(
             c, (const char *const[]){"chain.engines=wasm, relay, evm", schemes,
                                      NULL});
