@@ -3,8 +3,8 @@
  * client.c - turns the EVM on in the ledger simulation, and signs for its keys.
  */
 #include "modules/bank/bank.h"
-#include "modules/contracts/contracts.h"
 
+#include "modules/contracts/contracts.h"
 #include "modules/evm/sim/model.h"
 #include "modules/governance/sim/votes.h"
 #include "plugin/registry.h"

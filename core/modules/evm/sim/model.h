@@ -14,8 +14,8 @@
 #include "modules/evm/sim/puppet.h"
 #include "sim/parts.h"
 
-#define VT_EVM_SIM_UNIT UINT64_C(10000000000) /* wei; the gas has 8 decimals   \
-                                               */
+/* In wei; the gas asset has 8 decimals. */
+#define VT_EVM_SIM_UNIT UINT64_C(10000000000)
 #define VT_EVM_SIM_TRANSFER_GAS 21000u
 
 /* The users come first. Only the second key ever delegates. */
