@@ -888,7 +888,8 @@ MEMBER(vt_vm_table, gas_table, 72, 8, 52, 4, 48, 4, vt_status (*)(struct vt_vm *
 MEMBER(vt_vm_table, sample, 80, 16, 56, 8, 52, 8, struct vt_view);
 MEMBER(vt_vm_table, endless, 96, 16, 64, 8, 60, 8, struct vt_view);
 MEMBER(vt_vm_table, runtime_max, 112, 8, 72, 8, 68, 8, uint64_t);
-STRUCT(vt_vm_table, runtime_max, 120, 120, 80, 80, 76, 76);
+MEMBER(vt_vm_table, transact, 120, 8, 80, 4, 76, 4, vt_status (*)(struct vt_vm *vm, struct vt_evm_host *host, const struct vt_evm_transaction *transaction, struct vt_evm_result *result, struct vt_sink *output, struct vt_err *err));
+STRUCT(vt_vm_table, transact, 128, 128, 84, 88, 80, 80);
 
 NUMBER(VT_ABI_MAJOR, 1);
 STRING(VT_IF_ADAPTER, "vt.settlement/1");

@@ -147,6 +147,7 @@
       <enumerator name='VT_SCHEME_SM2' value='5'/>
       <enumerator name='VT_SCHEME_MLDSA' value='6'/>
       <enumerator name='VT_SCHEME_PASSKEY' value='7'/>
+      <enumerator name='VT_SCHEME_SECP256K1' value='8'/>
     </enum-decl>
     <enum-decl name='vt_send_class' id='type-id-24'>
       <underlying-type type-id='type-id-12'/>
@@ -1230,7 +1231,24 @@
         <var-decl name='size_bytes' type-id='type-id-47' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_extension' size-in-bits='512' is-struct='yes' visibility='default' id='type-id-131'>
+    <class-decl name='vt_evm_account' size-in-bits='640' is-struct='yes' visibility='default' id='type-id-131'>
+      <data-member access='public' layout-offset-in-bits='0'>
+        <var-decl name='size' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='32'>
+        <var-decl name='flags' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+        <var-decl name='nonce' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+        <var-decl name='balance' type-id='type-id-38' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='384'>
+        <var-decl name='code_hash' type-id='type-id-38' visibility='default'/>
+      </data-member>
+    </class-decl>
+    <class-decl name='vt_evm_block' size-in-bits='1280' is-struct='yes' visibility='default' id='type-id-132'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1238,33 +1256,222 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='base' type-id='type-id-132' visibility='default'/>
+        <var-decl name='chain_id' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+        <var-decl name='number' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='192'>
+        <var-decl name='time' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='256'>
+        <var-decl name='gas_limit' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='320'>
+        <var-decl name='random' type-id='type-id-38' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='576'>
+        <var-decl name='base_fee' type-id='type-id-38' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='832'>
+        <var-decl name='blob_base_fee' type-id='type-id-38' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='1088'>
+        <var-decl name='coinbase' type-id='type-id-133' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='1248'>
+        <var-decl name='reserved2' type-id='type-id-35' visibility='default'/>
+      </data-member>
+    </class-decl>
+    <class-decl name='vt_evm_ending' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-134'>
+      <data-member access='public' layout-offset-in-bits='0'>
+        <var-decl name='size' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='32'>
+        <var-decl name='outcome' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+        <var-decl name='gas_left' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+        <var-decl name='output' type-id='type-id-44' visibility='default'/>
+      </data-member>
+    </class-decl>
+    <class-decl name='vt_evm_host' size-in-bits='896' is-struct='yes' visibility='default' id='type-id-135'>
+      <data-member access='public' layout-offset-in-bits='0'>
+        <var-decl name='size' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='32'>
+        <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+        <var-decl name='block' type-id='type-id-136' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+        <var-decl name='account' type-id='type-id-137' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='192'>
+        <var-decl name='code' type-id='type-id-138' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='256'>
+        <var-decl name='load' type-id='type-id-139' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='320'>
+        <var-decl name='store' type-id='type-id-140' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='384'>
+        <var-decl name='set_nonce' type-id='type-id-141' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='448'>
+        <var-decl name='set_code' type-id='type-id-142' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='512'>
+        <var-decl name='burn' type-id='type-id-143' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='576'>
+        <var-decl name='log' type-id='type-id-144' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='640'>
+        <var-decl name='block_hash' type-id='type-id-145' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='704'>
+        <var-decl name='enter' type-id='type-id-146' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='768'>
+        <var-decl name='leave' type-id='type-id-147' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='832'>
+        <var-decl name='call' type-id='type-id-146' visibility='default'/>
+      </data-member>
+    </class-decl>
+    <class-decl name='vt_evm_message' size-in-bits='896' is-struct='yes' visibility='default' id='type-id-148'>
+      <data-member access='public' layout-offset-in-bits='0'>
+        <var-decl name='size' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='32'>
+        <var-decl name='kind' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+        <var-decl name='flags' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='96'>
+        <var-decl name='depth' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+        <var-decl name='gas' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='192'>
+        <var-decl name='value' type-id='type-id-38' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='448'>
+        <var-decl name='from' type-id='type-id-133' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='608'>
+        <var-decl name='to' type-id='type-id-133' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='768'>
+        <var-decl name='input' type-id='type-id-44' visibility='default'/>
+      </data-member>
+    </class-decl>
+    <class-decl name='vt_evm_result' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-149'>
+      <data-member access='public' layout-offset-in-bits='0'>
+        <var-decl name='size' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='32'>
+        <var-decl name='outcome' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+        <var-decl name='gas_used' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+        <var-decl name='gas_run' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='192'>
+        <var-decl name='created' type-id='type-id-133' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='352'>
+        <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
+      </data-member>
+    </class-decl>
+    <class-decl name='vt_evm_transaction' size-in-bits='1664' is-struct='yes' visibility='default' id='type-id-150'>
+      <data-member access='public' layout-offset-in-bits='0'>
+        <var-decl name='size' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='32'>
+        <var-decl name='flags' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+        <var-decl name='revision' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+        <var-decl name='gas_limit' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='192'>
+        <var-decl name='nonce' type-id='type-id-47' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='256'>
+        <var-decl name='value' type-id='type-id-38' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='512'>
+        <var-decl name='gas_price' type-id='type-id-38' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='768'>
+        <var-decl name='sender' type-id='type-id-133' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='928'>
+        <var-decl name='to' type-id='type-id-133' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='1088'>
+        <var-decl name='origin' type-id='type-id-133' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='1248'>
+        <var-decl name='type' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='1280'>
+        <var-decl name='input' type-id='type-id-44' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='1408'>
+        <var-decl name='access_list' type-id='type-id-44' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='1536'>
+        <var-decl name='authorizations' type-id='type-id-44' visibility='default'/>
+      </data-member>
+    </class-decl>
+    <class-decl name='vt_extension' size-in-bits='512' is-struct='yes' visibility='default' id='type-id-151'>
+      <data-member access='public' layout-offset-in-bits='0'>
+        <var-decl name='size' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='32'>
+        <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+        <var-decl name='base' type-id='type-id-152' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
         <var-decl name='endpoints' type-id='type-id-42' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='start' type-id='type-id-133' visibility='default'/>
+        <var-decl name='start' type-id='type-id-153' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='serve' type-id='type-id-134' visibility='default'/>
+        <var-decl name='serve' type-id='type-id-154' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
-        <var-decl name='complete' type-id='type-id-135' visibility='default'/>
+        <var-decl name='complete' type-id='type-id-155' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='448'>
-        <var-decl name='cancel' type-id='type-id-136' visibility='default'/>
+        <var-decl name='cancel' type-id='type-id-156' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_host' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-137'>
+    <class-decl name='vt_host' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-157'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='32'>
-        <var-decl name='abi_major' type-id='type-id-138' visibility='default'/>
+        <var-decl name='abi_major' type-id='type-id-158' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='48'>
-        <var-decl name='abi_minor' type-id='type-id-138' visibility='default'/>
+        <var-decl name='abi_minor' type-id='type-id-158' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
         <var-decl name='name' type-id='type-id-37' visibility='default'/>
@@ -1276,10 +1483,10 @@
         <var-decl name='ctx' type-id='type-id-75' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='service' type-id='type-id-139' visibility='default'/>
+        <var-decl name='service' type-id='type-id-159' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_iface' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-140'>
+    <class-decl name='vt_iface' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-160'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='id' type-id='type-id-37' visibility='default'/>
       </data-member>
@@ -1287,7 +1494,7 @@
         <var-decl name='table' type-id='type-id-75' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_key' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-141'>
+    <class-decl name='vt_key' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-161'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='name' type-id='type-id-37' visibility='default'/>
       </data-member>
@@ -1310,7 +1517,7 @@
         <var-decl name='since' type-id='type-id-37' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_member' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-142'>
+    <class-decl name='vt_member' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-162'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='index' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1324,7 +1531,7 @@
         <var-decl name='pk' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_need' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-143'>
+    <class-decl name='vt_need' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-163'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='id' type-id='type-id-37' visibility='default'/>
       </data-member>
@@ -1335,7 +1542,7 @@
         <var-decl name='optional' type-id='type-id-35' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_net_request' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-144'>
+    <class-decl name='vt_net_request' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-164'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1352,7 +1559,7 @@
         <var-decl name='body' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_out' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-145'>
+    <class-decl name='vt_out' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-165'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1363,10 +1570,10 @@
         <var-decl name='ctx' type-id='type-id-75' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='emit' type-id='type-id-146' visibility='default'/>
+        <var-decl name='emit' type-id='type-id-166' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_plugin' size-in-bits='1088' is-struct='yes' visibility='default' id='type-id-147'>
+    <class-decl name='vt_plugin' size-in-bits='1088' is-struct='yes' visibility='default' id='type-id-167'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='magic' type-id='type-id-9' visibility='default'/>
       </data-member>
@@ -1374,10 +1581,10 @@
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='96'>
-        <var-decl name='abi_major' type-id='type-id-138' visibility='default'/>
+        <var-decl name='abi_major' type-id='type-id-158' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='112'>
-        <var-decl name='abi_minor' type-id='type-id-138' visibility='default'/>
+        <var-decl name='abi_minor' type-id='type-id-158' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
         <var-decl name='flags' type-id='type-id-35' visibility='default'/>
@@ -1416,10 +1623,10 @@
         <var-decl name='keys' type-id='type-id-42' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1024'>
-        <var-decl name='self_test' type-id='type-id-148' visibility='default'/>
+        <var-decl name='self_test' type-id='type-id-168' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_service' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-149'>
+    <class-decl name='vt_service' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-169'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1427,19 +1634,19 @@
         <var-decl name='flags' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='create' type-id='type-id-150' visibility='default'/>
+        <var-decl name='create' type-id='type-id-170' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='destroy' type-id='type-id-151' visibility='default'/>
+        <var-decl name='destroy' type-id='type-id-171' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='put' type-id='type-id-152' visibility='default'/>
+        <var-decl name='put' type-id='type-id-172' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='check' type-id='type-id-153' visibility='default'/>
+        <var-decl name='check' type-id='type-id-173' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_settlement' size-in-bits='576' is-struct='yes' visibility='default' id='type-id-154'>
+    <class-decl name='vt_settlement' size-in-bits='576' is-struct='yes' visibility='default' id='type-id-174'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1456,47 +1663,47 @@
         <var-decl name='retry_after_ns' type-id='type-id-47' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='create' type-id='type-id-155' visibility='default'/>
+        <var-decl name='create' type-id='type-id-175' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='destroy' type-id='type-id-156' visibility='default'/>
+        <var-decl name='destroy' type-id='type-id-176' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='submit' type-id='type-id-157' visibility='default'/>
+        <var-decl name='submit' type-id='type-id-177' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
-        <var-decl name='poll' type-id='type-id-158' visibility='default'/>
+        <var-decl name='poll' type-id='type-id-178' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='448'>
-        <var-decl name='check_proof' type-id='type-id-159' visibility='default'/>
+        <var-decl name='check_proof' type-id='type-id-179' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='512'>
-        <var-decl name='cost' type-id='type-id-160' visibility='default'/>
+        <var-decl name='cost' type-id='type-id-180' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sig_group' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-161'>
+    <class-decl name='vt_sig_group' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-181'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='keys' type-id='type-id-42' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='msg' type-id='type-id-162' visibility='default'/>
+        <var-decl name='msg' type-id='type-id-182' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
         <var-decl name='nonce' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sig_item' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-163'>
+    <class-decl name='vt_sig_item' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-183'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='pk' type-id='type-id-44' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='msg' type-id='type-id-162' visibility='default'/>
+        <var-decl name='msg' type-id='type-id-182' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
         <var-decl name='sig' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sign_request' size-in-bits='1344' is-struct='yes' visibility='default' id='type-id-164'>
+    <class-decl name='vt_sign_request' size-in-bits='1344' is-struct='yes' visibility='default' id='type-id-184'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1537,7 +1744,7 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_signature' size-in-bits='1600' is-struct='yes' visibility='default' id='type-id-165'>
+    <class-decl name='vt_signature' size-in-bits='1600' is-struct='yes' visibility='default' id='type-id-185'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1569,19 +1776,19 @@
         <var-decl name='sig_max' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
-        <var-decl name='keypair' type-id='type-id-166' visibility='default'/>
+        <var-decl name='keypair' type-id='type-id-186' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='448'>
-        <var-decl name='sign' type-id='type-id-167' visibility='default'/>
+        <var-decl name='sign' type-id='type-id-187' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='512'>
-        <var-decl name='verify' type-id='type-id-168' visibility='default'/>
+        <var-decl name='verify' type-id='type-id-188' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='576'>
-        <var-decl name='verify_many' type-id='type-id-169' visibility='default'/>
+        <var-decl name='verify_many' type-id='type-id-189' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='640'>
-        <var-decl name='pk_check' type-id='type-id-170' visibility='default'/>
+        <var-decl name='pk_check' type-id='type-id-190' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='704'>
         <var-decl name='vrf_len' type-id='type-id-35' visibility='default'/>
@@ -1590,10 +1797,10 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='768'>
-        <var-decl name='vrf_prove' type-id='type-id-171' visibility='default'/>
+        <var-decl name='vrf_prove' type-id='type-id-191' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='832'>
-        <var-decl name='vrf_verify' type-id='type-id-172' visibility='default'/>
+        <var-decl name='vrf_verify' type-id='type-id-192' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='896'>
         <var-decl name='aggregate_head' type-id='type-id-35' visibility='default'/>
@@ -1602,10 +1809,10 @@
         <var-decl name='aggregate_each' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='960'>
-        <var-decl name='aggregate' type-id='type-id-173' visibility='default'/>
+        <var-decl name='aggregate' type-id='type-id-193' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1024'>
-        <var-decl name='verify_aggregate' type-id='type-id-174' visibility='default'/>
+        <var-decl name='verify_aggregate' type-id='type-id-194' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1088'>
         <var-decl name='group_max' type-id='type-id-35' visibility='default'/>
@@ -1620,25 +1827,25 @@
         <var-decl name='part_len' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1216'>
-        <var-decl name='group_key' type-id='type-id-175' visibility='default'/>
+        <var-decl name='group_key' type-id='type-id-195' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1280'>
-        <var-decl name='group_nonce' type-id='type-id-176' visibility='default'/>
+        <var-decl name='group_nonce' type-id='type-id-196' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1344'>
-        <var-decl name='group_nonces' type-id='type-id-175' visibility='default'/>
+        <var-decl name='group_nonces' type-id='type-id-195' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1408'>
-        <var-decl name='group_sign' type-id='type-id-177' visibility='default'/>
+        <var-decl name='group_sign' type-id='type-id-197' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1472'>
-        <var-decl name='group_check' type-id='type-id-178' visibility='default'/>
+        <var-decl name='group_check' type-id='type-id-198' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1536'>
-        <var-decl name='group_finish' type-id='type-id-179' visibility='default'/>
+        <var-decl name='group_finish' type-id='type-id-199' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_signer_args' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-180'>
+    <class-decl name='vt_signer_args' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-200'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1658,7 +1865,7 @@
         <var-decl name='pin' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_signer_info' size-in-bits='33152' is-struct='yes' visibility='default' id='type-id-181'>
+    <class-decl name='vt_signer_info' size-in-bits='33152' is-struct='yes' visibility='default' id='type-id-201'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1672,10 +1879,10 @@
         <var-decl name='pk_len' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
-        <var-decl name='pk' type-id='type-id-182' visibility='default'/>
+        <var-decl name='pk' type-id='type-id-202' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_signer_table' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-183'>
+    <class-decl name='vt_signer_table' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-203'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1683,19 +1890,19 @@
         <var-decl name='flags' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='open' type-id='type-id-184' visibility='default'/>
+        <var-decl name='open' type-id='type-id-204' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='close' type-id='type-id-185' visibility='default'/>
+        <var-decl name='close' type-id='type-id-205' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='public_key' type-id='type-id-186' visibility='default'/>
+        <var-decl name='public_key' type-id='type-id-206' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='sign' type-id='type-id-187' visibility='default'/>
+        <var-decl name='sign' type-id='type-id-207' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sink' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-188'>
+    <class-decl name='vt_sink' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-208'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1706,10 +1913,10 @@
         <var-decl name='ctx' type-id='type-id-75' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='write' type-id='type-id-189' visibility='default'/>
+        <var-decl name='write' type-id='type-id-209' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_slot' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-190'>
+    <class-decl name='vt_slot' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-210'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='slot' type-id='type-id-47' visibility='default'/>
       </data-member>
@@ -1717,7 +1924,7 @@
         <var-decl name='bytes' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_st_note' size-in-bits='704' is-struct='yes' visibility='default' id='type-id-191'>
+    <class-decl name='vt_st_note' size-in-bits='704' is-struct='yes' visibility='default' id='type-id-211'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1746,7 +1953,7 @@
         <var-decl name='proof' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_st_request' size-in-bits='1344' is-struct='yes' visibility='default' id='type-id-192'>
+    <class-decl name='vt_st_request' size-in-bits='1344' is-struct='yes' visibility='default' id='type-id-212'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1781,7 +1988,7 @@
         <var-decl name='asset' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_storage' size-in-bits='1216' is-struct='yes' visibility='default' id='type-id-193'>
+    <class-decl name='vt_storage' size-in-bits='1216' is-struct='yes' visibility='default' id='type-id-213'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1801,52 +2008,52 @@
         <var-decl name='batch_max' type-id='type-id-47' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='open' type-id='type-id-194' visibility='default'/>
+        <var-decl name='open' type-id='type-id-214' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='close' type-id='type-id-195' visibility='default'/>
+        <var-decl name='close' type-id='type-id-215' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
-        <var-decl name='begin' type-id='type-id-196' visibility='default'/>
+        <var-decl name='begin' type-id='type-id-216' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='448'>
-        <var-decl name='get' type-id='type-id-197' visibility='default'/>
+        <var-decl name='get' type-id='type-id-217' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='512'>
-        <var-decl name='put' type-id='type-id-198' visibility='default'/>
+        <var-decl name='put' type-id='type-id-218' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='576'>
-        <var-decl name='del' type-id='type-id-199' visibility='default'/>
+        <var-decl name='del' type-id='type-id-219' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='640'>
-        <var-decl name='cursor' type-id='type-id-200' visibility='default'/>
+        <var-decl name='cursor' type-id='type-id-220' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='704'>
-        <var-decl name='seek' type-id='type-id-201' visibility='default'/>
+        <var-decl name='seek' type-id='type-id-221' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='768'>
-        <var-decl name='step' type-id='type-id-202' visibility='default'/>
+        <var-decl name='step' type-id='type-id-222' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='832'>
-        <var-decl name='cursor_close' type-id='type-id-203' visibility='default'/>
+        <var-decl name='cursor_close' type-id='type-id-223' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='896'>
-        <var-decl name='commit' type-id='type-id-204' visibility='default'/>
+        <var-decl name='commit' type-id='type-id-224' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='960'>
-        <var-decl name='abort' type-id='type-id-205' visibility='default'/>
+        <var-decl name='abort' type-id='type-id-225' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1024'>
-        <var-decl name='checkpoint' type-id='type-id-206' visibility='default'/>
+        <var-decl name='checkpoint' type-id='type-id-226' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1088'>
-        <var-decl name='verify' type-id='type-id-207' visibility='default'/>
+        <var-decl name='verify' type-id='type-id-227' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='1152'>
-        <var-decl name='stats' type-id='type-id-208' visibility='default'/>
+        <var-decl name='stats' type-id='type-id-228' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sv_api' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-209'>
+    <class-decl name='vt_sv_api' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-229'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1857,13 +2064,13 @@
         <var-decl name='chain' type-id='type-id-37' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='call' type-id='type-id-210' visibility='default'/>
+        <var-decl name='call' type-id='type-id-230' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='respond' type-id='type-id-211' visibility='default'/>
+        <var-decl name='respond' type-id='type-id-231' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sv_endpoint' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-212'>
+    <class-decl name='vt_sv_endpoint' size-in-bits='256' is-struct='yes' visibility='default' id='type-id-232'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='name' type-id='type-id-37' visibility='default'/>
       </data-member>
@@ -1883,7 +2090,7 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sv_event' size-in-bits='448' is-struct='yes' visibility='default' id='type-id-213'>
+    <class-decl name='vt_sv_event' size-in-bits='448' is-struct='yes' visibility='default' id='type-id-233'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1906,7 +2113,7 @@
         <var-decl name='data' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sv_feed' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-214'>
+    <class-decl name='vt_sv_feed' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-234'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1914,22 +2121,22 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='taken' type-id='type-id-215' visibility='default'/>
+        <var-decl name='taken' type-id='type-id-235' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='report' type-id='type-id-216' visibility='default'/>
+        <var-decl name='report' type-id='type-id-236' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='seek' type-id='type-id-215' visibility='default'/>
+        <var-decl name='seek' type-id='type-id-235' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
         <var-decl name='path' type-id='type-id-37' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='forked' type-id='type-id-217' visibility='default'/>
+        <var-decl name='forked' type-id='type-id-237' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sv_request' size-in-bits='576' is-struct='yes' visibility='default' id='type-id-218'>
+    <class-decl name='vt_sv_request' size-in-bits='576' is-struct='yes' visibility='default' id='type-id-238'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1952,12 +2159,12 @@
         <var-decl name='body' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sv_response' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-219'>
+    <class-decl name='vt_sv_response' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-239'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='32'>
-        <var-decl name='error' type-id='type-id-220' visibility='default'/>
+        <var-decl name='error' type-id='type-id-240' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
         <var-decl name='message' type-id='type-id-37' visibility='default'/>
@@ -1975,7 +2182,7 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_clock' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-221'>
+    <class-decl name='vt_svc_clock' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-241'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1983,13 +2190,13 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='mono_ns' type-id='type-id-222' visibility='default'/>
+        <var-decl name='mono_ns' type-id='type-id-242' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='wall_ms' type-id='type-id-223' visibility='default'/>
+        <var-decl name='wall_ms' type-id='type-id-243' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_crypto' size-in-bits='448' is-struct='yes' visibility='default' id='type-id-224'>
+    <class-decl name='vt_svc_crypto' size-in-bits='448' is-struct='yes' visibility='default' id='type-id-244'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -1997,25 +2204,25 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='hash' type-id='type-id-225' visibility='default'/>
+        <var-decl name='hash' type-id='type-id-245' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='verify' type-id='type-id-226' visibility='default'/>
+        <var-decl name='verify' type-id='type-id-246' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='vrf_verify' type-id='type-id-227' visibility='default'/>
+        <var-decl name='vrf_verify' type-id='type-id-247' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='aggregate' type-id='type-id-228' visibility='default'/>
+        <var-decl name='aggregate' type-id='type-id-248' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='verify_aggregate' type-id='type-id-229' visibility='default'/>
+        <var-decl name='verify_aggregate' type-id='type-id-249' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
-        <var-decl name='check_flaw' type-id='type-id-230' visibility='default'/>
+        <var-decl name='check_flaw' type-id='type-id-250' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_log' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-231'>
+    <class-decl name='vt_svc_log' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-251'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2023,13 +2230,13 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='put' type-id='type-id-232' visibility='default'/>
+        <var-decl name='put' type-id='type-id-252' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='enabled' type-id='type-id-233' visibility='default'/>
+        <var-decl name='enabled' type-id='type-id-253' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_metrics' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-234'>
+    <class-decl name='vt_svc_metrics' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-254'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2037,19 +2244,19 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='counter' type-id='type-id-235' visibility='default'/>
+        <var-decl name='counter' type-id='type-id-255' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='gauge' type-id='type-id-235' visibility='default'/>
+        <var-decl name='gauge' type-id='type-id-255' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='add' type-id='type-id-236' visibility='default'/>
+        <var-decl name='add' type-id='type-id-256' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='set' type-id='type-id-237' visibility='default'/>
+        <var-decl name='set' type-id='type-id-257' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_native' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-238'>
+    <class-decl name='vt_svc_native' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-258'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2057,22 +2264,22 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='folder' type-id='type-id-239' visibility='default'/>
+        <var-decl name='folder' type-id='type-id-259' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='sha256' type-id='type-id-240' visibility='default'/>
+        <var-decl name='sha256' type-id='type-id-260' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='open' type-id='type-id-241' visibility='default'/>
+        <var-decl name='open' type-id='type-id-261' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='symbol' type-id='type-id-242' visibility='default'/>
+        <var-decl name='symbol' type-id='type-id-262' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='close' type-id='type-id-243' visibility='default'/>
+        <var-decl name='close' type-id='type-id-263' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_net' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-244'>
+    <class-decl name='vt_svc_net' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-264'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2080,7 +2287,7 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='ask' type-id='type-id-245' visibility='default'/>
+        <var-decl name='ask' type-id='type-id-265' visibility='default'/>
       </data-member>
     </class-decl>
     <class-decl name='vt_tab' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-42'>
@@ -2094,7 +2301,7 @@
         <var-decl name='stride' type-id='type-id-35' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_verify_item' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-246'>
+    <class-decl name='vt_verify_item' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-266'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='member' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2110,13 +2317,13 @@
     </class-decl>
     <class-decl name='vt_view' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-44'>
       <data-member access='public' layout-offset-in-bits='0'>
-        <var-decl name='ptr' type-id='type-id-162' visibility='default'/>
+        <var-decl name='ptr' type-id='type-id-182' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='len' type-id='type-id-247' visibility='default'/>
+        <var-decl name='len' type-id='type-id-267' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_frame' size-in-bits='1984' is-struct='yes' visibility='default' id='type-id-248'>
+    <class-decl name='vt_vm_frame' size-in-bits='1984' is-struct='yes' visibility='default' id='type-id-268'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2160,7 +2367,7 @@
         <var-decl name='input' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_host' size-in-bits='960' is-struct='yes' visibility='default' id='type-id-249'>
+    <class-decl name='vt_vm_host' size-in-bits='960' is-struct='yes' visibility='default' id='type-id-269'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2168,49 +2375,49 @@
         <var-decl name='reserved' type-id='type-id-35' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='finish' type-id='type-id-250' visibility='default'/>
+        <var-decl name='finish' type-id='type-id-270' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='request' type-id='type-id-251' visibility='default'/>
+        <var-decl name='request' type-id='type-id-271' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='get' type-id='type-id-252' visibility='default'/>
+        <var-decl name='get' type-id='type-id-272' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='put' type-id='type-id-253' visibility='default'/>
+        <var-decl name='put' type-id='type-id-273' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='next' type-id='type-id-254' visibility='default'/>
+        <var-decl name='next' type-id='type-id-274' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
-        <var-decl name='balance' type-id='type-id-255' visibility='default'/>
+        <var-decl name='balance' type-id='type-id-275' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='448'>
-        <var-decl name='code' type-id='type-id-256' visibility='default'/>
+        <var-decl name='code' type-id='type-id-276' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='512'>
-        <var-decl name='call' type-id='type-id-257' visibility='default'/>
+        <var-decl name='call' type-id='type-id-277' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='576'>
-        <var-decl name='event' type-id='type-id-258' visibility='default'/>
+        <var-decl name='event' type-id='type-id-278' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='640'>
-        <var-decl name='schedule' type-id='type-id-259' visibility='default'/>
+        <var-decl name='schedule' type-id='type-id-279' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='704'>
-        <var-decl name='cancel' type-id='type-id-260' visibility='default'/>
+        <var-decl name='cancel' type-id='type-id-280' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='768'>
-        <var-decl name='hash' type-id='type-id-261' visibility='default'/>
+        <var-decl name='hash' type-id='type-id-281' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='832'>
-        <var-decl name='verify' type-id='type-id-262' visibility='default'/>
+        <var-decl name='verify' type-id='type-id-282' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='896'>
-        <var-decl name='roles' type-id='type-id-263' visibility='default'/>
+        <var-decl name='roles' type-id='type-id-283' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_loaded' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-264'>
+    <class-decl name='vt_vm_loaded' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-284'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2224,13 +2431,13 @@
         <var-decl name='footprint' type-id='type-id-47' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='code' type-id='type-id-265' visibility='default'/>
+        <var-decl name='code' type-id='type-id-285' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
         <var-decl name='weight' type-id='type-id-47' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_message' size-in-bits='1024' is-struct='yes' visibility='default' id='type-id-266'>
+    <class-decl name='vt_vm_message' size-in-bits='1024' is-struct='yes' visibility='default' id='type-id-286'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2253,7 +2460,7 @@
         <var-decl name='input' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_program' size-in-bits='512' is-struct='yes' visibility='default' id='type-id-267'>
+    <class-decl name='vt_vm_program' size-in-bits='512' is-struct='yes' visibility='default' id='type-id-287'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2270,16 +2477,16 @@
         <var-decl name='code' type-id='type-id-44' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='runtime' type-id='type-id-265' visibility='default'/>
+        <var-decl name='runtime' type-id='type-id-285' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
         <var-decl name='rules' type-id='type-id-47' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='448'>
-        <var-decl name='image' type-id='type-id-268' visibility='default'/>
+        <var-decl name='image' type-id='type-id-288' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_table' size-in-bits='960' is-struct='yes' visibility='default' id='type-id-269'>
+    <class-decl name='vt_vm_table' size-in-bits='1024' is-struct='yes' visibility='default' id='type-id-289'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2296,22 +2503,22 @@
         <var-decl name='revision_max' type-id='type-id-47' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='create' type-id='type-id-270' visibility='default'/>
+        <var-decl name='create' type-id='type-id-290' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='destroy' type-id='type-id-271' visibility='default'/>
+        <var-decl name='destroy' type-id='type-id-291' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
-        <var-decl name='load' type-id='type-id-272' visibility='default'/>
+        <var-decl name='load' type-id='type-id-292' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='448'>
-        <var-decl name='release' type-id='type-id-273' visibility='default'/>
+        <var-decl name='release' type-id='type-id-293' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='512'>
-        <var-decl name='execute' type-id='type-id-274' visibility='default'/>
+        <var-decl name='execute' type-id='type-id-294' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='576'>
-        <var-decl name='gas_table' type-id='type-id-275' visibility='default'/>
+        <var-decl name='gas_table' type-id='type-id-295' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='640'>
         <var-decl name='sample' type-id='type-id-44' visibility='default'/>
@@ -2322,1336 +2529,1444 @@
       <data-member access='public' layout-offset-in-bits='896'>
         <var-decl name='runtime_max' type-id='type-id-47' visibility='default'/>
       </data-member>
+      <data-member access='public' layout-offset-in-bits='960'>
+        <var-decl name='transact' type-id='type-id-296' visibility='default'/>
+      </data-member>
     </class-decl>
-    <typedef-decl name='__int32_t' type-id='type-id-32' id='type-id-276'/>
-    <typedef-decl name='__int64_t' type-id='type-id-33' id='type-id-277'/>
-    <typedef-decl name='__uint16_t' type-id='type-id-278' id='type-id-279'/>
-    <typedef-decl name='__uint32_t' type-id='type-id-280' id='type-id-281'/>
-    <typedef-decl name='__uint64_t' type-id='type-id-3' id='type-id-282'/>
-    <typedef-decl name='__uint8_t' type-id='type-id-283' id='type-id-284'/>
-    <typedef-decl name='int32_t' type-id='type-id-276' id='type-id-220'/>
-    <typedef-decl name='int64_t' type-id='type-id-277' id='type-id-94'/>
-    <typedef-decl name='size_t' type-id='type-id-3' id='type-id-247'/>
-    <typedef-decl name='uint16_t' type-id='type-id-279' id='type-id-138'/>
-    <typedef-decl name='uint32_t' type-id='type-id-281' id='type-id-35'/>
-    <typedef-decl name='uint64_t' type-id='type-id-282' id='type-id-47'/>
-    <typedef-decl name='uint8_t' type-id='type-id-284' id='type-id-285'/>
-    <typedef-decl name='vt_status' type-id='type-id-220' id='type-id-119'/>
-    <array-type-def dimensions='1' type-id='type-id-285' size-in-bits='256' id='type-id-38'>
-      <subrange length='32' type-id='type-id-3' id='type-id-286'/>
+    <typedef-decl name='__int32_t' type-id='type-id-32' id='type-id-297'/>
+    <typedef-decl name='__int64_t' type-id='type-id-33' id='type-id-298'/>
+    <typedef-decl name='__uint16_t' type-id='type-id-299' id='type-id-300'/>
+    <typedef-decl name='__uint32_t' type-id='type-id-301' id='type-id-302'/>
+    <typedef-decl name='__uint64_t' type-id='type-id-3' id='type-id-303'/>
+    <typedef-decl name='__uint8_t' type-id='type-id-304' id='type-id-305'/>
+    <typedef-decl name='int32_t' type-id='type-id-297' id='type-id-240'/>
+    <typedef-decl name='int64_t' type-id='type-id-298' id='type-id-94'/>
+    <typedef-decl name='size_t' type-id='type-id-3' id='type-id-267'/>
+    <typedef-decl name='uint16_t' type-id='type-id-300' id='type-id-158'/>
+    <typedef-decl name='uint32_t' type-id='type-id-302' id='type-id-35'/>
+    <typedef-decl name='uint64_t' type-id='type-id-303' id='type-id-47'/>
+    <typedef-decl name='uint8_t' type-id='type-id-305' id='type-id-306'/>
+    <typedef-decl name='vt_status' type-id='type-id-240' id='type-id-119'/>
+    <array-type-def dimensions='1' type-id='type-id-306' size-in-bits='160' id='type-id-133'>
+      <subrange length='20' type-id='type-id-3' id='type-id-307'/>
     </array-type-def>
-    <array-type-def dimensions='1' type-id='type-id-285' size-in-bits='32768' id='type-id-182'>
-      <subrange length='4096' type-id='type-id-3' id='type-id-287'/>
+    <array-type-def dimensions='1' type-id='type-id-306' size-in-bits='256' id='type-id-38'>
+      <subrange length='32' type-id='type-id-3' id='type-id-308'/>
+    </array-type-def>
+    <array-type-def dimensions='1' type-id='type-id-306' size-in-bits='32768' id='type-id-202'>
+      <subrange length='4096' type-id='type-id-3' id='type-id-309'/>
     </array-type-def>
     <type-decl name='unnamed-enum-underlying-type-32' is-anonymous='yes' size-in-bits='32' alignment-in-bits='32' id='type-id-12'/>
-    <type-decl name='unsigned char' size-in-bits='8' id='type-id-283'/>
-    <type-decl name='unsigned int' size-in-bits='32' id='type-id-280'/>
+    <type-decl name='unsigned char' size-in-bits='8' id='type-id-304'/>
+    <type-decl name='unsigned int' size-in-bits='32' id='type-id-301'/>
     <type-decl name='unsigned long int' size-in-bits='64' id='type-id-3'/>
-    <type-decl name='unsigned short int' size-in-bits='16' id='type-id-278'/>
-    <qualified-type-def type-id='type-id-1' const='yes' id='type-id-288'/>
-    <pointer-type-def type-id='type-id-288' size-in-bits='64' id='type-id-37'/>
-    <pointer-type-def type-id='type-id-37' size-in-bits='64' id='type-id-289'/>
-    <qualified-type-def type-id='type-id-285' const='yes' id='type-id-290'/>
-    <pointer-type-def type-id='type-id-290' size-in-bits='64' id='type-id-162'/>
-    <qualified-type-def type-id='type-id-36' const='yes' id='type-id-291'/>
-    <pointer-type-def type-id='type-id-291' size-in-bits='64' id='type-id-292'/>
-    <qualified-type-def type-id='type-id-40' const='yes' id='type-id-293'/>
-    <pointer-type-def type-id='type-id-293' size-in-bits='64' id='type-id-294'/>
-    <qualified-type-def type-id='type-id-45' const='yes' id='type-id-295'/>
-    <pointer-type-def type-id='type-id-295' size-in-bits='64' id='type-id-296'/>
-    <qualified-type-def type-id='type-id-48' const='yes' id='type-id-297'/>
-    <pointer-type-def type-id='type-id-297' size-in-bits='64' id='type-id-298'/>
-    <qualified-type-def type-id='type-id-50' const='yes' id='type-id-299'/>
-    <pointer-type-def type-id='type-id-299' size-in-bits='64' id='type-id-300'/>
-    <qualified-type-def type-id='type-id-51' const='yes' id='type-id-301'/>
-    <pointer-type-def type-id='type-id-301' size-in-bits='64' id='type-id-302'/>
-    <qualified-type-def type-id='type-id-53' const='yes' id='type-id-303'/>
-    <pointer-type-def type-id='type-id-303' size-in-bits='64' id='type-id-39'/>
-    <qualified-type-def type-id='type-id-56' const='yes' id='type-id-304'/>
-    <pointer-type-def type-id='type-id-304' size-in-bits='64' id='type-id-41'/>
-    <qualified-type-def type-id='type-id-74' const='yes' id='type-id-305'/>
-    <pointer-type-def type-id='type-id-305' size-in-bits='64' id='type-id-92'/>
-    <qualified-type-def type-id='type-id-306' const='yes' id='type-id-307'/>
-    <pointer-type-def type-id='type-id-307' size-in-bits='64' id='type-id-308'/>
-    <qualified-type-def type-id='type-id-91' const='yes' id='type-id-309'/>
-    <pointer-type-def type-id='type-id-309' size-in-bits='64' id='type-id-96'/>
-    <qualified-type-def type-id='type-id-93' const='yes' id='type-id-310'/>
-    <pointer-type-def type-id='type-id-310' size-in-bits='64' id='type-id-311'/>
-    <qualified-type-def type-id='type-id-95' const='yes' id='type-id-312'/>
-    <pointer-type-def type-id='type-id-312' size-in-bits='64' id='type-id-313'/>
-    <qualified-type-def type-id='type-id-97' const='yes' id='type-id-314'/>
-    <pointer-type-def type-id='type-id-314' size-in-bits='64' id='type-id-315'/>
-    <qualified-type-def type-id='type-id-120' const='yes' id='type-id-316'/>
-    <pointer-type-def type-id='type-id-316' size-in-bits='64' id='type-id-317'/>
-    <qualified-type-def type-id='type-id-137' const='yes' id='type-id-318'/>
-    <pointer-type-def type-id='type-id-318' size-in-bits='64' id='type-id-319'/>
-    <qualified-type-def type-id='type-id-144' const='yes' id='type-id-320'/>
-    <pointer-type-def type-id='type-id-320' size-in-bits='64' id='type-id-321'/>
-    <qualified-type-def type-id='type-id-149' const='yes' id='type-id-322'/>
-    <pointer-type-def type-id='type-id-322' size-in-bits='64' id='type-id-132'/>
-    <qualified-type-def type-id='type-id-154' const='yes' id='type-id-323'/>
-    <pointer-type-def type-id='type-id-323' size-in-bits='64' id='type-id-58'/>
-    <qualified-type-def type-id='type-id-161' const='yes' id='type-id-324'/>
-    <pointer-type-def type-id='type-id-324' size-in-bits='64' id='type-id-325'/>
-    <qualified-type-def type-id='type-id-163' const='yes' id='type-id-326'/>
-    <pointer-type-def type-id='type-id-326' size-in-bits='64' id='type-id-327'/>
-    <qualified-type-def type-id='type-id-164' const='yes' id='type-id-328'/>
-    <pointer-type-def type-id='type-id-328' size-in-bits='64' id='type-id-329'/>
-    <qualified-type-def type-id='type-id-180' const='yes' id='type-id-330'/>
-    <pointer-type-def type-id='type-id-330' size-in-bits='64' id='type-id-331'/>
-    <qualified-type-def type-id='type-id-191' const='yes' id='type-id-332'/>
+    <type-decl name='unsigned short int' size-in-bits='16' id='type-id-299'/>
+    <qualified-type-def type-id='type-id-1' const='yes' id='type-id-310'/>
+    <pointer-type-def type-id='type-id-310' size-in-bits='64' id='type-id-37'/>
+    <pointer-type-def type-id='type-id-37' size-in-bits='64' id='type-id-311'/>
+    <qualified-type-def type-id='type-id-306' const='yes' id='type-id-312'/>
+    <pointer-type-def type-id='type-id-312' size-in-bits='64' id='type-id-182'/>
+    <qualified-type-def type-id='type-id-36' const='yes' id='type-id-313'/>
+    <pointer-type-def type-id='type-id-313' size-in-bits='64' id='type-id-314'/>
+    <qualified-type-def type-id='type-id-40' const='yes' id='type-id-315'/>
+    <pointer-type-def type-id='type-id-315' size-in-bits='64' id='type-id-316'/>
+    <qualified-type-def type-id='type-id-45' const='yes' id='type-id-317'/>
+    <pointer-type-def type-id='type-id-317' size-in-bits='64' id='type-id-318'/>
+    <qualified-type-def type-id='type-id-48' const='yes' id='type-id-319'/>
+    <pointer-type-def type-id='type-id-319' size-in-bits='64' id='type-id-320'/>
+    <qualified-type-def type-id='type-id-50' const='yes' id='type-id-321'/>
+    <pointer-type-def type-id='type-id-321' size-in-bits='64' id='type-id-322'/>
+    <qualified-type-def type-id='type-id-51' const='yes' id='type-id-323'/>
+    <pointer-type-def type-id='type-id-323' size-in-bits='64' id='type-id-324'/>
+    <qualified-type-def type-id='type-id-53' const='yes' id='type-id-325'/>
+    <pointer-type-def type-id='type-id-325' size-in-bits='64' id='type-id-39'/>
+    <qualified-type-def type-id='type-id-56' const='yes' id='type-id-326'/>
+    <pointer-type-def type-id='type-id-326' size-in-bits='64' id='type-id-41'/>
+    <qualified-type-def type-id='type-id-74' const='yes' id='type-id-327'/>
+    <pointer-type-def type-id='type-id-327' size-in-bits='64' id='type-id-92'/>
+    <qualified-type-def type-id='type-id-328' const='yes' id='type-id-329'/>
+    <pointer-type-def type-id='type-id-329' size-in-bits='64' id='type-id-330'/>
+    <qualified-type-def type-id='type-id-91' const='yes' id='type-id-331'/>
+    <pointer-type-def type-id='type-id-331' size-in-bits='64' id='type-id-96'/>
+    <qualified-type-def type-id='type-id-93' const='yes' id='type-id-332'/>
     <pointer-type-def type-id='type-id-332' size-in-bits='64' id='type-id-333'/>
-    <qualified-type-def type-id='type-id-192' const='yes' id='type-id-334'/>
+    <qualified-type-def type-id='type-id-95' const='yes' id='type-id-334'/>
     <pointer-type-def type-id='type-id-334' size-in-bits='64' id='type-id-335'/>
-    <qualified-type-def type-id='type-id-209' const='yes' id='type-id-336'/>
+    <qualified-type-def type-id='type-id-97' const='yes' id='type-id-336'/>
     <pointer-type-def type-id='type-id-336' size-in-bits='64' id='type-id-337'/>
-    <qualified-type-def type-id='type-id-213' const='yes' id='type-id-338'/>
+    <qualified-type-def type-id='type-id-120' const='yes' id='type-id-338'/>
     <pointer-type-def type-id='type-id-338' size-in-bits='64' id='type-id-339'/>
-    <qualified-type-def type-id='type-id-214' const='yes' id='type-id-340'/>
-    <pointer-type-def type-id='type-id-340' size-in-bits='64' id='type-id-341'/>
-    <qualified-type-def type-id='type-id-218' const='yes' id='type-id-342'/>
-    <pointer-type-def type-id='type-id-342' size-in-bits='64' id='type-id-343'/>
-    <qualified-type-def type-id='type-id-219' const='yes' id='type-id-344'/>
-    <pointer-type-def type-id='type-id-344' size-in-bits='64' id='type-id-345'/>
-    <qualified-type-def type-id='type-id-44' const='yes' id='type-id-346'/>
-    <pointer-type-def type-id='type-id-346' size-in-bits='64' id='type-id-347'/>
-    <qualified-type-def type-id='type-id-249' const='yes' id='type-id-348'/>
-    <pointer-type-def type-id='type-id-348' size-in-bits='64' id='type-id-349'/>
-    <qualified-type-def type-id='type-id-266' const='yes' id='type-id-350'/>
-    <pointer-type-def type-id='type-id-350' size-in-bits='64' id='type-id-351'/>
-    <qualified-type-def type-id='type-id-267' const='yes' id='type-id-352'/>
-    <pointer-type-def type-id='type-id-352' size-in-bits='64' id='type-id-353'/>
-    <pointer-type-def type-id='type-id-220' size-in-bits='64' id='type-id-354'/>
-    <pointer-type-def type-id='type-id-355' size-in-bits='64' id='type-id-78'/>
-    <pointer-type-def type-id='type-id-356' size-in-bits='64' id='type-id-76'/>
-    <pointer-type-def type-id='type-id-357' size-in-bits='64' id='type-id-223'/>
-    <pointer-type-def type-id='type-id-358' size-in-bits='64' id='type-id-235'/>
-    <pointer-type-def type-id='type-id-359' size-in-bits='64' id='type-id-233'/>
-    <pointer-type-def type-id='type-id-360' size-in-bits='64' id='type-id-77'/>
-    <pointer-type-def type-id='type-id-361' size-in-bits='64' id='type-id-222'/>
-    <pointer-type-def type-id='type-id-362' size-in-bits='64' id='type-id-176'/>
-    <pointer-type-def type-id='type-id-363' size-in-bits='64' id='type-id-167'/>
-    <pointer-type-def type-id='type-id-364' size-in-bits='64' id='type-id-171'/>
-    <pointer-type-def type-id='type-id-365' size-in-bits='64' id='type-id-177'/>
-    <pointer-type-def type-id='type-id-366' size-in-bits='64' id='type-id-166'/>
-    <pointer-type-def type-id='type-id-367' size-in-bits='64' id='type-id-55'/>
-    <pointer-type-def type-id='type-id-368' size-in-bits='64' id='type-id-54'/>
-    <pointer-type-def type-id='type-id-369' size-in-bits='64' id='type-id-153'/>
-    <pointer-type-def type-id='type-id-370' size-in-bits='64' id='type-id-83'/>
-    <pointer-type-def type-id='type-id-371' size-in-bits='64' id='type-id-239'/>
-    <pointer-type-def type-id='type-id-372' size-in-bits='64' id='type-id-225'/>
-    <pointer-type-def type-id='type-id-373' size-in-bits='64' id='type-id-229'/>
-    <pointer-type-def type-id='type-id-374' size-in-bits='64' id='type-id-228'/>
-    <pointer-type-def type-id='type-id-375' size-in-bits='64' id='type-id-226'/>
-    <pointer-type-def type-id='type-id-376' size-in-bits='64' id='type-id-227'/>
-    <pointer-type-def type-id='type-id-377' size-in-bits='64' id='type-id-241'/>
-    <pointer-type-def type-id='type-id-378' size-in-bits='64' id='type-id-230'/>
-    <pointer-type-def type-id='type-id-379' size-in-bits='64' id='type-id-194'/>
-    <pointer-type-def type-id='type-id-380' size-in-bits='64' id='type-id-59'/>
-    <pointer-type-def type-id='type-id-381' size-in-bits='64' id='type-id-80'/>
-    <pointer-type-def type-id='type-id-382' size-in-bits='64' id='type-id-159'/>
-    <pointer-type-def type-id='type-id-383' size-in-bits='64' id='type-id-150'/>
-    <pointer-type-def type-id='type-id-384' size-in-bits='64' id='type-id-155'/>
-    <pointer-type-def type-id='type-id-385' size-in-bits='64' id='type-id-270'/>
-    <pointer-type-def type-id='type-id-386' size-in-bits='64' id='type-id-87'/>
-    <pointer-type-def type-id='type-id-387' size-in-bits='64' id='type-id-85'/>
-    <pointer-type-def type-id='type-id-388' size-in-bits='64' id='type-id-88'/>
-    <pointer-type-def type-id='type-id-389' size-in-bits='64' id='type-id-89'/>
-    <pointer-type-def type-id='type-id-390' size-in-bits='64' id='type-id-86'/>
-    <pointer-type-def type-id='type-id-391' size-in-bits='64' id='type-id-84'/>
-    <pointer-type-def type-id='type-id-392' size-in-bits='64' id='type-id-90'/>
-    <pointer-type-def type-id='type-id-393' size-in-bits='64' id='type-id-245'/>
-    <pointer-type-def type-id='type-id-394' size-in-bits='64' id='type-id-184'/>
-    <pointer-type-def type-id='type-id-395' size-in-bits='64' id='type-id-148'/>
-    <pointer-type-def type-id='type-id-396' size-in-bits='64' id='type-id-179'/>
-    <pointer-type-def type-id='type-id-397' size-in-bits='64' id='type-id-178'/>
-    <pointer-type-def type-id='type-id-398' size-in-bits='64' id='type-id-210'/>
-    <pointer-type-def type-id='type-id-399' size-in-bits='64' id='type-id-211'/>
-    <pointer-type-def type-id='type-id-400' size-in-bits='64' id='type-id-174'/>
-    <pointer-type-def type-id='type-id-401' size-in-bits='64' id='type-id-169'/>
-    <pointer-type-def type-id='type-id-402' size-in-bits='64' id='type-id-173'/>
-    <pointer-type-def type-id='type-id-403' size-in-bits='64' id='type-id-175'/>
-    <pointer-type-def type-id='type-id-404' size-in-bits='64' id='type-id-168'/>
-    <pointer-type-def type-id='type-id-405' size-in-bits='64' id='type-id-172'/>
-    <pointer-type-def type-id='type-id-406' size-in-bits='64' id='type-id-170'/>
-    <pointer-type-def type-id='type-id-407' size-in-bits='64' id='type-id-243'/>
-    <pointer-type-def type-id='type-id-408' size-in-bits='64' id='type-id-409'/>
-    <pointer-type-def type-id='type-id-410' size-in-bits='64' id='type-id-411'/>
-    <pointer-type-def type-id='type-id-412' size-in-bits='64' id='type-id-69'/>
-    <pointer-type-def type-id='type-id-413' size-in-bits='64' id='type-id-72'/>
-    <pointer-type-def type-id='type-id-414' size-in-bits='64' id='type-id-68'/>
-    <pointer-type-def type-id='type-id-415' size-in-bits='64' id='type-id-66'/>
-    <pointer-type-def type-id='type-id-416' size-in-bits='64' id='type-id-67'/>
-    <pointer-type-def type-id='type-id-417' size-in-bits='64' id='type-id-65'/>
-    <pointer-type-def type-id='type-id-418' size-in-bits='64' id='type-id-71'/>
-    <pointer-type-def type-id='type-id-419' size-in-bits='64' id='type-id-64'/>
-    <pointer-type-def type-id='type-id-420' size-in-bits='64' id='type-id-73'/>
-    <pointer-type-def type-id='type-id-421' size-in-bits='64' id='type-id-70'/>
-    <pointer-type-def type-id='type-id-422' size-in-bits='64' id='type-id-62'/>
-    <pointer-type-def type-id='type-id-423' size-in-bits='64' id='type-id-63'/>
-    <pointer-type-def type-id='type-id-424' size-in-bits='64' id='type-id-61'/>
-    <pointer-type-def type-id='type-id-425' size-in-bits='64' id='type-id-82'/>
-    <pointer-type-def type-id='type-id-426' size-in-bits='64' id='type-id-206'/>
-    <pointer-type-def type-id='type-id-427' size-in-bits='64' id='type-id-196'/>
-    <pointer-type-def type-id='type-id-428' size-in-bits='64' id='type-id-207'/>
-    <pointer-type-def type-id='type-id-429' size-in-bits='64' id='type-id-208'/>
-    <pointer-type-def type-id='type-id-430' size-in-bits='64' id='type-id-201'/>
-    <pointer-type-def type-id='type-id-431' size-in-bits='64' id='type-id-202'/>
-    <pointer-type-def type-id='type-id-432' size-in-bits='64' id='type-id-199'/>
-    <pointer-type-def type-id='type-id-433' size-in-bits='64' id='type-id-198'/>
-    <pointer-type-def type-id='type-id-434' size-in-bits='64' id='type-id-197'/>
-    <pointer-type-def type-id='type-id-435' size-in-bits='64' id='type-id-200'/>
-    <pointer-type-def type-id='type-id-436' size-in-bits='64' id='type-id-204'/>
-    <pointer-type-def type-id='type-id-437' size-in-bits='64' id='type-id-146'/>
-    <pointer-type-def type-id='type-id-438' size-in-bits='64' id='type-id-187'/>
-    <pointer-type-def type-id='type-id-439' size-in-bits='64' id='type-id-186'/>
-    <pointer-type-def type-id='type-id-440' size-in-bits='64' id='type-id-189'/>
-    <pointer-type-def type-id='type-id-441' size-in-bits='64' id='type-id-160'/>
-    <pointer-type-def type-id='type-id-442' size-in-bits='64' id='type-id-157'/>
-    <pointer-type-def type-id='type-id-443' size-in-bits='64' id='type-id-158'/>
-    <pointer-type-def type-id='type-id-444' size-in-bits='64' id='type-id-133'/>
-    <pointer-type-def type-id='type-id-445' size-in-bits='64' id='type-id-152'/>
-    <pointer-type-def type-id='type-id-446' size-in-bits='64' id='type-id-134'/>
-    <pointer-type-def type-id='type-id-447' size-in-bits='64' id='type-id-272'/>
-    <pointer-type-def type-id='type-id-448' size-in-bits='64' id='type-id-275'/>
-    <pointer-type-def type-id='type-id-449' size-in-bits='64' id='type-id-274'/>
-    <pointer-type-def type-id='type-id-450' size-in-bits='64' id='type-id-255'/>
-    <pointer-type-def type-id='type-id-451' size-in-bits='64' id='type-id-256'/>
-    <pointer-type-def type-id='type-id-452' size-in-bits='64' id='type-id-263'/>
-    <pointer-type-def type-id='type-id-453' size-in-bits='64' id='type-id-257'/>
-    <pointer-type-def type-id='type-id-454' size-in-bits='64' id='type-id-258'/>
-    <pointer-type-def type-id='type-id-455' size-in-bits='64' id='type-id-253'/>
-    <pointer-type-def type-id='type-id-456' size-in-bits='64' id='type-id-262'/>
-    <pointer-type-def type-id='type-id-457' size-in-bits='64' id='type-id-254'/>
-    <pointer-type-def type-id='type-id-458' size-in-bits='64' id='type-id-252'/>
-    <pointer-type-def type-id='type-id-459' size-in-bits='64' id='type-id-259'/>
-    <pointer-type-def type-id='type-id-460' size-in-bits='64' id='type-id-250'/>
-    <pointer-type-def type-id='type-id-461' size-in-bits='64' id='type-id-251'/>
-    <pointer-type-def type-id='type-id-462' size-in-bits='64' id='type-id-261'/>
-    <pointer-type-def type-id='type-id-463' size-in-bits='64' id='type-id-260'/>
-    <pointer-type-def type-id='type-id-35' size-in-bits='64' id='type-id-464'/>
-    <pointer-type-def type-id='type-id-47' size-in-bits='64' id='type-id-465'/>
-    <pointer-type-def type-id='type-id-285' size-in-bits='64' id='type-id-466'/>
-    <pointer-type-def type-id='type-id-467' size-in-bits='64' id='type-id-232'/>
-    <pointer-type-def type-id='type-id-468' size-in-bits='64' id='type-id-237'/>
-    <pointer-type-def type-id='type-id-469' size-in-bits='64' id='type-id-236'/>
-    <pointer-type-def type-id='type-id-470' size-in-bits='64' id='type-id-216'/>
-    <pointer-type-def type-id='type-id-471' size-in-bits='64' id='type-id-215'/>
-    <pointer-type-def type-id='type-id-472' size-in-bits='64' id='type-id-217'/>
-    <pointer-type-def type-id='type-id-473' size-in-bits='64' id='type-id-240'/>
-    <pointer-type-def type-id='type-id-474' size-in-bits='64' id='type-id-60'/>
-    <pointer-type-def type-id='type-id-475' size-in-bits='64' id='type-id-81'/>
-    <pointer-type-def type-id='type-id-476' size-in-bits='64' id='type-id-195'/>
-    <pointer-type-def type-id='type-id-477' size-in-bits='64' id='type-id-203'/>
-    <pointer-type-def type-id='type-id-478' size-in-bits='64' id='type-id-205'/>
-    <pointer-type-def type-id='type-id-479' size-in-bits='64' id='type-id-185'/>
-    <pointer-type-def type-id='type-id-480' size-in-bits='64' id='type-id-156'/>
-    <pointer-type-def type-id='type-id-481' size-in-bits='64' id='type-id-151'/>
-    <pointer-type-def type-id='type-id-482' size-in-bits='64' id='type-id-136'/>
-    <pointer-type-def type-id='type-id-483' size-in-bits='64' id='type-id-135'/>
-    <pointer-type-def type-id='type-id-484' size-in-bits='64' id='type-id-271'/>
-    <pointer-type-def type-id='type-id-485' size-in-bits='64' id='type-id-273'/>
-    <pointer-type-def type-id='type-id-486' size-in-bits='64' id='type-id-75'/>
-    <pointer-type-def type-id='type-id-487' size-in-bits='64' id='type-id-139'/>
-    <pointer-type-def type-id='type-id-488' size-in-bits='64' id='type-id-242'/>
-    <pointer-type-def type-id='type-id-75' size-in-bits='64' id='type-id-489'/>
-    <pointer-type-def type-id='type-id-490' size-in-bits='64' id='type-id-491'/>
-    <pointer-type-def type-id='type-id-491' size-in-bits='64' id='type-id-492'/>
-    <pointer-type-def type-id='type-id-34' size-in-bits='64' id='type-id-493'/>
-    <pointer-type-def type-id='type-id-36' size-in-bits='64' id='type-id-494'/>
-    <pointer-type-def type-id='type-id-40' size-in-bits='64' id='type-id-495'/>
-    <pointer-type-def type-id='type-id-43' size-in-bits='64' id='type-id-496'/>
-    <pointer-type-def type-id='type-id-45' size-in-bits='64' id='type-id-497'/>
-    <pointer-type-def type-id='type-id-46' size-in-bits='64' id='type-id-498'/>
-    <pointer-type-def type-id='type-id-48' size-in-bits='64' id='type-id-499'/>
-    <pointer-type-def type-id='type-id-11' size-in-bits='64' id='type-id-500'/>
-    <pointer-type-def type-id='type-id-49' size-in-bits='64' id='type-id-501'/>
-    <pointer-type-def type-id='type-id-50' size-in-bits='64' id='type-id-502'/>
-    <pointer-type-def type-id='type-id-51' size-in-bits='64' id='type-id-503'/>
-    <pointer-type-def type-id='type-id-52' size-in-bits='64' id='type-id-504'/>
-    <pointer-type-def type-id='type-id-53' size-in-bits='64' id='type-id-505'/>
-    <pointer-type-def type-id='type-id-56' size-in-bits='64' id='type-id-506'/>
-    <pointer-type-def type-id='type-id-13' size-in-bits='64' id='type-id-507'/>
-    <pointer-type-def type-id='type-id-57' size-in-bits='64' id='type-id-508'/>
-    <pointer-type-def type-id='type-id-14' size-in-bits='64' id='type-id-509'/>
-    <pointer-type-def type-id='type-id-74' size-in-bits='64' id='type-id-510'/>
-    <pointer-type-def type-id='type-id-511' size-in-bits='64' id='type-id-265'/>
-    <pointer-type-def type-id='type-id-79' size-in-bits='64' id='type-id-512'/>
-    <pointer-type-def type-id='type-id-306' size-in-bits='64' id='type-id-513'/>
-    <pointer-type-def type-id='type-id-513' size-in-bits='64' id='type-id-514'/>
-    <pointer-type-def type-id='type-id-91' size-in-bits='64' id='type-id-515'/>
-    <pointer-type-def type-id='type-id-93' size-in-bits='64' id='type-id-516'/>
-    <pointer-type-def type-id='type-id-15' size-in-bits='64' id='type-id-517'/>
-    <pointer-type-def type-id='type-id-95' size-in-bits='64' id='type-id-518'/>
-    <pointer-type-def type-id='type-id-519' size-in-bits='64' id='type-id-520'/>
-    <pointer-type-def type-id='type-id-520' size-in-bits='64' id='type-id-521'/>
-    <pointer-type-def type-id='type-id-522' size-in-bits='64' id='type-id-523'/>
-    <pointer-type-def type-id='type-id-523' size-in-bits='64' id='type-id-524'/>
-    <pointer-type-def type-id='type-id-525' size-in-bits='64' id='type-id-526'/>
-    <pointer-type-def type-id='type-id-526' size-in-bits='64' id='type-id-527'/>
-    <pointer-type-def type-id='type-id-97' size-in-bits='64' id='type-id-528'/>
-    <pointer-type-def type-id='type-id-98' size-in-bits='64' id='type-id-529'/>
-    <pointer-type-def type-id='type-id-99' size-in-bits='64' id='type-id-530'/>
-    <pointer-type-def type-id='type-id-100' size-in-bits='64' id='type-id-531'/>
-    <pointer-type-def type-id='type-id-101' size-in-bits='64' id='type-id-532'/>
-    <pointer-type-def type-id='type-id-102' size-in-bits='64' id='type-id-533'/>
-    <pointer-type-def type-id='type-id-103' size-in-bits='64' id='type-id-534'/>
-    <pointer-type-def type-id='type-id-104' size-in-bits='64' id='type-id-535'/>
-    <pointer-type-def type-id='type-id-105' size-in-bits='64' id='type-id-536'/>
-    <pointer-type-def type-id='type-id-106' size-in-bits='64' id='type-id-537'/>
-    <pointer-type-def type-id='type-id-107' size-in-bits='64' id='type-id-538'/>
-    <pointer-type-def type-id='type-id-108' size-in-bits='64' id='type-id-539'/>
-    <pointer-type-def type-id='type-id-109' size-in-bits='64' id='type-id-540'/>
-    <pointer-type-def type-id='type-id-110' size-in-bits='64' id='type-id-541'/>
-    <pointer-type-def type-id='type-id-111' size-in-bits='64' id='type-id-542'/>
-    <pointer-type-def type-id='type-id-112' size-in-bits='64' id='type-id-543'/>
-    <pointer-type-def type-id='type-id-113' size-in-bits='64' id='type-id-544'/>
-    <pointer-type-def type-id='type-id-114' size-in-bits='64' id='type-id-545'/>
-    <pointer-type-def type-id='type-id-115' size-in-bits='64' id='type-id-546'/>
-    <pointer-type-def type-id='type-id-16' size-in-bits='64' id='type-id-547'/>
-    <pointer-type-def type-id='type-id-116' size-in-bits='64' id='type-id-548'/>
-    <pointer-type-def type-id='type-id-117' size-in-bits='64' id='type-id-549'/>
-    <pointer-type-def type-id='type-id-118' size-in-bits='64' id='type-id-550'/>
-    <pointer-type-def type-id='type-id-120' size-in-bits='64' id='type-id-551'/>
-    <pointer-type-def type-id='type-id-121' size-in-bits='64' id='type-id-552'/>
-    <pointer-type-def type-id='type-id-122' size-in-bits='64' id='type-id-553'/>
-    <pointer-type-def type-id='type-id-123' size-in-bits='64' id='type-id-554'/>
-    <pointer-type-def type-id='type-id-124' size-in-bits='64' id='type-id-555'/>
-    <pointer-type-def type-id='type-id-125' size-in-bits='64' id='type-id-556'/>
-    <pointer-type-def type-id='type-id-126' size-in-bits='64' id='type-id-557'/>
-    <pointer-type-def type-id='type-id-127' size-in-bits='64' id='type-id-558'/>
-    <pointer-type-def type-id='type-id-128' size-in-bits='64' id='type-id-559'/>
-    <pointer-type-def type-id='type-id-129' size-in-bits='64' id='type-id-560'/>
-    <pointer-type-def type-id='type-id-130' size-in-bits='64' id='type-id-561'/>
-    <pointer-type-def type-id='type-id-17' size-in-bits='64' id='type-id-562'/>
-    <pointer-type-def type-id='type-id-131' size-in-bits='64' id='type-id-563'/>
-    <pointer-type-def type-id='type-id-18' size-in-bits='64' id='type-id-564'/>
-    <pointer-type-def type-id='type-id-137' size-in-bits='64' id='type-id-565'/>
-    <pointer-type-def type-id='type-id-140' size-in-bits='64' id='type-id-566'/>
-    <pointer-type-def type-id='type-id-141' size-in-bits='64' id='type-id-567'/>
-    <pointer-type-def type-id='type-id-19' size-in-bits='64' id='type-id-568'/>
-    <pointer-type-def type-id='type-id-20' size-in-bits='64' id='type-id-569'/>
-    <pointer-type-def type-id='type-id-142' size-in-bits='64' id='type-id-570'/>
-    <pointer-type-def type-id='type-id-143' size-in-bits='64' id='type-id-571'/>
-    <pointer-type-def type-id='type-id-144' size-in-bits='64' id='type-id-572'/>
-    <pointer-type-def type-id='type-id-145' size-in-bits='64' id='type-id-573'/>
-    <pointer-type-def type-id='type-id-21' size-in-bits='64' id='type-id-574'/>
-    <pointer-type-def type-id='type-id-147' size-in-bits='64' id='type-id-575'/>
-    <pointer-type-def type-id='type-id-22' size-in-bits='64' id='type-id-576'/>
-    <pointer-type-def type-id='type-id-23' size-in-bits='64' id='type-id-577'/>
-    <pointer-type-def type-id='type-id-24' size-in-bits='64' id='type-id-578'/>
-    <pointer-type-def type-id='type-id-149' size-in-bits='64' id='type-id-579'/>
-    <pointer-type-def type-id='type-id-154' size-in-bits='64' id='type-id-580'/>
-    <pointer-type-def type-id='type-id-161' size-in-bits='64' id='type-id-581'/>
-    <pointer-type-def type-id='type-id-163' size-in-bits='64' id='type-id-582'/>
-    <pointer-type-def type-id='type-id-25' size-in-bits='64' id='type-id-583'/>
-    <pointer-type-def type-id='type-id-164' size-in-bits='64' id='type-id-584'/>
-    <pointer-type-def type-id='type-id-165' size-in-bits='64' id='type-id-585'/>
-    <pointer-type-def type-id='type-id-180' size-in-bits='64' id='type-id-586'/>
-    <pointer-type-def type-id='type-id-181' size-in-bits='64' id='type-id-587'/>
-    <pointer-type-def type-id='type-id-588' size-in-bits='64' id='type-id-589'/>
-    <pointer-type-def type-id='type-id-589' size-in-bits='64' id='type-id-590'/>
-    <pointer-type-def type-id='type-id-183' size-in-bits='64' id='type-id-591'/>
-    <pointer-type-def type-id='type-id-188' size-in-bits='64' id='type-id-268'/>
-    <pointer-type-def type-id='type-id-190' size-in-bits='64' id='type-id-592'/>
-    <pointer-type-def type-id='type-id-593' size-in-bits='64' id='type-id-594'/>
-    <pointer-type-def type-id='type-id-594' size-in-bits='64' id='type-id-595'/>
-    <pointer-type-def type-id='type-id-26' size-in-bits='64' id='type-id-596'/>
-    <pointer-type-def type-id='type-id-191' size-in-bits='64' id='type-id-597'/>
-    <pointer-type-def type-id='type-id-192' size-in-bits='64' id='type-id-598'/>
-    <pointer-type-def type-id='type-id-27' size-in-bits='64' id='type-id-599'/>
-    <pointer-type-def type-id='type-id-193' size-in-bits='64' id='type-id-600'/>
-    <pointer-type-def type-id='type-id-601' size-in-bits='64' id='type-id-602'/>
-    <pointer-type-def type-id='type-id-602' size-in-bits='64' id='type-id-603'/>
-    <pointer-type-def type-id='type-id-209' size-in-bits='64' id='type-id-604'/>
-    <pointer-type-def type-id='type-id-212' size-in-bits='64' id='type-id-605'/>
-    <pointer-type-def type-id='type-id-28' size-in-bits='64' id='type-id-606'/>
-    <pointer-type-def type-id='type-id-213' size-in-bits='64' id='type-id-607'/>
-    <pointer-type-def type-id='type-id-214' size-in-bits='64' id='type-id-608'/>
-    <pointer-type-def type-id='type-id-218' size-in-bits='64' id='type-id-609'/>
-    <pointer-type-def type-id='type-id-219' size-in-bits='64' id='type-id-610'/>
-    <pointer-type-def type-id='type-id-29' size-in-bits='64' id='type-id-611'/>
-    <pointer-type-def type-id='type-id-221' size-in-bits='64' id='type-id-612'/>
-    <pointer-type-def type-id='type-id-224' size-in-bits='64' id='type-id-613'/>
-    <pointer-type-def type-id='type-id-231' size-in-bits='64' id='type-id-614'/>
-    <pointer-type-def type-id='type-id-234' size-in-bits='64' id='type-id-615'/>
-    <pointer-type-def type-id='type-id-238' size-in-bits='64' id='type-id-616'/>
-    <pointer-type-def type-id='type-id-244' size-in-bits='64' id='type-id-617'/>
-    <pointer-type-def type-id='type-id-42' size-in-bits='64' id='type-id-618'/>
-    <pointer-type-def type-id='type-id-30' size-in-bits='64' id='type-id-619'/>
-    <pointer-type-def type-id='type-id-246' size-in-bits='64' id='type-id-620'/>
-    <pointer-type-def type-id='type-id-44' size-in-bits='64' id='type-id-621'/>
-    <pointer-type-def type-id='type-id-622' size-in-bits='64' id='type-id-623'/>
-    <pointer-type-def type-id='type-id-623' size-in-bits='64' id='type-id-624'/>
-    <pointer-type-def type-id='type-id-248' size-in-bits='64' id='type-id-625'/>
-    <pointer-type-def type-id='type-id-31' size-in-bits='64' id='type-id-626'/>
-    <pointer-type-def type-id='type-id-249' size-in-bits='64' id='type-id-627'/>
-    <pointer-type-def type-id='type-id-264' size-in-bits='64' id='type-id-628'/>
-    <pointer-type-def type-id='type-id-266' size-in-bits='64' id='type-id-629'/>
-    <pointer-type-def type-id='type-id-267' size-in-bits='64' id='type-id-630'/>
-    <pointer-type-def type-id='type-id-269' size-in-bits='64' id='type-id-631'/>
-    <class-decl name='vt_ad' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-490'/>
-    <class-decl name='vt_code' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-511'/>
-    <class-decl name='vt_cs' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-306'/>
-    <class-decl name='vt_db' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-519'/>
-    <class-decl name='vt_db_cursor' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-522'/>
-    <class-decl name='vt_db_tx' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-525'/>
-    <class-decl name='vt_signer_key' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-588'/>
-    <class-decl name='vt_st' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-593'/>
-    <class-decl name='vt_sv' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-601'/>
-    <class-decl name='vt_vm' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-622'/>
-    <type-decl name='void' id='type-id-486'/>
+    <qualified-type-def type-id='type-id-132' const='yes' id='type-id-340'/>
+    <pointer-type-def type-id='type-id-340' size-in-bits='64' id='type-id-136'/>
+    <qualified-type-def type-id='type-id-134' const='yes' id='type-id-341'/>
+    <pointer-type-def type-id='type-id-341' size-in-bits='64' id='type-id-342'/>
+    <qualified-type-def type-id='type-id-148' const='yes' id='type-id-343'/>
+    <pointer-type-def type-id='type-id-343' size-in-bits='64' id='type-id-344'/>
+    <qualified-type-def type-id='type-id-150' const='yes' id='type-id-345'/>
+    <pointer-type-def type-id='type-id-345' size-in-bits='64' id='type-id-346'/>
+    <qualified-type-def type-id='type-id-157' const='yes' id='type-id-347'/>
+    <pointer-type-def type-id='type-id-347' size-in-bits='64' id='type-id-348'/>
+    <qualified-type-def type-id='type-id-164' const='yes' id='type-id-349'/>
+    <pointer-type-def type-id='type-id-349' size-in-bits='64' id='type-id-350'/>
+    <qualified-type-def type-id='type-id-169' const='yes' id='type-id-351'/>
+    <pointer-type-def type-id='type-id-351' size-in-bits='64' id='type-id-152'/>
+    <qualified-type-def type-id='type-id-174' const='yes' id='type-id-352'/>
+    <pointer-type-def type-id='type-id-352' size-in-bits='64' id='type-id-58'/>
+    <qualified-type-def type-id='type-id-181' const='yes' id='type-id-353'/>
+    <pointer-type-def type-id='type-id-353' size-in-bits='64' id='type-id-354'/>
+    <qualified-type-def type-id='type-id-183' const='yes' id='type-id-355'/>
+    <pointer-type-def type-id='type-id-355' size-in-bits='64' id='type-id-356'/>
+    <qualified-type-def type-id='type-id-184' const='yes' id='type-id-357'/>
+    <pointer-type-def type-id='type-id-357' size-in-bits='64' id='type-id-358'/>
+    <qualified-type-def type-id='type-id-200' const='yes' id='type-id-359'/>
+    <pointer-type-def type-id='type-id-359' size-in-bits='64' id='type-id-360'/>
+    <qualified-type-def type-id='type-id-211' const='yes' id='type-id-361'/>
+    <pointer-type-def type-id='type-id-361' size-in-bits='64' id='type-id-362'/>
+    <qualified-type-def type-id='type-id-212' const='yes' id='type-id-363'/>
+    <pointer-type-def type-id='type-id-363' size-in-bits='64' id='type-id-364'/>
+    <qualified-type-def type-id='type-id-229' const='yes' id='type-id-365'/>
+    <pointer-type-def type-id='type-id-365' size-in-bits='64' id='type-id-366'/>
+    <qualified-type-def type-id='type-id-233' const='yes' id='type-id-367'/>
+    <pointer-type-def type-id='type-id-367' size-in-bits='64' id='type-id-368'/>
+    <qualified-type-def type-id='type-id-234' const='yes' id='type-id-369'/>
+    <pointer-type-def type-id='type-id-369' size-in-bits='64' id='type-id-370'/>
+    <qualified-type-def type-id='type-id-238' const='yes' id='type-id-371'/>
+    <pointer-type-def type-id='type-id-371' size-in-bits='64' id='type-id-372'/>
+    <qualified-type-def type-id='type-id-239' const='yes' id='type-id-373'/>
+    <pointer-type-def type-id='type-id-373' size-in-bits='64' id='type-id-374'/>
+    <qualified-type-def type-id='type-id-44' const='yes' id='type-id-375'/>
+    <pointer-type-def type-id='type-id-375' size-in-bits='64' id='type-id-376'/>
+    <qualified-type-def type-id='type-id-269' const='yes' id='type-id-377'/>
+    <pointer-type-def type-id='type-id-377' size-in-bits='64' id='type-id-378'/>
+    <qualified-type-def type-id='type-id-286' const='yes' id='type-id-379'/>
+    <pointer-type-def type-id='type-id-379' size-in-bits='64' id='type-id-380'/>
+    <qualified-type-def type-id='type-id-287' const='yes' id='type-id-381'/>
+    <pointer-type-def type-id='type-id-381' size-in-bits='64' id='type-id-382'/>
+    <pointer-type-def type-id='type-id-240' size-in-bits='64' id='type-id-383'/>
+    <pointer-type-def type-id='type-id-384' size-in-bits='64' id='type-id-78'/>
+    <pointer-type-def type-id='type-id-385' size-in-bits='64' id='type-id-76'/>
+    <pointer-type-def type-id='type-id-386' size-in-bits='64' id='type-id-243'/>
+    <pointer-type-def type-id='type-id-387' size-in-bits='64' id='type-id-255'/>
+    <pointer-type-def type-id='type-id-388' size-in-bits='64' id='type-id-253'/>
+    <pointer-type-def type-id='type-id-389' size-in-bits='64' id='type-id-77'/>
+    <pointer-type-def type-id='type-id-390' size-in-bits='64' id='type-id-242'/>
+    <pointer-type-def type-id='type-id-391' size-in-bits='64' id='type-id-196'/>
+    <pointer-type-def type-id='type-id-392' size-in-bits='64' id='type-id-187'/>
+    <pointer-type-def type-id='type-id-393' size-in-bits='64' id='type-id-191'/>
+    <pointer-type-def type-id='type-id-394' size-in-bits='64' id='type-id-197'/>
+    <pointer-type-def type-id='type-id-395' size-in-bits='64' id='type-id-186'/>
+    <pointer-type-def type-id='type-id-396' size-in-bits='64' id='type-id-55'/>
+    <pointer-type-def type-id='type-id-397' size-in-bits='64' id='type-id-54'/>
+    <pointer-type-def type-id='type-id-398' size-in-bits='64' id='type-id-173'/>
+    <pointer-type-def type-id='type-id-399' size-in-bits='64' id='type-id-83'/>
+    <pointer-type-def type-id='type-id-400' size-in-bits='64' id='type-id-259'/>
+    <pointer-type-def type-id='type-id-401' size-in-bits='64' id='type-id-245'/>
+    <pointer-type-def type-id='type-id-402' size-in-bits='64' id='type-id-249'/>
+    <pointer-type-def type-id='type-id-403' size-in-bits='64' id='type-id-248'/>
+    <pointer-type-def type-id='type-id-404' size-in-bits='64' id='type-id-246'/>
+    <pointer-type-def type-id='type-id-405' size-in-bits='64' id='type-id-247'/>
+    <pointer-type-def type-id='type-id-406' size-in-bits='64' id='type-id-261'/>
+    <pointer-type-def type-id='type-id-407' size-in-bits='64' id='type-id-250'/>
+    <pointer-type-def type-id='type-id-408' size-in-bits='64' id='type-id-214'/>
+    <pointer-type-def type-id='type-id-409' size-in-bits='64' id='type-id-59'/>
+    <pointer-type-def type-id='type-id-410' size-in-bits='64' id='type-id-80'/>
+    <pointer-type-def type-id='type-id-411' size-in-bits='64' id='type-id-179'/>
+    <pointer-type-def type-id='type-id-412' size-in-bits='64' id='type-id-170'/>
+    <pointer-type-def type-id='type-id-413' size-in-bits='64' id='type-id-175'/>
+    <pointer-type-def type-id='type-id-414' size-in-bits='64' id='type-id-290'/>
+    <pointer-type-def type-id='type-id-415' size-in-bits='64' id='type-id-87'/>
+    <pointer-type-def type-id='type-id-416' size-in-bits='64' id='type-id-85'/>
+    <pointer-type-def type-id='type-id-417' size-in-bits='64' id='type-id-88'/>
+    <pointer-type-def type-id='type-id-418' size-in-bits='64' id='type-id-89'/>
+    <pointer-type-def type-id='type-id-419' size-in-bits='64' id='type-id-86'/>
+    <pointer-type-def type-id='type-id-420' size-in-bits='64' id='type-id-84'/>
+    <pointer-type-def type-id='type-id-421' size-in-bits='64' id='type-id-90'/>
+    <pointer-type-def type-id='type-id-422' size-in-bits='64' id='type-id-265'/>
+    <pointer-type-def type-id='type-id-423' size-in-bits='64' id='type-id-204'/>
+    <pointer-type-def type-id='type-id-424' size-in-bits='64' id='type-id-168'/>
+    <pointer-type-def type-id='type-id-425' size-in-bits='64' id='type-id-199'/>
+    <pointer-type-def type-id='type-id-426' size-in-bits='64' id='type-id-198'/>
+    <pointer-type-def type-id='type-id-427' size-in-bits='64' id='type-id-230'/>
+    <pointer-type-def type-id='type-id-428' size-in-bits='64' id='type-id-231'/>
+    <pointer-type-def type-id='type-id-429' size-in-bits='64' id='type-id-194'/>
+    <pointer-type-def type-id='type-id-430' size-in-bits='64' id='type-id-189'/>
+    <pointer-type-def type-id='type-id-431' size-in-bits='64' id='type-id-193'/>
+    <pointer-type-def type-id='type-id-432' size-in-bits='64' id='type-id-195'/>
+    <pointer-type-def type-id='type-id-433' size-in-bits='64' id='type-id-188'/>
+    <pointer-type-def type-id='type-id-434' size-in-bits='64' id='type-id-192'/>
+    <pointer-type-def type-id='type-id-435' size-in-bits='64' id='type-id-190'/>
+    <pointer-type-def type-id='type-id-436' size-in-bits='64' id='type-id-263'/>
+    <pointer-type-def type-id='type-id-437' size-in-bits='64' id='type-id-438'/>
+    <pointer-type-def type-id='type-id-439' size-in-bits='64' id='type-id-440'/>
+    <pointer-type-def type-id='type-id-441' size-in-bits='64' id='type-id-69'/>
+    <pointer-type-def type-id='type-id-442' size-in-bits='64' id='type-id-72'/>
+    <pointer-type-def type-id='type-id-443' size-in-bits='64' id='type-id-68'/>
+    <pointer-type-def type-id='type-id-444' size-in-bits='64' id='type-id-66'/>
+    <pointer-type-def type-id='type-id-445' size-in-bits='64' id='type-id-67'/>
+    <pointer-type-def type-id='type-id-446' size-in-bits='64' id='type-id-65'/>
+    <pointer-type-def type-id='type-id-447' size-in-bits='64' id='type-id-71'/>
+    <pointer-type-def type-id='type-id-448' size-in-bits='64' id='type-id-64'/>
+    <pointer-type-def type-id='type-id-449' size-in-bits='64' id='type-id-73'/>
+    <pointer-type-def type-id='type-id-450' size-in-bits='64' id='type-id-70'/>
+    <pointer-type-def type-id='type-id-451' size-in-bits='64' id='type-id-62'/>
+    <pointer-type-def type-id='type-id-452' size-in-bits='64' id='type-id-63'/>
+    <pointer-type-def type-id='type-id-453' size-in-bits='64' id='type-id-61'/>
+    <pointer-type-def type-id='type-id-454' size-in-bits='64' id='type-id-82'/>
+    <pointer-type-def type-id='type-id-455' size-in-bits='64' id='type-id-226'/>
+    <pointer-type-def type-id='type-id-456' size-in-bits='64' id='type-id-216'/>
+    <pointer-type-def type-id='type-id-457' size-in-bits='64' id='type-id-227'/>
+    <pointer-type-def type-id='type-id-458' size-in-bits='64' id='type-id-228'/>
+    <pointer-type-def type-id='type-id-459' size-in-bits='64' id='type-id-221'/>
+    <pointer-type-def type-id='type-id-460' size-in-bits='64' id='type-id-222'/>
+    <pointer-type-def type-id='type-id-461' size-in-bits='64' id='type-id-219'/>
+    <pointer-type-def type-id='type-id-462' size-in-bits='64' id='type-id-218'/>
+    <pointer-type-def type-id='type-id-463' size-in-bits='64' id='type-id-217'/>
+    <pointer-type-def type-id='type-id-464' size-in-bits='64' id='type-id-220'/>
+    <pointer-type-def type-id='type-id-465' size-in-bits='64' id='type-id-224'/>
+    <pointer-type-def type-id='type-id-466' size-in-bits='64' id='type-id-143'/>
+    <pointer-type-def type-id='type-id-467' size-in-bits='64' id='type-id-140'/>
+    <pointer-type-def type-id='type-id-468' size-in-bits='64' id='type-id-139'/>
+    <pointer-type-def type-id='type-id-469' size-in-bits='64' id='type-id-142'/>
+    <pointer-type-def type-id='type-id-470' size-in-bits='64' id='type-id-144'/>
+    <pointer-type-def type-id='type-id-471' size-in-bits='64' id='type-id-141'/>
+    <pointer-type-def type-id='type-id-472' size-in-bits='64' id='type-id-137'/>
+    <pointer-type-def type-id='type-id-473' size-in-bits='64' id='type-id-138'/>
+    <pointer-type-def type-id='type-id-474' size-in-bits='64' id='type-id-147'/>
+    <pointer-type-def type-id='type-id-475' size-in-bits='64' id='type-id-146'/>
+    <pointer-type-def type-id='type-id-476' size-in-bits='64' id='type-id-145'/>
+    <pointer-type-def type-id='type-id-477' size-in-bits='64' id='type-id-166'/>
+    <pointer-type-def type-id='type-id-478' size-in-bits='64' id='type-id-207'/>
+    <pointer-type-def type-id='type-id-479' size-in-bits='64' id='type-id-206'/>
+    <pointer-type-def type-id='type-id-480' size-in-bits='64' id='type-id-209'/>
+    <pointer-type-def type-id='type-id-481' size-in-bits='64' id='type-id-180'/>
+    <pointer-type-def type-id='type-id-482' size-in-bits='64' id='type-id-177'/>
+    <pointer-type-def type-id='type-id-483' size-in-bits='64' id='type-id-178'/>
+    <pointer-type-def type-id='type-id-484' size-in-bits='64' id='type-id-153'/>
+    <pointer-type-def type-id='type-id-485' size-in-bits='64' id='type-id-172'/>
+    <pointer-type-def type-id='type-id-486' size-in-bits='64' id='type-id-154'/>
+    <pointer-type-def type-id='type-id-487' size-in-bits='64' id='type-id-292'/>
+    <pointer-type-def type-id='type-id-488' size-in-bits='64' id='type-id-295'/>
+    <pointer-type-def type-id='type-id-489' size-in-bits='64' id='type-id-294'/>
+    <pointer-type-def type-id='type-id-490' size-in-bits='64' id='type-id-296'/>
+    <pointer-type-def type-id='type-id-491' size-in-bits='64' id='type-id-275'/>
+    <pointer-type-def type-id='type-id-492' size-in-bits='64' id='type-id-276'/>
+    <pointer-type-def type-id='type-id-493' size-in-bits='64' id='type-id-283'/>
+    <pointer-type-def type-id='type-id-494' size-in-bits='64' id='type-id-277'/>
+    <pointer-type-def type-id='type-id-495' size-in-bits='64' id='type-id-278'/>
+    <pointer-type-def type-id='type-id-496' size-in-bits='64' id='type-id-273'/>
+    <pointer-type-def type-id='type-id-497' size-in-bits='64' id='type-id-282'/>
+    <pointer-type-def type-id='type-id-498' size-in-bits='64' id='type-id-274'/>
+    <pointer-type-def type-id='type-id-499' size-in-bits='64' id='type-id-272'/>
+    <pointer-type-def type-id='type-id-500' size-in-bits='64' id='type-id-279'/>
+    <pointer-type-def type-id='type-id-501' size-in-bits='64' id='type-id-270'/>
+    <pointer-type-def type-id='type-id-502' size-in-bits='64' id='type-id-271'/>
+    <pointer-type-def type-id='type-id-503' size-in-bits='64' id='type-id-281'/>
+    <pointer-type-def type-id='type-id-504' size-in-bits='64' id='type-id-280'/>
+    <pointer-type-def type-id='type-id-35' size-in-bits='64' id='type-id-505'/>
+    <pointer-type-def type-id='type-id-47' size-in-bits='64' id='type-id-506'/>
+    <pointer-type-def type-id='type-id-306' size-in-bits='64' id='type-id-507'/>
+    <pointer-type-def type-id='type-id-508' size-in-bits='64' id='type-id-252'/>
+    <pointer-type-def type-id='type-id-509' size-in-bits='64' id='type-id-257'/>
+    <pointer-type-def type-id='type-id-510' size-in-bits='64' id='type-id-256'/>
+    <pointer-type-def type-id='type-id-511' size-in-bits='64' id='type-id-236'/>
+    <pointer-type-def type-id='type-id-512' size-in-bits='64' id='type-id-235'/>
+    <pointer-type-def type-id='type-id-513' size-in-bits='64' id='type-id-237'/>
+    <pointer-type-def type-id='type-id-514' size-in-bits='64' id='type-id-260'/>
+    <pointer-type-def type-id='type-id-515' size-in-bits='64' id='type-id-60'/>
+    <pointer-type-def type-id='type-id-516' size-in-bits='64' id='type-id-81'/>
+    <pointer-type-def type-id='type-id-517' size-in-bits='64' id='type-id-215'/>
+    <pointer-type-def type-id='type-id-518' size-in-bits='64' id='type-id-223'/>
+    <pointer-type-def type-id='type-id-519' size-in-bits='64' id='type-id-225'/>
+    <pointer-type-def type-id='type-id-520' size-in-bits='64' id='type-id-205'/>
+    <pointer-type-def type-id='type-id-521' size-in-bits='64' id='type-id-176'/>
+    <pointer-type-def type-id='type-id-522' size-in-bits='64' id='type-id-171'/>
+    <pointer-type-def type-id='type-id-523' size-in-bits='64' id='type-id-156'/>
+    <pointer-type-def type-id='type-id-524' size-in-bits='64' id='type-id-155'/>
+    <pointer-type-def type-id='type-id-525' size-in-bits='64' id='type-id-291'/>
+    <pointer-type-def type-id='type-id-526' size-in-bits='64' id='type-id-293'/>
+    <pointer-type-def type-id='type-id-527' size-in-bits='64' id='type-id-75'/>
+    <pointer-type-def type-id='type-id-528' size-in-bits='64' id='type-id-159'/>
+    <pointer-type-def type-id='type-id-529' size-in-bits='64' id='type-id-262'/>
+    <pointer-type-def type-id='type-id-75' size-in-bits='64' id='type-id-530'/>
+    <pointer-type-def type-id='type-id-531' size-in-bits='64' id='type-id-532'/>
+    <pointer-type-def type-id='type-id-532' size-in-bits='64' id='type-id-533'/>
+    <pointer-type-def type-id='type-id-34' size-in-bits='64' id='type-id-534'/>
+    <pointer-type-def type-id='type-id-36' size-in-bits='64' id='type-id-535'/>
+    <pointer-type-def type-id='type-id-40' size-in-bits='64' id='type-id-536'/>
+    <pointer-type-def type-id='type-id-43' size-in-bits='64' id='type-id-537'/>
+    <pointer-type-def type-id='type-id-45' size-in-bits='64' id='type-id-538'/>
+    <pointer-type-def type-id='type-id-46' size-in-bits='64' id='type-id-539'/>
+    <pointer-type-def type-id='type-id-48' size-in-bits='64' id='type-id-540'/>
+    <pointer-type-def type-id='type-id-11' size-in-bits='64' id='type-id-541'/>
+    <pointer-type-def type-id='type-id-49' size-in-bits='64' id='type-id-542'/>
+    <pointer-type-def type-id='type-id-50' size-in-bits='64' id='type-id-543'/>
+    <pointer-type-def type-id='type-id-51' size-in-bits='64' id='type-id-544'/>
+    <pointer-type-def type-id='type-id-52' size-in-bits='64' id='type-id-545'/>
+    <pointer-type-def type-id='type-id-53' size-in-bits='64' id='type-id-546'/>
+    <pointer-type-def type-id='type-id-56' size-in-bits='64' id='type-id-547'/>
+    <pointer-type-def type-id='type-id-13' size-in-bits='64' id='type-id-548'/>
+    <pointer-type-def type-id='type-id-57' size-in-bits='64' id='type-id-549'/>
+    <pointer-type-def type-id='type-id-14' size-in-bits='64' id='type-id-550'/>
+    <pointer-type-def type-id='type-id-74' size-in-bits='64' id='type-id-551'/>
+    <pointer-type-def type-id='type-id-552' size-in-bits='64' id='type-id-285'/>
+    <pointer-type-def type-id='type-id-79' size-in-bits='64' id='type-id-553'/>
+    <pointer-type-def type-id='type-id-328' size-in-bits='64' id='type-id-554'/>
+    <pointer-type-def type-id='type-id-554' size-in-bits='64' id='type-id-555'/>
+    <pointer-type-def type-id='type-id-91' size-in-bits='64' id='type-id-556'/>
+    <pointer-type-def type-id='type-id-93' size-in-bits='64' id='type-id-557'/>
+    <pointer-type-def type-id='type-id-15' size-in-bits='64' id='type-id-558'/>
+    <pointer-type-def type-id='type-id-95' size-in-bits='64' id='type-id-559'/>
+    <pointer-type-def type-id='type-id-560' size-in-bits='64' id='type-id-561'/>
+    <pointer-type-def type-id='type-id-561' size-in-bits='64' id='type-id-562'/>
+    <pointer-type-def type-id='type-id-563' size-in-bits='64' id='type-id-564'/>
+    <pointer-type-def type-id='type-id-564' size-in-bits='64' id='type-id-565'/>
+    <pointer-type-def type-id='type-id-566' size-in-bits='64' id='type-id-567'/>
+    <pointer-type-def type-id='type-id-567' size-in-bits='64' id='type-id-568'/>
+    <pointer-type-def type-id='type-id-97' size-in-bits='64' id='type-id-569'/>
+    <pointer-type-def type-id='type-id-98' size-in-bits='64' id='type-id-570'/>
+    <pointer-type-def type-id='type-id-99' size-in-bits='64' id='type-id-571'/>
+    <pointer-type-def type-id='type-id-100' size-in-bits='64' id='type-id-572'/>
+    <pointer-type-def type-id='type-id-101' size-in-bits='64' id='type-id-573'/>
+    <pointer-type-def type-id='type-id-102' size-in-bits='64' id='type-id-574'/>
+    <pointer-type-def type-id='type-id-103' size-in-bits='64' id='type-id-575'/>
+    <pointer-type-def type-id='type-id-104' size-in-bits='64' id='type-id-576'/>
+    <pointer-type-def type-id='type-id-105' size-in-bits='64' id='type-id-577'/>
+    <pointer-type-def type-id='type-id-106' size-in-bits='64' id='type-id-578'/>
+    <pointer-type-def type-id='type-id-107' size-in-bits='64' id='type-id-579'/>
+    <pointer-type-def type-id='type-id-108' size-in-bits='64' id='type-id-580'/>
+    <pointer-type-def type-id='type-id-109' size-in-bits='64' id='type-id-581'/>
+    <pointer-type-def type-id='type-id-110' size-in-bits='64' id='type-id-582'/>
+    <pointer-type-def type-id='type-id-111' size-in-bits='64' id='type-id-583'/>
+    <pointer-type-def type-id='type-id-112' size-in-bits='64' id='type-id-584'/>
+    <pointer-type-def type-id='type-id-113' size-in-bits='64' id='type-id-585'/>
+    <pointer-type-def type-id='type-id-114' size-in-bits='64' id='type-id-586'/>
+    <pointer-type-def type-id='type-id-115' size-in-bits='64' id='type-id-587'/>
+    <pointer-type-def type-id='type-id-16' size-in-bits='64' id='type-id-588'/>
+    <pointer-type-def type-id='type-id-116' size-in-bits='64' id='type-id-589'/>
+    <pointer-type-def type-id='type-id-117' size-in-bits='64' id='type-id-590'/>
+    <pointer-type-def type-id='type-id-118' size-in-bits='64' id='type-id-591'/>
+    <pointer-type-def type-id='type-id-120' size-in-bits='64' id='type-id-592'/>
+    <pointer-type-def type-id='type-id-121' size-in-bits='64' id='type-id-593'/>
+    <pointer-type-def type-id='type-id-122' size-in-bits='64' id='type-id-594'/>
+    <pointer-type-def type-id='type-id-123' size-in-bits='64' id='type-id-595'/>
+    <pointer-type-def type-id='type-id-124' size-in-bits='64' id='type-id-596'/>
+    <pointer-type-def type-id='type-id-125' size-in-bits='64' id='type-id-597'/>
+    <pointer-type-def type-id='type-id-126' size-in-bits='64' id='type-id-598'/>
+    <pointer-type-def type-id='type-id-127' size-in-bits='64' id='type-id-599'/>
+    <pointer-type-def type-id='type-id-128' size-in-bits='64' id='type-id-600'/>
+    <pointer-type-def type-id='type-id-129' size-in-bits='64' id='type-id-601'/>
+    <pointer-type-def type-id='type-id-130' size-in-bits='64' id='type-id-602'/>
+    <pointer-type-def type-id='type-id-17' size-in-bits='64' id='type-id-603'/>
+    <pointer-type-def type-id='type-id-131' size-in-bits='64' id='type-id-604'/>
+    <pointer-type-def type-id='type-id-134' size-in-bits='64' id='type-id-605'/>
+    <pointer-type-def type-id='type-id-135' size-in-bits='64' id='type-id-606'/>
+    <pointer-type-def type-id='type-id-149' size-in-bits='64' id='type-id-607'/>
+    <pointer-type-def type-id='type-id-151' size-in-bits='64' id='type-id-608'/>
+    <pointer-type-def type-id='type-id-18' size-in-bits='64' id='type-id-609'/>
+    <pointer-type-def type-id='type-id-157' size-in-bits='64' id='type-id-610'/>
+    <pointer-type-def type-id='type-id-160' size-in-bits='64' id='type-id-611'/>
+    <pointer-type-def type-id='type-id-161' size-in-bits='64' id='type-id-612'/>
+    <pointer-type-def type-id='type-id-19' size-in-bits='64' id='type-id-613'/>
+    <pointer-type-def type-id='type-id-20' size-in-bits='64' id='type-id-614'/>
+    <pointer-type-def type-id='type-id-162' size-in-bits='64' id='type-id-615'/>
+    <pointer-type-def type-id='type-id-163' size-in-bits='64' id='type-id-616'/>
+    <pointer-type-def type-id='type-id-164' size-in-bits='64' id='type-id-617'/>
+    <pointer-type-def type-id='type-id-165' size-in-bits='64' id='type-id-618'/>
+    <pointer-type-def type-id='type-id-21' size-in-bits='64' id='type-id-619'/>
+    <pointer-type-def type-id='type-id-167' size-in-bits='64' id='type-id-620'/>
+    <pointer-type-def type-id='type-id-22' size-in-bits='64' id='type-id-621'/>
+    <pointer-type-def type-id='type-id-23' size-in-bits='64' id='type-id-622'/>
+    <pointer-type-def type-id='type-id-24' size-in-bits='64' id='type-id-623'/>
+    <pointer-type-def type-id='type-id-169' size-in-bits='64' id='type-id-624'/>
+    <pointer-type-def type-id='type-id-174' size-in-bits='64' id='type-id-625'/>
+    <pointer-type-def type-id='type-id-181' size-in-bits='64' id='type-id-626'/>
+    <pointer-type-def type-id='type-id-183' size-in-bits='64' id='type-id-627'/>
+    <pointer-type-def type-id='type-id-25' size-in-bits='64' id='type-id-628'/>
+    <pointer-type-def type-id='type-id-184' size-in-bits='64' id='type-id-629'/>
+    <pointer-type-def type-id='type-id-185' size-in-bits='64' id='type-id-630'/>
+    <pointer-type-def type-id='type-id-200' size-in-bits='64' id='type-id-631'/>
+    <pointer-type-def type-id='type-id-201' size-in-bits='64' id='type-id-632'/>
+    <pointer-type-def type-id='type-id-633' size-in-bits='64' id='type-id-634'/>
+    <pointer-type-def type-id='type-id-634' size-in-bits='64' id='type-id-635'/>
+    <pointer-type-def type-id='type-id-203' size-in-bits='64' id='type-id-636'/>
+    <pointer-type-def type-id='type-id-208' size-in-bits='64' id='type-id-288'/>
+    <pointer-type-def type-id='type-id-210' size-in-bits='64' id='type-id-637'/>
+    <pointer-type-def type-id='type-id-638' size-in-bits='64' id='type-id-639'/>
+    <pointer-type-def type-id='type-id-639' size-in-bits='64' id='type-id-640'/>
+    <pointer-type-def type-id='type-id-26' size-in-bits='64' id='type-id-641'/>
+    <pointer-type-def type-id='type-id-211' size-in-bits='64' id='type-id-642'/>
+    <pointer-type-def type-id='type-id-212' size-in-bits='64' id='type-id-643'/>
+    <pointer-type-def type-id='type-id-27' size-in-bits='64' id='type-id-644'/>
+    <pointer-type-def type-id='type-id-213' size-in-bits='64' id='type-id-645'/>
+    <pointer-type-def type-id='type-id-646' size-in-bits='64' id='type-id-647'/>
+    <pointer-type-def type-id='type-id-647' size-in-bits='64' id='type-id-648'/>
+    <pointer-type-def type-id='type-id-229' size-in-bits='64' id='type-id-649'/>
+    <pointer-type-def type-id='type-id-232' size-in-bits='64' id='type-id-650'/>
+    <pointer-type-def type-id='type-id-28' size-in-bits='64' id='type-id-651'/>
+    <pointer-type-def type-id='type-id-233' size-in-bits='64' id='type-id-652'/>
+    <pointer-type-def type-id='type-id-234' size-in-bits='64' id='type-id-653'/>
+    <pointer-type-def type-id='type-id-238' size-in-bits='64' id='type-id-654'/>
+    <pointer-type-def type-id='type-id-239' size-in-bits='64' id='type-id-655'/>
+    <pointer-type-def type-id='type-id-29' size-in-bits='64' id='type-id-656'/>
+    <pointer-type-def type-id='type-id-241' size-in-bits='64' id='type-id-657'/>
+    <pointer-type-def type-id='type-id-244' size-in-bits='64' id='type-id-658'/>
+    <pointer-type-def type-id='type-id-251' size-in-bits='64' id='type-id-659'/>
+    <pointer-type-def type-id='type-id-254' size-in-bits='64' id='type-id-660'/>
+    <pointer-type-def type-id='type-id-258' size-in-bits='64' id='type-id-661'/>
+    <pointer-type-def type-id='type-id-264' size-in-bits='64' id='type-id-662'/>
+    <pointer-type-def type-id='type-id-42' size-in-bits='64' id='type-id-663'/>
+    <pointer-type-def type-id='type-id-30' size-in-bits='64' id='type-id-664'/>
+    <pointer-type-def type-id='type-id-266' size-in-bits='64' id='type-id-665'/>
+    <pointer-type-def type-id='type-id-44' size-in-bits='64' id='type-id-666'/>
+    <pointer-type-def type-id='type-id-667' size-in-bits='64' id='type-id-668'/>
+    <pointer-type-def type-id='type-id-668' size-in-bits='64' id='type-id-669'/>
+    <pointer-type-def type-id='type-id-268' size-in-bits='64' id='type-id-670'/>
+    <pointer-type-def type-id='type-id-31' size-in-bits='64' id='type-id-671'/>
+    <pointer-type-def type-id='type-id-269' size-in-bits='64' id='type-id-672'/>
+    <pointer-type-def type-id='type-id-284' size-in-bits='64' id='type-id-673'/>
+    <pointer-type-def type-id='type-id-286' size-in-bits='64' id='type-id-674'/>
+    <pointer-type-def type-id='type-id-287' size-in-bits='64' id='type-id-675'/>
+    <pointer-type-def type-id='type-id-289' size-in-bits='64' id='type-id-676'/>
+    <class-decl name='vt_ad' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-531'/>
+    <class-decl name='vt_code' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-552'/>
+    <class-decl name='vt_cs' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-328'/>
+    <class-decl name='vt_db' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-560'/>
+    <class-decl name='vt_db_cursor' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-563'/>
+    <class-decl name='vt_db_tx' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-566'/>
+    <class-decl name='vt_signer_key' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-633'/>
+    <class-decl name='vt_st' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-638'/>
+    <class-decl name='vt_sv' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-646'/>
+    <class-decl name='vt_vm' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-667'/>
+    <type-decl name='void' id='type-id-527'/>
     <function-decl name='vt_abi_witness' mangled-name='vt_abi_witness' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='vt_abi_witness'>
-      <parameter type-id='type-id-505'/>
-      <parameter type-id='type-id-494'/>
-      <parameter type-id='type-id-506'/>
-      <parameter type-id='type-id-493'/>
-      <parameter type-id='type-id-496'/>
-      <parameter type-id='type-id-501'/>
-      <parameter type-id='type-id-502'/>
-      <parameter type-id='type-id-498'/>
-      <parameter type-id='type-id-503'/>
-      <parameter type-id='type-id-504'/>
-      <parameter type-id='type-id-500'/>
-      <parameter type-id='type-id-507'/>
-      <parameter type-id='type-id-499'/>
-      <parameter type-id='type-id-497'/>
-      <parameter type-id='type-id-495'/>
-      <parameter type-id='type-id-508'/>
-      <parameter type-id='type-id-570'/>
-      <parameter type-id='type-id-515'/>
-      <parameter type-id='type-id-516'/>
-      <parameter type-id='type-id-551'/>
-      <parameter type-id='type-id-562'/>
-      <parameter type-id='type-id-560'/>
-      <parameter type-id='type-id-558'/>
-      <parameter type-id='type-id-556'/>
-      <parameter type-id='type-id-554'/>
-      <parameter type-id='type-id-553'/>
-      <parameter type-id='type-id-557'/>
-      <parameter type-id='type-id-561'/>
-      <parameter type-id='type-id-559'/>
-      <parameter type-id='type-id-555'/>
-      <parameter type-id='type-id-552'/>
-      <parameter type-id='type-id-528'/>
-      <parameter type-id='type-id-547'/>
-      <parameter type-id='type-id-540'/>
-      <parameter type-id='type-id-578'/>
-      <parameter type-id='type-id-542'/>
       <parameter type-id='type-id-546'/>
-      <parameter type-id='type-id-532'/>
-      <parameter type-id='type-id-530'/>
-      <parameter type-id='type-id-538'/>
-      <parameter type-id='type-id-537'/>
-      <parameter type-id='type-id-531'/>
-      <parameter type-id='type-id-543'/>
-      <parameter type-id='type-id-541'/>
-      <parameter type-id='type-id-620'/>
-      <parameter type-id='type-id-548'/>
-      <parameter type-id='type-id-533'/>
       <parameter type-id='type-id-535'/>
-      <parameter type-id='type-id-517'/>
-      <parameter type-id='type-id-544'/>
-      <parameter type-id='type-id-529'/>
+      <parameter type-id='type-id-547'/>
       <parameter type-id='type-id-534'/>
+      <parameter type-id='type-id-537'/>
+      <parameter type-id='type-id-542'/>
+      <parameter type-id='type-id-543'/>
+      <parameter type-id='type-id-539'/>
+      <parameter type-id='type-id-544'/>
+      <parameter type-id='type-id-545'/>
+      <parameter type-id='type-id-541'/>
+      <parameter type-id='type-id-548'/>
+      <parameter type-id='type-id-540'/>
+      <parameter type-id='type-id-538'/>
       <parameter type-id='type-id-536'/>
       <parameter type-id='type-id-549'/>
-      <parameter type-id='type-id-539'/>
-      <parameter type-id='type-id-545'/>
-      <parameter type-id='type-id-573'/>
-      <parameter type-id='type-id-592'/>
-      <parameter type-id='type-id-518'/>
-      <parameter type-id='type-id-564'/>
-      <parameter type-id='type-id-576'/>
-      <parameter type-id='type-id-512'/>
-      <parameter type-id='type-id-606'/>
-      <parameter type-id='type-id-611'/>
-      <parameter type-id='type-id-605'/>
-      <parameter type-id='type-id-609'/>
-      <parameter type-id='type-id-610'/>
-      <parameter type-id='type-id-604'/>
-      <parameter type-id='type-id-563'/>
-      <parameter type-id='type-id-565'/>
-      <parameter type-id='type-id-569'/>
-      <parameter type-id='type-id-614'/>
       <parameter type-id='type-id-615'/>
+      <parameter type-id='type-id-556'/>
+      <parameter type-id='type-id-557'/>
+      <parameter type-id='type-id-592'/>
+      <parameter type-id='type-id-603'/>
+      <parameter type-id='type-id-601'/>
+      <parameter type-id='type-id-599'/>
+      <parameter type-id='type-id-597'/>
+      <parameter type-id='type-id-595'/>
+      <parameter type-id='type-id-594'/>
+      <parameter type-id='type-id-598'/>
+      <parameter type-id='type-id-602'/>
+      <parameter type-id='type-id-600'/>
+      <parameter type-id='type-id-596'/>
+      <parameter type-id='type-id-593'/>
+      <parameter type-id='type-id-569'/>
+      <parameter type-id='type-id-588'/>
+      <parameter type-id='type-id-581'/>
+      <parameter type-id='type-id-623'/>
+      <parameter type-id='type-id-583'/>
+      <parameter type-id='type-id-587'/>
+      <parameter type-id='type-id-573'/>
+      <parameter type-id='type-id-571'/>
+      <parameter type-id='type-id-579'/>
+      <parameter type-id='type-id-578'/>
+      <parameter type-id='type-id-572'/>
+      <parameter type-id='type-id-584'/>
+      <parameter type-id='type-id-582'/>
+      <parameter type-id='type-id-665'/>
+      <parameter type-id='type-id-589'/>
+      <parameter type-id='type-id-574'/>
+      <parameter type-id='type-id-576'/>
+      <parameter type-id='type-id-558'/>
+      <parameter type-id='type-id-585'/>
+      <parameter type-id='type-id-570'/>
+      <parameter type-id='type-id-575'/>
+      <parameter type-id='type-id-577'/>
+      <parameter type-id='type-id-590'/>
+      <parameter type-id='type-id-580'/>
+      <parameter type-id='type-id-586'/>
+      <parameter type-id='type-id-618'/>
+      <parameter type-id='type-id-637'/>
+      <parameter type-id='type-id-559'/>
+      <parameter type-id='type-id-609'/>
+      <parameter type-id='type-id-621'/>
+      <parameter type-id='type-id-553'/>
+      <parameter type-id='type-id-651'/>
+      <parameter type-id='type-id-656'/>
+      <parameter type-id='type-id-650'/>
+      <parameter type-id='type-id-654'/>
+      <parameter type-id='type-id-655'/>
+      <parameter type-id='type-id-649'/>
+      <parameter type-id='type-id-608'/>
+      <parameter type-id='type-id-610'/>
+      <parameter type-id='type-id-614'/>
+      <parameter type-id='type-id-659'/>
+      <parameter type-id='type-id-660'/>
+      <parameter type-id='type-id-658'/>
+      <parameter type-id='type-id-657'/>
+      <parameter type-id='type-id-661'/>
+      <parameter type-id='type-id-551'/>
       <parameter type-id='type-id-613'/>
       <parameter type-id='type-id-612'/>
+      <parameter type-id='type-id-611'/>
       <parameter type-id='type-id-616'/>
-      <parameter type-id='type-id-510'/>
-      <parameter type-id='type-id-568'/>
-      <parameter type-id='type-id-567'/>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-571'/>
-      <parameter type-id='type-id-575'/>
-      <parameter type-id='type-id-607'/>
-      <parameter type-id='type-id-608'/>
-      <parameter type-id='type-id-579'/>
-      <parameter type-id='type-id-572'/>
+      <parameter type-id='type-id-620'/>
+      <parameter type-id='type-id-652'/>
+      <parameter type-id='type-id-653'/>
+      <parameter type-id='type-id-624'/>
       <parameter type-id='type-id-617'/>
-      <parameter type-id='type-id-596'/>
-      <parameter type-id='type-id-598'/>
-      <parameter type-id='type-id-597'/>
-      <parameter type-id='type-id-580'/>
-      <parameter type-id='type-id-577'/>
-      <parameter type-id='type-id-582'/>
-      <parameter type-id='type-id-581'/>
-      <parameter type-id='type-id-585'/>
-      <parameter type-id='type-id-583'/>
-      <parameter type-id='type-id-586'/>
-      <parameter type-id='type-id-587'/>
-      <parameter type-id='type-id-584'/>
-      <parameter type-id='type-id-591'/>
-      <parameter type-id='type-id-599'/>
-      <parameter type-id='type-id-550'/>
-      <parameter type-id='type-id-619'/>
-      <parameter type-id='type-id-600'/>
-      <parameter type-id='type-id-621'/>
-      <parameter type-id='type-id-618'/>
-      <parameter type-id='type-id-268'/>
-      <parameter type-id='type-id-509'/>
-      <parameter type-id='type-id-574'/>
+      <parameter type-id='type-id-662'/>
+      <parameter type-id='type-id-641'/>
+      <parameter type-id='type-id-643'/>
+      <parameter type-id='type-id-642'/>
       <parameter type-id='type-id-625'/>
-      <parameter type-id='type-id-629'/>
-      <parameter type-id='type-id-626'/>
+      <parameter type-id='type-id-622'/>
       <parameter type-id='type-id-627'/>
+      <parameter type-id='type-id-626'/>
       <parameter type-id='type-id-630'/>
       <parameter type-id='type-id-628'/>
       <parameter type-id='type-id-631'/>
-      <return type-id='type-id-486'/>
+      <parameter type-id='type-id-632'/>
+      <parameter type-id='type-id-629'/>
+      <parameter type-id='type-id-636'/>
+      <parameter type-id='type-id-644'/>
+      <parameter type-id='type-id-591'/>
+      <parameter type-id='type-id-664'/>
+      <parameter type-id='type-id-645'/>
+      <parameter type-id='type-id-666'/>
+      <parameter type-id='type-id-663'/>
+      <parameter type-id='type-id-288'/>
+      <parameter type-id='type-id-550'/>
+      <parameter type-id='type-id-619'/>
+      <parameter type-id='type-id-670'/>
+      <parameter type-id='type-id-674'/>
+      <parameter type-id='type-id-671'/>
+      <parameter type-id='type-id-672'/>
+      <parameter type-id='type-id-675'/>
+      <parameter type-id='type-id-673'/>
+      <parameter type-id='type-id-676'/>
+      <return type-id='type-id-527'/>
     </function-decl>
-    <function-type size-in-bits='64' id='type-id-355'>
+    <function-type size-in-bits='64' id='type-id-384'>
       <parameter type-id='type-id-92'/>
       <parameter type-id='type-id-35'/>
       <return type-id='type-id-44'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-400'>
-      <parameter type-id='type-id-42'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-401'>
-      <parameter type-id='type-id-42'/>
-      <parameter type-id='type-id-466'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-403'>
-      <parameter type-id='type-id-42'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-402'>
-      <parameter type-id='type-id-42'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-405'>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-404'>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-406'>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-364'>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-466'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-362'>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-327'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-466'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-363'>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-365'>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-325'/>
-      <parameter type-id='type-id-466'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-366'>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-466'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-367'>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-368'>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-356'>
-      <parameter type-id='type-id-92'/>
-      <parameter type-id='type-id-35'/>
-      <return type-id='type-id-94'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-369'>
-      <parameter type-id='type-id-92'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-370'>
-      <parameter type-id='type-id-308'/>
-      <parameter type-id='type-id-466'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-357'>
-      <parameter type-id='type-id-319'/>
-      <return type-id='type-id-94'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-371'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-373'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-42'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-374'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-42'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-375'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-376'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-372'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-347'/>
-      <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-466'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-377'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-489'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-378'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-379'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-92'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-521'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-380'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-92'/>
-      <parameter type-id='type-id-292'/>
-      <parameter type-id='type-id-492'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-381'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-92'/>
-      <parameter type-id='type-id-313'/>
-      <parameter type-id='type-id-514'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-382'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-92'/>
-      <parameter type-id='type-id-333'/>
-      <parameter type-id='type-id-464'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-383'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-92'/>
-      <parameter type-id='type-id-341'/>
-      <parameter type-id='type-id-603'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-384'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-92'/>
-      <parameter type-id='type-id-595'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-385'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-92'/>
-      <parameter type-id='type-id-624'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-386'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-96'/>
-      <parameter type-id='type-id-311'/>
-      <parameter type-id='type-id-311'/>
-      <parameter type-id='type-id-354'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-387'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-96'/>
-      <parameter type-id='type-id-311'/>
-      <parameter type-id='type-id-311'/>
-      <parameter type-id='type-id-464'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-388'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-96'/>
-      <parameter type-id='type-id-311'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-390'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-96'/>
-      <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-464'/>
-      <parameter type-id='type-id-464'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-391'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-96'/>
-      <parameter type-id='type-id-47'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-464'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-392'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-96'/>
-      <parameter type-id='type-id-47'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-268'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-389'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-96'/>
-      <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-311'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-464'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-393'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-321'/>
-      <parameter type-id='type-id-464'/>
-      <parameter type-id='type-id-268'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-394'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-331'/>
-      <parameter type-id='type-id-590'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-395'>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-396'>
-      <parameter type-id='type-id-325'/>
-      <parameter type-id='type-id-42'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-397'>
-      <parameter type-id='type-id-325'/>
-      <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-464'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-398'>
-      <parameter type-id='type-id-337'/>
-      <parameter type-id='type-id-47'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-47'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-399'>
-      <parameter type-id='type-id-337'/>
-      <parameter type-id='type-id-47'/>
-      <parameter type-id='type-id-345'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-407'>
-      <parameter type-id='type-id-75'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-408'>
-      <parameter type-id='type-id-75'/>
-      <parameter type-id='type-id-298'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-410'>
-      <parameter type-id='type-id-75'/>
-      <parameter type-id='type-id-333'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-412'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-294'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-413'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-296'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-414'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-300'/>
-      <parameter type-id='type-id-42'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-415'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-300'/>
-      <parameter type-id='type-id-465'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-416'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-300'/>
-      <parameter type-id='type-id-268'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-417'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-302'/>
-      <parameter type-id='type-id-409'/>
-      <parameter type-id='type-id-75'/>
-      <parameter type-id='type-id-504'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-418'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-302'/>
-      <parameter type-id='type-id-409'/>
-      <parameter type-id='type-id-75'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-420'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-41'/>
-      <parameter type-id='type-id-409'/>
-      <parameter type-id='type-id-75'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-419'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-41'/>
-      <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-493'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-421'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-41'/>
-      <parameter type-id='type-id-498'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-422'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-41'/>
-      <parameter type-id='type-id-268'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-423'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-465'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-424'>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-268'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-425'>
-      <parameter type-id='type-id-513'/>
-      <parameter type-id='type-id-317'/>
-      <parameter type-id='type-id-573'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-426'>
-      <parameter type-id='type-id-520'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-427'>
-      <parameter type-id='type-id-520'/>
-      <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-527'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-428'>
-      <parameter type-id='type-id-520'/>
-      <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
     <function-type size-in-bits='64' id='type-id-429'>
-      <parameter type-id='type-id-520'/>
-      <parameter type-id='type-id-268'/>
+      <parameter type-id='type-id-42'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-505'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-430'>
-      <parameter type-id='type-id-523'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-621'/>
-      <parameter type-id='type-id-621'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-431'>
-      <parameter type-id='type-id-523'/>
-      <parameter type-id='type-id-220'/>
-      <parameter type-id='type-id-621'/>
-      <parameter type-id='type-id-621'/>
+      <parameter type-id='type-id-42'/>
+      <parameter type-id='type-id-507'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-432'>
-      <parameter type-id='type-id-526'/>
-      <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-42'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-505'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-433'>
-      <parameter type-id='type-id-526'/>
+    <function-type size-in-bits='64' id='type-id-431'>
+      <parameter type-id='type-id-42'/>
+      <parameter type-id='type-id-507'/>
       <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-505'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-434'>
-      <parameter type-id='type-id-526'/>
-      <parameter type-id='type-id-35'/>
       <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-621'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-505'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-433'>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-505'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-435'>
-      <parameter type-id='type-id-526'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-505'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-393'>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-507'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-391'>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-356'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-507'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-392'>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-505'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-394'>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-354'/>
+      <parameter type-id='type-id-507'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-395'>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-507'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-396'>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-397'>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-385'>
+      <parameter type-id='type-id-92'/>
       <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-524'/>
+      <return type-id='type-id-94'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-398'>
+      <parameter type-id='type-id-92'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-399'>
+      <parameter type-id='type-id-330'/>
+      <parameter type-id='type-id-507'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-386'>
+      <parameter type-id='type-id-348'/>
+      <return type-id='type-id-94'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-400'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-311'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-402'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-42'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-505'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-403'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-42'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-505'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-404'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-505'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-405'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-505'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-401'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-376'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-507'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-406'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-530'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-407'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-505'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-408'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-92'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-562'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-409'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-92'/>
+      <parameter type-id='type-id-314'/>
+      <parameter type-id='type-id-533'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-410'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-92'/>
+      <parameter type-id='type-id-335'/>
+      <parameter type-id='type-id-555'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-411'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-92'/>
+      <parameter type-id='type-id-362'/>
+      <parameter type-id='type-id-505'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-412'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-92'/>
+      <parameter type-id='type-id-370'/>
+      <parameter type-id='type-id-648'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-413'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-92'/>
+      <parameter type-id='type-id-640'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-414'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-92'/>
+      <parameter type-id='type-id-669'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-415'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-96'/>
+      <parameter type-id='type-id-333'/>
+      <parameter type-id='type-id-333'/>
+      <parameter type-id='type-id-383'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-416'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-96'/>
+      <parameter type-id='type-id-333'/>
+      <parameter type-id='type-id-333'/>
+      <parameter type-id='type-id-505'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-417'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-96'/>
+      <parameter type-id='type-id-333'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-505'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-419'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-96'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-505'/>
+      <parameter type-id='type-id-505'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-420'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-96'/>
+      <parameter type-id='type-id-47'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-505'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-421'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-96'/>
+      <parameter type-id='type-id-47'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-288'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-418'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-96'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-333'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-505'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-422'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-350'/>
+      <parameter type-id='type-id-505'/>
+      <parameter type-id='type-id-288'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-423'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-360'/>
+      <parameter type-id='type-id-635'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-424'>
+      <parameter type-id='type-id-348'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-425'>
+      <parameter type-id='type-id-354'/>
+      <parameter type-id='type-id-42'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-505'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-426'>
+      <parameter type-id='type-id-354'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-505'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-427'>
+      <parameter type-id='type-id-366'/>
+      <parameter type-id='type-id-47'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-47'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-428'>
+      <parameter type-id='type-id-366'/>
+      <parameter type-id='type-id-47'/>
+      <parameter type-id='type-id-374'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-436'>
-      <parameter type-id='type-id-526'/>
-      <parameter type-id='type-id-35'/>
-      <parameter type-id='type-id-550'/>
+      <parameter type-id='type-id-75'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-437'>
-      <parameter type-id='type-id-573'/>
-      <parameter type-id='type-id-315'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-438'>
-      <parameter type-id='type-id-589'/>
-      <parameter type-id='type-id-329'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-464'/>
-      <parameter type-id='type-id-550'/>
+      <parameter type-id='type-id-75'/>
+      <parameter type-id='type-id-320'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-439'>
-      <parameter type-id='type-id-589'/>
-      <parameter type-id='type-id-47'/>
-      <parameter type-id='type-id-587'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-440'>
-      <parameter type-id='type-id-268'/>
       <parameter type-id='type-id-75'/>
-      <parameter type-id='type-id-247'/>
+      <parameter type-id='type-id-362'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-441'>
-      <parameter type-id='type-id-594'/>
-      <parameter type-id='type-id-335'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-550'/>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-316'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-591'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-442'>
-      <parameter type-id='type-id-594'/>
-      <parameter type-id='type-id-335'/>
-      <parameter type-id='type-id-550'/>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-318'/>
+      <parameter type-id='type-id-591'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-443'>
-      <parameter type-id='type-id-594'/>
-      <parameter type-id='type-id-47'/>
-      <parameter type-id='type-id-465'/>
-      <parameter type-id='type-id-411'/>
-      <parameter type-id='type-id-75'/>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-322'/>
+      <parameter type-id='type-id-42'/>
+      <parameter type-id='type-id-591'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-444'>
-      <parameter type-id='type-id-602'/>
-      <parameter type-id='type-id-337'/>
-      <parameter type-id='type-id-550'/>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-322'/>
+      <parameter type-id='type-id-506'/>
+      <parameter type-id='type-id-591'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-445'>
-      <parameter type-id='type-id-602'/>
-      <parameter type-id='type-id-339'/>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-322'/>
+      <parameter type-id='type-id-288'/>
+      <parameter type-id='type-id-591'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-446'>
-      <parameter type-id='type-id-602'/>
-      <parameter type-id='type-id-343'/>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-324'/>
+      <parameter type-id='type-id-438'/>
+      <parameter type-id='type-id-75'/>
+      <parameter type-id='type-id-545'/>
+      <parameter type-id='type-id-591'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-447'>
-      <parameter type-id='type-id-623'/>
-      <parameter type-id='type-id-353'/>
-      <parameter type-id='type-id-628'/>
-      <parameter type-id='type-id-550'/>
-      <return type-id='type-id-119'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-448'>
-      <parameter type-id='type-id-623'/>
-      <parameter type-id='type-id-47'/>
-      <parameter type-id='type-id-268'/>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-324'/>
+      <parameter type-id='type-id-438'/>
+      <parameter type-id='type-id-75'/>
+      <parameter type-id='type-id-591'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-449'>
-      <parameter type-id='type-id-623'/>
-      <parameter type-id='type-id-265'/>
-      <parameter type-id='type-id-349'/>
-      <parameter type-id='type-id-625'/>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-41'/>
+      <parameter type-id='type-id-438'/>
+      <parameter type-id='type-id-75'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-448'>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-41'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-534'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-450'>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-41'/>
+      <parameter type-id='type-id-539'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-451'>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-41'/>
+      <parameter type-id='type-id-288'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-452'>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-506'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-453'>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-288'/>
+      <parameter type-id='type-id-591'/>
       <return type-id='type-id-119'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-454'>
-      <parameter type-id='type-id-625'/>
+      <parameter type-id='type-id-554'/>
+      <parameter type-id='type-id-339'/>
+      <parameter type-id='type-id-618'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-455'>
+      <parameter type-id='type-id-561'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-456'>
+      <parameter type-id='type-id-561'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-457'>
+      <parameter type-id='type-id-561'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-458'>
+      <parameter type-id='type-id-561'/>
+      <parameter type-id='type-id-288'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-459'>
+      <parameter type-id='type-id-564'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-666'/>
+      <parameter type-id='type-id-666'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-460'>
+      <parameter type-id='type-id-564'/>
+      <parameter type-id='type-id-240'/>
+      <parameter type-id='type-id-666'/>
+      <parameter type-id='type-id-666'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-461'>
+      <parameter type-id='type-id-567'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-44'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-462'>
+      <parameter type-id='type-id-567'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-44'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-463'>
+      <parameter type-id='type-id-567'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-666'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-464'>
+      <parameter type-id='type-id-567'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-565'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-465'>
+      <parameter type-id='type-id-567'/>
+      <parameter type-id='type-id-35'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-466'>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-182'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-469'>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-44'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-470'>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-44'/>
+      <parameter type-id='type-id-605'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-467'>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-605'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-468'>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-507'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-471'>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-47'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-472'>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-604'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-473'>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-666'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-474'>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-342'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-475'>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-344'/>
+      <parameter type-id='type-id-605'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-476'>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-47'/>
+      <parameter type-id='type-id-507'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-477'>
+      <parameter type-id='type-id-618'/>
+      <parameter type-id='type-id-337'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-478'>
+      <parameter type-id='type-id-634'/>
+      <parameter type-id='type-id-358'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-505'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-479'>
+      <parameter type-id='type-id-634'/>
+      <parameter type-id='type-id-47'/>
+      <parameter type-id='type-id-632'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-480'>
+      <parameter type-id='type-id-288'/>
+      <parameter type-id='type-id-75'/>
+      <parameter type-id='type-id-267'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-481'>
+      <parameter type-id='type-id-639'/>
+      <parameter type-id='type-id-364'/>
+      <parameter type-id='type-id-507'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-482'>
+      <parameter type-id='type-id-639'/>
+      <parameter type-id='type-id-364'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-483'>
+      <parameter type-id='type-id-639'/>
+      <parameter type-id='type-id-47'/>
+      <parameter type-id='type-id-506'/>
+      <parameter type-id='type-id-440'/>
+      <parameter type-id='type-id-75'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-484'>
+      <parameter type-id='type-id-647'/>
+      <parameter type-id='type-id-366'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-485'>
+      <parameter type-id='type-id-647'/>
+      <parameter type-id='type-id-368'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-486'>
+      <parameter type-id='type-id-647'/>
+      <parameter type-id='type-id-372'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-487'>
+      <parameter type-id='type-id-668'/>
+      <parameter type-id='type-id-382'/>
+      <parameter type-id='type-id-673'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-488'>
+      <parameter type-id='type-id-668'/>
+      <parameter type-id='type-id-47'/>
+      <parameter type-id='type-id-288'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-489'>
+      <parameter type-id='type-id-668'/>
+      <parameter type-id='type-id-285'/>
+      <parameter type-id='type-id-378'/>
+      <parameter type-id='type-id-670'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-490'>
+      <parameter type-id='type-id-668'/>
+      <parameter type-id='type-id-606'/>
+      <parameter type-id='type-id-346'/>
+      <parameter type-id='type-id-607'/>
+      <parameter type-id='type-id-288'/>
+      <parameter type-id='type-id-591'/>
+      <return type-id='type-id-119'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-495'>
+      <parameter type-id='type-id-670'/>
       <parameter type-id='type-id-42'/>
       <parameter type-id='type-id-44'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-455'>
-      <parameter type-id='type-id-625'/>
+    <function-type size-in-bits='64' id='type-id-496'>
+      <parameter type-id='type-id-670'/>
       <parameter type-id='type-id-44'/>
       <parameter type-id='type-id-44'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-456'>
-      <parameter type-id='type-id-625'/>
+    <function-type size-in-bits='64' id='type-id-497'>
+      <parameter type-id='type-id-670'/>
       <parameter type-id='type-id-44'/>
       <parameter type-id='type-id-44'/>
       <parameter type-id='type-id-44'/>
       <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-466'/>
+      <parameter type-id='type-id-507'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-457'>
-      <parameter type-id='type-id-625'/>
+    <function-type size-in-bits='64' id='type-id-498'>
+      <parameter type-id='type-id-670'/>
       <parameter type-id='type-id-44'/>
       <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-621'/>
-      <parameter type-id='type-id-621'/>
+      <parameter type-id='type-id-666'/>
+      <parameter type-id='type-id-666'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-458'>
-      <parameter type-id='type-id-625'/>
+    <function-type size-in-bits='64' id='type-id-499'>
+      <parameter type-id='type-id-670'/>
       <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-621'/>
+      <parameter type-id='type-id-666'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-450'>
-      <parameter type-id='type-id-625'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-466'/>
+    <function-type size-in-bits='64' id='type-id-491'>
+      <parameter type-id='type-id-670'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-507'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-451'>
-      <parameter type-id='type-id-625'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-466'/>
+    <function-type size-in-bits='64' id='type-id-492'>
+      <parameter type-id='type-id-670'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-507'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-452'>
-      <parameter type-id='type-id-625'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-621'/>
+    <function-type size-in-bits='64' id='type-id-493'>
+      <parameter type-id='type-id-670'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-666'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-453'>
-      <parameter type-id='type-id-625'/>
-      <parameter type-id='type-id-351'/>
-      <parameter type-id='type-id-464'/>
-      <parameter type-id='type-id-621'/>
+    <function-type size-in-bits='64' id='type-id-494'>
+      <parameter type-id='type-id-670'/>
+      <parameter type-id='type-id-380'/>
+      <parameter type-id='type-id-505'/>
+      <parameter type-id='type-id-666'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-459'>
-      <parameter type-id='type-id-625'/>
+    <function-type size-in-bits='64' id='type-id-500'>
+      <parameter type-id='type-id-670'/>
       <parameter type-id='type-id-94'/>
       <parameter type-id='type-id-44'/>
       <parameter type-id='type-id-94'/>
-      <parameter type-id='type-id-465'/>
+      <parameter type-id='type-id-506'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-463'>
-      <parameter type-id='type-id-625'/>
+    <function-type size-in-bits='64' id='type-id-504'>
+      <parameter type-id='type-id-670'/>
       <parameter type-id='type-id-47'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-460'>
-      <parameter type-id='type-id-625'/>
+    <function-type size-in-bits='64' id='type-id-501'>
+      <parameter type-id='type-id-670'/>
       <parameter type-id='type-id-35'/>
       <parameter type-id='type-id-44'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-461'>
-      <parameter type-id='type-id-625'/>
+    <function-type size-in-bits='64' id='type-id-502'>
+      <parameter type-id='type-id-670'/>
       <parameter type-id='type-id-35'/>
       <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-464'/>
-      <parameter type-id='type-id-621'/>
+      <parameter type-id='type-id-505'/>
+      <parameter type-id='type-id-666'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-462'>
-      <parameter type-id='type-id-625'/>
+    <function-type size-in-bits='64' id='type-id-503'>
+      <parameter type-id='type-id-670'/>
       <parameter type-id='type-id-35'/>
       <parameter type-id='type-id-44'/>
-      <parameter type-id='type-id-466'/>
+      <parameter type-id='type-id-507'/>
       <return type-id='type-id-119'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-360'>
+    <function-type size-in-bits='64' id='type-id-389'>
       <parameter type-id='type-id-92'/>
       <parameter type-id='type-id-35'/>
       <return type-id='type-id-47'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-361'>
-      <parameter type-id='type-id-319'/>
+    <function-type size-in-bits='64' id='type-id-390'>
+      <parameter type-id='type-id-348'/>
       <return type-id='type-id-47'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-358'>
-      <parameter type-id='type-id-319'/>
+    <function-type size-in-bits='64' id='type-id-387'>
+      <parameter type-id='type-id-348'/>
       <parameter type-id='type-id-37'/>
       <parameter type-id='type-id-37'/>
       <parameter type-id='type-id-37'/>
       <return type-id='type-id-35'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-359'>
-      <parameter type-id='type-id-319'/>
+    <function-type size-in-bits='64' id='type-id-388'>
+      <parameter type-id='type-id-348'/>
       <parameter type-id='type-id-35'/>
       <return type-id='type-id-35'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-467'>
-      <parameter type-id='type-id-319'/>
+    <function-type size-in-bits='64' id='type-id-508'>
+      <parameter type-id='type-id-348'/>
       <parameter type-id='type-id-35'/>
       <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-247'/>
-      <return type-id='type-id-486'/>
+      <parameter type-id='type-id-267'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-468'>
-      <parameter type-id='type-id-319'/>
+    <function-type size-in-bits='64' id='type-id-509'>
+      <parameter type-id='type-id-348'/>
       <parameter type-id='type-id-35'/>
       <parameter type-id='type-id-94'/>
-      <return type-id='type-id-486'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-469'>
-      <parameter type-id='type-id-319'/>
+    <function-type size-in-bits='64' id='type-id-510'>
+      <parameter type-id='type-id-348'/>
       <parameter type-id='type-id-35'/>
       <parameter type-id='type-id-47'/>
-      <return type-id='type-id-486'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-470'>
-      <parameter type-id='type-id-341'/>
+    <function-type size-in-bits='64' id='type-id-511'>
+      <parameter type-id='type-id-370'/>
       <parameter type-id='type-id-37'/>
-      <return type-id='type-id-486'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-471'>
-      <parameter type-id='type-id-341'/>
+    <function-type size-in-bits='64' id='type-id-512'>
+      <parameter type-id='type-id-370'/>
       <parameter type-id='type-id-47'/>
-      <return type-id='type-id-486'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-472'>
-      <parameter type-id='type-id-341'/>
+    <function-type size-in-bits='64' id='type-id-513'>
+      <parameter type-id='type-id-370'/>
       <parameter type-id='type-id-47'/>
-      <parameter type-id='type-id-162'/>
-      <parameter type-id='type-id-162'/>
-      <return type-id='type-id-486'/>
+      <parameter type-id='type-id-182'/>
+      <parameter type-id='type-id-182'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-473'>
+    <function-type size-in-bits='64' id='type-id-514'>
       <parameter type-id='type-id-75'/>
-      <parameter type-id='type-id-247'/>
-      <parameter type-id='type-id-466'/>
-      <return type-id='type-id-486'/>
+      <parameter type-id='type-id-267'/>
+      <parameter type-id='type-id-507'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-474'>
-      <parameter type-id='type-id-491'/>
-      <return type-id='type-id-486'/>
+    <function-type size-in-bits='64' id='type-id-515'>
+      <parameter type-id='type-id-532'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-475'>
-      <parameter type-id='type-id-513'/>
-      <return type-id='type-id-486'/>
+    <function-type size-in-bits='64' id='type-id-516'>
+      <parameter type-id='type-id-554'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-476'>
-      <parameter type-id='type-id-520'/>
-      <return type-id='type-id-486'/>
+    <function-type size-in-bits='64' id='type-id-517'>
+      <parameter type-id='type-id-561'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-477'>
-      <parameter type-id='type-id-523'/>
-      <return type-id='type-id-486'/>
+    <function-type size-in-bits='64' id='type-id-518'>
+      <parameter type-id='type-id-564'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-478'>
-      <parameter type-id='type-id-526'/>
-      <return type-id='type-id-486'/>
+    <function-type size-in-bits='64' id='type-id-519'>
+      <parameter type-id='type-id-567'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-479'>
-      <parameter type-id='type-id-589'/>
-      <return type-id='type-id-486'/>
+    <function-type size-in-bits='64' id='type-id-520'>
+      <parameter type-id='type-id-634'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-480'>
-      <parameter type-id='type-id-594'/>
-      <return type-id='type-id-486'/>
+    <function-type size-in-bits='64' id='type-id-521'>
+      <parameter type-id='type-id-639'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-481'>
-      <parameter type-id='type-id-602'/>
-      <return type-id='type-id-486'/>
+    <function-type size-in-bits='64' id='type-id-522'>
+      <parameter type-id='type-id-647'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-482'>
-      <parameter type-id='type-id-602'/>
+    <function-type size-in-bits='64' id='type-id-523'>
+      <parameter type-id='type-id-647'/>
       <parameter type-id='type-id-47'/>
-      <return type-id='type-id-486'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-483'>
-      <parameter type-id='type-id-602'/>
+    <function-type size-in-bits='64' id='type-id-524'>
+      <parameter type-id='type-id-647'/>
       <parameter type-id='type-id-47'/>
-      <parameter type-id='type-id-345'/>
-      <return type-id='type-id-486'/>
+      <parameter type-id='type-id-374'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-484'>
-      <parameter type-id='type-id-623'/>
-      <return type-id='type-id-486'/>
+    <function-type size-in-bits='64' id='type-id-525'>
+      <parameter type-id='type-id-668'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-485'>
-      <parameter type-id='type-id-623'/>
-      <parameter type-id='type-id-265'/>
-      <return type-id='type-id-486'/>
+    <function-type size-in-bits='64' id='type-id-526'>
+      <parameter type-id='type-id-668'/>
+      <parameter type-id='type-id-285'/>
+      <return type-id='type-id-527'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-487'>
-      <parameter type-id='type-id-319'/>
+    <function-type size-in-bits='64' id='type-id-528'>
+      <parameter type-id='type-id-348'/>
       <parameter type-id='type-id-37'/>
       <parameter type-id='type-id-35'/>
       <return type-id='type-id-75'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-488'>
+    <function-type size-in-bits='64' id='type-id-529'>
       <parameter type-id='type-id-75'/>
       <parameter type-id='type-id-37'/>
       <return type-id='type-id-75'/>

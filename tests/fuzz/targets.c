@@ -99,6 +99,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"postings", vt_fuzz_postings},
     {"statement", vt_fuzz_statement},
     {"vote_record", vt_fuzz_vote_record},
+    {"ethereum_tx", vt_fuzz_ethereum_tx},
     {"manifest", vt_fuzz_manifest},
     {"plugins", vt_fuzz_plugins},
     {"crl", vt_fuzz_crl},

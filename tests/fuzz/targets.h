@@ -80,6 +80,10 @@ void vt_fuzz_s3_credentials(const struct vt_fuzz_target *self,
 /* encrypted.c */
 void vt_fuzz_encrypted(const struct vt_fuzz_target *self, struct vt_view bytes);
 
+/* ethereum.c */
+void vt_fuzz_ethereum_tx(const struct vt_fuzz_target *self,
+                         struct vt_view bytes);
+
 /* mnemonic.c */
 void vt_fuzz_mnemonic(const struct vt_fuzz_target *self, struct vt_view bytes);
 

@@ -11,7 +11,7 @@
 # Contracts and their SDKs see nothing of the node. The C client library sits on
 # top of the core, like the command line, but sees only what a client needs; its
 # public header sees nothing of it. Tests see everything.
-# The folders cli/ and sim/ of a module belong to those tools, not to the rules.
+# The folders cli/, conform/ and sim/ of a module belong to those tools.
 # Its rpc.c, monitor.c and other folders are the layer "service", above the API.
 . "$(dirname "$0")/lib.sh"
 
@@ -99,7 +99,7 @@ function in_core(name, line,    part, room)
     split(FILENAME, part, "/")
     if (part[2] == "tools") {
         part[2] = part[3]
-    } else if (part[2] == "modules" && part[4] ~ /^(cli|sim)$/) {
+    } else if (part[2] == "modules" && part[4] ~ /^(cli|conform|sim)$/) {
         part[2] = part[4]
     }
     if (line !~ /"/ || name == "config.h") {

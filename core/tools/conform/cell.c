@@ -241,6 +241,9 @@ void vt_cell_close(struct vt_cell *cell)
 
 struct vt_view vt_cell_sample(const struct vt_cell *cell)
 {
+    if (cell->stable != NULL && cell->stable->transact != NULL) {
+        vt_trial_skip(cell->t, "not for a virtual machine with `transact`");
+    }
     return cell->stable != NULL ? cell->stable->sample
                                 : vt_view_of(cell->table->sample,
                                              (size_t)cell->table->sample_len);

@@ -27,7 +27,7 @@ static const struct vt_conform_test *const suites[] = {
     vt_tests_signature,   vt_tests_group,       vt_tests_engine,
     vt_tests_vm,          vt_tests_loops,       vt_tests_settlement,
     vt_tests_custody,     vt_tests_round_trip,  vt_tests_optional,
-    vt_tests_service,     vt_tests_signer};
+    vt_tests_service,     vt_tests_signer,      vt_tests_transact};
 #define CALLS_TEXT_MAX 65536u
 #define SUITES (sizeof suites / sizeof suites[0])
 

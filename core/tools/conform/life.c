@@ -217,6 +217,10 @@ static vt_status live_machine(struct vt_life *life)
     if (status != VT_OK) {
         return status;
     }
+    if (cell.stable != NULL && cell.stable->transact != NULL) {
+        vt_cell_close(&cell); /* It has no sample, and tests of its own. */
+        return VT_OK;
+    }
     status = vt_cell_check(&cell, vt_cell_sample(&cell), &life->err);
     if (status == VT_OK) {
         status = vt_cell_run(&cell, vt_cell_sample(&cell), 10000000, &end);

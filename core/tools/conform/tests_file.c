@@ -247,7 +247,7 @@ static const char *const network_and_random_calls[] = {"socket",
 struct imports {
     const char *const *list;
     int is_allowlist;
-    int allows_mutexes;
+    int allows_mutexes, allows_arithmetic;
     char first[80];
     uint32_t count;
 };
@@ -297,6 +297,23 @@ static int is_cxx_memory(const char *name)
            is_in(names, name);
 }
 
+/* The parts of libsecp256k1, GMP and OpenSSL that precompiled contracts need.
+ * Their results depend only on their arguments. */
+static int is_arithmetic(const char *name)
+{
+    static const char *const prefixes[] = {
+        "secp256k1_", "__gmpn_",    "BN_",        "EC_GROUP_",
+        "EC_POINT_",  "EVP_Digest", "EVP_sha256", "ERR_clear_error"};
+
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
+        if (strncmp(name, prefixes[i], strlen(prefixes[i])) == 0) {
+            return strstr(name, "rand") == NULL &&
+                   strstr(name, "prime") == NULL;
+        }
+    }
+    return 0;
+}
+
 static int note_import(void *ctx, const char *name, const ElfW(Sym) * s)
 {
     struct imports *i = ctx;
@@ -308,6 +325,9 @@ static int note_import(void *ctx, const char *name, const ElfW(Sym) * s)
         return 0;
     }
     if (i->allows_mutexes && strncmp(name, "pthread_mutex_", 14) == 0) {
+        return 0;
+    }
+    if (i->allows_arithmetic && i->is_allowlist && is_arithmetic(name)) {
         return 0;
     }
     if (is_in(i->list, name) != i->is_allowlist) {
@@ -336,7 +356,9 @@ static void imports_only_memory_and_strings(struct vt_trial *t)
     struct imports i = {.list =
                             compiles ? network_and_random_calls : engine_calls,
                         .is_allowlist = !compiles,
-                        .allows_mutexes = t->module->vm != NULL};
+                        .allows_mutexes = t->module->vm != NULL,
+                        .allows_arithmetic = t->module->vm != NULL &&
+                                             t->module->vm->transact != NULL};
     const struct vt_elf *elf = open_file(t);
 
     if ((t->module->desc.flags & VT_PF_DETERMINISTIC) == 0) {

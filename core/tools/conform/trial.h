@@ -90,6 +90,7 @@ extern const struct vt_conform_test vt_tests_group[];
 extern const struct vt_conform_test vt_tests_engine[];
 extern const struct vt_conform_test vt_tests_vm[];
 extern const struct vt_conform_test vt_tests_loops[];
+extern const struct vt_conform_test vt_tests_transact[];
 extern const struct vt_conform_test vt_tests_settlement[];
 extern const struct vt_conform_test vt_tests_custody[];
 extern const struct vt_conform_test vt_tests_round_trip[];

@@ -4,8 +4,19 @@
  */
 #include "keccak.h"
 
+#if defined(__GNUC__) && defined(__x86_64__)
+#include <cpuid.h>
+#include <stdatomic.h>
+#endif
+
 #define RATE 136u
 #define ROUNDS 24u
+
+#ifdef __GNUC__
+#define INLINED static inline __attribute__((always_inline))
+#else
+#define INLINED static inline
+#endif
 
 static const uint64_t round_constants[ROUNDS] = {
     0x0000000000000001, 0x0000000000008082, 0x800000000000808a,
@@ -37,8 +48,8 @@ static inline void chi(uint64_t row[5], uint64_t b0, uint64_t b1, uint64_t b2,
 #define PARITY(x) (a[x] ^ a[(x) + 5] ^ a[(x) + 10] ^ a[(x) + 15] ^ a[(x) + 20])
 
 /* It is written out, so that every index and rotation is a constant. */
-static inline void one_round(const uint64_t *restrict a, uint64_t *restrict out,
-                             uint64_t constant)
+INLINED void one_round(const uint64_t *restrict a, uint64_t *restrict out,
+                       uint64_t constant)
 {
     const uint64_t c[5] = {PARITY(0), PARITY(1), PARITY(2), PARITY(3),
                            PARITY(4)};
@@ -58,7 +69,7 @@ static inline void one_round(const uint64_t *restrict a, uint64_t *restrict out,
     out[0] ^= constant;
 }
 
-static void permute(uint64_t state[25])
+INLINED void all_rounds(uint64_t state[25])
 {
     uint64_t other[25];
 
@@ -66,6 +77,39 @@ static void permute(uint64_t state[25])
         one_round(state, other, round_constants[round]);
         one_round(other, state, round_constants[round + 1]);
     }
+}
+
+#if defined(__GNUC__) && defined(__x86_64__)
+/* With ANDN and RORX, a round needs far fewer instructions. */
+__attribute__((target("bmi,bmi2"))) static void with_bmi(uint64_t state[25])
+{
+    all_rounds(state);
+}
+
+/* __builtin_cpu_supports would give each plugin a constructor (R4). */
+static int has_bmi(void)
+{
+    const unsigned both = bit_BMI | bit_BMI2;
+    static atomic_int known; /* 0, or 1 plus the answer */
+    unsigned r[4] = {0};
+
+    if (known == 0) {
+        (void)__get_cpuid_count(7, 0, &r[0], &r[1], &r[2], &r[3]);
+        known = 1 + ((r[1] & both) == both);
+    }
+    return known - 1;
+}
+#endif
+
+static void permute(uint64_t state[25])
+{
+#if defined(__GNUC__) && defined(__x86_64__)
+    if (has_bmi()) {
+        with_bmi(state);
+        return;
+    }
+#endif
+    all_rounds(state);
 }
 
 static inline uint64_t lane_at(const uint8_t *p)

@@ -8,6 +8,7 @@
  * single jump of a switch.
  */
 #include "instructions.h"
+
 #include "opcodes.h"
 
 /* Copies of the frame's first members. They stay in the processor's registers

@@ -3,6 +3,7 @@
  * state.c - the instructions that read and write accounts, storage and logs.
  */
 #include "instructions.h"
+
 #include "opcodes.h"
 
 /* Keccak-256 of no bytes. */
