@@ -70,6 +70,7 @@ struct vt_run {
     int64_t used; /* gas, before the refund */
     struct vt_amount burned;
     size_t written;
+    uint64_t evm_gas;    /* in Ethereum's units, also of calls that failed */
     struct vt_buf files; /* the ids of the code used, only if it is traced */
     struct vt_obstacle obstacle; /* the last one */
     struct vt_loops *loops;      /* see loops.h; NULL before the first */

@@ -85,6 +85,16 @@ int vt_evm_is_foreign(const struct vt_evm_place *place)
            !vt_address_eq(&place->owner, &vt_address_black_hole);
 }
 
+int vt_evm_is_taken(struct vt_exec *x, const uint8_t address[20])
+{
+    const struct vt_address alias = vt_evm_alias(address);
+    struct vt_evm_address entry;
+
+    vt_evm_address_load(x->store, &alias, &entry);
+    return entry.role != VT_EVM_ROLE_PLAIN &&
+           entry.role != VT_EVM_ROLE_DELEGATE;
+}
+
 enum vt_standing vt_evm_standing(struct vt_ledger_store *store,
                                  const struct vt_address *address)
 {

@@ -180,11 +180,13 @@ static struct vt_evm_transaction inner_call(const struct vt_xctx *frame,
 {
     const struct vt_exec *x = frame->run->x;
     const struct vt_evm_session *outer = vt_evm_running(x);
+    const uint64_t gas = (uint64_t)m->gas / VT_ETHEREUM_GAS_FACTOR - ENTRY_GAS;
+    const uint64_t most = VT_EVM_GAS_MAX - frame->run->evm_gas;
     struct vt_evm_transaction call = {
         .size = VT_UPTO(struct vt_evm_transaction, authorizations),
         .flags = VT_EVM_INNER | (frame->is_read_only ? VT_EVM_READ_ONLY : 0),
         .revision = vt_evm_machine(x->rules)->revision,
-        .gas_limit = (uint64_t)m->gas / VT_ETHEREUM_GAS_FACTOR - ENTRY_GAS,
+        .gas_limit = gas < most ? gas : most,
         .input = m->input};
 
     vt_wei_to_word(x->rules, (struct vt_wei){m->amount, 0}, call.value);

@@ -53,6 +53,9 @@ void vt_evm_read_slot(struct vt_exec *x, const uint8_t address[20],
 /* The wei in one smallest unit of the gas asset. */
 uint64_t vt_evm_wei_per_unit(const struct vt_rules *rules);
 uint64_t vt_evm_block_gas(const struct vt_rules *rules);
+/* The most gas that the EVM gets in one call tree, whatever a block has. Only
+ * gas limits the memory of a run, and the size of what it changes. */
+#define VT_EVM_GAS_MAX (UINT64_C(1) << 26)
 /* These two are in wei for one unit of gas. The price is what a transaction
  * pays; it is below the base fee if the transaction offers too little. */
 struct vt_amount vt_evm_base_fee(const struct vt_rules *rules);

@@ -387,10 +387,14 @@ static void admit_frame(struct vt_evm_session *s,
         vt_evm_refuse(s, answer,
                       obstacle != NULL ? obstacle : vt_tx_code_text(code));
     } else if (is_creation(m)) {
-        /* Its constructor may pay already, and then counts as a contract. */
+        /* Its constructor may pay already, and then counts as a contract. The
+         * VM has yet to look for a collision, so no other owner is hidden. */
         vt_evm_find(s->x, m->to, &place);
-        place.entry.role = VT_EVM_ROLE_CONTRACT;
-        vt_evm_keep(s->x, &place);
+        if (place.entry.role == VT_EVM_ROLE_PLAIN &&
+            vt_address_eq(&place.owner, &place.alias)) {
+            place.entry.role = VT_EVM_ROLE_CONTRACT;
+            vt_evm_keep(s->x, &place);
+        }
     }
 }
 

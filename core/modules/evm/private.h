@@ -24,6 +24,9 @@ void vt_evm_find(struct vt_exec *x, const uint8_t address[20],
 void vt_evm_keep(struct vt_exec *x, const struct vt_evm_place *place);
 /* Whether a contract of another VM is there. */
 int vt_evm_is_foreign(const struct vt_evm_place *place);
+/* Whether a contract or a native account has these bytes. An Ethereum key with
+ * the same ones then cannot sign, as in EIP-3607. */
+int vt_evm_is_taken(struct vt_exec *x, const uint8_t address[20]);
 /* Gives a native address its Ethereum address, with what has arrived there.
  * The caller knows that the address has a key or a contract. */
 void vt_evm_link(struct vt_exec *x, const struct vt_address *address);

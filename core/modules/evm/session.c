@@ -8,6 +8,7 @@
 #include "modules/evm/private.h"
 
 #define MEMORY_MAX (16u << 20)
+#define GAS_PER_ENTRY 2000u /* A cold account or slot costs more. */
 #define MS_PER_SECOND 1000
 
 /* The module's data for one block. */
@@ -153,6 +154,13 @@ void vt_evm_transact(struct vt_evm_session *s,
         vt_run_go_back(run, &mark);
         result->outcome = VT_OUT_LIMIT;
         result->gas_used = result->gas_run = transaction->gas_limit;
+    }
+    /* The entries count towards the block's room, which `block_gas` cannot
+     * raise. The gas of an outer session includes this one's. */
+    if (s->outer == NULL) {
+        run->evm_gas += result->gas_run;
+        run->block->entries +=
+            (result->gas_run + GAS_PER_ENTRY - 1) / GAS_PER_ENTRY;
     }
     vt_buf_fini(&s->frames);
     vt_buf_fini(&s->answer);

@@ -81,6 +81,9 @@ uint32_t vt_evm_check(const struct vt_rules *rules, const struct vt_eth_tx *tx,
     if (tx->gas_limit > vt_evm_block_gas(rules)) {
         return refuse(err, VT_TX_EVM_INVALID, "exceeds block gas limit");
     }
+    if (tx->gas_limit > VT_EVM_GAS_MAX) {
+        return refuse(err, VT_TX_EVM_INVALID, "transaction gas limit too high");
+    }
     if (vt_amount_cmp(vt_evm_price(rules, tx), vt_evm_base_fee(rules)) < 0) {
         return refuse(err, VT_TX_FEE_TOO_LOW,
                       "max fee per gas less than block base fee");
@@ -128,6 +131,10 @@ uint32_t vt_evm_screen(struct vt_exec *x, const struct vt_tx *tx,
     uint32_t code;
 
     (void)payload;
+    if (tx->sender.b[0] == VT_SCHEME_SECP256K1 && vt_evm_is_on(x->rules) &&
+        vt_evm_is_taken(x, vt_evm_shown(&tx->sender))) {
+        return VT_TX_EVM_INVALID;
+    }
     if (tx->kind != VT_TX_ETHEREUM || x->rules->version < VT_RULES_ETHEREUM) {
         return VT_TX_DONE;
     }

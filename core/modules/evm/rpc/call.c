@@ -238,7 +238,8 @@ static int fit_to_funds(struct vt_exec *x, struct vt_evm_query *query)
 
 static void run_in(struct vt_exec *x, struct vt_evm_call_job *c)
 {
-    const uint64_t most = vt_evm_block_gas(x->rules);
+    const uint64_t block = vt_evm_block_gas(x->rules);
+    const uint64_t most = block < VT_EVM_GAS_MAX ? block : VT_EVM_GAS_MAX;
     const struct vt_amount price = vt_evm_price(x->rules, &c->query.tx);
     uint64_t *gas = &c->query.tx.gas_limit;
     const uint64_t wanted = *gas == 0 || *gas > most ? most : *gas;

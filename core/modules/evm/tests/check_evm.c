@@ -68,6 +68,9 @@ START_TEST(bad_transactions_get_the_words_that_clients_know)
     expect_refusal(tx, "intrinsic gas too low");
     tx.gas_limit = vt_evm_block_gas(f.box.rules) + 1;
     expect_refusal(tx, "exceeds block gas limit");
+    f.box.rules->block_gas *= 100;
+    tx.gas_limit = VT_EVM_GAS_MAX + 1;
+    expect_refusal(tx, "gas limit too high");
     tx = good;
     tx.max_fee[0] = tx.max_tip[0] = 1;
     expect_refusal(tx, "insufficient funds");
@@ -242,6 +245,58 @@ START_TEST(logs_fill_a_receipt_up_to_their_limit)
     set_word(size, VT_LOG_BYTES_MAX - 25);
     ck_assert_uint_eq(submit(ALICE, tx), VT_TX_RUN_FAILED);
     ck_assert_uint_eq(f.result.event_count, 0);
+}
+END_TEST
+
+/* Each round of the loop reads another slot. */
+START_TEST(a_huge_block_gas_cannot_exhaust_the_store)
+{
+    struct vt_tx_invoke p = {.act = VT_INVOKE_CALL};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx tx = {.version = VT_TX_VERSION,
+                       .scheme = VT_SCHEME_SECP256K1,
+                       .kind = VT_TX_INVOKE,
+                       .sender = vt_evm_alias(AT(BOB)),
+                       .gas_limit = UINT64_C(1) << 40};
+    uint32_t code = VT_TX_RUN_NO_GAS;
+    uint8_t contract[20];
+
+    f.box.rules->block_gas = UINT64_C(1000000000000000);
+    deploy("5b5a54505f56", contract);
+    p.contract = vt_evm_alias(contract);
+    ck_assert_int_eq(vt_tx_invoke_encode(&p, &payload), VT_OK);
+    tx.payload = vt_buf_view(&payload);
+    vt_box_open(&f.box);
+    for (; code == VT_TX_RUN_NO_GAS && tx.nonce < 20; tx.nonce++) {
+        ck_assert_int_eq(vt_exec_tx(f.box.exec, &tx, &code), VT_OK);
+    }
+    ck_assert_uint_eq(code, VT_TX_BLOCK_GAS);
+    ck_assert_uint_eq(tx.nonce, 16);
+    vt_box_close(&f.box);
+    vt_buf_fini(&payload);
+}
+END_TEST
+
+static void give_role(const uint8_t *address, uint8_t role)
+{
+    const struct vt_address alias = vt_evm_alias(address);
+
+    vt_box_open(&f.box);
+    vt_evm_address_save(f.box.exec->store, &alias,
+                        &(struct vt_evm_address){.role = role, .scheme = 1});
+    vt_box_close(&f.box);
+}
+
+START_TEST(the_first_owner_of_twenty_bytes_keeps_them)
+{
+    uint8_t created[20];
+
+    give_role(AT(BOB), VT_EVM_ROLE_CONTRACT);
+    ck_assert_uint_eq(submit(BOB, draft(AT(ALICE), 1, NOTHING)),
+                      VT_TX_EVM_INVALID);
+    vt_eth_address_of_creation(AT(ALICE), 0, created);
+    give_role(created, VT_EVM_ROLE_LINKED);
+    ck_assert_uint_eq(submit(ALICE, draft(NULL, 0, NOTHING)), VT_TX_RUN_FAILED);
 }
 END_TEST
 
@@ -559,6 +614,8 @@ int main(void)
         an_account_can_send_its_last_wei_but_no_more,
         a_revert_undoes_storage_logs_and_value,
         logs_fill_a_receipt_up_to_their_limit,
+        a_huge_block_gas_cannot_exhaust_the_store,
+        the_first_owner_of_twenty_bytes_keeps_them,
         a_delegation_outlasts_a_revert_but_not_its_key,
         blocks_are_remembered_and_follow_a_transaction,
         an_asset_is_an_erc20_token,
