@@ -297,13 +297,15 @@ static int is_cxx_memory(const char *name)
            is_in(names, name);
 }
 
-/* The parts of libsecp256k1, GMP and OpenSSL that precompiled contracts need.
- * Their results depend only on their arguments. */
+/* The parts of libsecp256k1, GMP and OpenSSL that precompiled contracts need,
+ * and the jumps with which they abandon a computation. Their results depend
+ * only on their arguments. */
 static int is_arithmetic(const char *name)
 {
     static const char *const prefixes[] = {
-        "secp256k1_", "__gmpn_",    "BN_",        "EC_GROUP_",
-        "EC_POINT_",  "EVP_Digest", "EVP_sha256", "ERR_clear_error"};
+        "secp256k1_", "__gmpn_",    "BN_",          "EC_GROUP_",
+        "EC_POINT_",  "EVP_Digest", "EVP_sha256",   "ERR_clear_error",
+        "_setjmp",    "longjmp",    "__longjmp_chk"};
 
     for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
         if (strncmp(name, prefixes[i], strlen(prefixes[i])) == 0) {

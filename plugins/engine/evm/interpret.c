@@ -209,6 +209,7 @@ EVM_INLINE enum evm_next call_out(struct evm_frame *f, struct registers *r,
 #pragma GCC diagnostic ignored "-Woverride-init"
 #define LABEL(number, name, gas, inputs, outputs, action)                      \
     [number] = &&at_##number,
+/* NOLINTNEXTLINE(bugprone-macro-parentheses): it is a statement */
 #define DISPATCH() goto *labels[*r.pc]
 #else
 #define CASE(number, name, gas, inputs, outputs, action)                       \

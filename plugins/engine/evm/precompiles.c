@@ -7,6 +7,9 @@
 #include "precompile.h"
 
 #include <stdlib.h>
+#ifdef __x86_64__
+#include <cpuid.h>
+#endif
 
 #define LAST_OF_CANCUN 0x0au
 #define P256_ADDRESS 0x100u
@@ -54,8 +57,31 @@ static uint64_t price_of(const struct evm_precompile *precompile,
     return precompile->price == NULL ? price : price + precompile->price(call);
 }
 
+#if defined(EVM_HAS_OWN_BLST) && defined(__x86_64__)
+/* NOLINTNEXTLINE(bugprone-reserved-identifier): the name is blst's */
+extern int __blst_platform_cap;
+
+/* blst would do this in a constructor, which a plugin may not have (R4). Only
+ * the first instance writes, and no precompile runs before that. */
+static void choose_blst_code(void)
+{
+    unsigned r[4] = {0};
+
+    if (__blst_platform_cap == 0 &&
+        __get_cpuid_count(7, 0, &r[0], &r[1], &r[2], &r[3]) &&
+        (r[1] & bit_ADX) != 0) {
+        __blst_platform_cap = 1;
+    }
+}
+#else
+static void choose_blst_code(void)
+{
+}
+#endif
+
 vt_status evm_precompiles_new(enum evm_fork fork, struct evm_precompiles **out)
 {
+    choose_blst_code();
     *out = calloc(1, sizeof **out);
     if (*out == NULL) {
         return VT_E_NOMEM;
