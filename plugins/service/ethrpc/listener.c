@@ -39,8 +39,9 @@ struct eth_listener {
 /* ---- requests over HTTP -------------------------------------------------- */
 
 struct request {
-    struct vt_http_call *call;
+    struct eth_caller caller;
     struct eth_message message;
+    int is_gone; /* the client */
 };
 
 static void forget(struct request *r)
@@ -58,17 +59,17 @@ static void on_answer(void *request, const struct web_answer *answer)
         answer->status == WEB_OK || answer->status == NO_CONTENT;
 
     if (answer->status == 0) {
-        vt_http_answer_text(r->call, WEB_BAD_GATEWAY, ETH_NO_NODE_TEXT);
+        vt_http_answer_text(r->caller.call, WEB_BAD_GATEWAY, ETH_NO_NODE_TEXT);
     } else if (answer->body == NULL ||
                (is_good && !eth_message_complete(&r->message, answer->body)) ||
                (evbuffer_get_length(answer->body) > 0 &&
                 evbuffer_pullup(answer->body, -1) == NULL)) {
-        vt_http_answer_text(r->call, WEB_UNAVAILABLE, "out of memory");
+        vt_http_answer_text(r->caller.call, WEB_UNAVAILABLE, "out of memory");
     } else {
         const struct vt_view body = {evbuffer_pullup(answer->body, -1),
                                      evbuffer_get_length(answer->body)};
 
-        vt_http_send(r->call,
+        vt_http_send(r->caller.call,
                      !is_good       ? answer->status
                      : body.len > 0 ? WEB_OK
                                     : NO_CONTENT,
@@ -88,25 +89,55 @@ static void answer_alone(struct request *r)
     }
 }
 
+static void give_up(struct vt_http_call *call, struct request *r)
+{
+    vt_http_answer_text(call, WEB_UNAVAILABLE, WEB_BUSY_TEXT);
+    forget(r);
+}
+
+static void on_part(void *request, const struct web_answer *answer);
+
+static void proceed(struct request *r)
+{
+    const json_t *question = eth_message_question(&r->message);
+
+    if (question == NULL) {
+        answer_alone(r);
+    } else if (r->is_gone ||
+               eth_caller_ask(&r->caller, question,
+                              r->message.is_split ? on_part : on_answer,
+                              r) == NULL) {
+        give_up(r->caller.call, r);
+    }
+}
+
+static void on_part(void *request, const struct web_answer *answer)
+{
+    struct request *r = request;
+
+    eth_message_collect(&r->message, answer);
+    proceed(r);
+}
+
+static void on_gone(void *request)
+{
+    struct request *r = request;
+
+    r->is_gone = 1;
+}
+
 static void pass_on(const struct eth_caller *caller)
 {
     struct request *r = calloc(1, sizeof *r);
 
-    if (r != NULL &&
-        eth_message_read(vt_http_body(caller->call), 0, &r->message)) {
-        const json_t *question = eth_message_question(&r->message);
-
-        r->call = caller->call;
-        if (question == NULL) {
-            answer_alone(r);
-            return;
-        }
-        if (eth_caller_ask(caller, question, on_answer, r) != NULL) {
-            return;
-        }
+    if (r == NULL ||
+        !eth_message_read(vt_http_body(caller->call), 0, &r->message)) {
+        give_up(caller->call, r);
+        return;
     }
-    forget(r);
-    vt_http_answer_text(caller->call, WEB_UNAVAILABLE, WEB_BUSY_TEXT);
+    r->caller = *caller;
+    vt_http_on_gone(caller->call, on_gone, r);
+    proceed(r);
 }
 
 static void on_call(void *listener, struct vt_http_call *call)

@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define NODE_BATCH_MAX 64u
+#define COLLECTED_MAX ((size_t)8 << 20)
 #define UNAUTHORIZED 401
 #define TOO_MANY_REQUESTS 429
 
@@ -84,7 +86,9 @@ static int sort(struct eth_message *m, json_t *call, int can_subscribe)
                "node's API");
     } else if (strcmp(method, "eth_subscribe") != 0 &&
                strcmp(method, "eth_unsubscribe") != 0) {
-        return json_array_append(m->for_node, call) == 0;
+        m->is_split = json_array_size(m->for_node) == NODE_BATCH_MAX;
+        return json_array_append(m->is_split ? m->later : m->for_node, call) ==
+               0;
     } else if (can_subscribe) {
         return json_array_append(m->subscribing, call) == 0;
     } else {
@@ -101,8 +105,12 @@ int eth_message_read(struct vt_view text, int can_subscribe,
     const size_t count = json_array_size(root);
     int ok = 1;
 
-    *out = (struct eth_message){json_array(), json_array(), json_array(),
-                                count > 0 && count <= ETH_BATCH_MAX};
+    *out =
+        (struct eth_message){.answers = json_array(),
+                             .for_node = json_array(),
+                             .subscribing = json_array(),
+                             .later = json_array(),
+                             .is_batch = count > 0 && count <= ETH_BATCH_MAX};
     if (root == NULL) {
         add_answer(out, NULL, "error",
                    eth_port_error(ETH_PORT_PARSE, "parse error"));
@@ -125,6 +133,7 @@ void eth_message_fini(struct eth_message *message)
     json_decref(message->answers);
     json_decref(message->for_node);
     json_decref(message->subscribing);
+    json_decref(message->later);
     *message = (struct eth_message){0};
 }
 
@@ -137,6 +146,48 @@ static const json_t *in_form(const struct eth_message *m, const json_t *list)
 const json_t *eth_message_question(const struct eth_message *message)
 {
     return in_form(message, message->for_node);
+}
+
+static void take_next_part(struct eth_message *m)
+{
+    (void)json_array_clear(m->for_node);
+    while (json_array_size(m->later) > 0 &&
+           json_array_size(m->for_node) < NODE_BATCH_MAX) {
+        json_t *call = json_array_get(m->later, 0);
+
+        if (m->collected > COLLECTED_MAX ||
+            json_array_append(m->for_node, call) != 0) {
+            eth_message_answer(
+                m, call, "error",
+                eth_port_error(
+                    ETH_PORT_REQUEST,
+                    "the batch's answers are too large; send this call again"));
+        }
+        (void)json_array_remove(m->later, 0);
+    }
+}
+
+void eth_message_collect(struct eth_message *message,
+                         const struct web_answer *answer)
+{
+    const size_t len = evbuffer_get_length(answer->body);
+    json_t *root =
+        answer->status != WEB_OK
+            ? NULL
+            : json_loadb((const char *)evbuffer_pullup(answer->body, -1), len,
+                         0, NULL);
+    json_t *error = json_object_get(root, "error");
+
+    if (json_array_extend(message->answers, root) != 0) {
+        for (size_t i = 0; i < json_array_size(message->for_node); i++) {
+            eth_message_answer(
+                message, json_array_get(message->for_node, i), "error",
+                error != NULL ? json_incref(error) : eth_port_failure(answer));
+        }
+    }
+    json_decref(root);
+    message->collected += len;
+    take_next_part(message);
 }
 
 /* The node's answers may be large, so they are not parsed. */

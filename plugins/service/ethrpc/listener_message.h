@@ -31,12 +31,15 @@ struct eth_caller {
     struct vt_http_call *call;
 };
 
-/* The members are arrays. */
+/* The JSON values are arrays. */
 struct eth_message {
     json_t *answers;     /* those that the port gives itself */
     json_t *for_node;    /* the calls to pass on */
     json_t *subscribing; /* those of eth_subscribe and eth_unsubscribe */
-    int is_batch;
+    /* The node takes shorter batches than Ethereum's libraries send. */
+    json_t *later;    /* the calls beyond one of its batches */
+    size_t collected; /* bytes of its answers to the parts so far */
+    int is_batch, is_split;
 };
 
 /* Returns 0 if out of memory. Call eth_message_fini in both cases. */
@@ -52,6 +55,10 @@ json_t *eth_port_error(enum eth_port_error code, const char *text);
 json_t *eth_port_failure(const struct web_answer *answer);
 /* The calls for the node in the client's form; NULL if there are none. */
 const json_t *eth_message_question(const struct eth_message *message);
+/* For a message that is split: keeps the answer to its question, and moves on
+ * to the next part. */
+void eth_message_collect(struct eth_message *message,
+                         const struct web_answer *answer);
 /* Joins the port's answers to the node's in `body`, which may be empty. Returns
  * 0 if out of memory. */
 int eth_message_complete(const struct eth_message *message,

@@ -147,6 +147,11 @@ static void on_answer(void *connection, const struct web_answer *answer)
     const json_t *calls = c->message.for_node;
 
     c->fetch = NULL;
+    wake(c);
+    if (c->message.is_split) {
+        eth_message_collect(&c->message, answer);
+        return;
+    }
     if (answer->status != WEB_OK && answer->status != NO_CONTENT) {
         for (size_t i = 0; i < json_array_size(calls); i++) {
             eth_message_answer(&c->message, json_array_get(calls, i), "error",
@@ -155,7 +160,6 @@ static void on_answer(void *connection, const struct web_answer *answer)
         (void)evbuffer_drain(answer->body, evbuffer_get_length(answer->body));
     }
     end_message(c, answer->body);
-    wake(c);
 }
 
 static void on_subscribed(void *connection, const struct web_answer *answer)

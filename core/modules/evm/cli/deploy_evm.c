@@ -86,7 +86,7 @@ static int expand(struct vt_deploy *run, size_t index)
     }
     if (missing != NULL) {
         return vt_cli_bad_input(run->cli, "%s: evm " VT_EVM_MISSING_TEXT,
-                                c.flag->where, missing);
+                                d->chains[index].where, missing);
     }
     if (c.port_row != NULL) {
         c.port_row->is_taken = 1;

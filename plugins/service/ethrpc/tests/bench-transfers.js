@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import * as viem from 'viem';
 import { account, connect, done, until } from './common.js';
 
-const BATCH = 100;
+const BATCH = 50;
 const WAVE = 400; // the transfers that fit into one block of each server
 const TICK_US = 10_000;
 const SOURCE = `import "@openzeppelin/contracts/token/ERC20/ERC20.sol";
@@ -80,6 +80,7 @@ while (words.length > 0) {
   servers.push({ name, url, pid, client });
 }
 const transactions = await sign(servers[0].client.chain.id, token);
+await sleep(1000); // to notice the idle connections that were closed meanwhile
 for (const server of servers) {
   server.us = await measure(server, token, transactions);
   const ratio = servers[0].us / server.us;

@@ -35,7 +35,7 @@ async function withEthers(provider, n) {
   const wallet = new ethers.Wallet(evm.accounts[n].private_key, provider);
   const token = new ethers.Contract(GAS_TOKEN, viem.erc20Abi, wallet);
   const seen = [];
-  await token.on(token.filters.Transfer(wallet), (from, to, value) => seen.push(value));
+  await token.on(token.filters.Transfer(wallet), (event) => seen.push(event.args[2]));
   await provider.send('eth_chainId', []); // Its subscription or filter comes first.
   await (await wallet.sendTransaction({ to: stranger(n), value: 1n })).wait();
   await (await token.transfer(stranger(n), 5n)).wait();

@@ -26,7 +26,7 @@ for url in "$rpc" "$(jq -r .evm.websocket dev.json)"; do
     expect 0 cast chain-id --rpc-url "$url"
     same "$out" "$(jq .evm.chain_id dev.json)" "the chain id at $url"
     expect 0 cast send $payee --value 1ether --rpc-url "$url" --private-key "$key" \
-        --poll-interval 1 --json
+        --priority-gas-price 0 --poll-interval 1 --json
     same "$(json .status)" 0x1 "a payment through $url"
 done
 expect 0 vtchain account show "$(jq -r '.evm.accounts[0].alias' dev.json)" --json

@@ -31,6 +31,8 @@ async function checkMessages(ask) {
   }
   const mixed = [request('eth_chainId', 1), request('node.status', 2), request('net_version', 3)];
   assert.deepEqual(codes(await ask(mixed)), ['result', -32601, 'result']);
+  const long = Array.from({ length: 150 }, (_, id) => request('eth_chainId', id));
+  assert.deepEqual(codes(await ask(long)), Array(150).fill('result'));
   assert.deepEqual(codes(await ask([[request('node.status')]])), [-32600]);
 }
 

@@ -9,7 +9,7 @@
 
 PATH=$tools/bin:$tools/node_modules/.bin:$PATH
 cp -R "$here/project/." .
-chmod -R u+w contracts
+chmod -R u+w contracts ignition
 owner=0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266
 key=0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80
 payee=0x1111111111111111111111111111111111111111
@@ -22,6 +22,16 @@ reads()
     shift
     expect 0 cast call "$@"
     same "${out%% *}" "$value" "$*"
+}
+
+has_begun() { [ "$(cast nonce "$owner")" -gt "$nonce" ] || ! kill -0 "$job"; }
+# begin COMMAND...: starts it as $job, and waits for its first transaction.
+begin()
+{
+    nonce=$(cast nonce "$owner")
+    "$@" >job.txt &
+    job=$!
+    eventually 600 has_begun
 }
 
 step "a chain without the EVM"
@@ -44,7 +54,7 @@ ready 1 2 3 4
 VTCHAIN_NODE=$(api_of 1)
 ETH_RPC_URL=http://$(port_of 1)
 export VTCHAIN_NODE ETH_RPC_URL
-require vtchain asset register GOLD --key alice
+require vtchain asset register GOLD --decimals 8 --key alice
 require vtchain asset issue "$alice" 5000 "$alice/GOLD" --key alice
 expect 1 cast send $payee --private-key $key
 has "$err" "no EVM"
@@ -54,7 +64,7 @@ require vtchain chain set main chain.engines=wasm,evm chain.signatures=schnorr,s
     --at +60 --key alice
 eventually 300 chain_is 1 '.epoch == 1' || finish
 for funds in "100000 BVG" "1000 BVC" "1000 $alice/GOLD"; do
-    require vtchain tx send $owner "${funds% *}" --asset "${funds#* }" --key alice --wait executed
+    require vtchain tx send "$(node alias.js $owner)" "${funds% *}" "${funds#* }" --key alice --wait executed
 done
 require vtchain asset show "$alice/GOLD" --json
 gold=0x$(json '.id[24:]')
@@ -79,23 +89,20 @@ expect 0 cast run "$(json .transactionHash)" --quick
 has "$out" "emit Transfer" "successfully executed"
 
 step "Hardhat, through a switch to PBFT"
-require hardhat build
-require vtchain chain switch main --to pbft --at +40 --key alice
-expect 0 env HARDHAT_IGNITION_CONFIRM_DEPLOYMENT=yes hardhat ignition deploy ignition.js \
-    --network vtchain
+begin env HARDHAT_IGNITION_CONFIRM_DEPLOYMENT=yes hardhat ignition deploy \
+    ignition/modules/Shop.js --network vtchain
+require vtchain chain switch main --to pbft --at +60 --key alice
+wait "$job" || fail "Ignition: $(cat job.txt)"
 reads 2 "$(jq -r '.["Shop#Points"]' ignition/deployments/*/deployed_addresses.json)" 'VERSION()(uint256)'
 eventually 300 chain_is 1 '.epoch == 2'
-expect 0 hardhat run upgrade.js --network vtchain
+expect 0 hardhat run upgrade.js --build-profile production --network vtchain
 reads 15000000000000000000001 "$POINTS" 'balanceOf(address)(uint256)' $payee
 
 step "ethers and a Safe, while a node is killed"
-nonce=$(cast nonce $owner)
-node safe.js "http://$(port_of 3)" "$POINTS" "$gold" >safe.txt &
-safe=$!
-has_begun() { [ "$(cast nonce "$owner")" -gt "$nonce" ]; }
-eventually 120 has_begun
+begin node safe.js "http://$(port_of 3)" "$POINTS" "$gold"
 stop_node KILL 4
-wait $safe || fail "the Safe"
+wait "$job" || fail "the Safe"
+safe=$(cat job.txt)
 
 step "viem and Uniswap, on the other three"
 require node uniswap.js "ws://$(port_of 3)" "$POINTS" "$gold"
@@ -110,9 +117,9 @@ reads 3 "$POINTS" 'VERSION()(uint256)' --rpc-url "http://$(port_of 4)"
 touch watched
 wait $watcher || fail "the subscriptions"
 cat watch.log
-expect 0 vtchain account statement "$pool" --asset "$alice/GOLD" --json
+expect 0 vtchain account statement "$(node alias.js "$pool")" --asset "$alice/GOLD" --json
 same "$(json '"\(.closing) \(.entries | length)"')" "$reserve 3" "the pool's statement"
-expect 0 vtchain account statement "$(cat safe.txt)" --asset "$alice/GOLD" --json
+expect 0 vtchain account statement "$(node alias.js "$safe")" --asset "$alice/GOLD" --json
 same "$(json .closing)" 0.000003 "the Safe's statement"
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/journal.py" "$VTCHAIN_NODE" main
 echo "$out"

@@ -5,11 +5,13 @@ import assert from 'node:assert/strict';
 import { network } from 'hardhat';
 
 const { ethers } = await network.create();
-const [, stranger] = await ethers.getSigners();
+const [owner, stranger] = await ethers.getSigners();
 const points = await ethers.getContractAt('Points', process.env.POINTS);
 const code = await (await ethers.deployContract('Points', [3])).waitForDeployment();
 
+await (await owner.sendTransaction({ to: stranger, value: ethers.parseEther('100') })).wait();
 await assert.rejects(points.connect(stranger).upgradeToAndCall(code, '0x'), (error) => {
+  assert.ok(error.data, error);
   assert.equal(points.interface.parseError(error.data).name, 'OwnableUnauthorizedAccount');
   return true;
 });
