@@ -687,9 +687,9 @@ methods:
   tx.simulate:
     help: >-
       Does the same for the `payload` of a compound transaction, which can hold any one action too. Whether its
-      sponsor would pay is not checked.
+      sponsor would pay is not checked. With a `kind` that uses gas, it is the payload of that kind.
     state: true
-    params: caller payload [gas]
+    params: caller payload [gas] [kind]
     result: *simulation
   monitor.status:
     help: Returns the counters of this node's security monitor, by duty. They begin when the chain opens.

@@ -50,7 +50,7 @@ static vt_status read_text(const struct vt_param *p, const char *text,
 {
     switch (p->type) {
     case VT_PARAM_ADDRESS:
-        return vt_address_parse(text, out, err);
+        return vt_address_read(text, out, err);
     case VT_PARAM_STAGE:
         return require(p, read_stage(text, out), err);
     case VT_PARAM_PLACE:

@@ -40,7 +40,7 @@ vt_status vt_field_parse(const struct vt_field_type *field, const char *text,
         }
     } else if (field->size == sizeof out->address) {
         out->bytes = vt_view_of(out->address.b, sizeof out->address.b);
-        if (vt_address_parse(text, &out->address, err) != VT_OK) {
+        if (vt_address_read(text, &out->address, err) != VT_OK) {
             return vt_err_wrap(err, "'%s'", field->name);
         }
     } else {

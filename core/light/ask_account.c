@@ -533,7 +533,7 @@ void vt_light_account_get(struct vt_light *light, const struct vt_json *params,
     }
     (void)vt_json_get_bool(params, "proof", &a.wants_proof, NULL);
     a.wants_holds = vt_json_bool_or(params, "holds", 0);
-    if (vt_address_parse(a.text, &a.address, NULL) == VT_OK) {
+    if (vt_address_read(a.text, &a.address, NULL) == VT_OK) {
         (void)vt_sources_ask(light, get_account, &a, out);
     }
 }

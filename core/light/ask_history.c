@@ -325,7 +325,7 @@ void vt_light_tx_list(struct vt_light *light, const struct vt_json *params,
     struct vt_hash id;
 
     /* what is none of these the node that is asked refuses */
-    if (l.text != NULL && vt_address_parse(l.text, &l.address, NULL) == VT_OK) {
+    if (l.text != NULL && vt_address_read(l.text, &l.address, NULL) == VT_OK) {
         vt_concern_address(&l.address, &l.concern);
     } else if (vt_json_get_hash(params, "asset", &id, NULL) == VT_OK) {
         vt_concern_asset(&id, &l.concern);

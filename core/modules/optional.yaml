@@ -49,5 +49,5 @@ evm:
   code: 1007
   since: 3
   ledger: contract
-  kinds: [200, 201]
-  tags: {contract: [220, 221, 222, 223, 224, 225]}
+  kinds: [200, 201, 202]
+  tags: {contract: [220, 221, 222, 223, 224, 225, 226]}

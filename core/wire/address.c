@@ -61,3 +61,18 @@ vt_status vt_address_parse(const char *text, struct vt_address *out,
     }
     return VT_OK;
 }
+
+vt_status vt_address_read(const char *text, struct vt_address *out,
+                          struct vt_err *err)
+{
+    const char *flaw = vt_eth_address_read(text, out->b + 1);
+
+    if (strncmp(text, "0x", 2) != 0) {
+        return vt_address_parse(text, out, err);
+    }
+    /* Ethereum's zero address is the burn address. */
+    out->b[0] = text[2 + strspn(text + 2, "0")] ? VT_SCHEME_SECP256K1 : 0;
+    return flaw == NULL ? VT_OK
+                        : vt_err_set(err, VT_E_INVALID, "address '%.50s': %s",
+                                     text, flaw);
+}

@@ -10,6 +10,7 @@
 #ifndef VT_WIRE_ETHEREUM_H
 #define VT_WIRE_ETHEREUM_H
 
+#include "../../plugins/common/ethereum/address.h"
 #include "../../plugins/common/ethereum/keccak.h"
 #include "../../plugins/common/ethereum/transaction.h"
 #include "wire/tx.h"

@@ -142,6 +142,10 @@ vt_status vt_address_format(const char *hrp, const struct vt_address *a,
 /* Accepts either prefix; err names the first thing wrong. */
 vt_status vt_address_parse(const char *text, struct vt_address *out,
                            struct vt_err *err);
+/* The same for what people type, which may be an Ethereum address. No rule of
+ * the ledger may use it. */
+vt_status vt_address_read(const char *text, struct vt_address *out,
+                          struct vt_err *err);
 /* Where burnt amounts go: scheme 0, 20 zero bytes. No key has it. */
 extern const struct vt_address vt_address_black_hole;
 

@@ -98,7 +98,7 @@ seeds 2 --workload +rotate-key,+move-in,+move-out,close-subchain --consensus raf
 # Without the EVM's plugins, its kinds can only fail.
 never_done='"evidence"'
 if [ ! -f "$VT_TEST_PLUGIN_DIR/evm.so" ] || [ ! -f "$VT_TEST_PLUGIN_DIR/secp256k1.so" ]; then
-    never_done='"evidence", "ethereum", "evm_token"'
+    never_done='"evidence", "ethereum", "evm_token", "evm_deploy"'
 fi
 if grep -qx pay-coin generators; then
     seeds 2 --workload +evm,+register-controlled --consensus raft --txs 80

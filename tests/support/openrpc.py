@@ -347,9 +347,12 @@ def check_evm(address: str, tx_hash: str, raw: str, key: str) -> None:
                 "at": tx["blockHash"], "index": tx["transactionIndex"], "txs": True,
                 "message": {"to": tx["to"], "input": tx["input"]}, "overrides": {},
                 "options": {"tracer": "callTracer"}, "blocks": 2, "percentiles": [50],
-                "filter": {"fromBlock": tx["blockNumber"]}, "first": 1}
+                "filter": {"fromBlock": tx["blockNumber"]}, "first": 1,
+                "alias": tx["to"], "proof": False}
     for name in (name for name in node.methods if name.startswith("evm.")):
         params = {p["name"]: samples[p["name"]] for p in node.methods[name]["params"]}
+        if name == "evm.bytecode":
+            params["hash"] = tx_hash.removeprefix("0x")
         require(node.call(name, params), f"{name} {params}: {node.errors.get(name)}")
     node.call("evm.changes", {"chain": "main", "filter": "transactions"})
 

@@ -182,7 +182,8 @@ static int choose_gas(struct vt_call *call, const struct vt_args *args,
     uint64_t most;
 
     (void)vt_deployment_get(args->snap->state, &args->address, &d);
-    d.is_package |= args->has_package || args->has_payload;
+    d.is_package |= args->has_package || args->has_payload ||
+                    args->address.b[0] == VT_SCHEME_SECP256K1;
     most = d.is_package ? PACKAGE_GAS_MAX : DRAFT_GAS_MAX;
     most = block < most ? block : most;
     *out = args->gas != 0                             ? args->gas
@@ -333,10 +334,18 @@ void vt_rpc_tx_simulate(struct vt_call *call, struct vt_args *args)
     if (!can_simulate(call, args) || !choose_gas(call, args, &gas)) {
         return;
     }
-    if (vt_tx_compound_decode(vt_buf_view(&args->payload), &compound) !=
-        VT_OK) {
+    if (args->has_kind &&
+        vt_tx_has_flag(&(struct vt_tx){.kind = (uint16_t)args->kind},
+                       VT_KIND_METERED)) {
+        send(call, args, vt_buf_view(&args->payload), gas,
+             (uint16_t)args->kind);
+        return;
+    }
+    if (args->has_kind || vt_tx_compound_decode(vt_buf_view(&args->payload),
+                                                &compound) != VT_OK) {
         vt_call_fail_param(call, "payload", "bytes in hexadecimal",
-                           "'payload' is not that of a compound transaction");
+                           "'payload' is not that of a compound transaction, "
+                           "or of a 'kind' that uses gas");
         return;
     }
     compound.sponsor = vt_address_black_hole;

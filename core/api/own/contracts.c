@@ -157,7 +157,12 @@ static const char *check_action(const struct vt_own *own,
                    ? check_input(own, &invoke.contract, invoke.input)
                    : no_deployment;
     }
-    return NULL;
+    /* Whatever else uses gas, and is no action, runs code of its own choice. */
+    return vt_tx_has_flag(tx, VT_KIND_METERED) && tx->kind != VT_TX_COMPOUND &&
+                   tx->kind != VT_TX_CONTRACT &&
+                   !vt_tx_has_flag(tx, VT_KIND_ACTION)
+               ? no_deployment
+               : NULL;
 }
 
 static const char *check_actions(const struct vt_own *own,
@@ -205,7 +210,7 @@ const char *vt_own_check_actions(const struct vt_own *own, struct vt_args *args)
     const struct vt_tx tx = {.kind = VT_TX_COMPOUND,
                              .payload = vt_buf_view(&args->payload)};
 
-    return check_actions(own, &tx);
+    return args->has_kind ? no_deployment : check_actions(own, &tx);
 }
 
 const char *vt_own_check_call(const struct vt_own *own, struct vt_args *args)

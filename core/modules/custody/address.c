@@ -9,7 +9,6 @@
 #include "wire/ethereum.h"
 
 #define BASE58_BYTES 25u /* a version, a hash of 20 bytes, and a checksum */
-#define ETHEREUM_DIGITS 40u
 
 static int base58_decode(const char *text, uint8_t out[BASE58_BYTES])
 {
@@ -52,35 +51,12 @@ static int base58_is_good(struct vt_view versions, const char *text)
            memchr(versions.ptr, bytes[0], versions.len) != NULL;
 }
 
-/* By EIP-55, the case of the letters is the checksum, unless all have one case.
- */
 static int ethereum_is_good(const char *text)
 {
-    const char *digits = text + 2;
-    char lower[ETHEREUM_DIGITS];
-    struct vt_hash hash;
+    uint8_t bytes[VT_ETH_ADDRESS_LEN];
 
-    if (strncmp(text, "0x", 2) != 0 || strlen(digits) != ETHEREUM_DIGITS ||
-        strspn(digits, "0123456789abcdefABCDEF") != ETHEREUM_DIGITS ||
-        strspn(digits, "0") == ETHEREUM_DIGITS) {
-        return 0;
-    }
-    if (strpbrk(digits, "abcdef") == NULL ||
-        strpbrk(digits, "ABCDEF") == NULL) {
-        return 1;
-    }
-    for (size_t i = 0; i < ETHEREUM_DIGITS; i++) {
-        lower[i] = (char)(digits[i] | 0x20);
-    }
-    vt_keccak256(vt_view_of(lower, sizeof lower), hash.b);
-    for (size_t i = 0; i < ETHEREUM_DIGITS; i++) {
-        const int is_upper = (hash.b[i / 2] & (i % 2 == 0 ? 0x80 : 0x08)) != 0;
-
-        if (digits[i] > '9' && (digits[i] < 'a') != is_upper) {
-            return 0;
-        }
-    }
-    return 1;
+    return vt_eth_address_read(text, bytes) == NULL &&
+           strspn(text + 2, "0") < VT_ETH_ADDRESS_DIGITS;
 }
 
 int vt_outside_address_is_good(const struct vt_outside_network *network,

@@ -130,6 +130,9 @@ int vt_evm_cost(const struct vt_rules *rules, const struct vt_eth_tx *tx,
  * err, which may be NULL. */
 uint32_t vt_evm_check(const struct vt_rules *rules, const struct vt_eth_tx *tx,
                       struct vt_amount *fee, struct vt_err *err);
+/* Keeps as much of a run's output as fits into the buffer. */
+struct vt_sink vt_evm_receipt_sink(struct vt_buf *output);
+uint32_t vt_evm_receipt_code(uint32_t outcome);
 
 /* ---- token.c, token_code.c and predeploys.c ------------------------------ */
 

@@ -9,6 +9,7 @@ hooks: [screen, on_signed, run_code, standing, end_block, release, merge, invari
 node: [follower]
 limits:
   VT_EVM_CODE_MAX: 24576
+  VT_EVM_INIT_CODE_MAX: 49152
   VT_EVM_BLOCK_HASHES: 8191
   VT_EVM_TRAILING_BLOCKS: 5
   VT_EVM_CLAIMS_PER_TX: 8
@@ -32,6 +33,17 @@ transactions:
     flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
+  evm_deploy:
+    help: Create an EVM contract for an account of any signature scheme. Its constructor sees that account as the sender.
+    kind: 202
+    fits: vt_contract_fits
+    hooks: [admit, needs]
+    flags: [metered, pays_per_kib]
+    fields:
+      value: {type: amount, format: gas, help: The amount of the gas asset that the constructor gets.}
+      code: {type: bytes, min: 1, max: VT_EVM_INIT_CODE_MAX, help: The initialisation code with its arguments.}
+      description: {type: bytes, max: VT_TX_MAX, help: The contract's `evm_description`; empty for none.}
+      target: {type: derived, json: contract, format: address, history: address, value: "vt_evm_deploy_target(d->tx)", help: The alias of the new contract.}
 
 state:
   evm_address:
@@ -87,6 +99,19 @@ state:
     domain: VTC/evmactivity/1
     fields:
       height: {type: u64, help: The height of its block.}
+  evm_description:
+    help: What the deployer says about a contract. No rule reads or checks it.
+    ledger: contract
+    tag: 226
+    domain: VTC/evmdescription/1
+    key: {alias: address}
+    fields:
+      description: {type: bytes, length: rest, min: 1, max: VT_TX_MAX, help: "Its ABI, its compiler and perhaps its source, as JSON compressed with gzip."}
+
+queries:
+  address: {entry: evm_address, help: Look up what an Ethereum address is.}
+  bytecode: {entry: evm_code, help: Look up code by its Keccak-256.}
+  description: {entry: evm_description, help: Look up what the deployer says about a contract.}
 
 errors:
   evm_off: {code: 380, void: true, text: "this chain has no EVM; its governors can add `evm` to chain.engines and `secp256k1` to chain.signatures with `vtchain chain set`"}

@@ -185,7 +185,14 @@ static vt_status keep_beginning(struct vt_sink *sink, const void *bytes,
     return vt_buf_put(buf, bytes, len < room ? len : room);
 }
 
-static uint32_t code_of(uint32_t outcome)
+struct vt_sink vt_evm_receipt_sink(struct vt_buf *output)
+{
+    return (struct vt_sink){.size = VT_UPTO(struct vt_sink, write),
+                            .ctx = output,
+                            .write = keep_beginning};
+}
+
+uint32_t vt_evm_receipt_code(uint32_t outcome)
 {
     switch (outcome) {
     case VT_OUT_DONE:
@@ -209,9 +216,7 @@ static uint32_t run(struct vt_contract_job *job, const struct vt_tx *tx,
         for_machine(x->rules, inner, vt_evm_shown(&tx->sender));
     struct vt_evm_session s = {.context = {.run = &job->run},
                                .principal = tx->sender};
-    struct vt_sink output = {.size = VT_UPTO(struct vt_sink, write),
-                             .ctx = &job->output,
-                             .write = keep_beginning};
+    struct vt_sink output = vt_evm_receipt_sink(&job->output);
     struct vt_err err = VT_ERR_INIT;
     struct vt_evm_result result;
     struct vt_wei cost = {{0, 0}, 0};
@@ -231,7 +236,7 @@ static uint32_t run(struct vt_contract_job *job, const struct vt_tx *tx,
     job->message.result.gas_left =
         (int64_t)(tx->gas_limit - result.gas_used * VT_ETHEREUM_GAS_FACTOR);
     job->run.used = (int64_t)(result.gas_run * VT_ETHEREUM_GAS_FACTOR);
-    return code_of(result.outcome);
+    return vt_evm_receipt_code(result.outcome);
 }
 
 uint32_t vt_ethereum_execute(struct vt_exec *x, const struct vt_tx *tx,

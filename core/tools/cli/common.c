@@ -101,7 +101,7 @@ vt_status vt_read_account(const char *text, struct vt_address *out,
     char folded[VT_TYPED_SIZE];
     const int fits = vt_text_fold(vt_view_str(text), folded, sizeof folded);
 
-    return vt_address_parse(fits ? folded : text, out, err);
+    return vt_address_read(fits ? folded : text, out, err);
 }
 
 size_t vt_item_copy(const char **list, char *out, size_t size)

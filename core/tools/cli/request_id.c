@@ -2,6 +2,7 @@
  *
  * request_id.c - see request_id.h.
  */
+#include "cli/extension.h"
 #include "cli/request_id.h"
 
 #include "api/codes.h"
@@ -334,11 +335,16 @@ static int await_rival(struct vt_cli *cli)
 
 int vt_cli_run(struct vt_cli *cli)
 {
+    int (*command)(struct vt_cli * cli) = cli->command->run;
     int code = 0;
 
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        command = vt_cli_extensions[i]->run != NULL ? vt_cli_extensions[i]->run
+                                                    : command;
+    }
     for (int run = 1; code == 0; run++) {
         cli->request = (struct vt_cli_attempt){.first = VT_BUF_INIT(VT_TX_MAX)};
-        code = cli->command->run(cli);
+        code = command(cli);
         vt_buf_fini(&cli->request.first);
         if (code == 0 || run == RUNS_MAX || !cli->request.has_missed ||
             (strcmp(cli->code, "request_conflict") != 0 &&

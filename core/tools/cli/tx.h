@@ -113,6 +113,9 @@ struct vt_cli_send {
     void (*put_more)(const void *context, const struct vt_json *run,
                      struct vt_json_maker *m);
     const void *context;
+    /* NULL, or returns a new `run` to show in place of the node's. */
+    struct vt_json *(*explain_run)(struct vt_cli *cli,
+                                   const struct vt_json *run);
 };
 /* Works and returns as vt_cli_tx_send. */
 int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send);

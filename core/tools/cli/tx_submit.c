@@ -36,6 +36,10 @@ static vt_status outcome(struct vt_cli *cli, const struct vt_json *answer,
                          uint64_t took_ms, int is_handed_in,
                          struct vt_json **out)
 {
+    const struct vt_json *plain = vt_json_at(answer, "run");
+    SCOPED_JSON run = plain != NULL && send->explain_run != NULL
+                          ? send->explain_run(cli, plain)
+                          : vt_json_hold(plain);
     struct vt_json_maker m;
     const char *key = NULL;
 
@@ -45,10 +49,10 @@ static vt_status outcome(struct vt_cli *cli, const struct vt_json *answer,
         const struct vt_json *value = vt_json_member(answer, i, &key);
 
         if (!is_handed_in || strcmp(key, "duplicate") != 0) {
-            vt_json_put(&m, key, value);
+            vt_json_put(&m, key, value == plain ? run : value);
         }
     }
-    vt_cli_put_run(&m, vt_json_at(answer, "run"));
+    vt_cli_put_run(&m, run);
     put_amount(&m, send, answer);
     if (strcmp(vt_json_text_or(answer, "receipt.code", ""), "done") == 0) {
         vt_cli_put_decision(cli, send->chain, raw,
@@ -71,7 +75,7 @@ static void print_outcome(const struct vt_json *result)
         {"fee", "receipt.fee", 0},       {"burned", "receipt.burned", 0},
         {"contract", "run.contract", 0}, {"output", "run.output", 0},
         {"gas used", "run.gas_used", 0}, {"took (ms)", "took_ms", 0},
-        {"decision", "decision", 0}};
+        {"decision", "decision", 0},     {"0x address", "run.evm", 0}};
     static const struct vt_column trade[] = {
         {"transaction", "id", 0},
         {"chain", "chain", 0},

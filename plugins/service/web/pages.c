@@ -18,6 +18,8 @@
 /* An application may run any code of its bundle, but it has no origin and no
  * network. The header holds also if someone opens the document directly. */
 #define SANDBOX_PATH "/apps/sandbox.html"
+/* The same holds for the Solidity compiler that a reader chooses. */
+#define COMPILER_PATH "/explorer/compiler.html"
 static const char sandbox_policy[] =
     "sandbox allow-scripts allow-forms; default-src 'none'; "
     "script-src 'self' 'unsafe-inline' 'wasm-unsafe-eval' blob: data:; "
@@ -124,8 +126,10 @@ void web_pages_serve(struct vt_http_call *request, const char *folder,
                      const char *path)
 {
     web_pages_serve_with(request, folder, path,
-                         strcmp(path, SANDBOX_PATH) == 0 ? sandbox_policy
-                                                         : WEB_POLICY_PAGE);
+                         strcmp(path, SANDBOX_PATH) == 0 ||
+                                 strcmp(path, COMPILER_PATH) == 0
+                             ? sandbox_policy
+                             : WEB_POLICY_PAGE);
 }
 
 void web_pages_serve_with(struct vt_http_call *request, const char *folder,

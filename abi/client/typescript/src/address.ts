@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
+import { keccak_256 } from '@noble/hashes/sha3.js';
 import { bech32m } from '@scure/base';
 import { concat, taggedHash } from './bytes.js';
 import { InputError } from './errors.js';
 
 /** `vt` on a main chain and `vs` on a subchain. Both forms name the same account. */
 export type Prefix = 'vt' | 'vs';
+
+/** The address of such a key is Ethereum's. Solidity contracts have this scheme too. */
+export const SECP256K1_SCHEME = 8;
 
 export function formatAddress(bytes: Uint8Array, prefix: Prefix = 'vt'): string {
   return bech32m.encode(prefix, bech32m.toWords(bytes));
@@ -22,6 +26,7 @@ export function parseAddress(text: string): Uint8Array {
 
 export function addressOf(scheme: number, publicKey: Uint8Array, prefix?: Prefix): string {
   const code = Uint8Array.of(scheme);
-  const hash = taggedHash('VTC/address/1', code, publicKey);
+  const hash = scheme === SECP256K1_SCHEME && publicKey.length === 64
+    ? keccak_256(publicKey).subarray(12) : taggedHash('VTC/address/1', code, publicKey);
   return formatAddress(concat(code, hash.subarray(0, 20)), prefix);
 }

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-export { addressOf, formatAddress, parseAddress, type Prefix } from './address.js';
+export {
+  addressOf, formatAddress, parseAddress, SECP256K1_SCHEME, type Prefix,
+} from './address.js';
 export { formatAmount, GAS, parseAmount, TOKEN } from './amount.js';
 export { fromHex, toHex } from './bytes.js';
 export * from './client.js';
@@ -12,6 +14,7 @@ export {
   OutcomeUnknownError, ProofError, RejectedError, RpcError, UnavailableError, VTChainError,
   type FileReason, type MultisigReason, type ReceiptCode,
 } from './errors.js';
+export * from './ethereum.js';
 export type { ChainEvent, EventData, EventOptions, EventType } from './events.js';
 export * from './files.js';
 export type * from './generated/api.js';

@@ -1,14 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-import { addressOf, formatAddress, parseAddress, type Prefix } from './address.js';
+import { keccak_256 } from '@noble/hashes/sha3.js';
+import { addressOf, formatAddress, parseAddress, SECP256K1_SCHEME, type Prefix } from './address.js';
 import { concat, fromHex, Reader, sized, taggedHash, toHex, uint } from './bytes.js';
 import { decodeRecord, encodeRecord } from './codec.js';
 import { InputError } from './errors.js';
+import { decodeEthereum } from './ethereum.js';
 import { kinds, type Payloads, type Records } from './generated/records.js';
 import { MULTISIG_SCHEME, PASSKEY_SCHEME, senderOf, type AnySigner, type Sender } from './key.js';
 
 const VERSION = 1;
 const VERSION_3 = 3;
 const VERSION_3_SIZE_MAX = 65_536;
+const VERSION_ETHEREUM = 4;
+const ETHEREUM_KIND = 200;
+/** One unit of Ethereum's gas counts as this many of the chain's. */
+const ETHEREUM_GAS_FACTOR = 32n;
 const FORM_OWN_KEY = 0;
 const FORM_ACCOUNT = 1;
 const GUARD_NONCE = 0;
@@ -133,7 +139,9 @@ export function encodeUnsigned(
 /** Decodes the bytes of a signed transaction. It does not verify the signature. */
 export function decodeTransaction(raw: string, prefix?: Prefix): DecodedTransaction {
   const reader = new Reader(fromHex(raw));
-  const isVersion3 = readVersion(reader) === VERSION_3;
+  const version = readVersion(reader);
+  if (version === VERSION_ETHEREUM) return readEthereum(reader, prefix);
+  const isVersion3 = version === VERSION_3;
   const form = isVersion3 ? reader.number(1) : FORM_OWN_KEY;
   if (form > FORM_ACCOUNT) throw new InputError('the transaction has a reserved form');
   const chainId = reader.hash();
@@ -159,9 +167,22 @@ export function decodeTransaction(raw: string, prefix?: Prefix): DecodedTransact
   return fields;
 }
 
+function readEthereum(reader: Reader, prefix?: Prefix): DecodedTransaction {
+  const chainId = reader.hash();
+  const sender = addressOf(SECP256K1_SCHEME, reader.bytes(64), prefix);
+  const fee = reader.bigint(16);
+  const payload = reader.source.subarray(reader.offset);
+  const { nonce, gasLimit } = decodeEthereum(payload);
+  return {
+    chainId, sender, nonce, validUntil: 0n, gasLimit: gasLimit * ETHEREUM_GAS_FACTOR, fee,
+    action: decodeAction(ETHEREUM_KIND, payload, prefix),
+    id: toHex(keccak_256(payload)),
+  };
+}
+
 function readVersion(reader: Reader): number {
   const version = reader.number(2);
-  if (version === VERSION) return version;
+  if (version === VERSION || version === VERSION_ETHEREUM) return version;
   if (version !== VERSION_3) throw new InputError('the transaction has an unknown version');
   if (reader.source.length > VERSION_3_SIZE_MAX) {
     throw new InputError(`the transaction has more than ${VERSION_3_SIZE_MAX} bytes`);

@@ -265,7 +265,7 @@ static vt_status read_subject(struct check *c, const struct vt_json *file)
     const char *address;
 
     if (vt_json_get_text(file, "address", &address, c->err) != VT_OK ||
-        vt_address_parse(address, &c->address, c->err) != VT_OK ||
+        vt_address_read(address, &c->address, c->err) != VT_OK ||
         vt_json_get_hash(file, "asset", &c->id, c->err) != VT_OK ||
         vt_json_get_u64(file, "to_ms", &c->to_ms, c->err) != VT_OK) {
         return VT_E_CORRUPT;

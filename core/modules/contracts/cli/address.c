@@ -60,7 +60,7 @@ int vt_cli_recall_contract(struct vt_cli *cli)
     SCOPED_BUF text = VT_BUF_INIT(PATH_MAX);
     char path[PATH_MAX];
 
-    if (vt_address_parse(dir, &parsed, NULL) == VT_OK || !is_project(dir)) {
+    if (vt_address_read(dir, &parsed, NULL) == VT_OK || !is_project(dir)) {
         return 0;
     }
     if (find_file(cli, dir, path) != 0) {

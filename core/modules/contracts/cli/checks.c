@@ -41,7 +41,7 @@ struct vt_word_reader vt_tester_reader(struct vt_tester *t)
 int vt_tester_address(struct vt_tester *t, const char *word,
                       struct vt_address *out)
 {
-    return vt_address_parse(word, out, NULL) == VT_OK || find_name(t, word, out)
+    return vt_address_read(word, out, NULL) == VT_OK || find_name(t, word, out)
                ? 0
                : vt_cli_bad_input(t->target->cli,
                                   "'%.64s' is not an account, a deployed "

@@ -152,7 +152,7 @@ int vt_cmd_package_history(struct vt_cli *cli, const struct vt_json *contract)
     struct vt_hash entry;
 
     if (vt_cli_whole_key(cli, contract, &key) != 0 ||
-        vt_cli_check(cli, vt_address_parse(vt_cli_arg(cli, 0), &address, &err),
+        vt_cli_check(cli, vt_address_read(vt_cli_arg(cli, 0), &address, &err),
                      &err) != 0) {
         return cli->exit_code;
     }

@@ -354,7 +354,9 @@ static int send(struct job *j, const struct vt_action *before)
         return cli->exit_code;
     }
     tx.gas = j->call.gas;
-    code = vt_cli_send_as(cli, tx, &j->call.payload);
+    code = j->chain->ops->submit != NULL
+               ? j->chain->ops->submit(j->chain, &j->call, tx)
+               : vt_cli_send_as(cli, tx, &j->call.payload);
     if (code == 0 && j->call.payload.act == VT_INVOKE_DEPLOY &&
         vt_json_at(outcome, "contract") != NULL) {
         vt_cli_remember_contract(cli, vt_cli_arg(cli, 0),
@@ -538,9 +540,10 @@ static int upload(struct job *j)
     int has_package = 0;
     int has_runtime = vt_hash_is_zero(runtime);
 
-    if (!vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "nonce") &&
-        !vt_cli_given(cli, "unsigned") && !vt_cli_account_exists(cli, key)) {
-        return vt_remote_upload(j->chain, key, &j->package);
+    if (j->chain->ops->submit != NULL ||
+        (!vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "nonce") &&
+         !vt_cli_given(cli, "unsigned") && !vt_cli_account_exists(cli, key))) {
+        return j->chain->ops->upload(j->chain, key, &j->package);
     }
     if (vt_remote_has_file(j->chain, &j->package.id, &has_package) != 0 ||
         (!has_runtime &&

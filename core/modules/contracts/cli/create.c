@@ -139,8 +139,10 @@ static int add_unit_test(struct vt_cli *cli, const char *root,
     char from[PATH_MAX + 64];
 
     (void)snprintf(from, sizeof from, "%s/testing/%s", root,
-                   strcmp(language, "typescript") == 0 ? "javascript"
-                                                       : language);
+                   strcmp(language, "typescript") == 0 ||
+                           strcmp(language, "solidity") == 0
+                       ? "javascript"
+                       : language);
     return access(from, X_OK) == 0 ? copy_folder(cli, from, dir) : 0;
 }
 
@@ -169,7 +171,9 @@ int vt_project_create(struct vt_cli *cli, const char *dir, const char *language,
     }
     (void)snprintf(from, sizeof from, "%s/scenarios", root);
     (void)snprintf(test, sizeof test, "%s.test", template_name);
-    copy_entry(&scenario, test);
+    if (strcmp(language, "solidity") != 0) { /* Its templates have their own. */
+        copy_entry(&scenario, test);
+    }
     return scenario.code == 0 && strcmp(template_name, "counter") == 0
                ? add_unit_test(cli, root, language, dir)
                : scenario.code;

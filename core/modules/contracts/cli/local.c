@@ -296,7 +296,7 @@ static int invoke(struct vt_target *t, const struct vt_invocation *call,
                   struct vt_json **outcome)
 {
     const struct vt_tx tx = {
-        .kind = VT_TX_INVOKE,
+        .kind = call->kind != 0 ? call->kind : VT_TX_INVOKE,
         .sender = call->caller,
         .gas_limit = call->gas != 0 ? call->gas : VT_CONTRACT_BLOCK_GAS};
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
@@ -304,7 +304,10 @@ static int invoke(struct vt_target *t, const struct vt_invocation *call,
     if (call->mode == VT_MODE_QUERY) {
         return query((struct local *)t, call, tx.gas_limit, outcome);
     }
-    if (vt_tx_invoke_encode(&call->payload, &payload) != VT_OK) {
+    if (call->kind != 0) {
+        (void)vt_buf_put(&payload, call->payload.input.ptr,
+                         call->payload.input.len);
+    } else if (vt_tx_invoke_encode(&call->payload, &payload) != VT_OK) {
         vt_buf_fini(&payload);
         return vt_cli_bad_input(t->cli,
                                 "the arguments do not fit into a transaction");
@@ -492,7 +495,7 @@ static void write_genesis(struct vt_buf *text)
     (void)vt_buf_printf(
         text,
         "[chain]\nname = test\nrules = %u\nconsensus = pbft\n"
-        "engines = " VT_SDK_BYTECODE "\ngenesis_time = %" PRId64 "\n"
+        "engines = " VT_SDK_BYTECODE "%s\ngenesis_time = %" PRId64 "\n"
         "[engine." VT_SDK_BYTECODE "]\nmode = dynamic\n"
         "[contracts]\nblock_gas = %u\n"
         "[economy]\ntoken_supply = %zu\ntoken_decimals = 0\ngas_decimals = 0\n"
@@ -500,8 +503,8 @@ static void write_genesis(struct vt_buf *text)
         "[validators]\nnode1 = "
         "ecd5536b71bdb1dea5352e86539ffa573a5ec28020e1a8a10310b30fb024b5ff\n"
         "[registrars]\nregistrar = %s\n[genesis]\n",
-        VT_RULES_NEWEST, START_MS, VT_CONTRACT_BLOCK_GAS, FUNDS * ACCOUNTS,
-        name);
+        VT_RULES_NEWEST, vt_target_adapter.engines, START_MS,
+        VT_CONTRACT_BLOCK_GAS, FUNDS * ACCOUNTS, name);
     for (size_t i = 0; i < ACCOUNTS; i++) {
         address = address_of(i);
         (void)vt_address_format("vt", &address, name);
@@ -513,9 +516,9 @@ static void write_genesis(struct vt_buf *text)
 int vt_local_open(struct vt_cli *cli, struct vt_target **out)
 {
     static const struct vt_target_ops ops = {
-        close_local, find_account, find_asset,   upload,
-        invoke,      send,         read_storage, balance,
-        wait,        grant,        reset,        await_migration};
+        close_local, find_account,    find_asset, upload, invoke,
+        send,        read_storage,    balance,    wait,   grant,
+        reset,       await_migration, NULL};
     struct local *l = vt_alloc(sizeof *l);
     SCOPED_BUF text = VT_BUF_INIT(4096);
     struct vt_err err = VT_ERR_INIT;
@@ -525,7 +528,8 @@ int vt_local_open(struct vt_cli *cli, struct vt_target **out)
     if (l == NULL) {
         return vt_cli_no_memory(cli);
     }
-    l->target = (struct vt_target){.ops = &ops, .cli = cli};
+    l->target =
+        (struct vt_target){.ops = vt_target_adapter.wrap(&ops), .cli = cli};
     vt_buf_init(&l->trace.steps, TRACE_MAX);
     write_genesis(&text);
     code = vt_cli_registry(cli, &l->registry);

@@ -153,6 +153,12 @@ struct build {
     int is_lean;       /* The SDK leaves out what release 0.2.0 did not have. */
 };
 
+static const char *bytecode_of(const struct build *b)
+{
+    return strcmp(b->project.language, "solidity") == 0 ? "evm"
+                                                        : VT_SDK_BYTECODE;
+}
+
 static void init_outputs(struct build *b)
 {
     vt_buf_init(&b->code, VT_CODE_FILE_MAX);
@@ -292,7 +298,7 @@ static int write_package(struct build *b, const struct vt_buf *code,
     const int is_new = code == &b->image || path == b->image_package;
     struct vt_package parts = {
         .magic = VT_PACKAGE_MAGIC,
-        .bytecode = vt_view_str(VT_SDK_BYTECODE),
+        .bytecode = vt_view_str(bytecode_of(b)),
         .interface = vt_buf_view(is_new ? &b->worded : &b->interface),
         .code = vt_buf_view(code)};
     SCOPED_BUF bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
@@ -323,7 +329,8 @@ static int compile_and_load(struct build *b)
     }
     probe.runtime = vt_buf_view(&b->runtime);
     probe.code = vt_buf_view(&b->code);
-    code = vt_cli_probe(b->cli, &probe);
+    probe.is_portable = strcmp(bytecode_of(b), VT_SDK_BYTECODE) != 0;
+    code = probe.is_portable ? 0 : vt_cli_probe(b->cli, &probe);
     b->is_portable = probe.is_portable;
     return code != 0 ? code : tidy_interface(b);
 }

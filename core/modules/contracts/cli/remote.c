@@ -45,7 +45,7 @@ int vt_remote_address(struct vt_target *t, const char *word,
 {
     struct vt_err err = VT_ERR_INIT;
 
-    return vt_address_parse(word, out, &err) == VT_OK ||
+    return vt_address_read(word, out, &err) == VT_OK ||
                    vt_cli_signer_address(t->cli, word, out)
                ? 0
                : vt_cli_bad_input(t->cli, "no key is called '%.64s', and %s",
@@ -333,12 +333,20 @@ static int runs_packages(const struct vt_json *status)
     return found;
 }
 
+static const struct vt_target_ops *keep(const struct vt_target_ops *ops)
+{
+    return ops;
+}
+
+struct vt_target_adapter vt_target_adapter = {keep, ""};
+
 int vt_remote_open(struct vt_cli *cli, struct vt_target **out)
 {
     static const struct vt_target_ops ops = {
         close_remote, find_account, find_asset,   vt_remote_upload,
         invoke,       send,         read_storage, balance,
-        wait,         NULL,         NULL,         vt_remote_await_migration};
+        wait,         NULL,         NULL,         vt_remote_await_migration,
+        NULL};
     struct remote *r = vt_alloc(sizeof *r);
     SCOPED_JSON status = NULL;
     int code;
@@ -347,7 +355,8 @@ int vt_remote_open(struct vt_cli *cli, struct vt_target **out)
     if (r == NULL) {
         return vt_cli_no_memory(cli);
     }
-    r->target = (struct vt_target){&ops, cli, &r->rules};
+    r->target =
+        (struct vt_target){vt_target_adapter.wrap(&ops), cli, &r->rules};
     code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
     if (code == 0 && !runs_packages(status)) {
         code = vt_cli_fail(

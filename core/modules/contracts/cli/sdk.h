@@ -10,7 +10,8 @@
 
 #include "cli/cli.h"
 
-#define VT_SDK_LANGUAGES "javascript|typescript|python|go|java|csharp|c|rust"
+#define VT_SDK_LANGUAGES                                                       \
+    "javascript|typescript|python|go|java|csharp|c|rust|solidity"
 #define VT_SDK_NAME_MAX 48u
 #define VT_SDK_OUTPUT_MAX 65536u /* bytes of a compiler's messages */
 

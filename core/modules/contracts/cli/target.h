@@ -30,6 +30,8 @@ struct vt_invocation {
     const char *sender; /* the caller's name, for VT_MODE_SEND */
     struct vt_tx_invoke payload;
     uint64_t gas; /* 0: as much as it needs */
+    uint16_t
+        kind; /* 0, or on the test chain another, with the input as payload */
 };
 
 struct vt_target {
@@ -75,7 +77,16 @@ struct vt_target_ops {
     int (*await_migration)(struct vt_target *t,
                            const struct vt_address *contract,
                            struct vt_json **outcome);
+    /* NULL, or takes the place of vt_cli_send_as for a command's call. */
+    int (*submit)(struct vt_target *t, const struct vt_invocation *call,
+                  struct vt_cli_send tx);
 };
+
+/* A module with a VM of its own sets this while its command runs. */
+extern struct vt_target_adapter {
+    const struct vt_target_ops *(*wrap)(const struct vt_target_ops *inner);
+    const char *engines; /* continues that row of the test chain's INI */
+} vt_target_adapter;
 
 /* Call vt_target_close on *out in any case. */
 int vt_local_open(struct vt_cli *cli, struct vt_target **out);

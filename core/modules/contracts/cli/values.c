@@ -55,7 +55,8 @@ static int put_named(const struct vt_word_reader *reader, struct vt_view text,
     /* An address always means itself, even if a key has it as its name. */
     if (text.len > NAME_MAX_BYTES ||
         vt_address_parse(name, &address, NULL) == VT_OK ||
-        !reader->find(reader->ctx, name, &address)) {
+        (vt_address_read(name, &address, NULL) != VT_OK &&
+         !reader->find(reader->ctx, name, &address))) {
         return 0;
     }
     (void)vt_address_format("vt", &address, shown);

@@ -61,7 +61,7 @@ int vt_devnet_child_start(struct vt_devnet_child *child, struct vt_cli *cli)
     char nodes[32];
     char port[32];
     char self[PATH_MAX];
-    const char *argv[10] = {"vtchain", "dev", "--json", nodes, port};
+    const char *argv[11] = {"vtchain", "dev", "--json", nodes, port};
     size_t count = 5;
 
     (void)snprintf(nodes, sizeof nodes, "--nodes=%" PRIu64,
@@ -75,6 +75,9 @@ int vt_devnet_child_start(struct vt_devnet_child *child, struct vt_cli *cli)
     if (vt_cli_given(cli, "plugins")) {
         argv[count++] = "--plugins";
         argv[count++] = vt_cli_text(cli, "plugins");
+    }
+    if (vt_options_index(cli->options, "evm") >= 0 && vt_cli_flag(cli, "evm")) {
+        argv[count++] = "--evm";
     }
     return start(child, cli, own_path(self), argv, "the network");
 }

@@ -39,6 +39,10 @@ interface FormProps {
   sendLabel?: string;
 }
 
+export function isSolidity(description: Interface): boolean {
+  return (description as { language?: string }).language === 'solidity';
+}
+
 function choicesOf(description: Interface, type: string): [string, string][] | undefined {
   const base = type.replace(/\?$/, '');
   const choices: [string, string][] | undefined = base === 'bool'
@@ -100,7 +104,8 @@ export function MethodForm(props: FormProps & { method: FormMethod }) {
           rows={isJson(description, input.type.replace(/\?$/, '')) ? 3 : undefined} />
       ))}
       {method.payable && (
-        <Field label={t('payment')} help={t('paymentHelp')} value={amount} onValue={setAmount}
+        <Field label={t('payment')} value={amount} onValue={setAmount}
+          help={t(isSolidity(description) ? 'gasPaymentHelp' : 'paymentHelp')}
           error={errors[inputs.length]} inputMode="decimal" />
       )}
       <div class="row">

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { InputError, parseAddress, type Interface } from '@vtchain/client';
+import { aliasOf, InputError, parseAddress, type Interface } from '@vtchain/client';
 import type { Typed, Unit } from '@vtchain/client/interface';
 import { language } from './language.js';
 import { foldTyped, readNumber, readScaled, readUnits } from './numbers.js';
@@ -145,11 +145,11 @@ function parseInput(description: Interface, type: string, typed: string, unit?: 
       return text.toLowerCase().replace(/^0x/, '');
     case 'address':
       try {
-        parseAddress(text);
+        parseAddress(aliasOf(text));
       } catch {
         throw new InputError(t('expectAddress'));
       }
-      return text;
+      return aliasOf(text);
     default:
       expect(text !== '', t('expectValue'));
       return text;

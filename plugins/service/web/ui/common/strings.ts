@@ -64,6 +64,7 @@ export const t = catalogue({
   done: ['Done', '已完成'],
   noMethods: ['This contract has no methods to call.', '该合约没有可调用的方法。'],
   payment: ['Amount to send', '随调用发送的金额'],
+  gasPaymentHelp: ['In whole units of the gas asset', '以 Gas 资产的整单位计'],
   paymentHelp: ['In whole units of the token', '以代币的整单位计'],
   optional: ['optional', '可选'],
   unitAmount: ['amount in whole units', '金额，以整单位计'],

@@ -123,6 +123,7 @@ export const kindLabel = glossary<Kind>({
   checkout_update: ['Announce the state of a checkout', '通告收款单状态'],
   ethereum: ['Ethereum transaction', '以太坊交易'],
   evm_token: ['Give an asset its ERC-20 contract', '为资产创建 ERC-20 合约'],
+  evm_deploy: ['Deploy a Solidity contract', '部署 Solidity 合约'],
 });
 
 /** Fields whose names mean something else in other records. */

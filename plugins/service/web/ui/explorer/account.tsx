@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-import { formatAddress, InputError, parseAddress } from '@vtchain/client';
+import { aliasOf, ethereumAddress, formatAddress, InputError, parseAddress } from '@vtchain/client';
 import {
   Address, Amount, AssetName, Card, client, ErrorNotice, Facts, formatNumber, Hash, Heading,
   HoldList, holdText, href, labelOf, Loaded, loadHolds, Notice, Table, useRoute, UserText,
 } from '../common/index.js';
 import { Statement } from '../common/statement.js';
-import { orNull, PAGE_SIZE, useLive } from './data.js';
+import { PAGE_SIZE, useLive } from './data.js';
+import { hasEvm, resolve } from './evm.js';
 import { useChain, useHeight } from './live.js';
 import { Native, ProofMark, ProofNote, type ChainProps, type ViewProps } from './parts.js';
 import { askHoldings, checkHoldings, withProof } from './proofs.js';
@@ -18,7 +19,7 @@ type AccountProps = ChainProps & { address: string };
 export function useAddress(chain: string, text: string): { address?: string; error?: unknown } {
   const prefix = useChain(chain)?.parent ? 'vs' : 'vt';
   try {
-    return { address: formatAddress(parseAddress(text), prefix) };
+    return { address: formatAddress(parseAddress(aliasOf(text)), prefix) };
   } catch {
     return { error: new InputError(t('badAddress', { text })) };
   }
@@ -53,13 +54,16 @@ export function AccountHistory({ chain, address }: AccountProps) {
 }
 
 function ContractHint({ chain, address }: AccountProps) {
-  const { data } = useLive(chain, (signal) =>
-    orNull(client(chain).call('contract.get', { address, count: 1 }, { signal })), address);
-  return !data ? null : (
-    <Notice title={t('isContract')}>
-      <a href={href([chain, 'contract', address])}>{t('openContract')}</a>
-    </Notice>
-  );
+  const { data } = useLive(chain, (signal) => resolve(chain, address, signal), address);
+  if (data?.isContract) {
+    return (
+      <Notice title={t('isContract')}>
+        <a href={href([chain, 'contract', data.address])}>{t('openContract')}</a>
+      </Notice>
+    );
+  }
+  return !data || data.address === address ? null
+    : <Notice title={t('isAlias')}><Address value={data.address} full /></Notice>;
 }
 
 export function Balances({ chain, address }: AccountProps) {
@@ -112,14 +116,15 @@ function Standing({ chain, address }: AccountProps) {
     // A chain of rule version 1 refuses the question.
     const bound = await client(chain)
       .call('certificates.participant', { account: address }, { signal }).catch(() => null);
-    return { stake, participant: bound?.value };
+    return { stake, participant: bound?.value, isEvm: await hasEvm(chain, signal) };
   }, address);
   const none = <span class="muted">{t('none')}</span>;
   return (
     <Card title={t('standing')} actions={<ProofMark chain={chain} />}>
-      <Loaded query={query}>{({ stake: { staked, vote, leaving }, participant }) => (
+      <Loaded query={query}>{({ stake: { staked, vote, leaving }, participant, isEvm }) => (
         <>
           <Facts items={[
+            isEvm && [t('ethereumAddress'), <Hash value={ethereumAddress(address)} full />],
             [t('staked'), <Native chain={chain} value={staked} />],
             [t('votesFor'), vote ? <Address value={vote} /> : none],
             [t('certificate'), participant ? <Hash value={participant.certificate} /> : none],

@@ -10,6 +10,8 @@ import {
 import { findWallet } from '../common/wallet-link.js';
 import { AccountHistory, Balances, useAddress } from './account.js';
 import { PAGE_SIZE, useIndex, useLive, usePage } from './data.js';
+import { SolidityContract } from './evm-contract.js';
+import { isAlias } from './evm.js';
 import {
   BlockLink, ContractLink, PagedTable, ProofMark, Sections, TransactionLink, useFrom,
   type ChainProps, type ViewProps,
@@ -52,7 +54,13 @@ function Name({ chain, address }: ChainProps & { address: string }) {
   return <UserText text={data && interfaceOf(data)?.name} />;
 }
 
-export function Contract({ chain, id, tab }: ViewProps) {
+export function Contract(props: ViewProps) {
+  const { address } = useAddress(props.chain, props.id);
+  return address && isAlias(address) ? <SolidityContract {...props} address={address} />
+    : <PackageContract {...props} />;
+}
+
+function PackageContract({ chain, id, tab }: ViewProps) {
   const { address = id, error } = useAddress(chain, id);
   const query = useLive(chain, (signal) =>
     client(chain).call('contract.get', { address, count: VERSIONS_SHOWN }, { signal }), address);

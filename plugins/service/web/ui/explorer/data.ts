@@ -30,6 +30,7 @@ export interface IndexItems {
   transactions: TransactionRow;
   events: {
     height: number; time_ms: number; tx: string; name: string | null; fields: unknown; data: string;
+    topics: string[];
   };
   holders: { address: string; amount: string };
   assets: {

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-import { AccessError, parseAddress, RpcError, type ApiChainSummary } from '@vtchain/client';
+import {
+  AccessError, aliasOf, parseAddress, RpcError, type ApiChainSummary,
+} from '@vtchain/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import {
   assetInfo, Card, client, Hash, Heading, href, Icon, labelOf, Loaded, navigate, Notice, Table,
   useQuery, useRoute, UserText,
 } from '../common/index.js';
 import { askIndex, hasIndex } from './data.js';
+import { resolve } from './evm.js';
 import { chains } from './live.js';
 import type { ChainProps } from './parts.js';
 import { t, type Key } from './strings.js';
@@ -58,7 +61,7 @@ function attempt<T>(promise: Promise<T>): Promise<T | null> {
 
 function isAddress(text: string): boolean {
   try {
-    return parseAddress(text).length > 0;
+    return parseAddress(aliasOf(text)).length > 0;
   } catch {
     return false;
   }
@@ -109,10 +112,10 @@ async function find(chain: string, text: string, signal: AbortSignal): Promise<M
     return [{ kind: 'block', text, path: [chain, 'block', height] }];
   }
   if (isAddress(text)) {
-    const params = { address: text.toLowerCase(), count: 1 };
-    const isContract = await attempt(client(chain).call('contract.get', params, { signal }));
-    const kind = isContract ? 'contract' : 'account';
-    return [{ kind, text, path: [chain, kind, params.address] }];
+    const typed = aliasOf(text.toLowerCase(), present.parent ? 'vs' : 'vt');
+    const found = await attempt(resolve(chain, typed, signal));
+    const kind = found?.isContract ? 'contract' : 'account';
+    return [{ kind, text, path: [chain, kind, found?.address ?? typed] }];
   }
   const hash = /^(?:0x)?([0-9a-f]{64})$/.exec(text.toLowerCase())?.[1];
   const searched = [present, ...all.filter((one) => one !== present)].slice(0, CHAINS_MAX);
@@ -126,7 +129,7 @@ export function Search({ chain }: ChainProps) {
   useEffect(() => {
     if (query.data?.length === 1) navigate(href(query.data[0]!.path), { replace: true });
   }, [query.data]);
-  const help = /^v[ts]1\w{20,}$/i.test(text) ? t('mistypedAddress') : t('searchHelp');
+  const help = t(/^(v[ts]1\w{20,}|0x\w{40})$/i.test(text) ? 'mistypedAddress' : 'searchHelp');
   return (
     <>
       <Heading title={t('search')} subtitle={<UserText text={text} />} />

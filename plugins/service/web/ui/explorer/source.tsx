@@ -74,7 +74,7 @@ export function PublishedSource({ chain, version }: ChainProps & { version?: Api
 }
 
 /** The contract's own file comes first, and is open. */
-function Files({ files }: { files: readonly SourceFile[] }) {
+export function Files({ files }: { files: readonly SourceFile[] }) {
   const isMain = ({ path }: SourceFile) => /(^|\/)contract\.(?!ini$)\w+$/.test(path);
   const sorted = [...files.filter(isMain), ...files.filter((file) => !isMain(file))];
   return (

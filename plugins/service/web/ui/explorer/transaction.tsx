@@ -12,6 +12,8 @@ import {
   UserText,
 } from '../common/index.js';
 import { blockAt, orNull } from './data.js';
+import { EvmRun } from './evm-run.js';
+import { isAlias } from './evm.js';
 import { useChain, useHeight } from './live.js';
 import {
   BlockLink, ContractLink, Native, ProofMark, ProofNote, ResultBadge, Sections,
@@ -64,6 +66,7 @@ export function Transaction({ chain, id, tab }: ViewProps) {
       <Heading title={t('transaction')} subtitle={<Hash value={id} full />} />
       <Loaded query={query}>{(found) => {
         const { where, run } = found.answer;
+        const isEvm = run && isAlias(run.contract);
         if (where === 'unknown') {
           return <Notice tone="warning" title={t('unknownTx')}>{t('unknownTxHelp')}</Notice>;
         }
@@ -71,7 +74,8 @@ export function Transaction({ chain, id, tab }: ViewProps) {
           <>
             <Failure answer={found.answer} />
             <Details chain={chain} found={found} prefix={prefix} />
-            {run && (
+            {run && isEvm && <EvmRun chain={chain} run={run} action={found.decoded?.action} />}
+            {run && !isEvm && (
               <Sections path={[chain, 'tx', id]} tab={tab} views={{
                 events: () => <Run chain={chain} run={run} />,
                 trace: () => <Trace chain={chain} id={id} />,

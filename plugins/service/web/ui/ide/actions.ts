@@ -19,6 +19,8 @@ export interface Package {
 
 export interface Deployed {
   contract: string;
+  /** Of a Solidity contract, which has no version and no package. */
+  ethereum_address?: string;
   version: number;
   package: string;
   interface: Interface;

@@ -57,13 +57,15 @@ function Refusal({ message, send }: { message: string; send?: () => Promise<Sent
   );
 }
 
-export async function callByForm(address: string, { method, args, amount }: FormCall) {
-  const words = [address, method.name, ...wordsOf(args)];
+/** `contract` is an address or a folder. The debugger has no steps for Solidity. */
+export async function callByForm(contract: string, call: FormCall, hasTrace: boolean) {
+  const { method, args, amount } = call;
+  const words = [contract, method.name, ...wordsOf(args)];
   const send = (gas?: string) =>
     run<Sent>('contract call', words, { ...signing(), value: amount, gas });
   try {
     return method.view ? <Outcome run={await run<ApiRun>('contract ask', words, signing())} />
-      : <Outcome {...await send()} />;
+      : <Outcome {...await send()} {...!hasTrace && { id: undefined }} />;
   } catch (error) {
     const failed = sentOf(error).run;
     if (!failed?.error) throw error;
@@ -71,7 +73,7 @@ export async function callByForm(address: string, { method, args, amount }: Form
     const gas = String(2 * Number(failed.gas_used) + LOADING_GAS);
     return (
       <Refusal message={[name, message, location].filter(Boolean).join(': ')}
-        send={method.view ? undefined : () => send(gas)} />
+        send={method.view || !hasTrace ? undefined : () => send(gas)} />
     );
   }
 }

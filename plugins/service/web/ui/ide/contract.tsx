@@ -2,8 +2,8 @@
 // The panel of the contract that the open file belongs to.
 import { useState } from 'preact/hooks';
 import {
-  Address, Badge, Button, ContractForms, Dialog, ErrorNotice, formatNumber, MethodForm, UserText,
-  useQuery, useStore, useTask, type FormCall, type FormMethod,
+  Address, Badge, Button, ContractForms, Dialog, ErrorNotice, formatNumber, isSolidity, MethodForm,
+  UserText, useQuery, useStore, useTask, type FormCall, type FormMethod,
 } from '../common/index.js';
 import { build, deploymentOf, releases, test, type Deployed, type Package } from './actions.js';
 import { chain, run, signing } from './api.js';
@@ -27,19 +27,22 @@ async function send(release: Release, dir: string, call?: FormCall): Promise<voi
   releases.set(releases.value + 1);
 }
 
-function Deployment({ deployed, built }: { deployed: Deployed; built?: Package }) {
-  const isBehind = built && ![built.package, built.image_package].includes(deployed.package);
+function Deployment({ dir, deployed, built }: Props & { deployed: Deployed; built?: Package }) {
+  const isEvm = isSolidity(deployed.interface);
+  const isBehind = built && !isEvm
+    && ![built.package, built.image_package].includes(deployed.package);
   return (
     <>
       <div class="row">
         <h3>{t('onChain', { chain: chain.value })}</h3>
-        <Badge tone="good">{t('version', { version: deployed.version })}</Badge>
+        {!isEvm && <Badge tone="good">{t('version', { version: deployed.version })}</Badge>}
         {isBehind && <Badge tone="warning">{t('sourceDiffers')}</Badge>}
       </div>
       <p class="small"><Address value={deployed.contract} full /></p>
+      {isEvm && <p class="small"><Address value={deployed.ethereum_address!} full /></p>}
       <ContractForms key={deployed.contract + deployed.package} description={deployed.interface}
         chain={chain.value} address={deployed.contract}
-        onCall={(call) => callByForm(deployed.contract, call)} />
+        onCall={(call) => callByForm(isEvm ? dir : deployed.contract, call, !isEvm)} />
     </>
   );
 }
@@ -65,7 +68,8 @@ export function ContractPanel({ dir, isInApplication }: Props) {
     if (method?.params?.length || method?.payable) setAsking({ release, method });
     else if (result) await send(release, dir);
   });
-  const publish = () => publisher.run(deployed ? 'upgrade' : 'deploy');
+  const canUpgrade = deployed && !isSolidity(deployed.interface);
+  const publish = () => publisher.run(canUpgrade ? 'upgrade' : 'deploy');
   useShortcut('s', builder.run);
   useShortcut('Enter', tester.run);
   useShortcut('Shift+Enter', () => isInApplication || publish());
@@ -79,7 +83,7 @@ export function ContractPanel({ dir, isInApplication }: Props) {
         {!isInApplication && (
           <Button variant="primary" isBusy={publisher.isBusy} onClick={publish}
             title="Ctrl+Shift+Enter">
-            {t(deployed ? 'upgrade' : 'publish')}
+            {t(canUpgrade ? 'upgrade' : 'publish')}
           </Button>
         )}
       </div>
@@ -89,8 +93,8 @@ export function ContractPanel({ dir, isInApplication }: Props) {
         </p>
       )}
       <ErrorNotice error={builder.error ?? tester.error ?? publisher.error ?? query.error} />
-      {deployed && <Deployment deployed={deployed} built={built} />}
-      {deployed && !isInApplication && (
+      {deployed && <Deployment dir={dir} deployed={deployed} built={built} />}
+      {canUpgrade && !isInApplication && (
         <button type="button" class="link small" onClick={() => publisher.run('deploy')}>
           {t('publishAgain')}
         </button>

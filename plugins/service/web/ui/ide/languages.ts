@@ -6,7 +6,7 @@ import { html } from '@codemirror/lang-html';
 import { javascript } from '@codemirror/lang-javascript';
 import { python } from '@codemirror/lang-python';
 import { indentUnit, StreamLanguage, syntaxTree, type StreamParser } from '@codemirror/language';
-import { c, csharp, java } from '@codemirror/legacy-modes/mode/clike';
+import { c, clike, csharp, java } from '@codemirror/legacy-modes/mode/clike';
 import { go } from '@codemirror/legacy-modes/mode/go';
 import { json } from '@codemirror/legacy-modes/mode/javascript';
 import { properties } from '@codemirror/legacy-modes/mode/properties';
@@ -31,6 +31,20 @@ const testFile = simpleMode({
   languageData: { commentTokens: { line: '#' } },
 });
 
+const words = (list: string) => Object.fromEntries(list.split(' ').map((word) => [word, true]));
+
+const solidity = clike({
+  name: 'solidity',
+  keywords: words('abstract anonymous as assembly break calldata catch constant constructor '
+    + 'continue contract delete do else emit enum error event external fallback for from function '
+    + 'if immutable import indexed interface internal is library mapping memory modifier new '
+    + 'override payable pragma private public pure receive return returns revert storage struct '
+    + 'transient try type unchecked using view virtual while'),
+  types: (word: string) => /^(address|bool|string|bytes\d*|u?int\d*)$/.test(word),
+  builtin: words('abi assert block keccak256 msg require super this tx'),
+  atoms: words('true false wei gwei ether seconds minutes hours days weeks'),
+} as Parameters<typeof clike>[0]);
+
 interface Kind {
   /** As `contract new --language` has it. */
   language?: string;
@@ -54,6 +68,10 @@ const kinds: Kind[] = [
   { language: 'csharp', title: 'C#', files: /\.cs$/, syntax: stream(csharp), indent: FOUR },
   { language: 'c', title: 'C', files: /\.[ch]$/, syntax: stream(c), indent: FOUR },
   { language: 'rust', title: 'Rust', files: /\.rs$/, syntax: stream(rust), indent: FOUR },
+  {
+    language: 'solidity', title: 'Solidity', files: /\.sol$/, syntax: stream(solidity),
+    indent: FOUR,
+  },
   { files: /\.html?$/, syntax: html },
   { files: /\.css$/, syntax: css },
   { files: /\.json$/, syntax: stream(json) },

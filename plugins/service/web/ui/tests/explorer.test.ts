@@ -304,7 +304,7 @@ test('explorer: cells, source files and size', async () => {
   }
 
   const folder = `${process.env.VT_TEST_BUILD_DIR}/web-built/pages/explorer`;
-  const size = readdirSync(folder).filter((file) => !file.endsWith('.gz'))
+  const size = readdirSync(folder).filter((file) => !/\.gz$|^(solidity|compiler)\./.test(file))
     .reduce((sum, file) => sum + gzipSync(readFileSync(`${folder}/${file}`)).length, 0);
   console.log(`  the explorer has ${size} bytes compressed`);
   assert.ok(size <= 200 * 1024);

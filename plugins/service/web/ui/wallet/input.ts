@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads what people type and the files that they choose. Errors are in the page's language.
-import { InputError, Key } from '@vtchain/client';
+import { aliasOf, InputError, Key } from '@vtchain/client';
 import { parseWords, WordsError } from '@vtchain/client/recovery';
 import { language } from '../common/language.js';
 import { readUnits } from '../common/numbers.js';
@@ -18,7 +18,7 @@ export function fold(text: string): string {
 
 export function readAddress(text: string): string {
   try {
-    return canonical(fold(text).toLowerCase());
+    return canonical(aliasOf(fold(text)).toLowerCase());
   } catch {
     throw new InputError(t('badAddress'));
   }
@@ -26,7 +26,7 @@ export function readAddress(text: string): string {
 
 /** An address comes first, so that no name can stand for another one's address. */
 function findNamed(text: string): Contact | undefined {
-  if (/^v[ts]1\w{40}$/i.test(fold(text))) return undefined;
+  if (/^(v[ts]1|0x)\w{40}$/i.test(fold(text))) return undefined;
   const { accounts, contacts } = contents.value!;
   const named = [...contacts, ...accounts].filter(({ name }) => fold(name) === fold(text));
   if (new Set(named.map(({ address }) => address)).size > 1) throw new InputError(t('sameName'));

@@ -228,8 +228,8 @@ export const t = catalogue({
     '附言最多 {max} 字节，每个汉字占 3 字节。',
   ],
   badAddress: [
-    'This is not a valid address. It starts with vt1 or vs1; look for a typing error.',
-    '地址无效。地址以 vt1 或 vs1 开头，请检查是否输入有误。',
+    'This is not a valid address. It starts with vt1, vs1 or 0x; look for a typing error.',
+    '地址无效。地址以 vt1、vs1 或 0x 开头，请检查是否输入有误。',
   ],
   sameName: ['Several entries have this name. Enter the address.', '多个条目使用此名称，请直接输入地址。'],
   badAmount: ['Enter an amount above zero, such as 12.5.', '请输入大于零的金额，例如 12.5。'],

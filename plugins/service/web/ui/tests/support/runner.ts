@@ -32,6 +32,7 @@ export async function runTests(): Promise<number> {
     ...process.env.VT_PASSKEY_PAYMENTS ? ['--localhost'] : [],
     ...process.env.VT_ENROL ? ['--nodes', '1'] : [],
     ...process.env.VT_SIGN_IN ? ['--localhost', '--nodes', '1'] : [],
+    ...process.env.VT_SOLIDITY ? ['--evm', '--nodes', '1'] : [],
     ...process.env.VT_APP ? ['--app', process.env.VT_APP] : [],
   ]);
   const failures: string[] = [];

@@ -1,0 +1,106 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# chain.sh - the commands for Solidity on a node, before and after its chain
+# gets the EVM.
+# shellcheck source=abi/contract/solidity/tests/lib.sh
+. "$VT_TEST_SRC_DIR/abi/contract/solidity/tests/lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+
+# The example of EIP-55, and the same with one letter in the wrong case.
+stranger=0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed
+mistyped=0x5AAeb6053F3E94C9b9A09f33669435E7Ef1BeAed
+
+install_packages
+copy_store
+start_contract_net dynamic
+mkdir -p "$XDG_DATA_HOME/vtchain/keys"
+cp -p "$net"/keys/*.key "$XDG_DATA_HOME/vtchain/keys"
+
+# shellcheck disable=SC2317 # It is called through until_true.
+has_evm()
+{
+    vtchain chain status main --json | satisfies 'any(.contracts.engines[]; .bytecode == "evm")'
+}
+
+refused 1 "has no EVM" vtchain contract deploy store 5 --key alice
+run vtchain tx send "$stranger" 1 --key alice
+has "$err" "warning: chain main has no EVM"
+expect 0 vtchain chain set main chain.engines=wasm,evm \
+    chain.signatures=schnorr,secp256k1 --key alice
+until_true 120 has_evm
+
+# Addresses
+expect 0 vtchain evm address alice --json
+alice=$(json .address) alice_0x=$(json .ethereum_address)
+expect 0 vtchain evm address "$(echo "$stranger" | tr A-F a-f)" --json
+same "$(json .ethereum_address)" "$stranger" "the checksum"
+alias=$(json .address)
+refused 4 "checksum" vtchain tx send "$mistyped" 1 --key alice
+expect 0 vtchain tx send "$stranger" 7 BVG --key alice
+expect 0 vtchain account balance "$stranger" BVG --json
+same "$(json '[.address, .amount] | join(" ")')" "$alias 7" "the alias's balance"
+expect 0 vtchain evm address "$alice_0x" --json
+same "$(json .address)" "$alice" "the owner of an Ethereum address"
+
+# A native key deploys and calls.
+refused 1 "Error: the limit is too high" vtchain contract deploy store 100 --key alice
+refused 4 "not of the type uint8" vtchain contract deploy store 256 --key alice
+repeats vtchain contract deploy store 5 --value 2 --key alice
+store=$(json .run.evm)
+expect 0 vtchain contract query store OWNER --json
+same "$(json .result)" "$alice_0x" "the constructor's sender"
+item='{"owner": "'$stranger'", "price": 12, "note": "tea", "tag": "0x01020304"}'
+expect 0 vtchain contract call "$store" list "$item" --key alice
+has "$out" 'Listed {' "\"owner\":\"$stranger\",\"price\":\"12\"" 'result' '"1"'
+refused 1 "NotOwner: {\"caller\":\"0x" vtchain contract call store list "$item" --key bob
+refused 1 "NotOwner" vtchain contract call store list "$item" --key bob --gas 9000000
+refused 4 "argument a" vtchain contract query store divide many 2
+refused 4 "only the gas asset" vtchain contract call store pay --value 1 --asset BVC --key bob
+expect 0 vtchain contract call store pay --value 1.5 --key bob --json
+same "$(json .result)" 1500000000000000000 "the payment in wei"
+expect 0 vtchain contract show "$store"
+has "$out" "$store" "as its deployer states" "divide(a: bigint, b: bigint)"
+refused 4 "cannot be replaced" vtchain contract upgrade store store --key alice
+
+expect 0 vtchain contract verify "$store" store --json
+same "$(json '[.match, (.immutables | length)] | @text')" '["exact",1]' "verifying"
+echo '// A comment changes the metadata.' >>store/contract.sol
+expect 0 vtchain contract verify "$store" store --json
+same "$(json .match)" partial "verifying with another comment"
+sed -i 's/a + b + c/a + b - c/' store/contract.sol
+refused 1 "other code" vtchain contract verify "$store" store
+
+# So does an Ethereum key.
+expect 0 vtchain key new eth --scheme secp256k1 --no-password
+expect 0 vtchain evm address eth --json
+eth=$(json .ethereum_address)
+expect 0 vtchain tx send "$eth" 50 BVG --key alice
+expect 0 vtchain contract deploy store 5 --key eth
+expect 0 vtchain contract query store OWNER --json
+same "$(json .result)" "$eth" "an Ethereum key as the sender"
+
+# An asset is called as ERC-20, or with a given ABI.
+expect 0 vtchain asset register GLD --decimals 2 --key alice --json
+expect 0 vtchain evm token "$alice/GLD" --key alice --json
+gold=$(json .ethereum_address)
+same "$(json '.transaction | length')" 64 "creating a token's contract"
+expect 0 vtchain evm token "$alice/GLD" --json
+same "$(json 'has("transaction")')" false "finding a token's contract"
+expect 0 vtchain asset issue "$alice/GLD" 10 --to "$alice" --key alice
+expect 0 vtchain contract call "$gold" transfer eth 250 --key alice
+has "$out" "Transfer {\"from\":\"$alice_0x\",\"to\":\"$eth\",\"value\":\"250\"}"
+refused 4 "--abi FILE" vtchain contract query "$gold" mint
+expect 0 vtchain contract query "$gold" 0x313ce567 --json
+same "$(json '.output[-2:]')" 02 "a query in hexadecimal"
+expect 0 vtchain contract query "$store" sum '[1,2]' --abi store/build/abi.json --json
+same "$(json .result)" 3 "a query with --abi"
+expect 0 vtchain evm token BVC --json
+expect 0 vtchain contract query "$(json .ethereum_address)" symbol --json
+same "$(json .result)" BVC "the token's contract"
+
+expect 0 vtchain contract new counter --language solidity
+expect 0 vtchain contract test counter --on-chain
+stop_all TERM
+finish

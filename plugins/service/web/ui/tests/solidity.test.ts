@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdirSync, readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { promisify } from 'node:util';
+import { ethereumAddress } from '@vtchain/client';
+import type { Page } from 'playwright-core';
+import { marked, open, shows } from './explorer/helpers.js';
+import {
+  checkAccessibility, CONNECTION_ERRORS, screenshots, test as anyTest, until,
+} from './support/index.js';
+import { reservePorts } from './support/network.js';
+import { confirm, go, openWallet, press, reviewPayment } from './wallet.js';
+
+const test: typeof anyTest = process.env.VT_SOLIDITY ? anyTest : () => undefined;
+
+const SOLJSON = `${process.env.VT_TEST_BUILD_DIR}/servers/ethereum/node_modules/solc/soljson.js`;
+const STRANGER = '0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed';
+const KEY = `0x${'11'.repeat(32)}`;
+const KEY_ADDRESS = '0x19E7E376E7C213B7E7e7e46cc70A5dD086DAff2A';
+
+async function search(page: Page, text: string): Promise<void> {
+  await page.getByRole('searchbox').fill(text);
+  await page.keyboard.press('Enter');
+}
+
+function asFile(name: string, text: string) {
+  return { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
+}
+
+test('solidity: the explorer decodes calls and verifies source', async ({ page, network }) => {
+  type Sent = { id: string; run: { evm: string } };
+  cpSync(`${process.env.VT_TEST_SRC_DIR}/abi/contract/solidity/tests/store`, 'store',
+    { recursive: true });
+  await promisify(execFile)('chmod', ['-R', 'u+w', 'store']);
+  const { run } = await network.cli<Sent>('contract', 'deploy', 'store', '5', '--key', 'alice');
+  const item = JSON.stringify({ owner: STRANGER, price: 12, note: '<b>tea</b>', tag: '01020304' });
+  const { id } =
+    await network.cli<Sent>('contract', 'call', 'store', 'list', item, '--key', 'alice');
+
+  const loaded: string[] = [];
+  page.on('request', (request) => loaded.push(request.url()));
+  await open(page, network, '');
+  await shows(page, 'Latest transactions');
+  assert.ok(!loaded.some((url) => url.endsWith('solidity.js')));
+  await search(page, id);
+  await shows(page, 'list((address,uint256,string,bytes4))', '<b>tea</b>', 'Listed', STRANGER,
+    'nobody has checked it');
+  await screenshots(page, 'solidity-call');
+
+  // Ethereum's tools send one that reverts, and a transfer of the token.
+  await network.cli('tx', 'send', KEY_ADDRESS, '100', 'BVG', '--key', 'alice');
+  await network.cli('tx', 'send', KEY_ADDRESS, '100', '--key', 'alice');
+  const cast = async (...words: string[]) => (await promisify(execFile)('cast', [
+    'send', '--async', '--gas-limit', '200000', '--private-key', KEY,
+    '--rpc-url', `http://${network.nodes[0]!.api}/rpc`, ...words])).stdout.trim();
+  const show = async (hash: string) => {
+    await network.cli('tx', 'wait', hash.slice(2)).catch(() => undefined);
+    await search(page, hash);
+  };
+  await show(await cast(run.evm, 'divide(int256,int256)', '1', '0'));
+  await shows(page, 'Panic: division by zero', 'divide(int256,int256)');
+  await marked(page, 'Ethereum transaction', 'Proven');
+  await checkAccessibility(page);
+  await screenshots(page, 'solidity-revert');
+  const token = `0x${'1000'.padStart(40, '0')}`;
+  await show(await cast(token, 'transfer(address,uint256)', STRANGER, '77'));
+  await shows(page, 'transfer(address,uint256)', 'Transfer', KEY_ADDRESS);
+
+  await search(page, ethereumAddress(network.address('alice')));
+  await shows(page, network.address('alice'), 'Ethereum address');
+  await search(page, run.evm);
+  await shows(page, 'Contract Store');
+  await page.getByText('OWNER', { exact: true }).click();
+  await page.locator('details[open]').getByRole('button').click();
+  await shows(page, ethereumAddress(network.address('alice')));
+  await network.indexed();
+  await page.getByRole('link', { name: 'Events' }).click();
+  await shows(page, 'Listed', STRANGER);
+
+  await page.getByRole('link', { name: 'Source' }).click();
+  await shows(page, 'only the deployer’s claim', 'contract Store {');
+  await checkAccessibility(page);
+  await screenshots(page, 'solidity-claim');
+  const changed = readFileSync('store/build/build-info.json', 'utf8').replace('a / b', 'b / a');
+  await page.getByLabel('Compiler').setInputFiles(SOLJSON);
+  await page.getByLabel('Source and settings').setInputFiles(asFile('other.json', changed));
+  await press(page, 'Compile and compare');
+  await shows(page, 'This source gives other code');
+  await page.getByLabel('Source and settings').setInputFiles([]);
+  await press(page, 'Compile and compare');
+  await shows(page, 'Verified in this browser', 'No byte of the code differs', 'Immutable values');
+  await page.reload();
+  await shows(page, 'From the source that this browser verified');
+  await screenshots(page, 'solidity-verified');
+});
+
+test('solidity: the wallet pays an Ethereum address', async ({ page, network }) => {
+  await openWallet({ page, network }, 'bob');
+  await go(page, 'Send');
+  await reviewPayment(page, STRANGER.replace('0x5a', '0x5A'), '3');
+  await page.getByText('not a valid address').waitFor();
+  await reviewPayment(page, ethereumAddress(network.address('erin')), '3');
+  await screenshots(page, 'solidity-wallet');
+  await confirm(page, '3');
+  const { amount } = await network.cli<{ amount: string }>(
+    'account', 'balance', ethereumAddress(network.address('erin')));
+  assert.ok(Number(amount) > 2.9);
+});
+
+test('solidity: the IDE builds, tests, deploys and calls', async (session) => {
+  const { page } = session;
+  const see = (text: string) => page.getByText(text).first().waitFor();
+  mkdirSync('projects');
+  const server = spawn('vtchain', ['ide', 'projects', '--json', `--port=${reservePorts()}`],
+    { stdio: ['ignore', 'pipe', 2] });
+  try {
+    const [line] = await once(createInterface(server.stdout!), 'line');
+    await page.goto((JSON.parse(line) as { url: string }).url);
+    await press(page, 'Write a contract');
+    await page.getByLabel('Language').selectOption('solidity');
+    await page.getByLabel('Folder').press('Enter');
+    await see('contract Counter');
+    await press(page, 'Test');
+    await until('all tests pass', async () => await page.getByText('Passed').count() === 4);
+    await press(page, 'Publish');
+    await page.locator('summary', { hasText: 'add' }).click();
+    await page.getByLabel('amount').fill('41');
+    await page.locator('details[open]').getByRole('button').first().click();
+    await see(ethereumAddress(session.network.address('alice')));
+    await screenshots(page, 'solidity-ide');
+    await page.locator('.cm-content').focus();
+    await page.keyboard.press('Control+End');
+    await page.keyboard.insertText('nonsense');
+    await page.keyboard.press('Control+s');
+    await see('counter/contract.sol:21');
+  } finally {
+    session.allowErrors(CONNECTION_ERRORS);
+    server.kill();
+  }
+});
