@@ -172,7 +172,7 @@ export class Codec {
    * @type {(abis: readonly Abi[], data: string) => { name: string, message: string }}
    */
   decodeError(abis, data) {
-    const found = this.#bySelector([BUILT_IN_ERRORS, ...abis], 'error', data);
+    const found = this.#bySelector([BUILT_IN_ERRORS, ...abis, ERC20], 'error', data);
     if (!found) {
       const shown = data.length > REVERT_SHOWN ? `${data.slice(0, REVERT_SHOWN)}...` : data;
       return { name: 'Reverted', message: data ? `0x${shown}` : 'the contract gave no reason' };

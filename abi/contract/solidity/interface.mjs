@@ -22,7 +22,13 @@ const parameters = (text) => text.split(', ').filter(Boolean).map((words) => {
 const method = (name, inputs, outputs, stateMutability = 'view') =>
   ({ type: 'function', name, inputs: parameters(inputs), outputs: parameters(outputs), stateMutability });
 
-/** @type {Abi} */
+/** @type {(name: string, inputs: string) => Item} */
+const error = (name, inputs) => ({ type: 'error', name, inputs: parameters(inputs) });
+
+/**
+ * With the commonest errors of ERC-6093.
+ * @type {Abi}
+ */
 export const ERC20 = [
   method('name', '', 'string'),
   method('symbol', '', 'string'),
@@ -35,6 +41,9 @@ export const ERC20 = [
   method('transferFrom', 'address from, address to, uint256 value', 'bool', 'nonpayable'),
   { type: 'event', name: 'Transfer', inputs: parameters('address from i, address to i, uint256 value') },
   { type: 'event', name: 'Approval', inputs: parameters('address owner i, address spender i, uint256 value') },
+  error('ERC20InsufficientBalance', 'address sender, uint256 balance, uint256 needed'),
+  error('ERC20InsufficientAllowance', 'address spender, uint256 allowance, uint256 needed'),
+  error('ERC20InvalidReceiver', 'address receiver'),
 ];
 
 /** @type {(parameter: Parameter) => string} */

@@ -104,7 +104,8 @@ void vt_evm_add_token(struct vt_exec *x, const struct vt_hash *asset)
     struct vt_evm_place place;
 
     vt_evm_token_address(asset, address);
-    vt_evm_find(x, address, &place);
+    place.owner = place.alias = vt_evm_alias(address);
+    vt_evm_address_load(x->store, &place.alias, &place.entry);
     if (place.entry.role == VT_EVM_ROLE_PLAIN) {
         place.entry.role = VT_EVM_ROLE_TOKEN;
         place.entry.id = *asset;

@@ -55,6 +55,9 @@ void vt_evm_end_block(struct vt_exec *x)
     vt_evm_block_hash_save(
         x->store, (uint32_t)((x->block.height - 1) % VT_EVM_BLOCK_HASHES),
         &x->block.parent);
+    /* Other VMs and `invoke` find a contract only by its entry. */
+    vt_evm_add_token(x, &vt_asset_token);
+    vt_evm_add_token(x, &vt_asset_gas);
     follow_postings(x);
     /* Tools wait for confirmations, which an idle chain would never give. */
     vt_timers_request_blocks(x, vt_evm_activity_load(x->store, &last) &&

@@ -14,9 +14,18 @@ mistyped=0x5AAeb6053F3E94C9b9A09f33669435E7Ef1BeAed
 
 install_packages
 copy_store
-start_contract_net dynamic
+nodes=1
+net_vms=wasm
+make_net
 mkdir -p "$XDG_DATA_HOME/vtchain/keys"
 cp -p "$net"/keys/*.key "$XDG_DATA_HOME/vtchain/keys"
+for name in alice bob; do
+    sed -i "/^\[genesis\]/a $(vtchain key address "$name") = 1000 BVG" "$net/chains/main.ini"
+done
+VTCHAIN_NODE=$(api_of 1)
+export VTCHAIN_NODE
+start_all
+ready 1
 
 # shellcheck disable=SC2317 # It is called through until_true.
 has_evm()
@@ -39,8 +48,8 @@ same "$(json .ethereum_address)" "$stranger" "the checksum"
 alias=$(json .address)
 refused 4 "checksum" vtchain tx send "$mistyped" 1 --key alice
 expect 0 vtchain tx send "$stranger" 7 BVG --key alice
-expect 0 vtchain account balance "$stranger" BVG --json
-same "$(json '[.address, .amount] | join(" ")')" "$alias 7" "the alias's balance"
+expect 0 vtchain account show "$stranger" --json
+same "$(json '[.address, .balances[-1].amount] | join(" ")')" "$alias 7" "the alias's balance"
 expect 0 vtchain evm address "$alice_0x" --json
 same "$(json .address)" "$alice" "the owner of an Ethereum address"
 
@@ -88,9 +97,10 @@ gold=$(json .ethereum_address)
 same "$(json '.transaction | length')" 64 "creating a token's contract"
 expect 0 vtchain evm token "$alice/GLD" --json
 same "$(json 'has("transaction")')" false "finding a token's contract"
-expect 0 vtchain asset issue "$alice/GLD" 10 --to "$alice" --key alice
+expect 0 vtchain asset issue "$alice" 10 "$alice/GLD" --key alice
 expect 0 vtchain contract call "$gold" transfer eth 250 --key alice
 has "$out" "Transfer {\"from\":\"$alice_0x\",\"to\":\"$eth\",\"value\":\"250\"}"
+refused 1 ERC20InsufficientBalance vtchain contract call "$gold" transfer eth 751 --key alice
 refused 4 "--abi FILE" vtchain contract query "$gold" mint
 expect 0 vtchain contract query "$gold" 0x313ce567 --json
 same "$(json '.output[-2:]')" 02 "a query in hexadecimal"

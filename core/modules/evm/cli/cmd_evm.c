@@ -46,7 +46,7 @@ int vt_cli_evm_format(struct vt_cli *cli, const struct vt_address *address,
     return code;
 }
 
-/* The contracts of the two native assets have no entry. */
+/* The contracts of the two native assets exist before their entries do. */
 static const struct vt_hash *native_asset_at(const struct vt_address *address)
 {
     const struct vt_hash *const assets[] = {&vt_asset_token, &vt_asset_gas};
@@ -214,6 +214,7 @@ static int run(struct vt_cli *cli)
     int code;
 
     if (strcmp(cli->command->path, "tx send") == 0 ||
+        strcmp(cli->command->path, "asset issue") == 0 ||
         strcmp(cli->command->path, "pay") == 0) {
         warn_of_recipient(cli, vt_cli_arg(cli, 0));
     }

@@ -48,7 +48,7 @@ export async function hasEvm(chain: string, signal: AbortSignal): Promise<boolea
   return contracts?.engines.some(({ bytecode }) => bytecode === 'evm') ?? false;
 }
 
-/** The entry of an alias. The contracts of the two native assets have none on the chain. */
+/** The entry of an alias. The contracts of the two native assets exist before theirs. */
 async function entryOf(chain: string, alias: string, signal: AbortSignal) {
   if (!isAlias(alias) || !(await hasEvm(chain, signal))) return null;
   const id = NATIVE_ASSETS.get(ethereumAddress(alias).replace(/^0x0*/, ''));

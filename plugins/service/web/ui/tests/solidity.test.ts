@@ -98,15 +98,15 @@ test('solidity: the explorer decodes calls and verifies source', async ({ page, 
 });
 
 test('solidity: the wallet pays an Ethereum address', async ({ page, network }) => {
+  const erin = ethereumAddress(network.address('erin'));
   await openWallet({ page, network }, 'bob');
   await go(page, 'Send');
   await reviewPayment(page, STRANGER.replace('0x5a', '0x5A'), '3');
   await page.getByText('not a valid address').waitFor();
-  await reviewPayment(page, ethereumAddress(network.address('erin')), '3');
+  await reviewPayment(page, erin, '3');
   await screenshots(page, 'solidity-wallet');
   await confirm(page, '3');
-  const { amount } = await network.cli<{ amount: string }>(
-    'account', 'balance', ethereumAddress(network.address('erin')));
+  const { amount } = await network.client().call('balance.get', { address: erin, asset: 'BVC' });
   assert.ok(Number(amount) > 2.9);
 });
 
