@@ -23,6 +23,15 @@ function checksum(bytes: Uint8Array): string {
   return `0x${cased.join('')}`;
 }
 
+/** Whether it is the address of an Ethereum key or of a Solidity contract. */
+export function isAlias(address: string): boolean {
+  try {
+    return parseAddress(address)[0] === SECP256K1_SCHEME;
+  } catch {
+    return false;
+  }
+}
+
 /** How Ethereum sees an account: its last 20 bytes, with the checksum of EIP-55. */
 export function ethereumAddress(address: string): string {
   return checksum(parseAddress(address).subarray(1));

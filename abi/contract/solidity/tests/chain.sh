@@ -1,8 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# chain.sh - the commands for Solidity on a node, before and after its chain
-# gets the EVM.
+# chain.sh - the commands for Solidity on a node, whose chain main has the EVM.
 # shellcheck source=abi/contract/solidity/tests/lib.sh
 . "$VT_TEST_SRC_DIR/abi/contract/solidity/tests/lib.sh"
 # shellcheck source=tests/system/net_lib.sh
@@ -14,31 +13,27 @@ mistyped=0x5AAeb6053F3E94C9b9A09f33669435E7Ef1BeAed
 
 install_packages
 copy_store
+expect 0 vtchain dev --evm --keep "$net" --nodes 1 --port "$(reserve_ports)" --for 1ms \
+    --no-web --json
+# shellcheck disable=SC2034 # net_lib.sh reads it.
 nodes=1
-net_vms=wasm
-make_net
+api_1=$(json '.nodes[0].api')
+json '.evm.accounts[0].private_key' >secret
+export VTCHAIN_NODE="$api_1"
 mkdir -p "$XDG_DATA_HOME/vtchain/keys"
 cp -p "$net"/keys/*.key "$XDG_DATA_HOME/vtchain/keys"
-for name in alice bob; do
-    sed -i "/^\[genesis\]/a $(vtchain key address "$name") = 1000 BVG" "$net/chains/main.ini"
-done
-VTCHAIN_NODE=$(api_of 1)
-export VTCHAIN_NODE
 start_all
-ready 1
+ready 1 || finish
 
-# shellcheck disable=SC2317 # It is called through until_true.
-has_evm()
-{
-    vtchain chain status main --json | satisfies 'any(.contracts.engines[]; .bytecode == "evm")'
-}
+refused 1 "has no EVM" vtchain contract deploy store 5 --key alice --chain trade
+run vtchain tx send "$stranger" 1 --key alice --chain trade
+has "$err" "warning: chain trade has no EVM"
 
-refused 1 "has no EVM" vtchain contract deploy store 5 --key alice
-run vtchain tx send "$stranger" 1 --key alice
-has "$err" "warning: chain main has no EVM"
-expect 0 vtchain chain set main chain.engines=wasm,evm \
-    chain.signatures=schnorr,secp256k1 --key alice
-until_true 120 has_evm
+chmod 600 secret
+expect 0 vtchain key import eth --scheme secp256k1 --secret-file secret --no-password
+for name in alice bob; do
+    expect 0 vtchain tx send "$(vtchain key address "$name")" 100 BVG --key eth
+done
 
 # Addresses
 expect 0 vtchain evm address alice --json
@@ -82,10 +77,8 @@ sed -i 's/a + b + c/a + b - c/' store/contract.sol
 refused 1 "other code" vtchain contract verify "$store" store
 
 # So does an Ethereum key.
-expect 0 vtchain key new eth --scheme secp256k1 --no-password
 expect 0 vtchain evm address eth --json
 eth=$(json .ethereum_address)
-expect 0 vtchain tx send "$eth" 50 BVG --key alice
 expect 0 vtchain contract deploy store 5 --key eth
 expect 0 vtchain contract query store OWNER --json
 same "$(json .result)" "$eth" "an Ethereum key as the sender"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {
-  Contract as Callable, ContractError, ExecutionError,
+  Contract as Callable, ContractError, ExecutionError, isAlias,
   type ApiContractGetResult, type ApiValue, type Interface,
 } from '@vtchain/client';
 import {
@@ -11,7 +11,6 @@ import { findWallet } from '../common/wallet-link.js';
 import { AccountHistory, Balances, useAddress } from './account.js';
 import { PAGE_SIZE, useIndex, useLive, usePage } from './data.js';
 import { SolidityContract } from './evm-contract.js';
-import { isAlias } from './evm.js';
 import {
   BlockLink, ContractLink, PagedTable, ProofMark, Sections, TransactionLink, useFrom,
   type ChainProps, type ViewProps,

@@ -2,8 +2,7 @@
 // Loads what is known about the accounts of the EVM.
 import type { Abi } from '@solidity/interface.mjs';
 import {
-  ethereumAddress, formatAddress, GAS, parseAddress, SECP256K1_SCHEME, TOKEN, UnavailableError,
-  type Prefix,
+  ethereumAddress, formatAddress, GAS, isAlias, parseAddress, TOKEN, UnavailableError, type Prefix,
 } from '@vtchain/client';
 import { client, stored, type Store } from '../common/index.js';
 import { orNull } from './data.js';
@@ -40,8 +39,6 @@ export function loadTools(): Promise<Tools> {
     document.head.append(script);
   });
 }
-
-export const isAlias = (address: string) => parseAddress(address)[0] === SECP256K1_SCHEME;
 
 export async function hasEvm(chain: string, signal: AbortSignal): Promise<boolean> {
   const { contracts } = await client(chain).call('chain.status', {}, { signal });

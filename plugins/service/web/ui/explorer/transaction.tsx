@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {
-  decodeTransaction, GAS, RpcError, rpcCodes,
+  decodeTransaction, GAS, isAlias, RpcError, rpcCodes,
   type ApiRun, type ApiTxGetResult, type ApiTxTraceResultStepsItem as Step,
   type DecodedTransaction, type ProvenTransaction,
 } from '@vtchain/client';
@@ -13,7 +13,6 @@ import {
 } from '../common/index.js';
 import { blockAt, orNull } from './data.js';
 import { EvmRun } from './evm-run.js';
-import { isAlias } from './evm.js';
 import { useChain, useHeight } from './live.js';
 import {
   BlockLink, ContractLink, Native, ProofMark, ProofNote, ResultBadge, Sections,

@@ -18,8 +18,9 @@ const test: typeof anyTest = process.env.VT_SOLIDITY ? anyTest : () => undefined
 
 const SOLJSON = `${process.env.VT_TEST_BUILD_DIR}/servers/ethereum/node_modules/solc/soljson.js`;
 const STRANGER = '0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed';
-const KEY = `0x${'11'.repeat(32)}`;
-const KEY_ADDRESS = '0x19E7E376E7C213B7E7e7e46cc70A5dD086DAff2A';
+/** The first test key of `vtchain dev --evm`. */
+const KEY = '0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80';
+const KEY_ADDRESS = '0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266';
 
 async function search(page: Page, text: string): Promise<void> {
   await page.getByRole('searchbox').fill(text);
@@ -51,7 +52,6 @@ test('solidity: the explorer decodes calls and verifies source', async ({ page, 
   await screenshots(page, 'solidity-call');
 
   // Ethereum's tools send one that reverts, and a transfer of the token.
-  await network.cli('tx', 'send', KEY_ADDRESS, '100', 'BVG', '--key', 'alice');
   await network.cli('tx', 'send', KEY_ADDRESS, '100', '--key', 'alice');
   const cast = async (...words: string[]) => (await promisify(execFile)('cast', [
     'send', '--async', '--gas-limit', '200000', '--private-key', KEY,
@@ -104,8 +104,9 @@ test('solidity: the wallet pays an Ethereum address', async ({ page, network }) 
   await reviewPayment(page, STRANGER.replace('0x5a', '0x5A'), '3');
   await page.getByText('not a valid address').waitFor();
   await reviewPayment(page, erin, '3');
+  await page.getByRole('dialog').getByText(erin).first().waitFor();
   await screenshots(page, 'solidity-wallet');
-  await confirm(page, '3');
+  await confirm(page, '3 BVC to');
   const { amount } = await network.client().call('balance.get', { address: erin, asset: 'BVC' });
   assert.ok(Number(amount) > 2.9);
 });

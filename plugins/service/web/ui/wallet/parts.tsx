@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Small pieces that several views of the wallet share.
-import { GAS, InputError, MultisigError, TOKEN } from '@vtchain/client';
+import { ethereumAddress, GAS, InputError, isAlias, MultisigError, TOKEN } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import {
@@ -174,6 +174,10 @@ export function Party(props: { address: string; full?: boolean; isKey?: boolean 
   const { address, full, isKey } = props;
   const wallet = useContents();
   const name = isKey ? holderOf(wallet, address)?.name : nameOf(wallet, address);
+  // Whoever has typed an Ethereum address can compare only that form.
+  if (name === undefined && isAlias(address)) {
+    return <Address value={ethereumAddress(address)} full={full} />;
+  }
   if (name === undefined) return <Address value={address} full={full} />;
   return (
     <span class="party">
