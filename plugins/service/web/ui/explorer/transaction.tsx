@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {
-  decodeTransaction, GAS, RpcError, rpcCodes,
+  decodeTransaction, GAS, isAlias, RpcError, rpcCodes,
   type ApiRun, type ApiTxGetResult, type ApiTxTraceResultStepsItem as Step,
   type DecodedTransaction, type ProvenTransaction,
 } from '@vtchain/client';
@@ -12,6 +12,7 @@ import {
   UserText,
 } from '../common/index.js';
 import { blockAt, orNull } from './data.js';
+import { EvmRun } from './evm-run.js';
 import { useChain, useHeight } from './live.js';
 import {
   BlockLink, ContractLink, Native, ProofMark, ProofNote, ResultBadge, Sections,
@@ -64,6 +65,7 @@ export function Transaction({ chain, id, tab }: ViewProps) {
       <Heading title={t('transaction')} subtitle={<Hash value={id} full />} />
       <Loaded query={query}>{(found) => {
         const { where, run } = found.answer;
+        const isEvm = run && isAlias(run.contract);
         if (where === 'unknown') {
           return <Notice tone="warning" title={t('unknownTx')}>{t('unknownTxHelp')}</Notice>;
         }
@@ -71,7 +73,8 @@ export function Transaction({ chain, id, tab }: ViewProps) {
           <>
             <Failure answer={found.answer} />
             <Details chain={chain} found={found} prefix={prefix} />
-            {run && (
+            {run && isEvm && <EvmRun chain={chain} run={run} action={found.decoded?.action} />}
+            {run && !isEvm && (
               <Sections path={[chain, 'tx', id]} tab={tab} views={{
                 events: () => <Run chain={chain} run={run} />,
                 trace: () => <Trace chain={chain} id={id} />,
