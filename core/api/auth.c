@@ -117,6 +117,9 @@ void vt_auth_on_clock(struct vt_auth *auth)
     if (auth->oidc != NULL) {
         vt_oidc_on_clock(auth->oidc);
     }
+    if (auth->sign_ins != NULL) {
+        vt_auth_warn_of_open_chains(auth);
+    }
 }
 
 /* ---- credentials --------------------------------------------------------- */

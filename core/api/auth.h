@@ -93,6 +93,9 @@ vt_status vt_auth_identify_user(struct vt_auth *auth, struct vt_view token,
 
 /* ---- rights.c ------------------------------------------------------------ */
 
+/* Logs each chain on which `own` has begun to hide nothing, because callers
+ * without credentials can read it. Thread: loop. */
+void vt_auth_warn_of_open_chains(const struct vt_auth *auth);
 /* The caller's enum vt_right bits on a chain. With 0 the response must be the
  * one for an unknown chain. A chain whose policy is unknown counts as listed.
  */

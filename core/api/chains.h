@@ -51,6 +51,7 @@ struct vt_api_chain {
     uint32_t block_reads, replays;
     uint32_t is_refreshing; /* a look is under way */
     int is_attached;        /* the assets that accounts hold are known */
+    int shows_customers;    /* the log has said that anybody can read them */
     _Atomic uint32_t subscribers;
     struct {
         struct vt_hop *checking;

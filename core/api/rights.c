@@ -6,6 +6,7 @@
 #include "api/auth.h"
 
 #include "base/bytes.h"
+#include "base/log.h"
 #include "modules/accounts/accounts.h"
 #include "modules/channels/channels.h"
 #include "net/loop.h"
@@ -90,6 +91,45 @@ static uint32_t right_of_key(const struct vt_state *state,
                : 0;
 }
 
+static int offers_own(const struct vt_api_chain *chain)
+{
+    uint32_t rights = 0;
+
+    return vt_rights_on(chain->node->args.config->api_sign_in_rights,
+                        chain->name, &rights, NULL) == VT_OK &&
+           (rights & VT_RIGHT_OWN) != 0;
+}
+
+/* The governors can open a chain at any time, so its files do not tell. */
+void vt_auth_warn_of_open_chains(const struct vt_auth *auth)
+{
+    static const struct vt_caller anonymous = {.has_certificate = 0};
+    const struct vt_api_node *node = auth->node;
+    /* A development network has only local callers and pages. */
+    const int is_local =
+        !node->is_exposed &&
+        strstr(node->args.config->api_sign_in, "https://") == NULL;
+
+    if ((auth->anonymous_rights & (VT_RIGHT_READ | VT_RIGHT_SUBSCRIBE)) == 0) {
+        return;
+    }
+    for (uint32_t i = 0; i < node->chain_count; i++) {
+        struct vt_api_chain *chain = node->chains[i];
+        const int shows = offers_own(chain) &&
+                          standing_on(chain, &anonymous) == STANDING_OPEN;
+
+        if (shows && !chain->shows_customers) {
+            vt_log("api", is_local ? VT_LOG_INFO : VT_LOG_WARN,
+                   "%s is open, so anybody can read every customer's data "
+                   "without a token, although [api] sign_in_rights gives only "
+                   "own; run `vtchain read-policy set %s --access listed`, or "
+                   "set [api] anonymous = none",
+                   chain->name, chain->name);
+        }
+        chain->shows_customers = shows;
+    }
+}
+
 /* A sign-in ends on a chain with the block that replaces its key. */
 static uint32_t own_right(const struct vt_caller *caller,
                           struct vt_api_chain *chain)
@@ -97,10 +137,7 @@ static uint32_t own_right(const struct vt_caller *caller,
     uint32_t rights = 0;
     struct vt_snap snap;
 
-    if (!caller->is_signed_in || chain == NULL ||
-        vt_rights_on(chain->node->args.config->api_sign_in_rights, chain->name,
-                     &rights, NULL) != VT_OK ||
-        (rights & VT_RIGHT_OWN) == 0) {
+    if (!caller->is_signed_in || chain == NULL || !offers_own(chain)) {
         return 0;
     }
     vt_api_snap(chain, &snap);

@@ -84,6 +84,26 @@ if [ -n "$has_pages" ]; then
     describe "$@"
     expect 0 vtchain net init d.ini --out site
     has "$out" "Delete a/grants/group-Audit.ini on its host too"
+
+    # A chain with sign-in is listed unless the file says otherwise.
+    set -- '[chain.main]' 'sign_in = own' "$@"
+    describe "$@"
+    expect 0 vtchain net init d.ini --out shop
+    same "$(grep -c WARNING out.txt)" 0 "warnings of a listed chain"
+    expect 0 grep -x 'access = listed' shop/a/main.ini
+    sed 's/^sign_in.*/&\naccess = open/' d.ini >open.ini
+    expect 0 vtchain net init open.ini --out public
+    has "$out" "WARNING: open.ini:5: main has" "every customer's data"
+    sed 's/^sign_in.*/economy = standard/' d.ini >plain.ini
+    for file in open.ini plain.ini; do
+        expect 1 vtchain net init "$file" --out shop
+        has "$err" "$file:5: this opens the listed chain main" --confirm
+    done
+    expect 0 grep -x 'sign_in_rights = main:own' shop/a/node.ini
+    expect 0 vtchain net init open.ini --out shop --dry-run
+    has "$out" "this opens the listed chain main" "needs --confirm"
+    expect 0 vtchain net init open.ini --out shop --confirm
+    has "$out" "+ [channel] access = open"
 fi
 
 # As Windows saves it.

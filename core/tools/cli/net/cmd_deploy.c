@@ -18,6 +18,65 @@
 
 #define NOTES_MAX 1048576u
 
+/* ---- changes that need --confirm ----------------------------------------- */
+
+static void find_opened_chains(struct vt_deploy *run, struct vt_buf *out)
+{
+    for (size_t i = 0; i < run->file.chain_count; i++) {
+        const struct vt_deployment_chain *chain = &run->file.chains[i];
+        const char *before =
+            vt_doc_value(&run->chains[i].applied, "channel", "access", "");
+
+        if (!chain->is_listed && strcmp(before, "listed") == 0) {
+            (void)vt_buf_printf(out,
+                                "%s: this opens the listed chain %s, so that "
+                                "anybody can read it and its whole history; "
+                                "`access = listed` keeps it closed.\n",
+                                chain->where, chain->name);
+        }
+    }
+}
+
+static void warn_of_open_sign_ins(struct vt_deploy *run)
+{
+    for (size_t i = 0; i < run->file.chain_count; i++) {
+        const struct vt_deployment_chain *chain = &run->file.chains[i];
+
+        if (chain->sign_in != NULL && !chain->is_listed) {
+            (void)vt_buf_printf(&run->warnings,
+                                "WARNING: %s: %s has `access = open`, so "
+                                "`sign_in` hides nothing: anybody can read "
+                                "every customer's data without a token.\n",
+                                chain->where, chain->name);
+        }
+    }
+}
+
+/* One refusal names all such changes, because one flag confirms them all. */
+static int check_consequences(struct vt_deploy *run)
+{
+    SCOPED_BUF grave = VT_BUF_INIT(NOTES_MAX);
+    const int is_confirmed = vt_cli_flag(run->cli, "confirm");
+
+    find_opened_chains(run, &grave);
+    if (grave.failed != VT_OK) {
+        return vt_cli_no_memory(run->cli);
+    }
+    if (grave.len > 0 && !is_confirmed && !vt_cli_flag(run->cli, "dry_run")) {
+        return vt_cli_fail(run->cli, VT_EXIT_FAILED, "unconfirmed",
+                           "nothing has changed; if you mean the following, "
+                           "repeat the command with --confirm.\n%.*s",
+                           (int)grave.len - 1, vt_buf_text(&grave));
+    }
+    if (grave.len > 0) {
+        (void)vt_buf_printf(&run->warnings, "WARNING: %s%s",
+                            vt_buf_text(&grave),
+                            is_confirmed ? "" : "That needs --confirm.\n");
+    }
+    warn_of_open_sign_ins(run);
+    return 0;
+}
+
 /* ---- the folders --------------------------------------------------------- */
 
 /* Is a host of an earlier run still in the file, and spelt as it was? */
@@ -106,7 +165,8 @@ static int write_folders(struct vt_deploy *run, int *lock)
     char path[PATH_MAX];
 
     if (lock_admin(run, lock) != 0 || vt_deploy_check_items(run) != 0 ||
-        pass(run) != 0 || vt_cli_flag(run->cli, "dry_run")) {
+        pass(run) != 0 || check_consequences(run) != 0 ||
+        vt_cli_flag(run->cli, "dry_run")) {
         return run->cli->exit_code;
     }
     end_pass(run);
@@ -291,6 +351,7 @@ static int finish(struct vt_deploy *run)
         check_restart(run, i);
     }
     explain(run);
+    (void)vt_buf_printf(&run->notes, "%s", vt_buf_text(&run->warnings));
     if (failed.exit_code != 0) {
         (void)vt_cli_fail(cli, failed.exit_code, failed.code, "%s",
                           failed.message);
@@ -333,6 +394,7 @@ int vt_cmd_net_deploy(struct vt_cli *cli)
     run->cli = cli;
     run->dir = vt_cli_text(cli, "out");
     run->notes = (struct vt_buf)VT_BUF_INIT(NOTES_MAX);
+    run->warnings = run->notes;
     vt_json_begin_array(&run->changes);
     code = vt_deployment_read(cli, vt_cli_arg(cli, 0), &run->file);
     code = code != 0 ? code : vt_cli_registry(cli, &run->registry);
@@ -350,6 +412,7 @@ int vt_cmd_net_deploy(struct vt_cli *cli)
         (void)close(lock);
     }
     vt_buf_fini(&run->notes);
+    vt_buf_fini(&run->warnings);
     vt_cli_ca_close(&run->ca);
     vt_doc_fini(&run->file.source);
     vt_registry_free(run->registry);

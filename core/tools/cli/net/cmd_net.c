@@ -433,7 +433,7 @@ static int vt_cmd_net_init(struct vt_cli *cli)
     const int has_file = vt_cli_arg(cli, 0) != NULL;
     const char *others = has_file ? "hosts requests coordinator organisation "
                                     "valid consensus listed governors name"
-                                  : "dry_run overwrite wait";
+                                  : "confirm dry_run overwrite wait";
     char name[VT_CLI_WORD_SIZE];
     char dashed[VT_CLI_WORD_SIZE];
 
@@ -497,6 +497,7 @@ const struct vt_cli_command vt_cli_net_commands[] = {
           FLAG("dry_run", "only show what FILE would change"),
           FLAG("overwrite",
                "replace files that were edited by hand, and keep copies"),
+          FLAG("confirm", "let FILE open a listed chain"),
           DURATION("wait", "0s", "0s..1d",
                    "wait this long for the nodes, and fail if a step of FILE "
                    "is left"),

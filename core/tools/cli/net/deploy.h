@@ -61,6 +61,7 @@ struct vt_deploy {
     struct vt_doc grants; /* holder, file name and text of each */
     struct vt_json_maker changes, steps; /* open arrays */
     struct vt_buf notes;
+    struct vt_buf warnings;         /* found after the first pass */
     const struct vt_net_host *node; /* the one that child commands ask */
     uint64_t deadline_ns;           /* of --wait, or 0 */
     char silence[1024];             /* why the last node asked was not ready */

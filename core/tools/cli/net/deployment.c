@@ -536,8 +536,6 @@ static void read_chain(struct parser *p, struct vt_deployment_chain *chain)
     chain->hosts = take_hosts(p, chain->section, "hosts", p->d->all_hosts);
     chain->validators =
         take_hosts(p, chain->section, "validators", chain->hosts);
-    chain->is_listed =
-        take_choice(p, chain->section, "access", "open, listed") == 1;
     chain->economy = (enum vt_economy)take_choice(p, chain->section, "economy",
                                                   "standard, paper, free");
     if (is_main ? chain->hosts != p->d->all_hosts
@@ -554,6 +552,11 @@ static void read_chain(struct parser *p, struct vt_deployment_chain *chain)
                chain->name);
     }
     read_sign_in(p, chain);
+    /* On an open chain a sign-in hides nothing. */
+    chain->is_listed =
+        take(p, chain->section, "access") == NULL
+            ? chain->sign_in != NULL
+            : take_choice(p, chain->section, "access", "open, listed") == 1;
     check_retention(p, chain);
 }
 
