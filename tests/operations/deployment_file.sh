@@ -104,6 +104,21 @@ if [ -n "$has_pages" ]; then
     has "$out" "this opens the listed chain main" "needs --confirm"
     expect 0 vtchain net init open.ini --out shop --confirm
     has "$out" "+ [channel] access = open"
+
+    # Outside sites come in addition to the pages.
+    describe "$@" 'outside_sites = https://Shop.example:443/, http://localhost:81'
+    expect 0 vtchain net init d.ini --out shop
+    for host in a b; do
+        expect 0 grep -x 'sign_in = https://x.example, https://shop.example, http://localhost:81' "shop/$host/node.ini"
+        expect 0 grep -x 'origins = https://shop.example, http://localhost:81' "shop/$host/node.ini"
+    done
+    refused 9 "without a path" "$@" 'outside_sites = https://shop.example/cart'
+    refused 10 "drops https://x.example" "$@" '[nodes]' 'api.sign_in = http://localhost:81'
+    refused 10 "drops main:own" "$@" '[host.b]' 'api.sign_in_rights = other:own'
+    refused 11 "drops https://s.example" "$@" 'outside_sites = https://s.example' '[nodes]' 'api.origins = https://t.example'
+    refused 10 "only in [pages]" "$@" '[host.a]' 'service.web.wallet_origin = https://v.example'
+    describe "$@" '[nodes]' 'api.sign_in = http://localhost:81, https://x.example' 'api.sign_in_rights = *:own'
+    expect 0 vtchain net init d.ini --out shop
 fi
 
 # As Windows saves it.

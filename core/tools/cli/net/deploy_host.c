@@ -4,6 +4,7 @@
  */
 #include "cli/config/config_file.h"
 
+#include "api/grants.h"
 #include "cli/net/deploy.h"
 #include "cli/net/net_node.h"
 
@@ -183,16 +184,84 @@ static int add_archive(struct folder *f)
 }
 
 /* Every node accepts the pages' sign-ins, because it may have to stand in. */
-static int add_access(struct folder *f)
+static void add_sites(const struct folder *f, struct vt_doc *ini)
 {
     const struct vt_deployment *d = &f->run->file;
+    const char *list = d->pages.outside_sites;
+    char origin[VT_DEPLOYMENT_ORIGIN];
 
     for (size_t i = 0; i < d->chain_count; i++) {
         if (d->chains[i].sign_in != NULL && is_in(f, d->chains[i].hosts)) {
             vt_net_node_sign_in(d->pages.site.origin, d->chains[i].name,
-                                d->chains[i].sign_in, &f->ini);
+                                d->chains[i].sign_in, ini);
         }
     }
+    while (vt_item_copy(&list, origin, sizeof origin) > 0) {
+        vt_doc_extend(ini, "api", "origins", origin);
+        if (vt_doc_find(ini, "api", "sign_in") != NULL) {
+            vt_doc_extend(ini, "api", "sign_in", origin);
+        }
+    }
+}
+
+/* Does the row still admit what this item of its generated value did? */
+static int still_admits(const struct vt_doc_row *row, const char *item)
+{
+    char chain[64];
+    uint32_t rights = 0;
+
+    if (strcmp(row->key, "sign_in_rights") != 0) {
+        return vt_list_has(row->value, item) ||
+               (strcmp(row->key, "origins") == 0 &&
+                vt_list_has(row->value, "*"));
+    }
+    (void)snprintf(chain, sizeof chain, "%.*s", (int)strcspn(item, ":"), item);
+    return vt_rights_on(row->value, chain, &rights, NULL) == VT_OK &&
+           rights != 0;
+}
+
+/* A key of [nodes] or [host.NAME] replaces the generated value, and so could
+ * lock all customers out. */
+static int check_sites(const struct folder *f)
+{
+    SCOPED_DOC needed = {.first = NULL};
+    char item[VT_DEPLOYMENT_ORIGIN];
+
+    add_sites(f, &needed);
+    VT_DOC_FOR (generated, &needed) {
+        const struct vt_doc_row *row =
+            vt_doc_find(&f->ini, "api", generated->key);
+        const char *list = generated->value;
+
+        while (row != NULL && vt_item_copy(&list, item, sizeof item) > 0) {
+            if (!still_admits(row, item)) {
+                return vt_cli_bad_input(
+                    f->run->cli,
+                    "%s: api.%s replaces the generated value and drops %s, "
+                    "which locks its customers out; remove the key, and use "
+                    "`outside_sites` in [pages] or `sign_in` in [chain.NAME]",
+                    row->where, row->key, item);
+            }
+        }
+    }
+    VT_DOC_FOR (row, &f->ini) {
+        if (f->run->file.pages.hosts != 0 && row->where[0] != '\0' &&
+            strcmp(row->section, PAGES) == 0 &&
+            vt_list_has("origin wallet_origin", row->key)) {
+            return vt_cli_bad_input(f->run->cli,
+                                    "%s: sign-ins and wallets depend on `%s`; "
+                                    "set it only in [pages]",
+                                    row->where, row->key);
+        }
+    }
+    return 0;
+}
+
+static int add_access(struct folder *f)
+{
+    const struct vt_deployment *d = &f->run->file;
+
+    add_sites(f, &f->ini);
     for (size_t i = 0; i < d->inventory.count; i++) {
         const struct vt_net_host *host = &d->inventory.hosts[i];
 
@@ -330,7 +399,8 @@ static int fill(struct folder *f)
     (void)vt_buf_printf(&text, "; `vtchain net init` wrote this file; change "
                                "the deployment instead.\n" VT_NET_NODE_HEAD);
     vt_doc_print(&f->ini, &text);
-    if (vt_deploy_check(run, &f->ini, &text, d->path) != 0 ||
+    if ((is_in(f, d->own_hosts) && check_sites(f) != 0) ||
+        vt_deploy_check(run, &f->ini, &text, d->path) != 0 ||
         vt_deploy_put(run, f->name, "node.ini", vt_buf_view(&text),
                       VT_NEEDS_RESTART) != 0 ||
         vt_deploy_certificates(run, f->index) != 0) {

@@ -417,6 +417,35 @@ static void read_site(struct parser *p, const char *key,
     }
 }
 
+static void read_outside_sites(struct parser *p)
+{
+    const struct vt_doc_row *row = take(p, "pages", "outside_sites");
+    const char *list = row == NULL ? "" : row->value;
+    char *out = p->d->pages.outside_sites;
+    size_t room = sizeof p->d->pages.outside_sites;
+    struct vt_deployment_site site;
+    char text[2 * VT_DEPLOYMENT_ORIGIN];
+
+    while (row != NULL && vt_item_copy(&list, text, sizeof text) > 0) {
+        size_t len;
+
+        if (!parse_site(text, &site)) {
+            refuse(p, row->where,
+                   "outside_sites: write '%.200s' as https://NAME[:PORT], "
+                   "without a path; http:// works only for localhost",
+                   text);
+            return;
+        }
+        len = (size_t)snprintf(out, room, "%s,", site.origin);
+        if (len >= room) {
+            refuse(p, row->where, "outside_sites is too long; list fewer");
+            return;
+        }
+        out += len;
+        room -= len;
+    }
+}
+
 static void read_pages(struct parser *p)
 {
     struct vt_deployment_pages *pages = &p->d->pages;
@@ -435,6 +464,7 @@ static void read_pages(struct parser *p)
     pages->has_enrolment = take_flag(p, "pages", "enrolment", 1);
     read_site(p, "origin", &pages->site);
     read_site(p, "wallet_origin", &pages->wallet);
+    read_outside_sites(p);
     if (p->cli->exit_code != 0) {
         return;
     }

@@ -46,6 +46,7 @@ struct vt_deployment_site {
 struct vt_deployment_pages {
     uint64_t hosts;
     struct vt_deployment_site site, wallet;
+    char outside_sites[1024]; /* a list of origins */
     int is_behind_proxy, serves_tls, has_enrolment;
 };
 
