@@ -119,6 +119,18 @@ if [ -n "$has_pages" ]; then
     refused 10 "only in [pages]" "$@" '[host.a]' 'service.web.wallet_origin = https://v.example'
     describe "$@" '[nodes]' 'api.sign_in = http://localhost:81, https://x.example' 'api.sign_in_rights = *:own'
     expect 0 vtchain net init d.ini --out shop
+
+    # The wallet moves only with --confirm, also after a time without pages.
+    sed 's|//w.x.example|//v.x.example|' d.ini >moved.ini
+    expect 1 vtchain net init moved.ini --out shop
+    has "$err" "moved.ini:8: this moves the wallet from https://w.x.example" passkeys --confirm
+    expect 1 grep v.x.example shop/a/node.ini
+    describe '[chain.main]' 'access = listed'
+    expect 0 vtchain net init d.ini --out shop
+    expect 1 vtchain net init moved.ini --out shop
+    expect 0 vtchain net init moved.ini --out shop --confirm
+    has "$out" "must restore her wallet"
+    expect 0 vtchain net init moved.ini --out shop
 fi
 
 # As Windows saves it.

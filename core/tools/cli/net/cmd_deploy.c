@@ -17,6 +17,8 @@
 #include <unistd.h>
 
 #define NOTES_MAX 1048576u
+/* It outlasts [pages], as the wallets in the customers' browsers do. */
+#define WALLET_RECORD VT_NET_ADMIN "/applied/wallet.origin"
 
 /* ---- changes that need --confirm ----------------------------------------- */
 
@@ -35,6 +37,37 @@ static void find_opened_chains(struct vt_deploy *run, struct vt_buf *out)
                                 chain->where, chain->name);
         }
     }
+}
+
+static void find_moved_wallet(struct vt_deploy *run, struct vt_buf *out)
+{
+    const struct vt_doc_row *row =
+        vt_doc_find(&run->file.source, "pages", "wallet_origin");
+    const char *now = run->file.pages.wallet.origin;
+    SCOPED_BUF before = VT_BUF_INIT(VT_NET_FILE_MAX);
+    char path[PATH_MAX];
+
+    if (row != NULL &&
+        vt_file_read(vt_deploy_path(run, path, WALLET_RECORD), &before) == 0 &&
+        strcmp(vt_buf_text(&before), now) != 0) {
+        (void)vt_buf_printf(out,
+                            "%s: this moves the wallet from %s to %s. Browsers "
+                            "keep keys by origin, so every customer must "
+                            "restore her wallet from its backup, and another "
+                            "host name ends her passkeys.\n",
+                            row->where, vt_buf_text(&before), now);
+    }
+}
+
+static int record_wallet(struct vt_deploy *run)
+{
+    const struct vt_view origin = vt_view_str(run->file.pages.wallet.origin);
+    char path[PATH_MAX];
+
+    (void)vt_deploy_path(run, path, WALLET_RECORD);
+    return origin.len == 0 || vt_deploy_file_is(path, origin)
+               ? 0
+               : vt_deploy_save(run, path, origin);
 }
 
 static void warn_of_open_sign_ins(struct vt_deploy *run)
@@ -59,6 +92,7 @@ static int check_consequences(struct vt_deploy *run)
     const int is_confirmed = vt_cli_flag(run->cli, "confirm");
 
     find_opened_chains(run, &grave);
+    find_moved_wallet(run, &grave);
     if (grave.failed != VT_OK) {
         return vt_cli_no_memory(run->cli);
     }
@@ -176,7 +210,8 @@ static int write_folders(struct vt_deploy *run, int *lock)
                             &err) != VT_OK) {
         return vt_cli_fail_err(run->cli, &err);
     }
-    return lock_admin(run, lock) != 0 ? run->cli->exit_code : pass(run);
+    return lock_admin(run, lock) != 0 || pass(run) != 0 ? run->cli->exit_code
+                                                        : record_wallet(run);
 }
 
 /* A restart stays due until the node's uptime shows it. */

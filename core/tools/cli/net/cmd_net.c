@@ -497,7 +497,8 @@ const struct vt_cli_command vt_cli_net_commands[] = {
           FLAG("dry_run", "only show what FILE would change"),
           FLAG("overwrite",
                "replace files that were edited by hand, and keep copies"),
-          FLAG("confirm", "let FILE open a listed chain"),
+          FLAG("confirm",
+               "let FILE open a listed chain or change wallet_origin"),
           DURATION("wait", "0s", "0s..1d",
                    "wait this long for the nodes, and fail if a step of FILE "
                    "is left"),
