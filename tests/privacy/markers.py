@@ -233,6 +233,11 @@ def check_what_she_sees():
     assert "main" in [c["name"] for c in rpc(EVES, "chain.list")["result"]]
     note = result(EVES, "contract.ask", address=DESK, method="myNote")
     assert note["result"] == "of eve"
+    query = ("contract", "query", DESK)
+    assert command(*query, "myNote", token=EVES)["result"] == "of eve"
+    assert "gas_estimate" in command(*query, "write", "a draft", token=EVES)
+    other = vtchain(*query, "myNote", "--caller", BOB, token=EVES)
+    assert "another account" in other.stdout, other
     entries = result(EVES, "account.statement", address=EVE)["entries"]
     assert {DONE[name]["id"] for name in ("pay-out", "compound", "her-payment")} <= {
         entry["tx"] for entry in entries}

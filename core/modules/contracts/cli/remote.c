@@ -175,11 +175,16 @@ static void begin_call(const struct vt_cli *cli,
                        const struct vt_invocation *call,
                        struct vt_json_maker *m)
 {
+    static const struct vt_address nobody;
+
     vt_cli_chain_params(cli, m);
     if (call->payload.act != VT_INVOKE_DEPLOY) {
         vt_json_put_address(m, "address", &call->payload.contract);
     }
-    vt_json_put_address(m, "caller", &call->caller);
+    /* Without one, the node takes the account that has signed in. */
+    if (!vt_address_eq(&call->caller, &nobody)) {
+        vt_json_put_address(m, "caller", &call->caller);
+    }
     vt_json_put_hex(m, "input", call->payload.input);
     vt_json_put_u64(m, "gas", call->gas);
 }
