@@ -127,11 +127,13 @@ require vtchain context set net "$(api 1),$(api 2)" --token-file "$net/admin/api
 expect 0 vtchain doctor "$net/node2/node.ini"
 
 # Its members join a private chain with either file, and nobody else reads it.
-printf '%s\n' '[chain]' 'consensus = pbft' 'rules = 3' "genesis_time = $(date +%s)000" \
-    '[genesis]' "$(vtchain key address governor) = 1000000000 BVC" >club.ini
+# The file is the manual's example.
+sed -n '/cat >gold.ini/,/^> END/s/^> //p' "$VT_TEST_SRC_DIR/docs/subchains.md" |
+    sed "/^END/d; s/[$]me/$(vtchain key address governor)/; s/[$](date +%s)/$(date +%s)/" >club.ini
 expect 0 vtchain chain create club --private --genesis club.ini --validators node1 \
     --non-validators node2 --key governor
-has "$err" "$(echo club-*.ini)"
+has "$err" "still to do: run \`vtchain chain join club --genesis $(echo club-*.ini)\`"
+same "$(echo "$err" | grep -c WARNING)" 0 "warnings"
 expect 0 admin 1 chain join club --genesis club.ini
 expect 0 admin 2 chain join club --genesis club-*.ini
 require vtchain key new bob --no-password
@@ -145,8 +147,8 @@ same "$(json 'map(.name) | join(" ")')" main "the chains that a stranger sees"
 # A file that release 0.2.0 could register and run still gives its own, open chain.
 sed '/^rules/d; /^access/d; /^certificates/d; /^.channel/d; s/^name = club/name = old/' \
     club-*.ini >old.ini
-expect 0 vtchain chain create old --private --genesis old.ini --key governor
-has "$err" "old is open"
+expect 0 vtchain chain create old --private --genesis old.ini --key governor --json
+has "$err" "WARNING: despite --private, old is open" "rules = 3"
 expect 0 admin 1 rpc subchain.join \
     "$(jq -n --rawfile ini old.ini '{chain: "main", name: "old", ini: $ini}')"
 expect 0 at 1 chain status old

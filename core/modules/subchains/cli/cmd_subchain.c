@@ -12,6 +12,7 @@
 #include "cli/multisig/multisig.h"
 #include "cli/net/doc.h"
 #include "cli/plugins.h"
+#include "cli/term.h"
 #include "cli/tx.h"
 #include "config/ini.h"
 #include "modules/contracts/machines.h"
@@ -26,6 +27,7 @@
 #include <string.h>
 
 #define INI_MAX 65536u
+#define FILE_NAME_SIZE 64u
 #define POLL_MS 50u
 #define CLOSED_SINCE 3u /* the rule version */
 
@@ -196,29 +198,75 @@ static int is_awaited(const struct vt_cli *cli)
 }
 
 /* Does the node run the chain, or has it said why not? */
-static int is_decided(const struct vt_json *chains, const char *name)
+static int is_decided(const struct vt_json *c)
 {
-    const struct vt_json *c = vt_json_named(chains, name);
-
     return c != NULL && (!vt_json_text_is(c, "here", "invited") ||
                          vt_json_text_or(c, "why", "")[0] != '\0');
 }
 
+/* `genesis` is the file of a private chain, and else NULL. */
+static void note_what_is_left(struct vt_cli *cli, const struct vt_json *entry,
+                              const char *genesis)
+{
+    const char *name = vt_cli_arg(cli, 0);
+    const char *why = vt_json_text_or(entry, "why", "");
+    const int has_parent = vt_cli_given(cli, "chain");
+    char clean[512];
+
+    if (vt_json_text_is(entry, "here", "runs")) {
+        return;
+    }
+    if (why[0] == '\0') {
+        why = vt_json_text_is(entry, "here", "no")
+                  ? "it is not one of the chain's nodes"
+                  : "it has not decided yet; see `vtchain chain registry`";
+    }
+    vt_cli_note(
+        cli, "%s is registered, but this node does not show it as running%s%s",
+        name, genesis == NULL ? ": " : "",
+        genesis == NULL ? vt_text_clean(why, clean, sizeof clean) : "");
+    if (genesis != NULL) {
+        vt_cli_note(cli,
+                    "still to do: run `vtchain chain join %s --genesis %s%s%s` "
+                    "for each of its nodes, also your own",
+                    name, genesis, has_parent ? " --chain " : "",
+                    has_parent ? vt_cli_chain(cli) : "");
+    }
+}
+
 /* A final registration is not yet a chain that answers: opening it takes the
  * node a moment, and the next command would find nothing. */
-static int wait_for_node(struct vt_cli *cli)
+static int wait_for_node(struct vt_cli *cli, const char *genesis)
 {
     uint64_t tries = vt_cli_u64(cli, "timeout") / (POLL_MS * UINT64_C(1000000));
 
     for (; tries > 0; tries--) {
         SCOPED_JSON chains = vt_cli_ask_chain(cli, "subchain.list");
+        const struct vt_json *entry = vt_json_named(chains, vt_cli_arg(cli, 0));
 
-        if (chains == NULL || is_decided(chains, vt_cli_arg(cli, 0))) {
-            return chains == NULL ? cli->exit_code : 0;
+        if (chains == NULL) {
+            return cli->exit_code;
+        }
+        if (tries == 1 || is_decided(entry)) {
+            note_what_is_left(cli, entry, genesis);
+            break;
         }
         vt_sleep_ms(POLL_MS);
     }
     return 0;
+}
+
+/* Neither --quiet nor --json hides this, and it comes last. */
+static void warn_of_open_chain(const char *name)
+{
+    (void)fflush(stdout);
+    (void)fprintf(
+        stderr,
+        "WARNING: despite --private, %s is open: EVERY node and client can "
+        "read it. --private closes a new chain whose genesis file has `rules = "
+        "%u` and no [channel] access. Before you put data on this one, run "
+        "`vtchain read-policy set %s --access listed`.\n",
+        name, CLOSED_SINCE, name);
 }
 
 /* A genesis file without `rules` means version 1, which is easily overlooked.
@@ -243,28 +291,23 @@ static void note_older_rules(struct vt_cli *cli, const struct vt_setup *setup)
 }
 
 /* The parent keeps only hashes, so this may be the one copy of the file that
- * gives them. The id in its name keeps it from replacing another chain's. */
+ * gives them. The id in its name keeps it from replacing another chain's.
+ * `path` stays empty if the user's file has to serve. */
 static int keep_private(struct vt_cli *cli, const struct vt_setup *setup,
-                        const struct vt_hash *id, const struct vt_buf *ini)
+                        const struct vt_hash *id, const struct vt_buf *ini,
+                        char path[FILE_NAME_SIZE])
 {
     SCOPED_BUF given = VT_BUF_INIT(INI_MAX);
-    char path[64];
     char digits[9];
     int error;
 
-    if (!setup->config->access.is_listed) {
-        vt_cli_note(
-            cli,
-            "warning: %s is open, so every node and client can read "
-            "it; `vtchain read-policy set %s --access listed` ends that",
-            setup->config->name, setup->config->name);
-    }
     if (read_shared(cli, vt_cli_text(cli, "ini"), &given) != 0 ||
         vt_view_eq(vt_buf_view(&given), vt_buf_view(ini))) {
         return cli->exit_code;
     }
     vt_hex_encode(id->b, sizeof digits / 2, digits);
-    (void)snprintf(path, sizeof path, "%s-%s.ini", setup->config->name, digits);
+    (void)snprintf(path, FILE_NAME_SIZE, "%s-%s.ini", setup->config->name,
+                   digits);
     error = vt_file_create(path, vt_buf_view(ini), 0600);
     if (error != 0 && error != EEXIST) {
         vt_cli_note(cli,
@@ -272,6 +315,7 @@ static int keep_private(struct vt_cli *cli, const struct vt_setup *setup,
                     "%s; operators can join with your file until the chain's "
                     "nodes change",
                     path, strerror(error));
+        path[0] = '\0';
         return 0;
     }
     vt_cli_note(cli,
@@ -289,6 +333,8 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
     SCOPED_BUF guests = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_subchain p = {.act = VT_SUBCHAIN_REGISTER,
                                .ui = vt_view_str(vt_cli_text(cli, "ui"))};
+    const int is_private = vt_cli_flag(cli, "private");
+    char saved[FILE_NAME_SIZE] = "";
     struct vt_err err = VT_ERR_INIT;
     int code = vt_setup_id(setup, &p.chain, &p.params, &err) == VT_OK
                    ? 0
@@ -300,23 +346,30 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
     p.plugins = vt_buf_view(&plugins);
     p.members = vt_buf_view(&members);
     p.guests = vt_buf_view(&guests);
-    if (!vt_cli_flag(cli, "private")) {
+    if (!is_private) {
         p.ini = vt_buf_view(ini);
     } else if (code == 0) {
-        code = keep_private(cli, setup, &p.chain, ini);
+        code = keep_private(cli, setup, &p.chain, ini, saved);
     }
     if (code == 0) {
-        vt_cli_note(cli,
-                    "%s below %s: %zu validators, %u non-validators, %s; nodes "
-                    "that accept it start it once the registration is final",
-                    setup->config->name, setup->config->parent,
-                    setup->config->validator_count, p.guest_count,
-                    setup->parts->module->desc.id);
+        vt_cli_note(
+            cli, "%s below %s: %zu validators, %u non-validators, %s; %s",
+            setup->config->name, setup->config->parent,
+            setup->config->validator_count, p.guest_count,
+            setup->parts->module->desc.id,
+            is_private ? "each node starts it when its operator joins it"
+                       : "nodes that accept it start it once the registration "
+                         "is final");
         note_older_rules(cli, setup);
         code = send(cli, &p);
     }
     if (code == 0 && is_awaited(cli)) {
-        code = wait_for_node(cli);
+        const char *file = saved[0] != '\0' ? saved : vt_cli_text(cli, "ini");
+
+        code = wait_for_node(cli, is_private ? file : NULL);
+    }
+    if (code == 0 && is_private && !setup->config->access.is_listed) {
+        warn_of_open_chain(setup->config->name);
     }
     return code;
 }
@@ -497,7 +550,9 @@ const struct vt_cli_command vt_cli_subchain_commands[] = {
          "Registers the genesis file on the parent chain (--chain). The named "
          "nodes check that they have its plugins and start it if their "
          "[subchains] accept allows. The command returns when the node it uses "
-         "has started the subchain or reported why not. The signer owns the "
+         "has started the subchain or reported why not, and then says what is "
+         "left to do. With --private no node starts it before `chain join`, "
+         "not even yours. The signer owns the "
          "registration; a multisig account shares that control.",
      .args = {ARG("NAME", "lowercase letters, digits and hyphens")},
      .options =
