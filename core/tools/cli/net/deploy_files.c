@@ -258,7 +258,9 @@ static void sweep_file(void *ctx, const char *entry)
         return;
     }
     if (vt_deploy_exists(path)) {
-        if (release_edited(run, what, path, record) != 0 ||
+        /* The record of this certificate has its claims, not its bytes. */
+        if ((strcmp(name, "pages.crt") != 0 &&
+             release_edited(run, what, path, record) != 0) ||
             require_of(run, s->folder, VT_NEEDS_COPY) != 0) {
             return;
         }
