@@ -115,11 +115,20 @@ export function button(label, work, className = '') {
   return element;
 }
 
+/**
+ * People copy 13,500 as the page prints it, but the reader refuses a lone comma. The field drops it
+ * for all to see, unless the browser's language writes decimal commas.
+ */
+function ungroup({ target }) {
+  if ((0.5).toLocaleString() !== '0.5') return;
+  target.value = target.value.replace(/^ *([1-9]\d{0,2}),(\d{3}) *$/, '$1$2');
+}
+
 /** The kinds of input, with the element's properties and the way to read it. */
 const kinds = {
   text: [{ maxLength: 200 }, (text) => text],
   integer: [{ inputMode: 'numeric' }, (text) => BigInt(vtchain.parseNumber(text, 0))],
-  decimal: [{ inputMode: 'decimal' }, (text) => vtchain.parseNumber(text)],
+  decimal: [{ inputMode: 'decimal', onchange: ungroup }, (text) => vtchain.parseNumber(text)],
   address: [{ pattern: ' *[vV][tsTS]1[0-9a-zA-Z]{40} *', placeholder: 'vt1…' }, String],
   date: [{ type: 'date' }, String],
   file: [{ type: 'file' }, (_, element) => element.files[0]],

@@ -136,7 +136,8 @@ export class Host {
       const { amount, asset, sponsor, check } = Object(options) as Record<string, unknown>;
       const contract = await this.#contract(name);
       return this.signing.call(contract, text(method, 'method'), argumentsOf(args), {
-        amount: amount === undefined || amount === null ? undefined : typedAmount(amount),
+        amount: amount === undefined || amount === null ? undefined
+          : await this.#amount(amount, asset),
         asset: optional(asset, 'asset'),
         sponsor: optional(sponsor, 'sponsor'),
         check: check === true,
@@ -147,7 +148,7 @@ export class Host {
       const { asset, memo, sponsor } = Object(options) as Record<string, unknown>;
       return this.signing.transfer({
         to: text(to, 'to'),
-        amount: typedAmount(amount),
+        amount: await this.#amount(amount, asset),
         asset: optional(asset, 'asset'),
         memo: optional(memo, 'memo'),
       }, optional(sponsor, 'sponsor'));
@@ -210,6 +211,12 @@ export class Host {
       }
     }
     this.#running--;
+  }
+
+  /** The asset's decimals decide whether 1.250 is ambiguous. */
+  async #amount(typed: unknown, asset: unknown): Promise<string> {
+    const { decimals } = await describeAsset(this.#client, optional(asset, 'asset') ?? TOKEN);
+    return typedAmount(typed, decimals);
   }
 
   #contract(given: unknown): Promise<Contract> {

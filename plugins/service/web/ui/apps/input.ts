@@ -16,8 +16,8 @@ export function optional(value: unknown, what: string): string | undefined {
 }
 
 /** A page may pass on an amount in whole units just as its user typed it. */
-export function typedAmount(value: unknown): string {
-  return readNumber(text(value, 'amount'), { language: language.value });
+export function typedAmount(value: unknown, decimals?: number): string {
+  return readNumber(text(value, 'amount'), { language: language.value, decimals });
 }
 
 export function hash(value: unknown): string {

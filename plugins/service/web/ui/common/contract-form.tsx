@@ -75,11 +75,15 @@ export function MethodForm(props: FormProps & { method: FormMethod }) {
     texts[i] ?? choicesOf(description, type)?.[0]?.[0] ?? '';
 
   const submit = useTask(async () => {
+    const assets = new Assets(props);
     const { args, errors: found } =
-      await readInputs(description, inputs, inputs.map(textOf), new Assets(props));
+      await readInputs(description, inputs, inputs.map(textOf), assets);
     let sent;
     try {
-      if (amount.trim()) sent = readNumber(amount, { language: language.value });
+      if (amount.trim()) {
+        const token = await assets.named(undefined);
+        sent = readNumber(amount, { language: language.value, decimals: token?.decimals });
+      }
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       found[inputs.length] = error.message;

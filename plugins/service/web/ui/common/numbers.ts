@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-// The one reader of the numbers that people type. It also runs in an application's frame, which has
-// no storage, so the caller names the language of the errors.
+// The one reader of the numbers that people type. Its rules are those of the command line, in
+// core/base/typed_number.c. It also runs in an application's frame, which has no storage, so the
+// caller names the language of the errors.
 import { InputError } from '@vtchain/client/errors';
 import type { Language } from './language.js';
 
 const TEXT_MAX = 250;
-/** A comma or a space only groups thousands, as in English and in Chinese. */
-const NUMBER = /^([+-]?)(\d*|[1-9]\d{0,2}(?:,\d{3})+|[1-9]\d{0,2}(?: \d{3})+)(?:\.(\d*))?$/;
+/** Groups have three digits, or four as in China, or two before the last three as in India. */
+const WHOLE = [
+  /^(\d+(_\d+)*)?$/,
+  /^[1-9]\d{0,2}([,.' ])\d{3}(\1\d{3})*$/,
+  /^[1-9]\d{0,3}([,.' ])\d{4}(\1\d{4})*$/,
+  /^[1-9]\d?([,.' ])(\d\d\1)+\d{3}$/,
+];
 
 export interface NumberRules {
   language: Language;
@@ -20,14 +26,43 @@ export interface NumberRules {
 export function foldTyped(text: string): string {
   return text.replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC'))
     .replaceAll('。', '.').replaceAll('\u2212', '-').replace(/\p{Cf}/gu, '')
-    .replace(/\s/g, ' ').trim();
+    .replace(/[^\S\t\r\n]/g, ' ').trim();
 }
 
 function refuse({ language }: NumberRules, english: string, chinese: string): never {
   throw new InputError(language === 'zh' ? chinese : english);
 }
 
-/** Returns the plain spelling, such as '-13500.5'. It never rounds or guesses. */
+const isWhole = (text: string) => WHOLE.some((form) => form.test(text));
+
+/** Returns the whole part and the fraction. A mark that occurs twice separates groups. */
+function split(text: string, decimals: number): [string, string] {
+  const [, whole = '', mark, fraction = ''] = /^(.*)([.,])(\d+)$/.exec(text) ?? [];
+  const isGroup = !mark || whole.includes(mark)
+    || (mark === ',' && decimals === 0 && isWhole(text));
+  return isGroup ? [text, ''] : [whole, fraction];
+}
+
+/** Refuses a number whose only separator may group digits or mark decimals. */
+function checkMark(text: string, whole: string, fraction: string, rules: NumberRules): void {
+  const { decimals = Infinity } = rules;
+  const isAmbiguous = /^[1-9]\d*,\d{3,4}$/.test(text)
+    || (decimals < 3 && /^[1-9]\d{0,2}\.\d{3}$/.test(text));
+  if (!fraction || !isAmbiguous) return;
+  const [large, places] = [whole + fraction, fraction.replace(/0+$/, '')];
+  if (places.length > decimals) {
+    refuse(rules, `Enter at most ${decimals} decimal places, or ${large} without a separator.`,
+      `最多可输入 ${decimals} 位小数；如指 ${large}，请勿使用分隔符。`);
+  }
+  const small = whole + (places && `.${places}`);
+  refuse(rules, `${text} could mean two numbers. Enter ${large} or ${small}.`,
+    `${text} 有两种读法，请输入 ${large} 或 ${small}。`);
+}
+
+/**
+ * Returns the plain spelling, such as '-13500.5'. It never rounds or guesses. Without
+ * `decimals` it keeps a fraction's zeros, so that a second reading can still refuse '50.000'.
+ */
 export function readNumber(typed: string, rules: NumberRules): string {
   const { decimals = Infinity, symbol } = rules;
   const whole = foldTyped(typed);
@@ -35,18 +70,20 @@ export function readNumber(typed: string, rules: NumberRules): string {
     // A symbol such as 5G must not take the last digit of the number.
     && (!/^[\d.,]/.test(symbol) || whole.at(-symbol.length - 1) === ' ');
   const text = hasSymbol ? whole.slice(0, -symbol.length).trimEnd() : whole;
-  const [, sign, digits = '', fraction = ''] = (text.length <= TEXT_MAX && NUMBER.exec(text)) || [];
-  if (digits + fraction === '') {
-    const example = decimals === 0 ? '1,250' : '1,250.5';
+  const unsigned = text.replace(/^[+-]/, '');
+  const [digits, fraction] = text.length <= TEXT_MAX ? split(unsigned, decimals) : ['', ''];
+  if (digits + fraction === '' || !isWhole(digits)) {
+    const example = decimals === 0 ? '1250' : '1250.5';
     refuse(rules, `Enter a number such as ${example}.`, `请输入数字，例如 ${example}。`);
   }
+  checkMark(unsigned, digits, fraction, rules);
   if (/[1-9]/.test(fraction.slice(decimals))) {
     if (decimals === 0) refuse(rules, 'Enter a whole number.', '请输入整数。');
     refuse(rules, `Enter at most ${decimals} decimal places.`, `最多可输入 ${decimals} 位小数。`);
   }
   const kept = fraction.slice(0, decimals);
-  const plain = BigInt(digits.replace(/[, ]/g, '')) + (kept && `.${kept}`);
-  return sign === '-' && /[1-9]/.test(plain) ? `-${plain}` : plain;
+  const plain = BigInt(digits.replace(/\D/g, '')) + (kept && `.${kept}`);
+  return text[0] === '-' && /[1-9]/.test(plain) ? `-${plain}` : plain;
 }
 
 /** Like `readNumber`, but in steps of the last decimal place: '12.5' is 1250 with two places. */

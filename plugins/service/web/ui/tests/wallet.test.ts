@@ -272,7 +272,7 @@ test('wallet: markup stays text, and mistakes stop a payment', async (session) =
   await page.getByLabel('Memo').fill(MARKUP);
   for (const [to, amount, message] of [
     [`${network.address('bob').slice(0, -1)}b`, '1', 'not a valid address'],
-    [MARKUP, '1,5', 'Enter a number such as'],
+    [MARKUP, '1,250', 'Enter 1250 or 1.25.'],
     [MARKUP, '0.000000001', 'at most 8 decimal places'],
     [MARKUP, '5 4', 'Enter a number such as'],
     [MARKUP, '0', 'Enter an amount above zero'],

@@ -2,7 +2,7 @@
 // Amounts as people type them, and calls and recipients as the wallet shows them.
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
-import { formatAddress, parseAddress, type Interface } from '@vtchain/client';
+import { formatAddress, parseAddress, parseAmount, type Interface } from '@vtchain/client';
 import type { Page } from 'playwright-core';
 import { readNumber, readUnits } from '../common/numbers.js';
 import { test, type Network } from './support/index.js';
@@ -40,13 +40,36 @@ test('wording: one reader takes what people type, and guesses nothing', async ()
     '13\u202f500.5', '\u200e13500.5', '13,500.5 yuan', '+13500.5']) {
     assert.equal(readUnits(typed, rules), 1_350_050n, typed);
   }
-  for (const typed of ['', '.', '12 50', '12,50', '0,500', '1,2345', '1, 250', '1.250,5',
+  for (const typed of ['', '.', '12 50', '1,250', '1.250', '1,2345', '1, 250', '1\t250',
     '1e3', '10²', '①', '0x10', '-1', '1.001', '5 BVC', '1.2.3', '9'.repeat(40)]) {
     assert.throws(() => readUnits(typed, rules), /Enter|amount/, typed);
   }
   assert.throws(() => readUnits('15G', { ...rules, symbol: '5G' }));
   assert.equal(readNumber('−.50', { language: 'en' }), '-0.50');
   assert.throws(() => readNumber('1.5', { language: 'zh', decimals: 0 }), /请输入整数/);
+});
+
+test('wording: the pages and the command line judge amounts alike', async ({ network }) => {
+  const texts = ['1.000', '1.250', '50.000', '1,250', '1,2500', '1234,567', '1234.500', '0.250',
+    '0,500', '12,50', '1.250,5', '1,250.50', '1.250.000', '12,50,000', "1'250", '1_250', '1 250,5',
+    '12 50', '1,25,0', '5.', '.5', '１，２５０', '1e3'];
+  await Promise.all(Object.entries({ bob: 0, carol: 2, dave: 8 }).map(async ([key, decimals]) => {
+    const owner = network.address(key);
+    await network.cli('asset', 'register', 'TYPED', '--decimals', String(decimals), '--key', key);
+    const { id } = await network.cli<{ id: string }>('asset', 'show', `${owner}/TYPED`);
+    const balance = async () => parseAmount(await network.client().balance(owner, id), decimals);
+    for (const text of texts) {
+      const before = await balance();
+      const issued = await network.cli('asset', 'issue', owner, text, id, '--key', key)
+        .then(async () => await balance() - before, () => 'refused');
+      const read = await Promise.resolve({ language: 'en', decimals } as const)
+        .then((rules) => readUnits(text, rules)).catch(() => 'refused');
+      assert.equal(read, issued, `${text} with ${decimals} decimals`);
+    }
+  }));
+  // An application's form reads a number first, and learns its asset later.
+  const first = readNumber('50.000', { language: 'en' });
+  assert.throws(() => readUnits(first, { language: 'en', decimals: 2 }), /Enter 50000 or 50\./);
 });
 
 test('wording: forms take units, and reviews show sentence and money', async (session) => {
@@ -57,7 +80,7 @@ test('wording: forms take units, and reviews show sentence and money', async (se
   const form = await submit(page, 'open', [yuan, '5,300.001', '15.255', '3', '2']);
   await form.getByText('Enter a duration such as').waitFor();
   assert.equal(await form.getByText('at most 2 decimal places').count(), 2);
-  await submit(page, 'open', [yuan, '5,300', '15 %', '3 days 12小时', '1', '2031-01-15T09:30']);
+  await submit(page, 'open', [yuan, '5300', '15 %', '3 days 12小时', '1', '2031-01-15T09:30']);
   await approve(context);
   await walletWindow(context).then((wallet) => wallet.locator('.claim').waitFor());
   const opening = flat(await decline(context));
