@@ -13,6 +13,8 @@
 #include <string.h>
 #include <strings.h>
 
+#define SDK_PATH "/sdk/client.js"
+
 static const struct {
     const char *path;
     enum web_site site;
@@ -37,6 +39,12 @@ static void serve_page(const struct web_routes *routes, enum web_site site,
     }
     if (site == WEB_MAIN && strcmp(path, WEB_SIGN_IN_PATH) == 0) {
         web_sign_in_serve(routes->upstream, routes->pages, request);
+        return;
+    }
+    if (site == WEB_MAIN && strcmp(path, SDK_PATH) == 0) {
+        /* Any site may import it: it is public, and the same for everybody. */
+        web_add_header(request, "Access-Control-Allow-Origin", "*");
+        web_pages_serve(request, routes->pages, path);
         return;
     }
     for (size_t i = 0; i < sizeof pages / sizeof *pages; i++) {

@@ -4,7 +4,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } 
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 
-const pages = readdirSync('src').filter((name) => existsSync(`src/${name}/main.tsx`));
+const pages = ['sdk', ...readdirSync('src').filter((name) => existsSync(`src/${name}/main.tsx`))];
 const wanted = process.argv.slice(2);
 const unknown = wanted.find((name) => !pages.includes(name));
 if (unknown) {
@@ -12,27 +12,41 @@ if (unknown) {
   process.exit(2);
 }
 
-async function bundle(name) {
-  const [source, outdir] = [`src/${name}`, `pages/${name}`];
+const options = {
+  bundle: true,
+  minify: true,
+  charset: 'utf8',
+  target: 'es2022',
+  tsconfig: 'src/tsconfig.json',
+  logLevel: 'warning',
+};
+
+async function bundlePage(source, outdir) {
   const files = readdirSync(source);
-  rmSync(outdir, { recursive: true, force: true });
   await build({
+    ...options,
     entryPoints: files.filter((file) => /^main\.tsx$|\.entry\.tsx?$/.test(file))
       .map((file) => ({ in: `${source}/${file}`, out: file.split('.')[0] })),
     outdir,
-    bundle: true,
-    minify: true,
-    charset: 'utf8',
     format: 'iife',
-    target: 'es2022',
-    tsconfig: 'src/tsconfig.json',
-    logLevel: 'warning',
   });
   cpSync('src/common/icon.svg', `${outdir}/icon.svg`);
   for (const file of files.filter((file) => file.endsWith('.html'))) {
     cpSync(`${source}/${file}`, `${outdir}/${file}`);
   }
   if (files.includes('static')) cpSync(`${source}/static`, outdir, { recursive: true });
+}
+
+/** Outside sites import the client from this module. */
+function bundleSdk(outdir) {
+  const outfile = `${outdir}/client.js`;
+  return build({ ...options, entryPoints: ['sdk/index.ts'], outfile, format: 'esm' });
+}
+
+async function bundle(name) {
+  const outdir = `pages/${name}`;
+  rmSync(outdir, { recursive: true, force: true });
+  await (name === 'sdk' ? bundleSdk(outdir) : bundlePage(`src/${name}`, outdir));
   // The web service sends NAME.gz to browsers that accept it.
   for (const file of readdirSync(outdir).filter((file) => /\.(js|css|json)$/.test(file))) {
     const path = `${outdir}/${file}`;

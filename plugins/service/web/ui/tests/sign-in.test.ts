@@ -274,7 +274,7 @@ test('an outside site runs the ten lines of the manual', async (session, bank) =
   const [{ origin }, till] = [new URL(network.urls.wallet), Key.generate().address];
   const example = buildShop({
     'https://wallet.example': origin, 'https://node.example': bank.node, SHOP: till,
-    CONTRACT: bank.counter,
+    'https://apps.example': bank.site, CONTRACT: bank.counter,
   });
   assert.ok(example.split('\n').length <= 10);
   await setUpWallet(session, 'dave');

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Turns the development network into a bank's: listed chains, sign-in, a provider and a shop.
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { Client } from '@vtchain/client';
 import { until, type Network } from '../support/index.js';
 import { CLIENT_ID, IdentityProvider, listen } from './provider.js';
@@ -49,7 +48,7 @@ async function open(network: Network): Promise<Bank> {
   const provider = await IdentityProvider.start(site);
   const shop = await listen(({ url }, response) => {
     response.setHeader('Content-Type', url === '/' ? 'text/html' : 'text/javascript');
-    response.end(url === '/' ? SHOP_PAGE : readFileSync('shop/shop.js'));
+    response.end(url === '/' ? SHOP_PAGE : readFileSync('shop.js'));
   });
   const counter = await createChains(network);
   const { token } = await network.cli<{ token: string }>('access', 'token', 'tests',
@@ -76,18 +75,11 @@ export function bankOf(network: Network): Promise<Bank> {
   return (opened ??= open(network));
 }
 
-/** Bundles the manual's example with the packed npm package, and returns the example. */
+/** Makes the manual's example the shop's script, and returns the example. */
 export function buildShop(values: Record<string, string>): string {
-  const { VT_TEST_SRC_DIR: source, VT_TEST_BUILD_DIR: build } = process.env;
-  const manual = readFileSync(`${source}/docs/sign-in.md`, 'utf8');
+  const manual = readFileSync(`${process.env.VT_TEST_SRC_DIR}/docs/sign-in.md`, 'utf8');
   const example = /^## Outside sites$.*?^```js\n(.*?)\n```$/ms.exec(manual)![1]!;
-  const folder = 'shop/node_modules/@vtchain/client';
-  mkdirSync(folder, { recursive: true });
-  execFileSync('tar', ['-xzf', `${build}/client-built/typescript/vtchain-client.tgz`,
-    '--strip-components=1', '-C', folder]);
-  writeFileSync('shop/main.js',
+  writeFileSync('shop.js',
     Object.entries(values).reduce((text, [from, to]) => text.replace(from, to), example));
-  execFileSync('node_modules/.bin/esbuild',
-    ['shop/main.js', '--bundle', '--format=esm', '--outfile=shop/shop.js', '--log-level=error']);
   return example;
 }
