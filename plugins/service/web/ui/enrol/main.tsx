@@ -41,7 +41,7 @@ function List({ desk, stage, search }: { desk: Desk; stage: Stage; search: strin
   return (
     <Loaded query={query}>{({ items, next }) => (
       <>
-        {items.length === 0 && <p class="empty">{t('empty')}</p>}
+        {items.length === 0 && <p class="empty">{t(search ? 'noMatch' : `${stage}Empty`)}</p>}
         {items.map((request) =>
           <RequestCard key={request.id} desk={desk} request={request} onChange={query.reload} />)}
         <div class="row end">

@@ -7,7 +7,9 @@ import type { Page } from 'playwright-core';
 import {
   checkAccessibility, screenshots, test as anyTest, until, type Network, type Session,
 } from './support/index.js';
-import { approve, openWallet, press, setUpWallet, walletWindow } from './wallet.js';
+import {
+  approve, openWallet, PASSWORD, press, reviewPayment, setUpWallet, walletWindow,
+} from './wallet.js';
 
 const AS_ALICE = ['--chain', 'trade', '--key', 'alice'];
 const PHONE = { viewport: { width: 390, height: 800 } };
@@ -82,7 +84,7 @@ async function setUpBank(network: Network): Promise<void> {
   await configure(network, (ini) => ini
     .replace('[api]\n', `$&sign_in = ${origin}\nsign_in_rights = main:own, trade:own\n`)
     .replace(/^wallet_listen.*\n/m, `$&enrolment = data/enrolment.db\nname = ${BRAND}
-logo = ${resolve('logo.svg')}\nwallet_sections = receive, history\n`));
+logo = ${resolve('logo.svg')}\nwallet_sections = send, history\n`));
 }
 
 let bank: Promise<void> | undefined;
@@ -91,6 +93,31 @@ async function onPhone(session: Session, key: string): Promise<Page> {
   const page = await session.newPage(PHONE);
   await setUpWallet({ ...session, context: page.context() }, key);
   return page;
+}
+
+/** Lina owns only an asset. The wallet finds her sponsor, or else names what she lacks. */
+async function payWithoutGas(network: Network, page: Page): Promise<void> {
+  await network.cli('asset', 'register', 'YUAN', '--decimals', '2', ...AS_ALICE);
+  const { id } = await network.cli<{ id: string }>(
+    'asset', 'show', `${network.address('alice')}/YUAN`, '--chain', 'trade');
+  const { address } = await network.cli<{ address: string }>('key', 'address', 'lina');
+  await network.cli('asset', 'issue', address, '100', id, ...AS_ALICE);
+  const wallet = await page.context().newPage();
+  await wallet.goto(`${network.urls.wallet}#/send?chain=trade&asset=${id}`);
+  await wallet.locator('input[type=password]').fill(PASSWORD);
+  await press(wallet, 'Unlock');
+  await wallet.getByLabel('Asset').getByText('YUAN').waitFor({ state: 'attached' });
+  await network.cli('sponsor', 'set', '100', '--role', 'seller', ...AS_ALICE);
+  await reviewPayment(wallet, network.address('bob'), '12,50');
+  await shows(wallet, /Fees are paid in TGAS, the gas asset of this chain, and you lack/);
+  await press(wallet.getByRole('dialog'), 'Cancel');
+  await network.cli('sponsor', 'set', '100', '--role', 'customer', ...AS_ALICE);
+  await press(wallet, 'Review');
+  await shows(wallet, 'Fee paid by');
+  await press(wallet, 'Sign and send');
+  await press(wallet, 'Done');
+  await shows(wallet, /87\.5/);
+  await wallet.close();
 }
 
 test('enrol: without sign-in the form names the settings', async ({ network, page }) => {
@@ -109,8 +136,8 @@ test('enrol: the pages have the brand, and the wallet its sections', async (sess
   await page.goto(`${network.urls.wallet}#/staking`);
   await page.getByRole('link', { name: 'Overview' }).and(page.locator('[aria-current]')).waitFor();
   assert.deepEqual(await page.getByRole('navigation').getByRole('link').allInnerTexts(),
-    ['Overview', 'Receive', 'History', 'Accounts']);
-  assert.equal(await page.locator('a[href^="#/send"]').count(), 0);
+    ['Overview', 'Send', 'History', 'Accounts']);
+  assert.equal(await page.locator('a[href^="#/receive"]').count(), 0);
   await screenshots(page, 'enrol-brand');
   const others = ['explorer', 'apps', 'checkout', 'enrol']
     .map((name) => new URL(`/${name}/`, network.urls.apps).href);
@@ -186,8 +213,9 @@ test('enrol: from Apply to the first sponsored call', async (session) => {
   await press(desk, 'Approve');
   await screenshots(await walletWindow(desk.context()), 'enrol-review');
   await approve(desk.context());
-  await shows(desk, 'There is no such request');
+  await shows(desk, 'No request is waiting for review');
   await isIn('approved');
+  await shows(page, 'Your request to join is approved');
   await screenshots(page, 'enrol-approved');
   const { roles, publisher, not_after_ms } = await account();
   assert.deepEqual([roles, publisher], ['author,buyer,customer', true]);
@@ -197,6 +225,7 @@ test('enrol: from Apply to the first sponsored call', async (session) => {
   await screenshots(await walletWindow(page.context()), 'enrol-sponsored');
   assert.match(await approve(page.context()), /paid by/i);
   await app.getByText('Hello, Member 7').waitFor();
+  await payWithoutGas(network, page);
   await app.getByRole('button', { name: 'Store' }).click();
   await app.getByText(/^NoDeposit: Storing files needs a deposit of [\d.]+ TGAS/).waitFor();
   await network.cli('sponsor', 'set', '100', '--fee-max', '0.4', ...AS_ALICE);
@@ -225,5 +254,5 @@ test('enrol: from Apply to the first sponsored call', async (session) => {
   await isIn('revoked');
   await press(page, 'Your request');
   await press(page, 'Withdraw and erase');
-  await shows(desk, 'There is no such request');
+  await shows(desk, 'There are no members');
 });

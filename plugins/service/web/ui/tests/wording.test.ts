@@ -157,6 +157,9 @@ test('wording: a recipient that cannot give the money back is named', async (ses
     await reviewPayment(page, to!, '9');
     await dialog.getByText('They receive').waitFor();
     assert.equal(await dialog.getByText(warning ?? 'You may not get').count(), warning ? 1 : 0);
+    if (warning === 'is the burn address') {
+      assert.match(flat(await dialog.innerText()), /They receive Nothing Burned 9 BVC/);
+    }
     if (to === desk) await look(page, 'contract-recipient');
     await press(dialog, 'Cancel');
   }

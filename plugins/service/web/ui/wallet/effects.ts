@@ -46,6 +46,8 @@ export interface Effects {
   /** Why the signing key may not do this, as when a limited key exceeds its budget. */
   refusal?: ReceiptCode;
   willFail: boolean;
+  /** Whether the sender has less of the gas asset than the fee alone. */
+  lacksFee: boolean;
   /** Whether a contract runs, and the trial's postings tell what it does with money. */
   hasFlows: boolean;
   words: Words;
@@ -170,6 +172,8 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   const isShort = changes.some(
     ({ asset, after }) => after.startsWith('-') && (asset === GAS || !trial || all.length > 1),
   );
+  const lacksFee = changes.some(({ asset, info, before, after }) =>
+    asset === GAS && after.startsWith('-') && parseAmount(before, info?.decimals ?? 0) < ownFee);
   const failsTrial = trial !== undefined && trial.code !== 'done';
   const willFail = isShort || failsTrial || refusal !== undefined;
   const fee = all.reduce((sum, tx) => sum + tx.fee, 0n);
@@ -177,6 +181,6 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
     [loadWords(chain, sender, actions, trial), loadDoubts(chain, sender, actions)]);
   return {
     trial, result, order, needsOwnOrders, sender, fee, changes, burnOf, refusal, willFail,
-    hasFlows, words, doubts,
+    lacksFee, hasFlows, words, doubts,
   };
 }

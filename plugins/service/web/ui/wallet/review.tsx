@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The dialog in which the user reviews, signs and sends one of the wallet's own transactions.
-import { MultisigAccount, type Action } from '@vtchain/client';
+import { compound, MultisigAccount, type Action } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { Button, Dialog, href, Loading, navigate, useQuery } from '../common/index.js';
@@ -15,6 +15,7 @@ import { checkMoves } from './move-checks.js';
 import { Problem } from './parts.js';
 import { Progress, useConflicts, useSending } from './pending.js';
 import type { Doubt } from './recipients.js';
+import { findSponsors } from './sponsors.js';
 import { t } from './strings.js';
 import { Summary } from './summary.js';
 
@@ -29,6 +30,19 @@ export async function loadReview(
   const drafts = await prepare(chain, account, list, isSentAtOnce);
   await checkMoves(chain, drafts);
   return { drafts, effects: await loadEffects(chain, drafts) };
+}
+
+/** A payment whose sender cannot pay the fee gets a sponsor, if one covers it. */
+async function loadOwnReview(chain: Chain, account: Spender, action: Action, isKey: boolean) {
+  const load = (what: Action) => loadReview(chain, account, [encodeAction(what)], isKey);
+  const plain = await load(action);
+  if (action.kind !== 'transfer' && action.kind !== 'pay') return plain;
+  if (!plain.effects.lacksFee) return plain;
+  for (const { address, feeMax } of await findSponsors(chain, account.address)) {
+    const sponsored = await load(compound([action], address));
+    if (sponsored.effects.fee <= feeMax) return sponsored;
+  }
+  return plain;
 }
 
 /** It takes the focus from the button that the result has replaced. */
@@ -70,7 +84,7 @@ export function ReviewDialog({
   // Several signers may take days, so their transaction does not expire.
   const isKey = signsAlone(account);
   const review = useQuery(async () => {
-    const loaded = await loadReview(chain, account, [encodeAction(action)], isKey);
+    const loaded = await loadOwnReview(chain, account, action, isKey);
     if (doubt) loaded.effects.doubts.push(doubt);
     return loaded;
   }, []);

@@ -434,7 +434,12 @@ export const t = catalogue({
     '节点无法模拟这笔交易。若上链后执行失败，仅扣除手续费。',
   ],
   willFail: ['This would fail', '这笔交易将会失败'],
-  notEnough: ['The balance does not cover the amount and the fee.', '余额不足以支付金额和手续费。'],
+  notEnough: ['The balance does not cover this: you lack {missing}.', '余额不足：还差 {missing}。'],
+  noGas: [
+    'Fees are paid in {symbol}, the gas asset of this chain, and you lack {missing}. Ask the '
+      + 'operator of this service, or anybody who has {symbol}, to send you some.',
+    '手续费须以本链的燃料资产 {symbol} 支付，您还差 {missing}。请联系本服务的运营方或其他持有 {symbol} 的人向您转入。',
+  ],
   result: ['Result', '结果'],
   event: ['Event', '事件'],
   details: ['Technical details', '技术详情'],

@@ -53,16 +53,16 @@ function textOf(bytes: Uint8Array): string {
 function factsOf(chain: Chain, action: AnyAction, effects?: Effects): (Fact | false)[] {
   const party = (address: string) => <Party address={address} full />;
   const sum = outflowOf(action);
-  const burnt = (sum && effects?.burnOf(sum)) ?? 0n;
+  const isBurning = action.kind === 'transfer' && !isSomebody(action.payload.to);
+  const burnt = (sum && (isBurning ? sum.units : effects?.burnOf(sum))) ?? 0n;
+  const money = (asset: string, units: bigint) =>
+    units > 0n ? <Money chain={chain} asset={asset} units={units} /> : t('nothing');
   const paid: Fact[] =
     !sum || sum.units === 0n
       ? []
       : [
-          [t('receives'), <Money chain={chain} asset={sum.asset} units={sum.units - burnt} />],
-          [
-            t('burnt'),
-            burnt > 0n ? <Money chain={chain} asset={sum.asset} units={burnt} /> : t('nothing'),
-          ],
+          [t('receives'), money(sum.asset, sum.units - burnt)],
+          [t('burnt'), money(sum.asset, burnt)],
         ];
   switch (action.kind) {
     case 'transfer': {
@@ -184,6 +184,20 @@ function BalanceChange({ chain, change }: { chain: Chain; change: Change }) {
   );
 }
 
+/** Names each asset that is missing, and says how to get that of the fee. */
+function Shortfall({ effects: { changes, lacksFee } }: { effects: Effects }) {
+  const short = changes.filter(({ after }) => after.startsWith('-'));
+  const lines = short.map(({ asset, info, after }) => (
+    <p key={asset}>
+      {fill(t(asset === GAS && lacksFee ? 'noGas' : 'notEnough'), {
+        missing: <Amount value={after.slice(1)} symbol={info?.symbol} />,
+        symbol: <UserText text={info?.symbol} />,
+      })}
+    </p>
+  ));
+  return <>{lines}</>;
+}
+
 interface PredictionProps {
   chain: Chain;
   effects: Effects;
@@ -203,7 +217,7 @@ function Prediction({ chain, effects, actions, isBatch }: PredictionProps) {
         {refusal ? (
           receiptLabel(refusal)
         ) : isShort ? (
-          t('notEnough')
+          <Shortfall effects={effects} />
         ) : (
           <UserText text={error ? `${error.name}: ${error.message}` : receiptLabel(trial!.code)} />
         )}

@@ -133,7 +133,7 @@ export class Person {
     await registrar.page.getByRole('heading', { name }).waitFor();
     await press(registrar.page, 'Approve');
     await registrar.approve();
-    await registrar.page.getByText('There is no such request').waitFor();
+    await registrar.page.getByText('No request is waiting for review').waitFor();
     await this.app.getByRole('button', { name: 'Apply', exact: true }).waitFor({ state: 'hidden' });
   }
 
