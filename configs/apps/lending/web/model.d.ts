@@ -78,6 +78,7 @@ export interface Market {
   ids(shelf: Shelf, account: string, below: bigint | null): bigint[];
   account(account: string): Account;
   statement(account: string, skipped: bigint): Entry[];
+  burnedOf(id: bigint): bigint;
   publishTerms(name: string, maxAmount: bigint, maxMonths: bigint, minPoints: bigint, rate: bigint,
     feeRate: bigint): null;
   withdrawTerms(): null;

@@ -44,6 +44,17 @@ async function erase(file) {
   if (!(await vtchain.fileInfo(hex(file))).isErased) await vtchain.erase(hex(file));
 }
 
+/** The record is encrypted for the provider and for the borrower. @param {string} borrower */
+async function requireReaders(borrower) {
+  if (!(await vtchain.readerKey(await vtchain.connect()))) {
+    throw new Error(t('First close this form and press “Turn on reading of records” yourself.',
+      '请先关闭此表单，并点击“开通记录查阅”为您自己的账户开通。'));
+  }
+  if (!(await vtchain.readerKey(borrower))) {
+    throw new Error(t('The borrower must first turn on reading of records.', '借款人须先开通记录查阅。'));
+  }
+}
+
 /** @param {string} account @param {bigint} since @param {Uint8Array | null} old */
 function attestForm(account, since, old) {
   const labels = columns();
@@ -56,6 +67,7 @@ function attestForm(account, since, old) {
     { label: labels.missed_payments, type: 'integer' },
   ], async (name, number, income, months, debt, missed) => {
     const figures = bandsOf(toCents(income), months, toCents(debt), missed);
+    await requireReaders(account);
     const record = {
       account, name, id_number: number, monthly_income: income, months_employed: String(months),
       monthly_debt: debt, missed_payments: String(missed),

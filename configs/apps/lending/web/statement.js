@@ -3,7 +3,7 @@
 /** @import { Entry, Parts } from './model.js' */
 import { columnChart } from './charts.js';
 import { amountCell, csv, textCell } from './csv.js';
-import { button, t, table, time } from './kit.js';
+import { button, faint, t, table, time } from './kit.js';
 import { empty, section } from './parts.js';
 import { kinds } from './texts.js';
 import { digits, market, money, PAGE, termsOf, whole, world } from './world.js';
@@ -27,15 +27,34 @@ async function load(account, from, to) {
   return entries;
 }
 
+/** What the borrower did not get of a payout. @param {Entry} entry */
+const burnedOf = async ({ kind, loan }) => (kind === 'PAYOUT' ? market.ask('burnedOf', loan) : 0n);
+
+/** @param {Entry} entry */
+async function row(entry) {
+  const { time: ms, loan, kind, parts } = entry;
+  const burned = await burnedOf(entry);
+  const [arrived, lost] = [money(parts.principal - burned), money(burned)];
+  const note = burned > 0n
+    && faint(t(`${arrived} arrived, and the chain burned ${lost}.`,
+      `实际到账 ${arrived}，链上销毁 ${lost}。`));
+  const sums = values(parts).map((value) => digits(value));
+  return [time(ms), `#${loan}`, [kinds()[kind], note], ...sums];
+}
+
 /** @param {string} account @param {number} count */
 async function download(account, count) {
   const header = ['time_utc', 'loan', 'kind', 'borrower', 'lender', 'lender_name', 'principal',
-    'interest', 'fees', 'total', 'currency'];
-  const rows = (await load(account, 0, count)).map((entry) => [
+    'interest', 'fees', 'total', 'currency', 'payout_burned'];
+  const entries = await load(account, 0, count);
+  /** @type {bigint[]} */
+  const burned = [];
+  for (const entry of entries) burned.push(await burnedOf(entry));
+  const rows = entries.map((entry, i) => [
     new Date(Number(entry.time)).toISOString(), String(entry.loan), entry.kind.toLowerCase(),
     entry.borrower, entry.lender, textCell(termsOf(entry.lender)?.name ?? ''),
     ...[...values(entry.parts), total(entry.parts)].map((value) => amountCell(whole(value))),
-    textCell(world.currency.symbol),
+    textCell(world.currency.symbol), amountCell(whole(burned[i] ?? 0n)),
   ]);
   await vtchain.save('statement.csv', csv([header, ...rows]));
 }
@@ -66,6 +85,5 @@ export async function statement(account, lines) {
   return section(title, button(t('Save as CSV', '导出 CSV'), () => download(account, count)),
     paymentChart(entries),
     table([t('Time', '时间'), t('Loan', '贷款'), t('Entry', '事项'), ...partNames()],
-      entries.slice(-SHOWN).reverse().map(({ time: ms, loan, kind, parts }) =>
-        [time(ms), `#${loan}`, kinds()[kind], ...values(parts).map((value) => digits(value))])));
+      await Promise.all(entries.slice(-SHOWN).reverse().map(row))));
 }

@@ -79,8 +79,6 @@ final class Books {
     private void announce(Entry entry) {
         Amount sum = entry.parts.total();
         switch (entry.kind) {
-            case PAYOUT -> Chain.emit(new Notices.PaidOut(
-                    entry.loan, entry.borrower, entry.lender, sum, currency()));
             case PAYMENT -> Chain.emit(new Notices.PaymentMade(
                     entry.loan, entry.borrower, entry.lender, sum, currency()));
             case LATE_FEE -> Chain.emit(new Notices.InstalmentLate(
@@ -88,7 +86,7 @@ final class Books {
             case DEFAULT -> Chain.emit(new Notices.Defaulted(
                     entry.loan, entry.borrower, entry.lender, sum, currency()));
             default -> {
-                // The other kinds follow a payment or a default in the same call.
+                // The market announces a payout, and the other kinds follow one of the above.
             }
         }
     }

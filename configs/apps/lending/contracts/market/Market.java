@@ -79,6 +79,8 @@ public class Market {
     private final StorageMap<Payer, Boolean> payers = new StorageMap<>();
     /** Version 1.0 let anybody repay, close and review, and that holds until this is set. */
     private final Cell<Boolean> refusesStrangers = new Cell<>(false);
+    /** What a payout lost on its way because the currency burns, if it lost anything. */
+    private final StorageMap<Long, Amount> burned = new StorageMap<>(Amount.ZERO);
     private final Vault vault = new Vault(held);
     private final Books books = new Books(accounts, lines, setup);
 
@@ -414,6 +416,13 @@ public class Market {
         return books.statement(account, skipped);
     }
 
+    /** What the chain burned of a loan's payout. Version 1.0 did not record it. */
+    @View
+    public Amount burnedOf(long id) {
+        requireParty(id);
+        return burned.get(id);
+    }
+
     // ---- helpers ----
 
     private Viewer viewer() {
@@ -427,11 +436,24 @@ public class Market {
                 || shelves.containsKey(new Filed(Shelf.LENT, viewer.address(), -id)));
     }
 
+    /** The borrower's balance before the payout tells what has arrived. */
+    private void announcePayout(Request request, Address lender, Asset currency, Amount before) {
+        Amount amount = request.amount();
+        Amount gain = Chain.balance(request.borrower(), currency).subtract(before);
+        Amount arrived = gain.isLessThan(amount) ? gain : amount;
+        if (arrived.isLessThan(amount)) {
+            burned.put(request.id(), amount.subtract(arrived));
+        }
+        Chain.emit(new Notices.PaidOut(
+                request.id(), request.borrower(), lender, amount, currency, arrived));
+    }
+
     /** Ends a request. A quote is passed over if its lender is revoked or its funds fall short. */
     private Optional<Address> award(Request request, List<Quote> list, int maxRate) {
         long id = request.id();
         Address borrower = request.borrower();
         var payout = new Vault.Funds(setup.get().currency, request.amount());
+        Amount before = Chain.balance(borrower, payout.asset());
         Optional<Address> winner = Optional.empty();
         for (Quote quote : list) {
             if (winner.isEmpty() && quote.cost().annualRate() <= maxRate
@@ -440,6 +462,7 @@ public class Market {
                 winner = Optional.of(quote.lender());
                 loans.put(id, Loan.begin(request, quote, vault, books).stored());
                 shelves.put(new Filed(Shelf.LENT, quote.lender(), -id), true);
+                announcePayout(request, quote.lender(), payout.asset(), before);
             } else {
                 vault.send(quote.lender(), quote.funds());
                 Chain.emit(new Notices.QuoteReturned(id, quote.lender()));

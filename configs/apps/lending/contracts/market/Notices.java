@@ -20,8 +20,9 @@ final class Notices {
     /** The request has ended without a loan. */
     record Lapsed(long id, Address borrower) implements Event {}
 
-    record PaidOut(long id, Address borrower, Address lender, Amount amount, Asset currency)
-            implements Event {}
+    /** Less than the amount arrives if the currency burns. */
+    record PaidOut(long id, Address borrower, Address lender, Amount amount, Asset currency,
+            Amount arrived) implements Event {}
 
     record PaymentMade(long id, Address borrower, Address lender, Amount amount, Asset currency)
             implements Event {}
