@@ -84,6 +84,53 @@ if [ -n "$has_pages" ]; then
     describe "$@"
     expect 0 vtchain net init d.ini --out site
     has "$out" "Delete a/grants/group-Audit.ini on its host too"
+
+    # A chain with sign-in is listed unless the file says otherwise.
+    set -- '[chain.main]' 'sign_in = own' "$@"
+    describe "$@"
+    expect 0 vtchain net init d.ini --out shop
+    same "$(grep -c WARNING out.txt)" 0 "warnings of a listed chain"
+    expect 0 grep -x 'access = listed' shop/a/main.ini
+    sed 's/^sign_in.*/&\naccess = open/' d.ini >open.ini
+    expect 0 vtchain net init open.ini --out public
+    has "$out" "WARNING: open.ini:5: main has" "every customer's data"
+    sed 's/^sign_in.*/economy = standard/' d.ini >plain.ini
+    for file in open.ini plain.ini; do
+        expect 1 vtchain net init "$file" --out shop
+        has "$err" "$file:5: this opens the listed chain main" --confirm
+    done
+    expect 0 grep -x 'sign_in_rights = main:own' shop/a/node.ini
+    expect 0 vtchain net init open.ini --out shop --dry-run
+    has "$out" "this opens the listed chain main" "needs --confirm"
+    expect 0 vtchain net init open.ini --out shop --confirm
+    has "$out" "+ [channel] access = open"
+
+    # Outside sites come in addition to the pages.
+    describe "$@" 'outside_sites = https://Shop.example:443/, http://localhost:81'
+    expect 0 vtchain net init d.ini --out shop
+    for host in a b; do
+        expect 0 grep -x 'sign_in = https://x.example, https://shop.example, http://localhost:81' "shop/$host/node.ini"
+        expect 0 grep -x 'origins = https://shop.example, http://localhost:81' "shop/$host/node.ini"
+    done
+    refused 9 "without a path" "$@" 'outside_sites = https://shop.example/cart'
+    refused 10 "drops https://x.example" "$@" '[nodes]' 'api.sign_in = http://localhost:81'
+    refused 10 "drops main:own" "$@" '[host.b]' 'api.sign_in_rights = other:own'
+    refused 11 "drops https://s.example" "$@" 'outside_sites = https://s.example' '[nodes]' 'api.origins = https://t.example'
+    refused 10 "only in [pages]" "$@" '[host.a]' 'service.web.wallet_origin = https://v.example'
+    describe "$@" '[nodes]' 'api.sign_in = http://localhost:81, https://x.example' 'api.sign_in_rights = *:own'
+    expect 0 vtchain net init d.ini --out shop
+
+    # The wallet moves only with --confirm, also after a time without pages.
+    sed 's|//w.x.example|//v.x.example|' d.ini >moved.ini
+    expect 1 vtchain net init moved.ini --out shop
+    has "$err" "moved.ini:8: this moves the wallet from https://w.x.example" passkeys --confirm
+    expect 1 grep v.x.example shop/a/node.ini
+    describe '[chain.main]' 'access = listed'
+    expect 0 vtchain net init d.ini --out shop
+    expect 1 vtchain net init moved.ini --out shop
+    expect 0 vtchain net init moved.ini --out shop --confirm
+    has "$out" "must restore her wallet"
+    expect 0 vtchain net init moved.ini --out shop
 fi
 
 # As Windows saves it.
