@@ -45,19 +45,6 @@ static void follow_postings(struct vt_exec *x)
     }
 }
 
-/* The kernel and the other VMs know a contract only by its entry. */
-static void store_native_token(struct vt_exec *x, const struct vt_hash *asset)
-{
-    uint8_t address[VT_ETH_ADDRESS_LEN];
-    struct vt_evm_place place;
-
-    vt_evm_token_address(asset, address);
-    vt_evm_find(x, address, &place);
-    if (vt_evm_standing(x->store, &place.alias) == VT_STANDING_NONE) {
-        vt_evm_keep(x, &place);
-    }
-}
-
 void vt_evm_end_block(struct vt_exec *x)
 {
     uint64_t last;
@@ -68,8 +55,9 @@ void vt_evm_end_block(struct vt_exec *x)
     vt_evm_block_hash_save(
         x->store, (uint32_t)((x->block.height - 1) % VT_EVM_BLOCK_HASHES),
         &x->block.parent);
-    store_native_token(x, &vt_asset_token);
-    store_native_token(x, &vt_asset_gas);
+    /* Other VMs and `invoke` find a contract only by its entry. */
+    vt_evm_add_token(x, &vt_asset_token);
+    vt_evm_add_token(x, &vt_asset_gas);
     follow_postings(x);
     /* Tools wait for confirmations, which an idle chain would never give. */
     vt_timers_request_blocks(x, vt_evm_activity_load(x->store, &last) &&
