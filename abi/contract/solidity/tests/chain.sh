@@ -99,6 +99,20 @@ expect 0 vtchain contract query "$gold" 0x313ce567 --json
 same "$(json '.output[-2:]')" 02 "a query in hexadecimal"
 expect 0 vtchain contract query "$store" sum '[1,2]' --abi store/build/abi.json --json
 same "$(json .result)" 3 "a query with --abi"
+
+# A 0x address stands for the native account that has it.
+expect 0 vtchain asset register DEP --controls freeze --key bob
+expect 0 vtchain key address bob
+deposit=$out/DEP
+expect 0 vtchain asset issue "$alice_0x" 5 "$deposit" --key bob
+expect 0 vtchain asset freeze "$alice_0x" "$deposit" --reason audit --key bob
+refused 1 frozen vtchain tx send "$stranger" 1 "$deposit" --key alice
+refused 1 frozen vtchain asset issue "$alice_0x" 1 "$deposit" --key bob
+expect 0 vtchain account show "$alice_0x" --json
+same "$(json .address)" "$alice" "the account behind a 0x address"
+expect 0 vtchain tx send "$gold" 1 --key alice
+has "$err" "the recipient is a Solidity contract"
+
 expect 0 vtchain evm token BVC --json
 expect 0 vtchain contract query "$(json .ethereum_address)" symbol --json
 same "$(json .result)" BVC "the token's contract"
