@@ -147,7 +147,7 @@ without_modules()
     grep -l '^commands:' "$VT_TEST_SRC_DIR"/core/modules/*/schema.yaml |
         sed 's,.*/\(.*\)/schema.yaml,^vtchain \1 ,' >module.patterns
     printf '%s\n' '^vtchain app [^n]' '^vtchain rewards' '^vtchain ide' \
-        '^vtchain \(pay\|exchange\|rates\) ' '^vtchain \(backup\|db\) ' \
+        '^vtchain \(pay\|exchange\|rates\|evm\) ' '^vtchain \(backup\|db\) ' \
         '^vtchain \(archive\|chain keep-history\) ' >>module.patterns
     printf '^vtchain account %s \n' keys rotate accept withdraw-offer guardians \
         recover object limit revoke >>module.patterns

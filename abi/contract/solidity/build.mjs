@@ -124,7 +124,7 @@ function findCompiler() {
     };
   }
   const file = foldersIn('PATH').map((folder) => path.resolve(folder, 'solc')).find(existsSync)
-    ?? stop(MISSING_TOOL, `The compiler solc is neither on the PATH nor in node_modules. In ${dir}, run: npm install solc ox`);
+    ?? stop(MISSING_TOOL, `solc is neither on the PATH nor in node_modules. In ${dir}, run: npm install solc ox`);
   const call = (/** @type {string} */ option, input = '') =>
     execFileSync(file, [option], { input, encoding: 'utf8', maxBuffer: OUTPUT_MAX });
   return { file, run: (input) => ({ version: call('--version'), output: call('--standard-json', input) }) };
@@ -148,7 +148,8 @@ function compile(input) {
   }
   try {
     const { version, output } = run(text);
-    const result = { key, version: /\d+\.\d+\.\d+\S*?\+commit\.[0-9a-f]+/.exec(version)[0], output: JSON.parse(output) };
+    const [long] = /\d+\.\d+\.\d+\S*?\+commit\.[0-9a-f]+/.exec(version);
+    const result = { key, version: long, output: JSON.parse(output) };
     writeFileSync(cache, JSON.stringify(result));
     return result;
   } catch (error) {
@@ -199,7 +200,7 @@ function build() {
     stop(BAD_SOURCE, `${source}:1: ${name} needs a library that is deployed by itself; make its functions internal`);
   }
   if (runtime.object.length > 2 * CODE_MAX) {
-    stop(BAD_SOURCE, `${source}:1: ${name} has ${runtime.object.length / 2} bytes of code, and the limit is ${CODE_MAX}`);
+    stop(BAD_SOURCE, `${source}:1: ${name} has ${runtime.object.length / 2} bytes of code; the limit is ${CODE_MAX}`);
   }
   const claim = { name, abi, solcLongVersion, ...isOn(options.publish_source) ? { input } : { settings } };
   const description = gzipSync(JSON.stringify(claim), { level: 9 }).toString('hex');

@@ -50,11 +50,12 @@ static uint32_t create(struct vt_contract_job *job, const struct vt_tx *tx,
 {
     const struct vt_rules *rules = job->x->rules;
     const uint64_t gas = job->gas_limit - job->prepared;
+    const uint64_t offered = gas / VT_ETHEREUM_GAS_FACTOR;
     struct vt_evm_transaction creation = {
         .size = VT_UPTO(struct vt_evm_transaction, authorizations),
         .flags = VT_EVM_CREATES | VT_EVM_UNCAPPED,
         .revision = vt_evm_machine(rules)->revision,
-        .gas_limit = gas / VT_ETHEREUM_GAS_FACTOR,
+        .gas_limit = offered < VT_EVM_GAS_MAX ? offered : VT_EVM_GAS_MAX,
         .nonce = nonce_of(tx),
         .input = p->code};
     struct vt_evm_session s = {.context = {.run = &job->run},

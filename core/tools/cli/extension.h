@@ -33,7 +33,6 @@ struct vt_cli_extension {
 
     /* Takes the place of every command's `run`. Only one module may have it. */
     int (*run)(struct vt_cli *cli);
-
     enum vt_dev_stage dev_stage;
     /* Checks the options before the network is created. */
     int (*dev_check)(struct vt_cli *cli);

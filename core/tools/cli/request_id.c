@@ -2,12 +2,12 @@
  *
  * request_id.c - see request_id.h.
  */
-#include "cli/extension.h"
 #include "cli/request_id.h"
 
 #include "api/codes.h"
 #include "base/bytes.h"
 #include "cli/acting.h"
+#include "cli/extension.h"
 #include "cli/multisig/multisig.h"
 #include "cli/paths.h"
 #include "cli/plugins.h"

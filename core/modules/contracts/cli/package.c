@@ -13,6 +13,8 @@
  */
 #include "modules/contracts/cli/package.h"
 
+#include <vt/evm.h>
+
 #include "base/bytes.h"
 #include "config/ini.h"
 #include "modules/contracts/cli/sdk.h"
@@ -155,7 +157,7 @@ struct build {
 
 static const char *bytecode_of(const struct build *b)
 {
-    return strcmp(b->project.language, "solidity") == 0 ? "evm"
+    return strcmp(b->project.language, "solidity") == 0 ? VT_EVM_BYTECODE
                                                         : VT_SDK_BYTECODE;
 }
 

@@ -53,7 +53,7 @@ function Summary({ chain, contract: { tools, address, asset, code, origin } }: P
       <Facts items={[
         [t('ethereumAddress'), <Hash value={ethereumAddress(address)} full />],
         !!asset && [t('asset'), <AssetName chain={chain} asset={asset} />],
-        !!code && [t('bytecode'), t('byteCount', { count: formatNumber(code.length / 2) })],
+        !!code && [t('codeSize'), t('byteCount', { count: formatNumber(code.length / 2) })],
         !!code && [t('codeHash'), <Hash value={tools.hashOf(code)} full />],
         ['ABI', asset ? 'ERC-20' : t(origin)],
       ]} />

@@ -357,6 +357,7 @@ export const t = catalogue({
     'For other methods, use an Ethereum wallet or “vtchain contract call”.',
     '其他方法请使用以太坊钱包或“vtchain contract call”。',
   ],
+  codeSize: ['Size of the code', '代码大小'],
   revertReason: ['Revert reason', '回滚原因'],
   sentAlong: ['Amount', '金额'],
   method: ['Method', '方法'],
