@@ -36,8 +36,8 @@ VT_BEGIN_DECLS
 /* A call from another VM. It has no intrinsic gas, floor, cap or refund. */
 #define VT_EVM_INNER 4u
 #define VT_EVM_READ_ONLY 8u /* as within STATICCALL */
-#define VT_EVM_UNCAPPED 16u /* a query: the cap on a gas limit does not apply  \
-                             */
+/* A query: the cap on a gas limit does not apply. */
+#define VT_EVM_UNCAPPED 16u
 
 struct vt_evm_block {
     uint32_t size;

@@ -4,8 +4,8 @@
  * repeated. A page may contact only its own origin, so the service follows for
  * it, by the rules of the client SDKs. Thread: any.
  */
-#ifndef WEB_ARCHIVES_H
-#define WEB_ARCHIVES_H
+#ifndef VT_COMMON_ARCHIVES_H
+#define VT_COMMON_ARCHIVES_H
 
 #include <event2/buffer.h>
 

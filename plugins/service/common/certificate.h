@@ -3,8 +3,8 @@
  * certificate.h - the service's own certificate, which it reloads when the
  * files are replaced. Thread: the server's.
  */
-#ifndef WEB_CERTIFICATE_H
-#define WEB_CERTIFICATE_H
+#ifndef VT_COMMON_CERTIFICATE_H
+#define VT_COMMON_CERTIFICATE_H
 
 #include "../../common/http/http.h"
 #include "worker.h"

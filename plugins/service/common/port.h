@@ -3,8 +3,8 @@
  * port.h - the listening socket of a service that has a port of its own.
  * Thread: any.
  */
-#ifndef WEB_PORT_H
-#define WEB_PORT_H
+#ifndef VT_COMMON_PORT_H
+#define VT_COMMON_PORT_H
 
 #include "../../common/http/http.h"
 

@@ -5,8 +5,8 @@
  * A function that sends an answer ends the request, also when the browser has
  * left. Thread: the server's.
  */
-#ifndef WEB_REPLY_H
-#define WEB_REPLY_H
+#ifndef VT_COMMON_REPLY_H
+#define VT_COMMON_REPLY_H
 
 #include "../../common/http/http.h"
 

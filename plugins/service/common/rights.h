@@ -3,8 +3,8 @@
  * rights.h - what a node's answer to access.get lets the service hand out on
  * its own. Thread: any.
  */
-#ifndef WEB_RIGHTS_H
-#define WEB_RIGHTS_H
+#ifndef VT_COMMON_RIGHTS_H
+#define VT_COMMON_RIGHTS_H
 
 #include <jansson.h>
 

@@ -8,8 +8,8 @@
  * archives that the node names, without the token, if the browser may read the
  * whole chain. Thread: the server's.
  */
-#ifndef WEB_UPSTREAM_H
-#define WEB_UPSTREAM_H
+#ifndef VT_COMMON_UPSTREAM_H
+#define VT_COMMON_UPSTREAM_H
 
 #include "reply.h"
 #include "worker.h"

@@ -73,7 +73,8 @@ def attempts(contract: str, currency: str) -> Iterator[tuple[str, Json]]:
 def concerns_others(params: Json) -> bool:
     """Whether the only right answer is a refusal."""
     method, args = params["method"], params["args"]
-    if method in ("deal", "recordOf", "burnedOf", "close", "review", "repay", "cancel", "accept"):
+    if method in ("deal", "recordOf", "burnedOf", "close", "review", "repay",
+                  "cancel", "accept"):
         return bool(args[0] != 1)
     return (method not in ("lenders", "consent", "forget", "allowPayer")
             and ADDRESSES["wei"] not in args

@@ -2,9 +2,11 @@
 pragma solidity 0.8.39;
 
 /// @title An asset of the chain as an ERC-20 token
-/// @notice The ledger maps this contract's low storage slots to the bank. Its bytes are a consensus rule.
-/// @dev A holder's balance is in the slot that is its address. The ledger takes two stores in a row, a debit and a
-/// credit, for one payment, and makes the second revert if the issuer's controls refuse it.
+/// @notice The ledger maps this contract's low storage slots to the bank. Its bytes are a consensus
+/// rule.
+/// @dev A holder's balance is in the slot that is its address. The ledger takes two stores in a
+/// row, a debit and a credit, for one payment, and makes the second revert if the issuer's
+/// controls refuse it.
 contract Token {
     uint256 private constant SUPPLY = 1 << 160;
     uint256 private constant DECIMALS = SUPPLY + 1;
