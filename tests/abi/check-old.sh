@@ -90,7 +90,8 @@ for binaries in "$dir/old/"*-"$(uname -m)".tar.gz; do
         # The stable VM interface came with ABI 1.1, and signers and large
         # signatures with 1.2, which a 1.0 host must say.
         case ${old##*/}:$stem in
-        1.0-*:wasm | 1.0-*:pkcs11 | 1.0-*:remote | 1.0-*:passkey | 1.0-*:mldsa)
+        1.0-*:wasm | 1.0-*:pkcs11 | 1.0-*:remote | 1.0-*:passkey | 1.0-*:mldsa | \
+            1.0-*:evm | 1.0-*:secp256k1)
             "$old/host" "$level" "$file" 2>&1 |
                 grep -m 1 'needs plugin ABI 1.[12], this host has 1.0' |
                 sed 's/^FAIL/refused/' | grep . || failed=$((failed + 1))
