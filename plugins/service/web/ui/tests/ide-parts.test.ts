@@ -27,7 +27,8 @@ function checkCompletion(): void {
   };
   const paths = readdirSync(SDKS, { recursive: true }) as string[];
   const languages = paths.flatMap((path) => /^(\w+)\/build$/.exec(path)?.[1] ?? []);
-  assert.deepEqual(languages.sort(), Object.keys(expected).sort());
+  // Solidity has a build, but no library of ours to declare.
+  assert.deepEqual(languages.sort(), [...Object.keys(expected), 'solidity'].sort());
   for (const [language, [alone, receiver, members, internal]] of Object.entries(expected)) {
     const all = sdkFiles(language, paths)
       .flatMap((path) => declarationsOf(language, readFileSync(`${SDKS}/${path}`, 'utf8')));
