@@ -141,10 +141,14 @@ static int folder_of(const char *stem, char *out, size_t room)
     char pattern[512];
     int ok;
 
-    (void)snprintf(pattern, sizeof pattern, "%s/plugins/*/%s", src, stem);
+    (void)snprintf(pattern, sizeof pattern, "%s/plugins/*/%s/plugin.am", src,
+                   stem);
     ok = glob(pattern, 0, NULL, &found) == 0 && found.gl_pathc == 1;
     if (ok) {
-        (void)snprintf(out, room, "%s", found.gl_pathv[0]);
+        const char *path = found.gl_pathv[0];
+
+        (void)snprintf(out, room, "%.*s", (int)(strrchr(path, '/') - path),
+                       path);
     }
     globfree(&found);
     return ok;

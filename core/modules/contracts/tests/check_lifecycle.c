@@ -470,7 +470,7 @@ START_TEST(only_an_address_that_can_spend_is_paid)
     deploy(0);
     ck_assert_uint_eq(pay(vt_address_ledger), dead);
     ck_assert_uint_eq(pay((struct vt_address){{0, 7}}), dead);
-    ck_assert_uint_eq(pay((struct vt_address){{8, 7}}), dead);
+    ck_assert_uint_eq(pay((struct vt_address){{9, 7}}), dead);
     for (int code = VT_SCHEME_ED25519; code <= VT_SCHEME_SECP256K1; code++) {
         ck_assert_uint_eq(pay((struct vt_address){{(uint8_t)code, 7}}),
                           VT_TX_DONE);
