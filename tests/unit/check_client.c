@@ -384,7 +384,8 @@ START_TEST(an_endless_line_is_refused)
 
     memset(bytes, 'x', sizeof bytes);
     vt_sse_init(&sse, count_raw, &count);
-    for (int i = 0; i < 17 && status == VT_OK; i++) {
+    for (size_t i = 0; i <= VT_SSE_LINE_MAX / sizeof bytes && status == VT_OK;
+         i++) {
         status = vt_sse_feed(&sse, vt_view_of(bytes, sizeof bytes));
     }
     ck_assert_int_eq(status, VT_E_LIMIT);
