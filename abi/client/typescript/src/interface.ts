@@ -3,7 +3,9 @@ import { formatAddress, parseAddress, type Prefix } from './address.js';
 import { concat, fromHex, toHex, utf8 } from './bytes.js';
 import { InputError } from './errors.js';
 
-/** What a number means. It is the publisher's claim, and a chain checks only that it is an object. */
+/**
+ * What a number means. It is the publisher's claim, and a chain checks only that it is an object.
+ */
 export type Unit =
   | { readonly kind: 'token' | 'sent' | 'basis_points' | 'time' }
   | {

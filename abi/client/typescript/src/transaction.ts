@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { keccak_256 } from '@noble/hashes/sha3.js';
-import { addressOf, formatAddress, parseAddress, SECP256K1_SCHEME, type Prefix } from './address.js';
+import {
+  addressOf, formatAddress, parseAddress, SECP256K1_SCHEME, type Prefix,
+} from './address.js';
 import { concat, fromHex, Reader, sized, taggedHash, toHex, uint } from './bytes.js';
 import { decodeRecord, encodeRecord } from './codec.js';
 import { InputError } from './errors.js';
