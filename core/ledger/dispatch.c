@@ -130,6 +130,10 @@ static uint32_t find_payer(struct vt_exec *x, const struct vt_dispatch *d,
     x->payer = d->tx->sender;
     if (d->is_decoded && d->type->choose_payer != NULL) {
         code = d->type->choose_payer(x, d->tx, &d->payload);
+    }
+    if (vt_address_eq(&x->payer, &d->tx->sender)) {
+        payer.gas = vt_amount_add_or_max(payer.gas, x->arriving);
+    } else {
         vt_account_load(x->store, &x->payer, &payer);
     }
     return code == VT_TX_DONE && vt_amount_cmp(payer.gas, d->tx->fee) < 0
@@ -230,6 +234,7 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
     if (!d->is_decoded && vt_exec_lacks(x, vt_missing_kind(tx->kind))) {
         return VT_TX_NODE_FAILURE;
     }
+    x->arriving = vt_amount_u64(0);
     code = screen(x, d);
     if (code != VT_TX_DONE) {
         return code;

@@ -113,11 +113,20 @@ static void post_gas(struct vt_exec *x, struct vt_party from,
                                                  .cause.reason = reason});
 }
 
+static void announce_sender(struct vt_exec *x, const struct vt_tx *tx)
+{
+    for (size_t i = 0; i < vt_ledger_module_count; i++) {
+        if (vt_ledger_modules[i].on_signed != NULL) {
+            vt_ledger_modules[i].on_signed(x, tx);
+        }
+    }
+}
+
 uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
 {
     const struct vt_tx *tx = d->tx;
     const int has_nonce = !vt_tx_has_request_id(tx);
-    const size_t posted = x->store->postings.len;
+    size_t posted = x->store->postings.len;
     struct vt_account account;
     uint32_t code;
 
@@ -131,6 +140,11 @@ uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
     }
     if (code != VT_TX_DONE) {
         return code;
+    }
+    announce_sender(x, tx);
+    if (x->store->postings.len != posted) {
+        posted = x->store->postings.len;
+        vt_account_load(x->store, &tx->sender, &account);
     }
     account.nonce += (uint64_t)has_nonce;
     if (!vt_address_eq(&x->payer, &tx->sender)) {
@@ -217,15 +231,6 @@ static void add_receipt(struct execution *e)
     e->count++;
 }
 
-static void announce_sender(struct vt_exec *x, const struct vt_tx *tx)
-{
-    for (size_t i = 0; i < vt_ledger_module_count; i++) {
-        if (vt_ledger_modules[i].on_signed != NULL) {
-            vt_ledger_modules[i].on_signed(x, tx);
-        }
-    }
-}
-
 static _Thread_local struct vt_exec_count counted;
 
 struct vt_exec_count vt_exec_counted(void)
@@ -247,7 +252,6 @@ vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
     vt_dispatch_init(&d, x->rules, tx);
     *code = vt_exec_charge(x, &d);
     if (*code == VT_TX_DONE) {
-        announce_sender(x, tx);
         x->receipt = (struct vt_receipt){.tx = tx->id, .fee = tx->fee};
         vt_buf_clear(&x->result);
         *code = x->receipt.code = lookahead == NULL

@@ -36,6 +36,8 @@ struct vt_exec {
      */
     struct vt_amount listed, spent;
     struct vt_address payer; /* of the current transaction's fee */
+    /* Set by a `screen` hook: gas that its `on_signed` will give the sender. */
+    struct vt_amount arriving;
     /* A failed transaction is rolled back to here, just after its fee. */
     size_t savepoint;
     /* Set by a function that cannot return a code. The hook that called it then
@@ -185,7 +187,7 @@ typedef const struct vt_refusal *vt_guard_call_hook(
     struct vt_exec *x, const struct vt_address *caller,
     const struct vt_address *callee, struct vt_view method);
 
-/* Runs after a transaction's fee was taken. Its writes stay. */
+/* Runs just before a transaction's fee is taken. Its writes stay. */
 typedef void vt_on_signed_hook(struct vt_exec *x, const struct vt_tx *tx);
 
 struct vt_xctx;

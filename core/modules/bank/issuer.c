@@ -111,12 +111,16 @@ static void set_reason(char out[VT_CONTROL_REASON_MAX + 1], struct vt_view text)
 }
 
 static void change_holder(struct vt_exec *x,
-                          const struct vt_tx_asset_control *p)
+                          const struct vt_tx_asset_control *p,
+                          struct vt_address address)
 {
     struct vt_asset_holder holder;
 
-    vt_asset_holder_load(x->store, &p->asset, &p->address, &holder);
-    holder.address = p->address;
+    if (!vt_asset_holder_load(x->store, &p->asset, &address, &holder) &&
+        !vt_address_eq(&address, &p->address)) {
+        return;
+    }
+    holder.address = address;
     if (control_of(p->act) == VT_CONTROL_FREEZE) {
         holder.is_frozen = p->act == VT_DECISION_FREEZE;
         set_reason(holder.freeze_reason, p->reason);
@@ -129,9 +133,9 @@ static void change_holder(struct vt_exec *x,
         }
         set_reason(holder.listing_reason, p->reason);
     }
-    vt_asset_holder_save(x->store, &p->asset, &p->address, &holder);
+    vt_asset_holder_save(x->store, &p->asset, &address, &holder);
     if (p->act == VT_DECISION_FREEZE || p->act == VT_DECISION_DISALLOW) {
-        vt_controls_end_holds(x, &p->address, &p->asset, NULL);
+        vt_controls_end_holds(x, &address, &p->asset, NULL);
     }
 }
 
@@ -150,7 +154,8 @@ uint32_t vt_controls_apply(struct vt_exec *x,
         set_reason(c.pause_reason, change->reason);
         vt_asset_controls_save(x->store, &change->asset, &c);
     } else {
-        change_holder(x, change);
+        change_holder(x, change, change->address);
+        change_holder(x, change, vt_address_alias(change->address));
     }
     return VT_TX_DONE;
 }

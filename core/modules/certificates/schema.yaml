@@ -30,6 +30,7 @@ transactions:
     kind: 13
     summary: "set the registrars to {registrars}"
     hooks: [admit]
+    flags: [sets_rights]
     fields:
       list: {type: list, of: address_item, count: count, length: u8, max: VT_REGISTRARS_MAX, ascending: true, json: registrars, help: The registrars.}
   participant:
@@ -50,7 +51,7 @@ transactions:
     since: 3
     kind: 130
     permit: vt_certificate_permit
-    flags: [action, participant, rehearsed]
+    flags: [action, participant, rehearsed, sets_rights]
     fields:
       account: {type: address, history: address, help: The account.}
       roles: {type: text, min: 1, max: VT_ROLES_MAX, check: vt_roles_are_good, help: 'Names in a-z, 0-9, _ and -, separated by commas.'}

@@ -6,6 +6,9 @@
  * until a native account with those bytes has shown that it exists, by signing.
  * That account then gets what the alias has received.
  */
+#include "modules/bank/controls.h"
+
+#include "modules/compound/compound.h"
 #include "modules/evm/private.h"
 
 /* The ids of the two native assets end in zeros, so these are their contracts.
@@ -125,8 +128,8 @@ void vt_evm_add_token(struct vt_exec *x, const struct vt_hash *asset)
 
 /* ---- what an alias has received ------------------------------------------ */
 
-/* The controls apply, so an issuer's freeze of the alias holds. The owner can
- * try again with `evm_token`. */
+/* The holder stays the same, so no control stops this. What the issuer has
+ * decided about the alias holds for the account. */
 static uint32_t collect(struct vt_exec *x, const struct vt_evm_place *place,
                         const struct vt_hash *asset)
 {
@@ -138,8 +141,8 @@ static uint32_t collect(struct vt_exec *x, const struct vt_evm_place *place,
     amount = vt_bank_balance(x, &place->alias, asset);
     return vt_amount_is_zero(amount)
                ? VT_TX_DONE
-               : vt_bank_send(x, &place->alias, &place->owner, asset, amount,
-                              NULL, VT_CAUSE(TRANSFER));
+               : vt_bank_force(x, &place->alias, &place->owner, asset, amount,
+                               VT_CAUSE(TRANSFER));
 }
 
 static void collect_receipts(struct vt_exec *x, struct vt_evm_place *place)
@@ -170,6 +173,13 @@ static int has_signed(struct vt_exec *x, const struct vt_address *address)
 
 /* Only a collision of hashes gives two owners the same 20 bytes. The first to
  * use them then keeps them, as in EIP-3607. */
+static int can_link(struct vt_exec *x, const struct vt_evm_place *place)
+{
+    return place->owner.b[0] != VT_SCHEME_SECP256K1 &&
+           place->entry.role == VT_EVM_ROLE_PLAIN &&
+           !has_signed(x, &place->alias);
+}
+
 void vt_evm_link(struct vt_exec *x, const struct vt_address *address)
 {
     struct vt_evm_place place = {.alias = vt_evm_alias(vt_evm_shown(address)),
@@ -177,8 +187,7 @@ void vt_evm_link(struct vt_exec *x, const struct vt_address *address)
     const int is_native = address->b[0] != VT_SCHEME_SECP256K1;
 
     vt_evm_address_load(x->store, &place.alias, &place.entry);
-    if (is_native && place.entry.role == VT_EVM_ROLE_PLAIN &&
-        !has_signed(x, &place.alias)) {
+    if (can_link(x, &place)) {
         place.entry.role = VT_EVM_ROLE_LINKED;
         place.entry.scheme = address->b[0];
         vt_evm_keep(x, &place);
@@ -230,4 +239,87 @@ uint32_t vt_evm_token_execute(struct vt_exec *x, const struct vt_tx *tx,
     vt_evm_add_token(x, p);
     vt_evm_find(x, vt_evm_shown(&tx->sender), &place);
     return collect(x, &place, p);
+}
+
+/* ---- screening ----------------------------------------------------------- */
+
+static struct vt_amount arriving_gas(struct vt_exec *x, const struct vt_tx *tx)
+{
+    struct vt_evm_place place = {.alias = vt_address_alias(tx->sender),
+                                 .owner = tx->sender};
+
+    if (vt_amount_cmp(vt_bank_balance(x, &tx->sender, &vt_asset_gas),
+                      tx->fee) >= 0) {
+        return vt_amount_u64(0);
+    }
+    vt_evm_address_load(x->store, &place.alias, &place.entry);
+    return can_link(x, &place) ? vt_bank_balance(x, &place.alias, &vt_asset_gas)
+                               : vt_amount_u64(0);
+}
+
+/* The addresses of a field, as one run of bytes. */
+static struct vt_view addresses_in(const struct vt_field_type *field,
+                                   const void *payload)
+{
+    const void *value = (const uint8_t *)payload + field->offset;
+
+    if (field->layout == VT_LAYOUT_LIST &&
+        field->record == &vt_address_item_record) {
+        return *(const struct vt_view *)value;
+    }
+    return vt_view_of(value, field->layout == VT_LAYOUT_FIXED &&
+                                     field->size == VT_ADDRESS_LEN
+                                 ? VT_ADDRESS_LEN
+                                 : 0);
+}
+
+static int is_anothers_alias(struct vt_exec *x,
+                             const struct vt_address *address)
+{
+    return address->b[0] == VT_SCHEME_SECP256K1 &&
+           vt_evm_owner(x, vt_evm_shown(address)).b[0] != VT_SCHEME_SECP256K1;
+}
+
+/* A payment to an alias is passed on, but a right would stay there unused. */
+static int sets_right_of_alias(struct vt_exec *x, const struct vt_tx *tx)
+{
+    const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
+    union vt_any_record payload;
+    int found = 0;
+
+    if (type == NULL || (type->flags & VT_KIND_SETS_RIGHTS) == 0 ||
+        vt_record_decode(type->record, tx->payload, &payload) != VT_OK) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < type->record->field_count; i++) {
+        const struct vt_view list =
+            addresses_in(&type->record->fields[i], &payload);
+
+        for (size_t k = 0; k < list.len / VT_ADDRESS_LEN; k++) {
+            found |= is_anothers_alias(x, &vt_address_list(list)[k]);
+        }
+    }
+    return found;
+}
+
+uint32_t vt_evm_screen_addresses(struct vt_exec *x, const struct vt_tx *tx,
+                                 const void *payload)
+{
+    struct vt_view actions = {NULL, 0};
+    struct vt_tx action;
+    int found;
+
+    if (tx->sender.b[0] != VT_SCHEME_SECP256K1) {
+        x->arriving = arriving_gas(x, tx);
+    } else if (vt_evm_is_taken(x, vt_evm_shown(&tx->sender))) {
+        return VT_TX_EVM_INVALID;
+    }
+    if (tx->kind == VT_TX_COMPOUND && payload != NULL) {
+        actions = ((const struct vt_tx_compound *)payload)->actions;
+    }
+    found = sets_right_of_alias(x, tx);
+    while (!found && vt_compound_take(tx, &actions, &action)) {
+        found = sets_right_of_alias(x, &action);
+    }
+    return found ? VT_TX_EVM_ALIAS : VT_TX_DONE;
 }

@@ -30,6 +30,9 @@ int vt_evm_is_taken(struct vt_exec *x, const uint8_t address[20]);
 /* Gives a native address its Ethereum address, with what has arrived there.
  * The caller knows that the address has a key or a contract. */
 void vt_evm_link(struct vt_exec *x, const struct vt_address *address);
+/* The part of the `screen` hook that concerns every kind of transaction. */
+uint32_t vt_evm_screen_addresses(struct vt_exec *x, const struct vt_tx *tx,
+                                 const void *payload);
 /* Follows up a payment to an alias. */
 void vt_evm_note_receipt(struct vt_exec *x, const struct vt_address *alias,
                          const struct vt_hash *asset);

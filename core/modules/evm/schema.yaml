@@ -4,7 +4,7 @@ help: >-
   is an ERC-20 token. The alias of an Ethereum address is the scheme code 8 and its 20 bytes.
 since: 3
 ledger: contract
-uses: [bank, contracts, governance, permissions]
+uses: [bank, compound, contracts, governance, permissions]
 hooks: [screen, on_signed, run_code, standing, end_block, release, merge, invariants]
 node: [follower]
 limits:
@@ -117,6 +117,7 @@ errors:
   evm_off: {code: 380, void: true, text: "this chain has no EVM; its governors can add `evm` to chain.engines and `secp256k1` to chain.signatures with `vtchain chain set`"}
   evm_invalid: {code: 381, void: true, text: "the Ethereum transaction has too little gas to start, too much for a block, or is not one that the chain's fork has"}
   evm_fee_changed: {code: 382, void: true, text: "the envelope's fee is not the one that the Ethereum transaction offers at the present base fee; send it again"}
+  evm_alias: {code: 383, void: true, text: "an address is the Ethereum form of a native account or of a WebAssembly contract, and a right or a freeze needs the account's own; see `vtchain evm address`"}
 
 api:
   params:

@@ -128,15 +128,13 @@ uint32_t vt_evm_screen(struct vt_exec *x, const struct vt_tx *tx,
 {
     struct vt_eth_tx inner;
     struct vt_amount fee;
-    uint32_t code;
+    uint32_t code = vt_evm_is_on(x->rules)
+                        ? vt_evm_screen_addresses(x, tx, payload)
+                        : VT_TX_DONE;
 
-    (void)payload;
-    if (tx->sender.b[0] == VT_SCHEME_SECP256K1 && vt_evm_is_on(x->rules) &&
-        vt_evm_is_taken(x, vt_evm_shown(&tx->sender))) {
-        return VT_TX_EVM_INVALID;
-    }
-    if (tx->kind != VT_TX_ETHEREUM || x->rules->version < VT_RULES_ETHEREUM) {
-        return VT_TX_DONE;
+    if (code != VT_TX_DONE || tx->kind != VT_TX_ETHEREUM ||
+        x->rules->version < VT_RULES_ETHEREUM) {
+        return code;
     }
     if (tx->version != VT_TX_VERSION_ETHEREUM ||
         vt_eth_tx_decode(tx->payload, &inner) != NULL) {

@@ -415,11 +415,6 @@ void vt_evm_sim_predict(struct vt_lsim_chain *c,
         vt_address_find(c->actors, VT_LSIM_USERS, &o->tx->sender);
     struct vt_evm_model *m = vt_evm_model_of(c);
 
-    for (uint32_t i = 0; i < c->asset_count; i++) {
-        m->ever_controlled |=
-            (uint64_t)(vt_bank_sim_asset(c, &c->assets[i].id)->controls != 0)
-            << i;
-    }
     if (!m->is_on) {
         if (o->tx->kind == VT_TX_ETHEREUM || o->kind == VT_TX_EVM_TOKEN) {
             vt_lsim_violation(c, "wrong verdict: %s has no EVM", c->name);
@@ -441,22 +436,14 @@ void vt_evm_sim_predict(struct vt_lsim_chain *c,
 
 /* ---- checks -------------------------------------------------------------- */
 
-/* A user who has signed has all that the alias received, unless an issuer's
- * control has stopped it. The state shows whether one has. */
+/* A user who has signed has all that the alias received. */
 static void collect(struct vt_lsim_chain *c, uint32_t user, uint32_t asset)
 {
     const struct vt_address alias =
         vt_evm_alias(vt_evm_holder_of(c, user)->address);
     const struct vt_hash *id = &c->assets[asset].id;
-    const uint64_t received = vt_lsim_funds(c, &alias, id);
-    struct vt_amount left = {0, 0};
 
-    if ((vt_evm_model_of(c)->ever_controlled >> asset & 1) != 0) {
-        (void)vt_balance_get(c->store->parent, &alias, id, &left);
-    }
-    if (received > left.lo) {
-        vt_lsim_book(c, &alias, &c->actors[user], id, received - left.lo);
-    }
+    vt_lsim_book(c, &alias, &c->actors[user], id, vt_lsim_funds(c, &alias, id));
 }
 
 static void report_funds(struct vt_lsim_chain *c, uint32_t party)

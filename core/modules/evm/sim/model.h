@@ -43,7 +43,6 @@ struct vt_evm_model {
     const struct vt_signature *scheme;
     int is_on;
     uint64_t base_fee;
-    uint64_t ever_controlled; /* one bit for each asset */
     struct vt_evm_holder holders[VT_EVM_PARTIES];
 };
 

@@ -4,7 +4,9 @@
  */
 #include "base/status.h"
 #include "ledger/timer.h"
+#include "modules/accounts/schema.h"
 #include "modules/bank/controls.h"
+#include "modules/compound/compound.h"
 #include "modules/evm/private.h"
 #include "modules/evm/tests/fixture.h"
 #include "modules/permissions/permissions.h"
@@ -534,13 +536,10 @@ START_TEST(a_native_account_gets_what_its_ethereum_address_received)
         submit(BOB, draft(vt_evm_shown(dave), 3 * UNIT + 1, NOTHING)), 0);
     ck_assert_uint_eq(units_of(dave, &vt_asset_gas), 0);
     sign_natively(1, &vt_asset_gas, VT_TX_DONE);
-    sign_natively(1, &ids[0], VT_TX_SENDER_FROZEN);
+    sign_natively(1, &vt_asset_gas, VT_TX_DONE);
     for (size_t i = 0; i < sizeof ids / sizeof ids[0]; i++) {
-        ck_assert_uint_eq(units_of(dave, &ids[i]), i == 0 ? 0 : 7);
+        ck_assert_uint_eq(units_of(dave, &ids[i]), 7);
     }
-    control(VT_DECISION_UNFREEZE, &ids[0], vt_evm_shown(dave));
-    sign_natively(1, &ids[0], VT_TX_DONE);
-    ck_assert_uint_eq(units_of(dave, &ids[0]), 7);
     /* From now on, both ways of paying reach the account at once. */
     pay(&alias, &vt_asset_gas, 10);
     ck_assert_uint_eq(call(ALICE, token, TRANSFER, vt_evm_shown(dave), NULL, 1),
@@ -548,6 +547,116 @@ START_TEST(a_native_account_gets_what_its_ethereum_address_received)
     ck_assert_uint_eq(view(token, BALANCE_OF, vt_evm_shown(dave)), 8);
     ck_assert_uint_eq(units_of(dave, &vt_asset_gas), 13);
     ck_assert_uint_eq(wei_of(vt_evm_shown(dave)), 13 * UNIT + 1);
+}
+END_TEST
+
+START_TEST(the_ethereum_address_pays_the_first_fee)
+{
+    const struct vt_address *dave = &f.box.people[1];
+    struct vt_tx tx = {.version = VT_TX_VERSION,
+                       .scheme = dave->b[0],
+                       .kind = VT_TX_EVM_TOKEN,
+                       .sender = *dave,
+                       .payload = vt_view_of(vt_asset_gas.b, VT_HASH_LEN),
+                       .fee = vt_amount_u64(6)};
+
+    ck_assert_uint_eq(submit(BOB, draft(vt_evm_shown(dave), 5 * UNIT, NOTHING)),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(run(&tx), VT_TX_NO_FEE_FUNDS);
+    tx.fee = vt_amount_u64(4);
+    ck_assert_uint_eq(vt_ledger_admit_to(f.box.rules, f.box.state,
+                                         &(struct vt_exec_block){.height = 300},
+                                         &tx),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(run(&tx), VT_TX_DONE);
+    ck_assert_uint_eq(units_of(dave, &vt_asset_gas), 1);
+    tx.nonce++;
+    ck_assert_uint_eq(run(&tx), VT_TX_NO_FEE_FUNDS);
+}
+END_TEST
+
+static uint32_t decide(enum vt_decision_kind act, const struct vt_hash *asset,
+                       struct vt_address address)
+{
+    const struct vt_tx_asset_control p = {act, *asset, address,
+                                          vt_view_str("a court order")};
+
+    return vt_box_send(&f.box, 0, VT_TX_ASSET_CONTROL, &p, NULL);
+}
+
+/* The account has never signed, so nobody knows yet that the address is its. */
+START_TEST(a_decision_about_the_ethereum_address_holds_for_the_account)
+{
+    static const struct {
+        uint8_t stop, undo;
+        uint32_t code;
+    } ways[] = {
+        {VT_DECISION_FREEZE, VT_DECISION_UNFREEZE, VT_TX_SENDER_FROZEN},
+        {VT_DECISION_DISALLOW, VT_DECISION_ALLOW, VT_TX_SENDER_NOT_ALLOWED}};
+    const struct vt_tx_asset_register_controlled asset = {
+        vt_view_str("EUR"),
+        vt_view_str("A deposit"),
+        2,
+        {0, 0},
+        VT_CONTROL_FREEZE | VT_CONTROL_ALLOWLIST};
+    struct vt_tx_transfer back = {.to = f.box.people[0], .amount = {1, 0}};
+
+    vt_asset_id(&f.box.people[0], asset.symbol, &back.asset);
+    ck_assert_uint_eq(
+        vt_box_send(&f.box, 0, VT_TX_ASSET_REGISTER_CONTROLLED, &asset, NULL),
+        0);
+    for (uint32_t i = 0; i < 2; i++) {
+        const struct vt_address own = f.box.people[1 + i];
+        const struct vt_address alias = vt_address_alias(own);
+        const struct vt_tx_asset_issue p = {
+            .to = own, .asset = back.asset, .amount = {9, 0}};
+
+        ck_assert_uint_eq(
+            decide(VT_DECISION_ALLOW, &p.asset, i == 0 ? alias : own), 0);
+        ck_assert_uint_eq(vt_box_send(&f.box, 0, VT_TX_ASSET_ISSUE, &p, NULL),
+                          0);
+        ck_assert_uint_eq(decide(ways[i].stop, &p.asset, alias), VT_TX_DONE);
+        ck_assert_uint_eq(
+            vt_box_send(&f.box, 1 + i, VT_TX_TRANSFER, &back, NULL),
+            ways[i].code);
+        ck_assert_uint_eq(decide(ways[i].undo, &p.asset, alias),
+                          VT_TX_EVM_ALIAS);
+        ck_assert_uint_eq(decide(ways[i].undo, &p.asset, own), VT_TX_DONE);
+        ck_assert_uint_eq(
+            vt_box_send(&f.box, 1 + i, VT_TX_TRANSFER, &back, NULL), 0);
+    }
+}
+END_TEST
+
+START_TEST(no_right_goes_to_the_alias_of_a_native_account)
+{
+    const struct vt_address alias = vt_address_alias(f.box.people[0]);
+    const struct vt_tx_guardians_set guardians = {
+        .threshold = 1,
+        .delay_ms = 1000,
+        .count = 1,
+        .guardians = {alias.b, sizeof alias.b}};
+    const struct vt_tx_asset_offer offer = {.to = alias};
+    struct vt_buf inner = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf actions = VT_BUF_INIT(VT_TX_MAX);
+
+    sign_natively(0, &vt_asset_gas, VT_TX_DONE);
+    ck_assert_uint_eq(
+        vt_box_send(&f.box, 1, VT_TX_GUARDIANS_SET, &guardians, NULL),
+        VT_TX_EVM_ALIAS);
+    ck_assert_int_eq(vt_tx_asset_offer_encode(&offer, &inner), VT_OK);
+    ck_assert_int_eq(vt_action_encode(&(struct vt_action){VT_TX_ASSET_OFFER,
+                                                          vt_buf_view(&inner)},
+                                      &actions),
+                     VT_OK);
+    ck_assert_uint_eq(
+        vt_box_send(&f.box, 1, VT_TX_COMPOUND,
+                    &(struct vt_tx_compound){.count = 1,
+                                             .actions = vt_buf_view(&actions)},
+                    NULL),
+        VT_TX_EVM_ALIAS);
+    vt_buf_fini(&inner);
+    vt_buf_fini(&actions);
 }
 END_TEST
 
@@ -622,6 +731,9 @@ int main(void)
         the_issuers_controls_hold,
         the_logs_of_the_token_show_its_burn,
         a_native_account_gets_what_its_ethereum_address_received,
+        the_ethereum_address_pays_the_first_fee,
+        a_decision_about_the_ethereum_address_holds_for_the_account,
+        no_right_goes_to_the_alias_of_a_native_account,
         no_way_of_deploying_avoids_the_permission,
         nobody_spends_for_an_account_that_may_not_transact};
     Suite *suite = suite_create("evm");

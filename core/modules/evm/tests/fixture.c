@@ -154,6 +154,7 @@ uint32_t run(const struct vt_tx *tx)
     (void)vt_buf_put(&f.stored, f.box.exec->result.data,
                      f.box.exec->result.len);
     ck_assert(vt_tx_code_is_void(code) ||
+              !vt_tx_has_flag(tx, VT_KIND_METERED) ||
               vt_run_result_decode(vt_buf_view(&f.stored), &f.result) == VT_OK);
     vt_box_close(&f.box);
     return code;
