@@ -27,10 +27,12 @@ def streamed(node: EvmNode, height: int) -> Any:
 
 
 def indexed(height: int) -> int:
-    [path] = Path("net/node1/data").glob("**/index*.sqlite")
-    with contextlib.closing(sqlite3.connect(f"file:{path}?mode=ro", uri=True)) as db:
+    """The service creates its file and tables a moment after the node has started."""
+    with contextlib.suppress(sqlite3.OperationalError), contextlib.closing(
+            sqlite3.connect("file:net/node1/data/index.sqlite?mode=ro", uri=True)) as db:
         return int(db.execute("SELECT count(*) FROM events WHERE height = ?",
                               (height,)).fetchone()[0])
+    return 0
 
 
 def check_flood(node: EvmNode, receipt: Any) -> None:
