@@ -60,5 +60,6 @@ export async function runTests(): Promise<number> {
   // A report shows only the end of a log.
   for (const failure of failures) console.log(failure);
   console.log(`${chosen.length} tests, ${failures.length} failed`);
+  for (const failure of failures) console.log(failure.split('\n', 2).join(': '));
   return failures.length > 0 || chosen.length === 0 ? 1 : 0;
 }
