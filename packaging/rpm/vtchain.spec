@@ -30,7 +30,6 @@ BuildRequires:  expat-devel
 BuildRequires:  libcsv-devel
 BuildRequires:  libzip-devel
 BuildRequires:  pkgconfig(jansson)
-BuildRequires:  pkgconfig(nettle)
 BuildRequires:  wslay-devel
 BuildRequires:  pkgconfig(libcurl)
 BuildRequires:  pkgconfig(libzstd)

@@ -106,9 +106,6 @@ function doors(name)
     if (name ~ /^p11-kit\//) {
         return "plugins/signer/pkcs11/"
     }
-    if (name ~ /^nettle\//) {
-        return "plugins/settlement/ethereum/"
-    }
     if (name ~ /^leveldb\//) {
         return "plugins/storage/leveldb/"
     }

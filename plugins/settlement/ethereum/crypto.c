@@ -1,43 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * crypto.c - Keccak-256 from Nettle's permutation, and ECDSA from libsecp256k1.
+ * crypto.c - keys and ECDSA signatures, with libsecp256k1.
  */
 #include "config.h"
 
 #include "crypto.h"
 
+#include "../../common/ethereum/keccak.h"
 #include "../common/rpc.h"
 
-#include <nettle/sha3.h>
 #include <secp256k1_recovery.h>
 
 #include <string.h>
 
-#define RATE SHA3_256_BLOCK_SIZE
-
-static void absorb(struct sha3_state *state, size_t at, uint8_t byte)
-{
-    state->a[at / 8] ^= (uint64_t)byte << (8 * (at % 8));
-}
-
-/* It differs from SHA3-256 only in the first byte of the padding. */
 void eth_keccak(const void *bytes, size_t len, uint8_t out[32])
 {
-    struct sha3_state state = {{0}};
-
-    for (size_t i = 0; i < len; i++) {
-        absorb(&state, i % RATE, ((const uint8_t *)bytes)[i]);
-        if ((i + 1) % RATE == 0) {
-            sha3_permute(&state);
-        }
-    }
-    absorb(&state, len % RATE, 0x01);
-    absorb(&state, RATE - 1, 0x80);
-    sha3_permute(&state);
-    for (size_t i = 0; i < 32; i++) {
-        out[i] = (uint8_t)(state.a[i / 8] >> (8 * (i % 8)));
-    }
-    explicit_bzero(&state, sizeof state);
+    vt_keccak256((struct vt_view){bytes, len}, out);
 }
 
 void eth_hash_to_address(const void *bytes, size_t len,
@@ -67,6 +45,9 @@ static void derive(const uint8_t seed[32], uint8_t purpose, uint8_t out[32])
     memcpy(input + 1, seed, 32);
     eth_keccak(input, sizeof input, out);
     explicit_bzero(input, sizeof input);
+    /* The hash leaves its state on the stack, and the seed follows from that.
+     * Hashing the zeros overwrites it. */
+    eth_keccak(input, sizeof input, input);
 }
 
 int eth_key_open(struct eth_key *key, const uint8_t seed[32])

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * encode.c - the Solidity ABI, RLP, and the hexadecimal forms of JSON-RPC.
+ * encode.c - the Solidity ABI, transactions, and JSON-RPC's hexadecimal forms.
  */
 #include "encode.h"
 
@@ -9,9 +9,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-
-enum { RLP_STRING = 0x80, RLP_LIST = 0xc0, RLP_SHORT_MAX = 55 };
-enum { TYPE_EIP_1559 = 2 };
 
 static const uint8_t zeros[ETH_WORD];
 
@@ -24,13 +21,6 @@ void eth_put(struct eth_bytes *out, const void *bytes, size_t len)
         memcpy(out->at + out->len, bytes, len);
     }
     out->len += len;
-}
-
-static void put_byte(struct eth_bytes *out, size_t value)
-{
-    const uint8_t byte = (uint8_t)value;
-
-    eth_put(out, &byte, 1);
 }
 
 static void to_big_endian(uint64_t number, uint8_t out[8])
@@ -79,44 +69,18 @@ void eth_put_last_bytes(struct eth_bytes *out, size_t words_before,
     eth_put(out, zeros, (ETH_WORD - value->len % ETH_WORD) % ETH_WORD);
 }
 
-static struct vt_view trimmed(const uint8_t *bytes, size_t len)
+/* Returns the bytes that it has appended. */
+static struct vt_view put_encoded(struct eth_bytes *out,
+                                  const struct vt_eth_tx *tx)
 {
-    size_t at = 0;
+    struct vt_rlp_writer w = {out->at + out->len, sizeof out->at - out->len, 0};
 
-    while (at < len && bytes[at] == 0) {
-        at++;
+    vt_eth_tx_encode(tx, &w);
+    if (w.len > w.room) {
+        abort();
     }
-    return (struct vt_view){bytes + at, len - at};
-}
-
-static void rlp_item(struct eth_bytes *out, size_t kind, struct vt_view item)
-{
-    uint8_t bytes[8];
-
-    if (item.len > RLP_SHORT_MAX) {
-        struct vt_view len;
-
-        to_big_endian(item.len, bytes);
-        len = trimmed(bytes, sizeof bytes);
-        put_byte(out, kind + RLP_SHORT_MAX + len.len);
-        eth_put(out, len.ptr, len.len);
-    } else if (kind == RLP_LIST || item.len != 1 || item.ptr[0] >= RLP_STRING) {
-        put_byte(out, kind + item.len);
-    }
-    eth_put(out, item.ptr, item.len);
-}
-
-static void rlp_number(struct eth_bytes *out, uint64_t number)
-{
-    uint8_t bytes[8];
-
-    to_big_endian(number, bytes);
-    rlp_item(out, RLP_STRING, trimmed(bytes, sizeof bytes));
-}
-
-static struct vt_view view_of(const struct eth_bytes *bytes)
-{
-    return (struct vt_view){bytes->at, bytes->len};
+    out->len += w.len;
+    return (struct vt_view){w.bytes, w.len};
 }
 
 vt_status eth_put_transaction(struct eth_bytes *out, const struct eth_key *key,
@@ -124,46 +88,39 @@ vt_status eth_put_transaction(struct eth_bytes *out, const struct eth_key *key,
                               struct vt_err *err)
 {
     const size_t start = out->len;
-    struct eth_bytes fields = {0};
+    struct vt_eth_tx tx = {
+        .type = VT_ETH_DYNAMIC_FEE,
+        .creates = transaction->to.len == 0,
+        .chain_id = transaction->chain_id,
+        .nonce = transaction->nonce,
+        .gas_limit = transaction->gas,
+        .input = {transaction->data->at, transaction->data->len}};
+    struct vt_eth_tx unsigned_tx;
     uint8_t digest[32];
-    uint8_t signature[ETH_SIGNATURE];
+    const char *flaw;
     vt_status status;
 
-    rlp_number(&fields, transaction->chain_id);
-    rlp_number(&fields, transaction->nonce);
-    rlp_number(&fields, transaction->tip);
-    rlp_number(&fields, transaction->price_max);
-    rlp_number(&fields, transaction->gas);
-    rlp_item(&fields, RLP_STRING, transaction->to);
-    rlp_number(&fields, 0); /* value */
-    rlp_item(&fields, RLP_STRING, view_of(transaction->data));
-    put_byte(&fields, RLP_LIST); /* an empty access list */
-    put_byte(out, TYPE_EIP_1559);
-    rlp_item(out, RLP_LIST, view_of(&fields));
-
-    eth_keccak(out->at + start, out->len - start, digest);
-    status = eth_sign(key, digest, signature, err);
-    if (status != VT_OK) {
-        return status;
+    to_big_endian(transaction->price_max, tx.max_fee + ETH_WORD - 8);
+    to_big_endian(transaction->tip, tx.max_tip + ETH_WORD - 8);
+    if (!tx.creates) {
+        memcpy(tx.to, transaction->to.ptr, sizeof tx.to);
     }
-    rlp_number(&fields, signature[64] - 27u);
-    rlp_item(&fields, RLP_STRING, trimmed(signature, 32));
-    rlp_item(&fields, RLP_STRING, trimmed(signature + 32, 32));
-    out->len = start + 1;
-    rlp_item(out, RLP_LIST, view_of(&fields));
-    return VT_OK;
-}
-
-void eth_created_address(const uint8_t sender[ETH_ADDRESS], uint64_t nonce,
-                         uint8_t out[ETH_ADDRESS])
-{
-    struct eth_bytes fields = {0};
-    struct eth_bytes list = {0};
-
-    rlp_item(&fields, RLP_STRING, (struct vt_view){sender, ETH_ADDRESS});
-    rlp_number(&fields, nonce);
-    rlp_item(&list, RLP_LIST, view_of(&fields));
-    eth_hash_to_address(list.at, list.len, out);
+    /* Only a decoded transaction knows which of its bytes are signed. */
+    flaw = vt_eth_tx_decode(put_encoded(out, &tx), &unsigned_tx);
+    out->len = start;
+    if (flaw != NULL) {
+        return outside_fail(err, VT_E_IO,
+                            "the node's nonce or fees give an invalid "
+                            "transaction (%s); check that node",
+                            flaw);
+    }
+    vt_eth_tx_signing_hash(&unsigned_tx, digest);
+    status = eth_sign(key, digest, tx.signature, err);
+    if (status == VT_OK) {
+        tx.signature[ETH_SIGNATURE - 1] -= 27;
+        (void)put_encoded(out, &tx);
+    }
+    return status;
 }
 
 void eth_write_u32(uint32_t number, uint8_t out_be[4])

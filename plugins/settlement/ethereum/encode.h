@@ -6,6 +6,7 @@
 #ifndef VT_SETTLEMENT_ETHEREUM_ENCODE_H
 #define VT_SETTLEMENT_ETHEREUM_ENCODE_H
 
+#include "../../common/ethereum/transaction.h"
 #include "crypto.h"
 
 #include <jansson.h>
@@ -39,14 +40,12 @@ struct eth_transaction {
     const struct eth_bytes *data;
 };
 
-/* Signs and appends it. Returns as eth_sign. */
+/* Signs and appends it. Returns VT_OK, or VT_E_IO if it is invalid or
+ * eth_sign fails. */
 vt_status eth_put_transaction(struct eth_bytes *out, const struct eth_key *key,
                               const struct eth_transaction *transaction,
                               struct vt_err *err);
-/* The address of the contract that a transaction creates. */
-void eth_created_address(const uint8_t sender[ETH_ADDRESS], uint64_t nonce,
-                         uint8_t out[ETH_ADDRESS]);
-/* The same for CREATE2 (EIP-1014), from the hash of the creation code. */
+/* The address that CREATE2 (EIP-1014) gives to the code with this hash. */
 void eth_salted_address(const uint8_t creator[ETH_ADDRESS], uint32_t salt,
                         const uint8_t code_hash[32], uint8_t out[ETH_ADDRESS]);
 void eth_write_u32(uint32_t number, uint8_t out_be[4]);

@@ -30,7 +30,7 @@ void eth_plain_init(struct eth_plain *plain, const uint8_t vault[ETH_ADDRESS])
     uint8_t code[sizeof head + ETH_ADDRESS + sizeof tail];
 
     memcpy(code, head, sizeof head);
-    eth_created_address(vault, 1, code + sizeof head);
+    vt_eth_address_of_creation(vault, 1, code + sizeof head);
     memcpy(code + sizeof head + ETH_ADDRESS, tail, sizeof tail);
     eth_keccak(code, sizeof code, plain->code_hash);
     memcpy(plain->vault, vault, ETH_ADDRESS);

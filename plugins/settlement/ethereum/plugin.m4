@@ -1,6 +1,4 @@
 # SPDX-License-Identifier: Apache-2.0
 VT_PLUGIN([settlement], [ethereum], [yes], [custody of ETH and ERC-20 tokens],
-  [PKG_CHECK_MODULES([NETTLE], [nettle >= 3.4], [],
-     [vt_plugin_missing="Nettle not found: install nettle-dev"])
-   AS_IF([test "x$vt_have_recovery" = xno],
+  [AS_IF([test "x$vt_have_recovery" = xno],
      [vt_plugin_missing="libsecp256k1 with its recovery module not found: install libsecp256k1-dev"])])

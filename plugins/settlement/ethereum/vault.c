@@ -217,7 +217,7 @@ static vt_status create(struct vt_ad *ad, const struct eth_bytes *creation,
     if (status == VT_OK) {
         status = await_nonce(ad, nonce, &is_mined, err);
     }
-    eth_created_address(ad->key.address, nonce, creator);
+    vt_eth_address_of_creation(ad->key.address, nonce, creator);
     address_of(creator, creation, address);
     return status != VT_OK || is_mined
                ? status

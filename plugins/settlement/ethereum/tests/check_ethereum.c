@@ -58,12 +58,12 @@ START_TEST(the_key_and_its_transactions_are_known)
 {
     const struct eth_bytes data = {1, {0}};
     uint8_t address[ETH_ADDRESS];
-    const struct eth_transaction transaction = {.chain_id = 1,
-                                                .nonce = 127,
-                                                .price_max = 128,
-                                                .gas = 21000,
-                                                .to = {address, sizeof address},
-                                                .data = &data};
+    struct eth_transaction transaction = {.chain_id = 1,
+                                          .nonce = 127,
+                                          .price_max = 128,
+                                          .gas = 21000,
+                                          .to = {address, sizeof address},
+                                          .data = &data};
     struct eth_bytes raw = {0};
     struct eth_key key;
 
@@ -78,10 +78,15 @@ START_TEST(the_key_and_its_transactions_are_known)
                "1118000c001a0303645b5dfadd84a9a43efb24f084c52f5c71207520e234aa2"
                "2af659881eb032a07c16d76eaa937a49183d1daaf3b244629611b61c3d847ef"
                "97c1b9980f7d1259f");
-    eth_created_address(key.address, 0, address);
+    raw.len = 0;
+    transaction.nonce = UINT64_MAX;
+    ck_assert_int_eq(eth_put_transaction(&raw, &key, &transaction, NULL),
+                     VT_E_IO);
+    ck_assert_uint_eq(raw.len, 0);
+    vt_eth_address_of_creation(key.address, 0, address);
     expect_hex(address, ETH_ADDRESS,
                "0x222dc14b3aa2676341eb8153193031a6f57d25b5");
-    eth_created_address(key.address, 128, address);
+    vt_eth_address_of_creation(key.address, 128, address);
     expect_hex(address, ETH_ADDRESS,
                "0x92de347209dc671d53f6a943eae27b197847a7fa");
     eth_key_close(&key);

@@ -90,7 +90,7 @@ void set_up(void)
                                  .first_slot = 10,
                                  .slot_count = 10,
                                  .keys = {&key, 1, sizeof key}};
-    eth_created_address(key.ptr, 0, node.creator);
+    vt_eth_address_of_creation(key.ptr, 0, node.creator);
     ck_assert_int_eq(adapter->deploy(ad, &vault, SINK(&locator), &err), VT_OK);
     vault.locator = (struct vt_view){locator.at, locator.len};
     payout = (struct vt_ad_payout){
