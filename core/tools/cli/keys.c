@@ -326,8 +326,8 @@ int vt_cli_key_create(struct vt_cli *cli, const char *name,
     return code;
 }
 
-/* On a development network, alice signs unless --key says otherwise. The user's
- * own keys are never chosen silently. */
+/* If the folder of the context or of --keys has alice, as on a development
+ * network, she signs unless --key says otherwise. */
 int vt_cli_default_key(struct vt_cli *cli)
 {
     char dirs[VT_KEY_DIRS_MAX][PATH_MAX];
@@ -340,7 +340,7 @@ int vt_cli_default_key(struct vt_cli *cli)
     if (vt_path_key_dirs(cli, dirs, &err) > !vt_cli_given(cli, "keys")) {
         (void)snprintf(path, sizeof path, "%s/" DEFAULT_KEY ".key", dirs[0]);
         if (access(path, F_OK) == 0) {
-            vt_cli_trace(cli, "signing as " DEFAULT_KEY);
+            vt_cli_note(cli, "no --key is given, so %s signs", path);
             return vt_cli_check(
                 cli,
                 vt_options_set(cli->options, "key", DEFAULT_KEY, "--key", &err),
