@@ -31,8 +31,9 @@ has "$err" "warning: chain trade has no EVM"
 
 chmod 600 secret
 expect 0 vtchain key import eth --scheme secp256k1 --secret-file secret --no-password
-for name in alice bob; do
-    expect 0 vtchain tx send "$(vtchain key address "$name")" 100 BVG --key eth
+for name in alice dave; do
+    expect 0 vtchain account show "$(vtchain key address "$name")" --json
+    same "$(json '.balances[] | select(.symbol == "BVG") | .amount')" 10000 "$name's ether"
 done
 
 # Addresses

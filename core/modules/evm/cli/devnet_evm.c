@@ -19,6 +19,7 @@
 #include <unistd.h>
 
 #define INI_MAX 65536u
+#define ROWS_MAX 6u
 #define USUAL_PORT 8545u
 #define SERVICE "service.eth"
 #define FUNDS "10000"
@@ -95,19 +96,20 @@ static int has_test_keys(const struct vt_devnet *net)
            vt_doc_find(&genesis, "genesis", alias_of(0, alias)) != NULL;
 }
 
-/* Sets these rows in a file, and keeps its other lines. */
+/* Sets these rows in a file, and keeps its other lines. It also appends the
+ * rows of `added`, whose keys may repeat. */
 static vt_status set_rows(const char *path, const struct vt_doc *rows,
-                          struct vt_err *err)
+                          struct vt_doc *added, struct vt_err *err)
 {
     static const char *const no_sections[] = {NULL};
-    struct vt_devnet_change changes[2 + ACCOUNT_COUNT];
+    struct vt_devnet_change changes[ROWS_MAX];
     SCOPED_BUF before = VT_BUF_INIT(INI_MAX);
     SCOPED_BUF after = VT_BUF_INIT(INI_MAX);
-    SCOPED_DOC added = {.has_failed = rows->has_failed};
     size_t count = 0;
     const vt_status status =
         vt_text_read(path, VT_TEXT_ANY_BYTES, &before, err);
 
+    added->has_failed |= rows->has_failed;
     VT_DOC_FOR (row, rows) {
         changes[count++] =
             (struct vt_devnet_change){row->section, row->key, row->value, 0};
@@ -116,11 +118,11 @@ static vt_status set_rows(const char *path, const struct vt_doc *rows,
                         &after);
     for (size_t i = 0; i < count; i++) {
         if (!changes[i].used) {
-            vt_doc_set(&added, changes[i].section, changes[i].key, "%s",
+            vt_doc_set(added, changes[i].section, changes[i].key, "%s",
                        changes[i].value);
         }
     }
-    vt_doc_print(&added, &after);
+    vt_doc_print(added, &after);
     return status == VT_OK ? vt_file_replace(path, &after, 0600, err) : status;
 }
 
@@ -128,10 +130,12 @@ static vt_status write_genesis(const struct vt_devnet *net, struct vt_err *err)
 {
     SCOPED_DOC genesis = {.first = NULL};
     SCOPED_DOC rows = {.first = NULL};
+    SCOPED_DOC funds = {.first = NULL};
     char alias[VT_BECH32_TEXT_MAX];
     char path[PATH_MAX];
     const vt_status status = vt_doc_read(&genesis, genesis_path(net, path),
                                          vt_view_of(NULL, 0), err);
+    const char *gas = vt_doc_value(&genesis, "economy", "gas", "BVG");
 
     vt_doc_set(&rows, "chain", "engines", "%s",
                vt_doc_value(&genesis, "chain", "engines", ""));
@@ -140,10 +144,15 @@ static vt_status write_genesis(const struct vt_devnet *net, struct vt_err *err)
     vt_doc_extend(&rows, "chain", "engines", "evm");
     vt_doc_extend(&rows, "chain", "signatures", "secp256k1");
     for (size_t i = 0; i < ACCOUNT_COUNT; i++) {
-        vt_doc_set(&rows, "genesis", alias_of(i, alias), FUNDS " %s",
-                   vt_doc_value(&genesis, "economy", "gas", "BVG"));
+        vt_doc_set(&funds, "genesis", alias_of(i, alias), FUNDS " %s", gas);
     }
-    return status == VT_OK ? set_rows(path, &rows, err) : status;
+    /* The native accounts need it to send a value to a Solidity contract. */
+    VT_DOC_FOR (row, &genesis) {
+        if (strcmp(row->section, "genesis") == 0) {
+            vt_doc_set(&funds, "genesis", row->key, FUNDS " %s", gas);
+        }
+    }
+    return status == VT_OK ? set_rows(path, &rows, &funds, err) : status;
 }
 
 /* A browser's wallet has an origin of its own, so all are allowed. Their calls
@@ -152,6 +161,7 @@ static vt_status write_node(const struct vt_devnet *net, uint32_t node,
                             unsigned port, struct vt_err *err)
 {
     SCOPED_DOC rows = {.first = NULL};
+    SCOPED_DOC added = {.first = NULL};
     char path[PATH_MAX];
 
     vt_doc_set(&rows, "services", "eth", "ethrpc");
@@ -160,7 +170,7 @@ static vt_status write_node(const struct vt_devnet *net, uint32_t node,
     vt_doc_set(&rows, SERVICE, "node", "http://%s", net->nodes[node].api);
     vt_doc_set(&rows, SERVICE, "origins", "*");
     vt_doc_set(&rows, SERVICE, "standby", "on");
-    return set_rows(node_path(net, node, "node.ini", path), &rows, err);
+    return set_rows(node_path(net, node, "node.ini", path), &rows, &added, err);
 }
 
 static int has_run(const struct vt_devnet *net)
