@@ -355,6 +355,13 @@ def check_evm(address: str, tx_hash: str, raw: str, key: str) -> None:
             params["hash"] = tx_hash.removeprefix("0x")
         require(node.call(name, params), f"{name} {params}: {node.errors.get(name)}")
     node.call("evm.changes", {"chain": "main", "filter": "transactions"})
+    # The SDKs' types follow these schemas, so native readers rely on them too.
+    native = {"chain": "main", "id": tx_hash.removeprefix("0x")}
+    sender = {"chain": "main", "address": node.call("tx.get", native)["tx"]["sender"]}
+    block = {"chain": "main", "height": int(tx["blockNumber"], 16), "txs": True}
+    for name, params in (("tx.proof", native), ("block.get", block), ("tx.list", sender),
+                         ("account.statement", sender | {"asset": "BVG"})):
+        require(node.call(name, params), f"{name} {params}: {node.errors.get(name)}")
 
 
 def read_events(node: Node, query: str) -> Iterator[tuple[str, Json]]:

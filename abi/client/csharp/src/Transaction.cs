@@ -166,7 +166,8 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
         if (version == Version)
             return false;
         if (version != Version3)
-            throw new InputException("the transaction has an unknown version");
+            throw new InputException(
+                "the transaction has neither version 1 nor 3; read an Ethereum transaction with tx.get");
         return true;
     }
 

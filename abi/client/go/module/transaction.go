@@ -160,7 +160,8 @@ func DecodeFullTransaction(raw []byte) (tx *FullTransaction, err error) {
 	switch {
 	case version == transactionVersion:
 	case version != transactionVersion3:
-		return nil, badInput("the transaction has an unknown version")
+		return nil, badInput("the transaction has neither version 1 nor 3; " +
+			"read an Ethereum transaction with tx.get")
 	case len(raw) > version3SizeMax:
 		return nil, badInput("the transaction has more than %d bytes", version3SizeMax)
 	default:

@@ -182,7 +182,8 @@ public record SignedTransaction(String id, String raw) implements Serializable {
             return version;
         }
         if (version != VERSION_3) {
-            throw new InputException("its version is not known");
+            throw new InputException(
+                    "it has neither version 1 nor 3; read an Ethereum transaction with tx.get");
         }
         if (size > VERSION_3_SIZE_MAX) {
             throw new InputException("it has more than " + VERSION_3_SIZE_MAX + " bytes");

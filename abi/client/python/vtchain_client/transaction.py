@@ -163,7 +163,8 @@ def _read_version(reader: Reader) -> int:
     if version == VERSION:
         return version
     if version != _VERSION_3:
-        raise InputError("the transaction has an unknown version")
+        raise InputError("the transaction has neither version 1 nor 3; "
+                         "read an Ethereum transaction with tx.get")
     if len(reader.source) > _VERSION_3_SIZE_MAX:
         raise InputError(f"the transaction has more than {_VERSION_3_SIZE_MAX} bytes")
     return version
