@@ -39,6 +39,7 @@ void vt_evm_token_address(const struct vt_hash *asset, uint8_t out[20]);
 /* The alias of a transaction's recipient, or of the contract that it creates.
  */
 struct vt_address vt_ethereum_target(const struct vt_tx *tx);
+int vt_ethereum_creates(const struct vt_tx *tx);
 /* The alias of the contract that an `evm_deploy` creates. */
 struct vt_address vt_evm_deploy_target(const struct vt_tx *tx);
 

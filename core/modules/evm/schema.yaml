@@ -25,6 +25,8 @@ transactions:
     fields:
       raw: {type: bytes, length: rest, min: 1, max: VT_TX_MAX, help: The transaction as Ethereum encodes it.}
       target: {type: derived, json: to, format: address, history: address, value: "vt_ethereum_target(d->tx)", help: The alias of the recipient or of the new contract.}
+      act: {type: derived, format: text, value: 'vt_view_str("deploy")', condition: vt_ethereum_creates(d->tx), help: "The word `deploy` as in `invoke`, if it creates a contract."}
+      created: {type: derived, json: contract, format: address, value: "vt_ethereum_target(d->tx)", condition: vt_ethereum_creates(d->tx), help: The alias of that contract.}
   evm_token:
     help: >-
       Give an asset its ERC-20 contract, and collect what the sender's Ethereum address has received of it.
@@ -44,6 +46,7 @@ transactions:
       code: {type: bytes, min: 1, max: VT_EVM_INIT_CODE_MAX, help: The initialisation code with its arguments.}
       description: {type: bytes, max: VT_TX_MAX, help: The contract's `evm_description`; empty for none.}
       target: {type: derived, json: contract, format: address, history: address, value: "vt_evm_deploy_target(d->tx)", help: The alias of the new contract.}
+      act: {type: derived, format: text, value: 'vt_view_str("deploy")', help: "The word `deploy`, as in `invoke`."}
 
 state:
   evm_address:

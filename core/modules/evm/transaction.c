@@ -21,6 +21,13 @@ struct vt_address vt_ethereum_target(const struct vt_tx *tx)
     return vt_evm_alias(inner.to);
 }
 
+int vt_ethereum_creates(const struct vt_tx *tx)
+{
+    struct vt_eth_tx inner;
+
+    return vt_eth_tx_decode(tx->payload, &inner) == NULL && inner.creates;
+}
+
 static struct vt_evm_transaction for_machine(const struct vt_rules *rules,
                                              const struct vt_eth_tx *tx,
                                              const uint8_t sender[20])

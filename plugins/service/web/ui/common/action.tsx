@@ -28,7 +28,8 @@ interface Place {
 /** Such as 'Payment' or 'Contract: Deploy'. It takes a kind and an `act` of the API's JSON too. */
 export function kindTitle(kind: string | number, act?: unknown): string {
   if (typeof kind === 'number') return t('unknownKind', { code: kind });
-  return typeof act === 'string' ? `${kindLabel(kind)} · ${termLabel(act)}` : kindLabel(kind);
+  return typeof act === 'string' && kind !== 'evm_deploy'
+    ? `${kindLabel(kind)} · ${termLabel(act)}` : kindLabel(kind);
 }
 
 export function actionTitle({ kind, payload }: AnyAction): string {

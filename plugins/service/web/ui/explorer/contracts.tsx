@@ -11,6 +11,7 @@ import { findWallet } from '../common/wallet-link.js';
 import { AccountHistory, Balances, useAddress } from './account.js';
 import { PAGE_SIZE, useIndex, useLive, usePage } from './data.js';
 import { SolidityContract } from './evm-contract.js';
+import { loadContract } from './evm.js';
 import {
   BlockLink, ContractLink, PagedTable, ProofMark, Sections, TransactionLink, useFrom,
   type ChainProps, type ViewProps,
@@ -48,9 +49,15 @@ export function Contracts({ chain }: ChainProps) {
 }
 
 function Name({ chain, address }: ChainProps & { address: string }) {
-  const { data } = useQuery((signal) =>
-    client(chain).call('contract.get', { address, count: 1 }, { signal }), [chain, address]);
-  return <UserText text={data && interfaceOf(data)?.name} />;
+  const { data } = useQuery(async (signal) => {
+    if (isAlias(address)) {
+      const found = await loadContract(chain, address, signal);
+      return (found?.verified ?? found?.claim)?.name;
+    }
+    const found = await client(chain).call('contract.get', { address, count: 1 }, { signal });
+    return interfaceOf(found)?.name;
+  }, [chain, address]);
+  return <UserText text={data} />;
 }
 
 export function Contract(props: ViewProps) {

@@ -69,6 +69,13 @@ test('solidity: the explorer decodes calls and verifies source', async ({ page, 
   await show(await cast(token, 'transfer(address,uint256)', STRANGER, '77'));
   await shows(page, 'transfer(address,uint256)', 'Transfer', KEY_ADDRESS);
 
+  // The list has the contracts that a native key and an Ethereum key have created, and no calls.
+  await show(await cast('--create', '0x60015ff3'));
+  await network.indexed();
+  await open(page, network, 'main/contracts');
+  await shows(page, 'Store');
+  assert.equal(await page.locator('tbody tr').count(), 2);
+
   await search(page, ethereumAddress(network.address('alice')));
   await shows(page, network.address('alice'), 'Ethereum address');
   await search(page, run.evm);
