@@ -282,7 +282,8 @@ static void read_requests(struct vt_batch *batch, const struct vt_json *body)
     if (count == 0 || count > VT_API_BATCH_MAX) {
         answer_broken(batch, VT_RPC_REQUEST,
                       count == 0 ? "an empty batch"
-                                 : "a batch has at most 64 requests");
+                                 : "a batch has at most 64 requests; split it, "
+                                   "or lower the client's batch size");
         return;
     }
     batch->is_array = 1;

@@ -73,6 +73,16 @@ async function withSubscriptions() {
   assert.equal(heads()[0].transactions, undefined);
 }
 
+// Each library fills a batch of its default size: 1,000 calls with viem, and 100 with ethers.
+async function withFullBatches() {
+  const transport = viem.http(evm.rpc, { batch: true, retryCount: 0, timeout: 60_000 });
+  const client = viem.createPublicClient({ transport });
+  const provider = new ethers.JsonRpcProvider(evm.rpc);
+  const balances = (count, ask) => Promise.all(Array.from({ length: count }, (_, n) => ask(stranger(100 + n))));
+  assert.deepEqual(await balances(1000, (address) => client.getBalance({ address })), Array(1000).fill(0n));
+  assert.deepEqual(await balances(150, (address) => provider.getBalance(address)), Array(150).fill(0n));
+}
+
 const options = { pollingInterval: 200, cacheTimeout: -1 };
 await Promise.all([
   withViem(evm.rpc, 1),
@@ -81,4 +91,5 @@ await Promise.all([
   withEthers(new ethers.WebSocketProvider(evm.websocket, undefined, options), 4),
 ]);
 await withSubscriptions();
+await withFullBatches();
 process.exit(0);

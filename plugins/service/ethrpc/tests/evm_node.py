@@ -178,12 +178,15 @@ class EvmNode(Chain):
         assert self.running[0].poll() is None, "the node has ended"
         return bool(super().is_ready())
 
-    def post(self, request: Any, token: str = "") -> Any:
+    def post(self, request: Any, token: str = "",
+             path: str = "/services/eth/rpc") -> Any:
+        """Returns the answer, or the HTTP status of a refusal."""
         connection = http.client.HTTPConnection(self.api, timeout=60)
         with contextlib.closing(connection):
-            connection.request("POST", "/services/eth/rpc", json.dumps(request),
+            connection.request("POST", path, json.dumps(request),
                                {"Authorization": f"Bearer {token}"} if token else {})
-            return json.load(connection.getresponse())
+            response = connection.getresponse()
+            return json.load(response) if response.status == 200 else response.status
 
     def ask(self, method: str, *params: Any, token: str = "") -> Any:
         return self.post(dict(jsonrpc="2.0", id=1, method=method, params=params), token)

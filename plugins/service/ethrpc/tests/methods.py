@@ -312,6 +312,34 @@ def check_rights(node: EvmNode) -> None:
                token=reader)
 
 
+def check_own(node: EvmNode, tx: str) -> None:
+    """A customer reads her own balance natively, and does not see the service."""
+    site = "https://apps.example"
+    node.stop()
+    node.edit(node.ini, "api", anonymous="none", sign_in=site, sign_in_rights="main:own")
+    node.start()
+    alice = node.account("alice")
+    token = subprocess.check_output(
+        ["vtchain", "access", "sign-in", "--key", "net/keys/alice.key",
+         "--audience", site], text=True).strip()
+    assert "result" in node.post(
+        dict(jsonrpc="2.0", id=1, method="account.get",
+             params=dict(chain="main", address=alice)), token, "/rpc")
+    for method, *params in (("eth_getBalance", shown(alice)), ("eth_getLogs", {}),
+                            ("eth_getTransactionReceipt", tx),
+                            ("eth_call", {"from": shown(alice), "to": PAYEE})):
+        call = dict(jsonrpc="2.0", id=1, method=method, params=params)
+        assert "result" in node.post(call, Path("reader").read_text().strip(), "/rpc")
+        assert node.post(call, token, "/rpc")["error"]["code"] == -32601, method
+        assert node.post(call, token) == 404, method
+
+
+def check_long_batch(node: EvmNode) -> None:
+    batch = [dict(jsonrpc="2.0", id=i, method="eth_chainId") for i in range(65)]
+    assert len(node.post(batch[:64])) == 64
+    assert "64 requests; split it" in node.post(batch)["error"]["message"]
+
+
 def main() -> None:
     with EvmNode() as node:
         check_sending(node)
@@ -326,7 +354,9 @@ def main() -> None:
             [sys.executable, OPENRPC, "--evm", node.api, tx, node.sign(PAYEE)[2:],
              node.cast("wallet", "public-key", "--private-key", probe.KEY)[2:]],
             check=True)
+        check_long_batch(node)
         check_rights(node)
+        check_own(node, tx)
         print(f"{len(node.published.checked)} methods fit the published schemas")
 
 
