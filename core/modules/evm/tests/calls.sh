@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # calls.sh - on a node, the manual's JavaScript contract uses an ERC-20 token
-# with the estimated gas, and solc accepts the interface of a contract.
+# with the estimated gas, and a Solidity contract calls a JavaScript contract
+# through its generated interface.
 # shellcheck source=tests/contracts/lib.sh
 . "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
 # shellcheck source=tests/system/net_lib.sh
@@ -13,13 +14,12 @@ for plugin in evm secp256k1 wasm; do
 done
 build_vault
 
-solc=$VT_TEST_BUILD_DIR/servers/ethereum/node_modules/solc/solc.js
-expect 0 vtchain contract bindings vault --language solidity --out .
-has "$(cat IVault.sol)" "function deposit() external payable returns (uint256);" \
+solc=$VT_TEST_BUILD_DIR/servers/ethereum/node_modules/solc
+ox=$VT_TEST_BUILD_DIR/web-built/node_modules/ox
+mkdir caller
+expect 0 vtchain contract bindings vault --language solidity --out caller
+has "$(cat caller/IVault.sol)" "function deposit() external payable returns (uint256);" \
     "function say(string memory text, bool[] memory flag) external view"
-if [ -f "$solc" ]; then
-    expect 0 node "$solc" --abi IVault.sol
-fi
 
 mkdir treasury
 printf '[contract]\nname = treasury\nlanguage = javascript\n' >treasury/contract.ini
@@ -30,12 +30,13 @@ nodes=1
 net_vms=wasm,evm
 make_net
 sed -i '/^signatures *=/d; s/^\[chain\]$/&\nsignatures = schnorr, secp256k1/' "$net/chains/main.ini"
+key=$net/keys/alice.key
+printf '\n[genesis]\n%s = 10 BVG\n' "$(vtchain key address "$key")" >>"$net/chains/main.ini"
 rm -rf "$net/node1/data"
 VTCHAIN_NODE=$(api_of 1)
 export VTCHAIN_NODE
 start_all
 ready 1
-key=$net/keys/alice.key
 bob=$(vtchain key address "$net/keys/bob.key")
 # The alias of 0x...1000, the ERC-20 contract of the chain's token.
 token=vt1pqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqsqqc6a4u2
@@ -50,4 +51,64 @@ same "$(json .result)" "$((before - 700))" "the balance after the payment"
 # The revert data is that of ERC20InsufficientBalance.
 run vtchain contract call "$treasury" pay "$token" "$bob" "$before" --key "$key"
 has "$err" Reverted e450d38c
+
+if [ ! -d "$solc" ] || [ ! -d "$ox" ]; then
+    echo "no Solidity is compiled, because the npm package solc or ox is missing"
+    finish
+fi
+mkdir node_modules
+ln -s "$solc" "$ox" node_modules
+printf '[contract]\nname = caller\nlanguage = solidity\n' >caller/contract.ini
+cat >caller/contract.sol <<'END'
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.20;
+
+import {IVault} from "./IVault.sol";
+
+contract Caller {
+    IVault private immutable vault;
+
+    constructor(IVault target) { vault = target; }
+
+    function deposit() external payable returns (uint256) {
+        return vault.deposit{value: msg.value}();
+    }
+
+    function echo(address to) external view returns (IVault.Note memory note) {
+        note = IVault.Note(new address[](1), "tea", "-12.5", IVault.Kind(1));
+        note.to[0] = to;
+        return vault.echo(note);
+    }
+
+    function isSeen() external view returns (bool) { return vault.who() == address(this); }
+
+    function put() external { vault.put(msg.sender, -7, "milk"); }
+
+    function refusal() external returns (string memory) {
+        try vault.refuse("closed") { return "none"; }
+        catch Error(string memory reason) { return reason; }
+    }
+}
+END
+expect 0 vtchain contract deploy vault --key "$key" --json
+vault=$(json .contract)
+expect 0 vtchain evm address "$vault" --json
+expect 0 vtchain contract deploy caller "$(json .ethereum_address)" --key "$key"
+expect 0 vtchain contract call caller deposit --value 1.5 --key "$key" --json
+same "$(json .result)" 150000000 "the vault's balance in units of the gas asset"
+stranger=0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed
+expect 0 vtchain contract query caller echo "$stranger" --json
+same "$(json '.result | [.to[0], .text, .price, .kind] | join(" ")')" \
+    "$stranger tea -12.5 1" "a record that went to WebAssembly and back"
+expect 0 vtchain contract query caller isSeen --json
+same "$(json .result)" true "the Solidity contract as the caller"
+expect 0 vtchain contract call caller put --key "$key"
+expect 0 vtchain contract show "$vault" notes
+has "$out" "$(vtchain key address "$key")" -7 milk
+expect 0 vtchain contract call caller refusal --key "$key" --json
+same "$(json .result)" "Refused: closed" "the error that Solidity catches"
+
+# Without --key, the command names the key that it has chosen.
+expect 0 vtchain contract call "$vault" put "$bob" 1 sugar --keys "$net/keys"
+has "$err" "no --key is given, so $key signs"
 finish

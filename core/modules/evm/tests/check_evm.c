@@ -678,10 +678,16 @@ START_TEST(no_way_of_deploying_avoids_the_permission)
                                               "\xc0\xb4\x95\x6c";
     uint8_t input[32 + 4] = {[32] = 0x60, 0x01, 0x5f, 0xf3};
     const struct vt_view salted = {input, sizeof input};
+    const struct vt_tx_evm_deploy native = {.code = {input + 32, 4}};
 
     ck_assert_uint_eq(submit(BOB, draft(factory, 0, salted)), VT_TX_DONE);
     ck_assert(f.result.output.len == 20 && has_code(f.result.output.ptr));
+    f.box.gas_limit = 9000000;
+    ck_assert_uint_eq(vt_box_send(&f.box, 1, VT_TX_EVM_DEPLOY, &native, NULL),
+                      VT_TX_DONE);
     restrict_to_banks(VT_MAY_DEPLOY);
+    ck_assert_uint_eq(vt_box_send(&f.box, 1, VT_TX_EVM_DEPLOY, &native, NULL),
+                      VT_TX_MAY_NOT_DEPLOY);
     input[0] = 1;
     ck_assert_uint_eq(submit(BOB, draft(factory, 0, salted)),
                       VT_TX_RUN_REVERTED);
