@@ -359,7 +359,8 @@ def check_evm(address: str, tx_hash: str, raw: str, key: str) -> None:
     native = {"chain": "main", "id": tx_hash.removeprefix("0x")}
     sender = {"chain": "main", "address": node.call("tx.get", native)["tx"]["sender"]}
     block = {"chain": "main", "height": int(tx["blockNumber"], 16), "txs": True}
-    for name, params in (("tx.proof", native), ("block.get", block), ("tx.list", sender),
+    for name, params in (("tx.proof", native), ("block.get", block),
+                         ("tx.list", sender),
                          ("account.statement", sender | {"asset": "BVG"})):
         require(node.call(name, params), f"{name} {params}: {node.errors.get(name)}")
 

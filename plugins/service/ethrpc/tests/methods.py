@@ -316,7 +316,8 @@ def check_own(node: EvmNode, tx: str) -> None:
     """A customer reads her own balance natively, and does not see the service."""
     site = "https://apps.example"
     node.stop()
-    node.edit(node.ini, "api", anonymous="none", sign_in=site, sign_in_rights="main:own")
+    node.edit(node.ini, "api", anonymous="none", sign_in=site,
+              sign_in_rights="main:own")
     node.start()
     alice = node.account("alice")
     token = subprocess.check_output(
