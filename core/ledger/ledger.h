@@ -72,8 +72,8 @@ enum vt_kind_flag {
     VT_KIND_REHEARSED = 128,
     /* A limited key may sign it: it gives nobody a lasting authority. */
     VT_KIND_DELEGABLE = 256,
-    /* Its addresses get or lose a right, so each must be the account's own. */
-    VT_KIND_SETS_RIGHTS = 512
+    /* Its sender chooses its addresses, so each must be an account's own. */
+    VT_KIND_NAMES_ACCOUNTS = 512
 };
 /* The name of a kind, or NULL; the kind of a name, or 0. */
 const char *vt_tx_kind_name(uint16_t kind);

@@ -25,7 +25,7 @@ transactions:
     help: Offer the sender's account to a new key. Nothing changes until that key accepts.
     kind: 160
     hooks: [needs]
-    flags: [rehearsed, sets_rights]
+    flags: [rehearsed, names_accounts]
     fields:
       key: {type: address, format: optional_address, help: The new key; all zero withdraws the offer.}
   key_accept:
@@ -39,7 +39,7 @@ transactions:
     help: Replace the sender's guardians, which ends any recovery. With all fields zero, remove them.
     kind: 162
     hooks: [needs]
-    flags: [rehearsed, sets_rights]
+    flags: [rehearsed, names_accounts]
     fields:
       threshold: {type: u8, help: How many must approve the same key.}
       delay_ms: {type: u64, help: How long the owner can object; one second to 365 days.}
@@ -61,7 +61,7 @@ transactions:
   key_limit:
     help: Add a limited key to the sender's account, or replace its terms.
     kind: 165
-    flags: [rehearsed, sets_rights]
+    flags: [rehearsed, names_accounts]
     fields:
       key: {type: address, help: The key.}
       expires_ms: {type: u64, max: INT64_MAX, help: The last block time at which it may sign.}

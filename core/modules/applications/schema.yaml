@@ -49,7 +49,7 @@ transactions:
     help: Offer an application to a new owner, withdraw the offer, or accept it. Its contracts and the files of its current and its newest VT_APP_VERSIONS_PASSED versions go with it, except retired contracts and the current bundles of other applications.
     since: 3
     kind: 134
-    flags: [rehearsed, sets_rights]
+    flags: [rehearsed, names_accounts]
     fields:
       act: {type: u8, values: {offer: 1, accept: 2}, help: The step.}
       name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, check: vt_chain_name_is_good, help: The application.}

@@ -72,41 +72,6 @@ static uint32_t judge(const struct vt_asset_controls *c,
     return VT_TX_DONE;
 }
 
-/* Decisions about an account's Ethereum address hold for the account, because
- * nobody can tell whose those 20 bytes are before it has signed. */
-static void add_decisions(struct vt_asset_holder *holder,
-                          const struct vt_asset_holder *alias)
-{
-    if (alias->is_frozen && !holder->is_frozen) {
-        holder->is_frozen = 1;
-        memcpy(holder->freeze_reason, alias->freeze_reason,
-               sizeof holder->freeze_reason);
-    }
-    /* Only `disallow` leaves a reason on an account that is not allowed. */
-    if (alias->listing == VT_LISTING_ALLOWED) {
-        holder->listing = holder->listing_reason[0] == '\0' ? VT_LISTING_ALLOWED
-                                                            : holder->listing;
-    } else if (alias->listing_reason[0] != '\0') {
-        holder->listing = alias->listing == holder->listing
-                              ? alias->listing
-                              : VT_LISTING_REMOVED;
-        memcpy(holder->listing_reason, alias->listing_reason,
-               sizeof holder->listing_reason);
-    }
-}
-
-void vt_controls_holder(struct vt_exec *x, const struct vt_hash *asset,
-                        const struct vt_address *address,
-                        struct vt_asset_holder *out)
-{
-    const struct vt_address alias = vt_address_alias(*address);
-    struct vt_asset_holder other;
-
-    vt_asset_holder_load(x->store, asset, address, out);
-    vt_asset_holder_load(x->store, asset, &alias, &other);
-    add_decisions(out, &other);
-}
-
 static uint32_t check_side(struct vt_exec *x, const struct vt_hash *asset,
                            const struct vt_asset_controls *c,
                            const struct vt_address *address, enum side side)
@@ -114,7 +79,7 @@ static uint32_t check_side(struct vt_exec *x, const struct vt_hash *asset,
     struct vt_asset_holder holder = {0};
 
     if ((c->controls & (VT_CONTROL_FREEZE | VT_CONTROL_ALLOWLIST)) != 0) {
-        vt_controls_holder(x, asset, address, &holder);
+        vt_asset_holder_load(x->store, asset, address, &holder);
     }
     return judge(c, &holder, side);
 }
@@ -244,15 +209,12 @@ void vt_describe_restriction(const struct vt_describe *d,
                              const struct vt_address *owner,
                              const struct vt_hash *asset)
 {
-    const struct vt_address alias = vt_address_alias(*owner);
-    struct vt_asset_holder holder, other;
     struct vt_asset_controls c;
+    struct vt_asset_holder holder;
 
     if (!vt_asset_is_native(asset) &&
         vt_asset_controls_get(d->state, asset, &c) == VT_OK) {
         (void)vt_asset_holder_get(d->state, asset, owner, &holder);
-        (void)vt_asset_holder_get(d->state, asset, &alias, &other);
-        add_decisions(&holder, &other);
         vt_describe_holder(d, &c, &holder);
     }
 }

@@ -11,8 +11,6 @@
 #ifndef VT_MODULES_BANK_CONTROLS_H
 #define VT_MODULES_BANK_CONTROLS_H
 
-#include <vt/signature.h>
-
 #include "modules/bank/bank.h"
 
 #define VT_RULES_CONTROLS 3u
@@ -44,17 +42,6 @@ int vt_asset_is_issuer(struct vt_exec *x, const struct vt_hash *id,
 /* Whether the address has neither a key nor code, as an escrow has not. */
 int vt_address_is_module_account(struct vt_exec *x,
                                  const struct vt_address *address);
-
-/* The address of the scheme secp256k1 that has the same 20 bytes. */
-static inline struct vt_address vt_address_alias(struct vt_address address)
-{
-    address.b[0] = VT_SCHEME_SECP256K1;
-    return address;
-}
-/* What was decided about the account, and about its Ethereum address. */
-void vt_controls_holder(struct vt_exec *x, const struct vt_hash *asset,
-                        const struct vt_address *address,
-                        struct vt_asset_holder *out);
 
 /* These return VT_TX_DONE, or the code of the control that is in the way. */
 uint32_t vt_controls_may_send(struct vt_exec *x, const struct vt_address *from,

@@ -2,6 +2,8 @@
  *
  * issuer.c - the transactions of an asset's issuer and of its roles.
  */
+#include <vt/signature.h>
+
 #include "base/bytes.h"
 #include "modules/bank/controls.h"
 #include "modules/bank/internal.h"
@@ -111,16 +113,12 @@ static void set_reason(char out[VT_CONTROL_REASON_MAX + 1], struct vt_view text)
 }
 
 static void change_holder(struct vt_exec *x,
-                          const struct vt_tx_asset_control *p,
-                          struct vt_address address)
+                          const struct vt_tx_asset_control *p)
 {
     struct vt_asset_holder holder;
 
-    if (!vt_asset_holder_load(x->store, &p->asset, &address, &holder) &&
-        !vt_address_eq(&address, &p->address)) {
-        return;
-    }
-    holder.address = address;
+    vt_asset_holder_load(x->store, &p->asset, &p->address, &holder);
+    holder.address = p->address;
     if (control_of(p->act) == VT_CONTROL_FREEZE) {
         holder.is_frozen = p->act == VT_DECISION_FREEZE;
         set_reason(holder.freeze_reason, p->reason);
@@ -133,9 +131,25 @@ static void change_holder(struct vt_exec *x,
         }
         set_reason(holder.listing_reason, p->reason);
     }
-    vt_asset_holder_save(x->store, &p->asset, &address, &holder);
+    vt_asset_holder_save(x->store, &p->asset, &p->address, &holder);
     if (p->act == VT_DECISION_FREEZE || p->act == VT_DECISION_DISALLOW) {
-        vt_controls_end_holds(x, &address, &p->asset, NULL);
+        vt_controls_end_holds(x, &p->address, &p->asset, NULL);
+    }
+}
+
+/* Nobody can tell whose an Ethereum address is before its owner has signed. So
+ * a decision also goes to each account that has the same 20 bytes. */
+static void change_namesakes(struct vt_exec *x, struct vt_tx_asset_control p)
+{
+    struct vt_asset_holder holder;
+    struct vt_account account;
+
+    while (p.address.b[0]-- > 0) {
+        if (vt_account_load(x->store, &p.address, &account) ||
+            vt_asset_holder_load(x->store, &p.asset, &p.address, &holder) ||
+            !vt_amount_is_zero(vt_bank_balance(x, &p.address, &p.asset))) {
+            change_holder(x, &p);
+        }
     }
 }
 
@@ -154,8 +168,10 @@ uint32_t vt_controls_apply(struct vt_exec *x,
         set_reason(c.pause_reason, change->reason);
         vt_asset_controls_save(x->store, &change->asset, &c);
     } else {
-        change_holder(x, change, change->address);
-        change_holder(x, change, vt_address_alias(change->address));
+        change_holder(x, change);
+        if (change->address.b[0] == VT_SCHEME_SECP256K1) {
+            change_namesakes(x, *change);
+        }
     }
     return VT_TX_DONE;
 }

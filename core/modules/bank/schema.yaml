@@ -30,7 +30,7 @@ transactions:
     help: Send an amount of an asset to another account.
     kind: 1
     charge: vt_bank_charge
-    flags: [action, delegable]
+    flags: [action, delegable, names_accounts]
     fields:
       to: {type: address, history: address, help: The recipient.}
       asset: {type: hash, history: asset, help: The id of the asset.}
@@ -50,7 +50,7 @@ transactions:
   asset_issue:
     help: Issue units of an asset that the sender registered.
     kind: 3
-    flags: [action]
+    flags: [action, names_accounts]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
       to: {type: address, history: address, help: The recipient.}
@@ -69,7 +69,7 @@ transactions:
     since: 3
     kind: 141
     hooks: [admit]
-    flags: [action, sets_rights]
+    flags: [action, names_accounts]
     valid: p->reason.len > 0 || p->act == VT_DECISION_UNFREEZE || p->act == VT_DECISION_ALLOW || p->act == VT_DECISION_RESUME
     fields:
       act: {type: u8, enum: decision_kind, values: {freeze: 0, unfreeze: 1, allow: 2, disallow: 3, pause: 4, resume: 5}, help: What to do.}
@@ -92,7 +92,7 @@ transactions:
     help: Give the roles of some controls to an account, in place of those who have them. Only the issuer may.
     since: 3
     kind: 143
-    flags: [action, rehearsed, sets_rights]
+    flags: [action, rehearsed, names_accounts]
     fields:
       asset: *asset
       controls: *controls
@@ -127,7 +127,7 @@ transactions:
     help: Offer the issuer's rights to another account, in place of an earlier offer.
     since: 3
     kind: 147
-    flags: [action, rehearsed, sets_rights]
+    flags: [action, rehearsed, names_accounts]
     fields:
       asset: *asset
       to: {type: address, format: optional_address, history: address, help: The account; all zero withdraws the offer.}

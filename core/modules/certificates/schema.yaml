@@ -30,7 +30,7 @@ transactions:
     kind: 13
     summary: "set the registrars to {registrars}"
     hooks: [admit]
-    flags: [sets_rights]
+    flags: [names_accounts]
     fields:
       list: {type: list, of: address_item, count: count, length: u8, max: VT_REGISTRARS_MAX, ascending: true, json: registrars, help: The registrars.}
   participant:
@@ -39,7 +39,7 @@ transactions:
     kind: 37
     permit: vt_certificate_permit
     hooks: [admit]
-    flags: [participant]
+    flags: [participant, names_accounts]
     fields:
       account: {type: address, history: address, help: The account.}
       certificate: {type: hash, help: The id of the certificate.}
@@ -51,7 +51,7 @@ transactions:
     since: 3
     kind: 130
     permit: vt_certificate_permit
-    flags: [action, participant, rehearsed, sets_rights]
+    flags: [action, participant, rehearsed, names_accounts]
     fields:
       account: {type: address, history: address, help: The account.}
       roles: {type: text, min: 1, max: VT_ROLES_MAX, check: vt_roles_are_good, help: 'Names in a-z, 0-9, _ and -, separated by commas.'}

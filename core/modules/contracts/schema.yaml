@@ -187,7 +187,7 @@ transactions:
     help: Offer a contract to a new owner, withdraw the offer, or accept it. A retired contract keeps its owner.
     since: 3
     kind: 133
-    flags: [rehearsed, sets_rights]
+    flags: [rehearsed, names_accounts]
     fields:
       act: {type: u8, values: {offer: 1, accept: 2}, help: The step.}
       contract: {type: address, history: address, help: The contract.}

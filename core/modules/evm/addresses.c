@@ -128,8 +128,7 @@ void vt_evm_add_token(struct vt_exec *x, const struct vt_hash *asset)
 
 /* ---- what an alias has received ------------------------------------------ */
 
-/* The holder stays the same, so no control stops this. What the issuer has
- * decided about the alias holds for the account. */
+/* The holder stays the same, so no control stops this. */
 static uint32_t collect(struct vt_exec *x, const struct vt_evm_place *place,
                         const struct vt_hash *asset)
 {
@@ -143,6 +142,43 @@ static uint32_t collect(struct vt_exec *x, const struct vt_evm_place *place,
                ? VT_TX_DONE
                : vt_bank_force(x, &place->alias, &place->owner, asset, amount,
                                VT_CAUSE(TRANSFER));
+}
+
+static void decide(struct vt_exec *x, const struct vt_evm_place *place,
+                   const struct vt_hash *asset, enum vt_decision_kind act,
+                   const char *reason)
+{
+    (void)vt_controls_apply(
+        x, &(struct vt_tx_asset_control){.act = act,
+                                         .asset = *asset,
+                                         .address = place->owner,
+                                         .reason = vt_view_str(reason)});
+}
+
+/* What the issuer has decided about the alias goes with its funds. It frees no
+ * account that the issuer has stopped. Only `disallow` leaves a reason on an
+ * account that is not allowed. */
+static uint32_t inherit(struct vt_exec *x, const struct vt_evm_place *place,
+                        const struct vt_hash *asset)
+{
+    struct vt_asset_holder alias;
+    struct vt_asset_holder own;
+
+    if (!vt_address_eq(&place->alias, &place->owner) &&
+        vt_asset_holder_load(x->store, asset, &place->alias, &alias)) {
+        vt_asset_holder_load(x->store, asset, &place->owner, &own);
+        if (alias.is_frozen) {
+            decide(x, place, asset, VT_DECISION_FREEZE, alias.freeze_reason);
+        }
+        if (alias.listing == VT_LISTING_ALLOWED &&
+            own.listing_reason[0] == '\0') {
+            decide(x, place, asset, VT_DECISION_ALLOW, alias.listing_reason);
+        } else if (alias.listing != VT_LISTING_ALLOWED &&
+                   alias.listing_reason[0] != '\0') {
+            decide(x, place, asset, VT_DECISION_DISALLOW, alias.listing_reason);
+        }
+    }
+    return collect(x, place, asset);
 }
 
 static void collect_receipts(struct vt_exec *x, struct vt_evm_place *place)
@@ -159,7 +195,7 @@ static void collect_receipts(struct vt_exec *x, struct vt_evm_place *place)
             return;
         }
         vt_evm_receipt_delete(x->store, &place->alias, &asset);
-        (void)collect(x, place, &asset);
+        (void)inherit(x, place, &asset);
     }
 }
 
@@ -238,15 +274,17 @@ uint32_t vt_evm_token_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     vt_evm_add_token(x, p);
     vt_evm_find(x, vt_evm_shown(&tx->sender), &place);
-    return collect(x, &place, p);
+    return vt_amount_is_zero(vt_bank_balance(x, &place.alias, p))
+               ? VT_TX_DONE
+               : inherit(x, &place, p);
 }
 
 /* ---- screening ----------------------------------------------------------- */
 
 static struct vt_amount arriving_gas(struct vt_exec *x, const struct vt_tx *tx)
 {
-    struct vt_evm_place place = {.alias = vt_address_alias(tx->sender),
-                                 .owner = tx->sender};
+    struct vt_evm_place place = {
+        .alias = vt_evm_alias(vt_evm_shown(&tx->sender)), .owner = tx->sender};
 
     if (vt_amount_cmp(vt_bank_balance(x, &tx->sender, &vt_asset_gas),
                       tx->fee) >= 0) {
@@ -280,14 +318,15 @@ static int is_anothers_alias(struct vt_exec *x,
            vt_evm_owner(x, vt_evm_shown(address)).b[0] != VT_SCHEME_SECP256K1;
 }
 
-/* A payment to an alias is passed on, but a right would stay there unused. */
-static int sets_right_of_alias(struct vt_exec *x, const struct vt_tx *tx)
+/* A right would stay unused at the alias, and a payment would avoid the checks
+ * of its recipient. */
+static int names_alias(struct vt_exec *x, const struct vt_tx *tx)
 {
     const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
     union vt_any_record payload;
     int found = 0;
 
-    if (type == NULL || (type->flags & VT_KIND_SETS_RIGHTS) == 0 ||
+    if (type == NULL || (type->flags & VT_KIND_NAMES_ACCOUNTS) == 0 ||
         vt_record_decode(type->record, tx->payload, &payload) != VT_OK) {
         return 0;
     }
@@ -317,9 +356,9 @@ uint32_t vt_evm_screen_addresses(struct vt_exec *x, const struct vt_tx *tx,
     if (tx->kind == VT_TX_COMPOUND && payload != NULL) {
         actions = ((const struct vt_tx_compound *)payload)->actions;
     }
-    found = sets_right_of_alias(x, tx);
+    found = names_alias(x, tx);
     while (!found && vt_compound_take(tx, &actions, &action)) {
-        found = sets_right_of_alias(x, &action);
+        found = names_alias(x, &action);
     }
     return found ? VT_TX_EVM_ALIAS : VT_TX_DONE;
 }

@@ -120,7 +120,7 @@ errors:
   evm_off: {code: 380, void: true, text: "this chain has no EVM; its governors can add `evm` to chain.engines and `secp256k1` to chain.signatures with `vtchain chain set`"}
   evm_invalid: {code: 381, void: true, text: "the Ethereum transaction has too little gas to start, too much for a block, or is not one that the chain's fork has"}
   evm_fee_changed: {code: 382, void: true, text: "the envelope's fee is not the one that the Ethereum transaction offers at the present base fee; send it again"}
-  evm_alias: {code: 383, void: true, text: "an address is the Ethereum form of a native account or of a WebAssembly contract, and a right or a freeze needs the account's own; see `vtchain evm address`"}
+  evm_alias: {code: 383, void: true, text: "an address is the Ethereum form of a native account or of a WebAssembly contract; use the account's own address; see `vtchain evm address`"}
 
 api:
   params:
@@ -135,6 +135,7 @@ api:
     overrides: {schema: {type: object, maxProperties: 0}, help: "the state overrides of eth_call, which must be empty"}
     options: {schema: {type: object}, help: '`tracer`, which must be "callTracer", and its `tracerConfig`'}
     filter: {schema: {type: [object, string]}, help: 'a filter as in eth_getLogs; for evm.changes also "blocks" or "transactions"'}
+    first_log: {type: integer, help: "the index in the block `first` of the first log to consider"}
     sender_key: {type: hex, min: 64, max: 64, help: "the public key that has signed the transaction: x and y in hexadecimal"}
   methods:
     evm.status:
@@ -175,9 +176,9 @@ api:
     evm.logs: {help: Answers eth_getLogs., params: filter, errors: [refused, pruned], result: "ethereum[]"}
     evm.changes:
       help: Returns what a filter finds from the block `first` on. Without `first`, it only returns where to begin.
-      params: filter [first]
+      params: filter [first] [first_log]
       errors: [refused, pruned]
       result:
         items: ethereum[] The logs, or the hashes of the blocks or of their transactions.
         pending?: string[] For transactions, once the newest block is reached, the hashes of the oldest 1024 in the mempool.
-        next: number The value of `first` for the next call.
+        next next_log: number The values of `first` and `first_log` for the next call.

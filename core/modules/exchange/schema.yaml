@@ -56,7 +56,7 @@ transactions:
     kind: 56
     charge: vt_payment_charge
     fits: vt_contract_fits
-    flags: [metered, action, callable, delegable]
+    flags: [metered, action, callable, delegable, names_accounts]
     fields:
       to: {type: address, history: address, help: The recipient; the sender itself for a conversion.}
       asset: {type: hash, history: asset, help: The id of the asset that the recipient gets.}

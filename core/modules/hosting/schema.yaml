@@ -87,7 +87,7 @@ transactions:
       Give a reader the key of a private file, or withdraw the grant. The file's subject does that, or its owner if it has none.
       The owner of a file with a subject sends only the first grants of those two, which nobody can withdraw.
     kind: 47
-    flags: [action, sets_rights]
+    flags: [action, names_accounts]
     fields:
       file: {type: hash, help: The file's id.}
       reader: {type: address, history: address, help: The reader.}

@@ -30,7 +30,7 @@ transactions:
     kind: 82
     charge: vt_payment_charge
     fits: vt_contract_fits
-    flags: [metered, action, delegable]
+    flags: [metered, action, delegable, names_accounts]
     fields:
       to: {type: address, history: address, help: The merchant.}
       reference: *reference

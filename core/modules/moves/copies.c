@@ -95,7 +95,7 @@ static struct verdict judge(struct vt_exec *x, const struct vt_hash *asset,
 {
     struct vt_asset_holder holder;
 
-    vt_controls_holder(x, asset, account, &holder);
+    vt_asset_holder_load(x->store, asset, account, &holder);
     return (struct verdict){
         .is_frozen = (c->controls & VT_CONTROL_FREEZE) != 0 && holder.is_frozen,
         .is_barred = (c->controls & VT_CONTROL_ALLOWLIST) != 0 &&

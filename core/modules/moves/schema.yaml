@@ -94,7 +94,6 @@ transactions:
     since: 3
     hooks: [admit, waive_fee]
     valid: p->header.len > 0 || p->signatures.len == 0
-    flags: [sets_rights]
     fields:
       chain: {type: hash, help: The id of the subchain.}
       epoch: {type: u64, max: INT64_MAX, help: The epoch.}

@@ -27,7 +27,7 @@ transactions:
     kind: 52
     summary: "set the price feeders to {feeders}, with reports valid for {age_max_ms} ms and a pause of {pause_ms} ms after a jump of {jump_max} basis points"
     hooks: [admit]
-    flags: [sets_rights]
+    flags: [names_accounts]
     fields:
       list: {type: list, of: address_item, count: count, length: u8, max: VT_FEEDERS_MAX, ascending: true, json: feeders, help: The feeders.}
       age_max_ms: {type: u64, min: 1000, max: 604800000, help: How long a report counts.}

@@ -33,7 +33,7 @@ transactions:
     help: Offer a subchain to a new owner, withdraw the offer, or accept it.
     since: 3
     kind: 135
-    flags: [rehearsed, sets_rights]
+    flags: [rehearsed, names_accounts]
     fields:
       act: {type: u8, values: {offer: 1, accept: 2}, help: The step.}
       name: {type: text, min: 1, max: VT_CHAIN_NAME_MAX, check: vt_chain_name_is_good, help: The subchain.}

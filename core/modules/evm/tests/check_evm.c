@@ -521,6 +521,7 @@ START_TEST(a_native_account_gets_what_its_ethereum_address_received)
 {
     const struct vt_address *dave = &f.box.people[1];
     const struct vt_address alias = vt_evm_alias(vt_evm_shown(dave));
+    struct vt_tx_transfer back = {.to = f.box.people[0], .amount = {1, 0}};
     struct vt_hash ids[VT_EVM_CLAIMS_PER_TX + 2];
     uint8_t token[20];
 
@@ -540,8 +541,15 @@ START_TEST(a_native_account_gets_what_its_ethereum_address_received)
     for (size_t i = 0; i < sizeof ids / sizeof ids[0]; i++) {
         ck_assert_uint_eq(units_of(dave, &ids[i]), 7);
     }
-    /* From now on, both ways of paying reach the account at once. */
-    pay(&alias, &vt_asset_gas, 10);
+    back.asset = ids[0];
+    ck_assert_uint_eq(vt_box_send(&f.box, 1, VT_TX_TRANSFER, &back, NULL),
+                      VT_TX_SENDER_FROZEN);
+    /* From now on, Ethereum's payments reach the account, and others name it.
+     */
+    back.to = alias;
+    ck_assert_uint_eq(vt_box_send(&f.box, 0, VT_TX_TRANSFER, &back, NULL),
+                      VT_TX_EVM_ALIAS);
+    pay(dave, &vt_asset_gas, 10);
     ck_assert_uint_eq(call(ALICE, token, TRANSFER, vt_evm_shown(dave), NULL, 1),
                       0);
     ck_assert_uint_eq(view(token, BALANCE_OF, vt_evm_shown(dave)), 8);
@@ -607,12 +615,11 @@ START_TEST(a_decision_about_the_ethereum_address_holds_for_the_account)
         0);
     for (uint32_t i = 0; i < 2; i++) {
         const struct vt_address own = f.box.people[1 + i];
-        const struct vt_address alias = vt_address_alias(own);
+        const struct vt_address alias = vt_evm_alias(vt_evm_shown(&own));
         const struct vt_tx_asset_issue p = {
             .to = own, .asset = back.asset, .amount = {9, 0}};
 
-        ck_assert_uint_eq(
-            decide(VT_DECISION_ALLOW, &p.asset, i == 0 ? alias : own), 0);
+        ck_assert_uint_eq(decide(VT_DECISION_ALLOW, &p.asset, own), 0);
         ck_assert_uint_eq(vt_box_send(&f.box, 0, VT_TX_ASSET_ISSUE, &p, NULL),
                           0);
         ck_assert_uint_eq(decide(ways[i].stop, &p.asset, alias), VT_TX_DONE);
@@ -628,9 +635,25 @@ START_TEST(a_decision_about_the_ethereum_address_holds_for_the_account)
 }
 END_TEST
 
+/* Anybody can name such an address, because it needs no key. */
+START_TEST(a_decision_about_a_made_up_address_does_not_free_a_key)
+{
+    struct vt_address made_up = vt_evm_alias(AT(ALICE));
+    uint8_t token[20];
+    const struct vt_hash id = issue("EUR", VT_CONTROL_FREEZE, token);
+
+    made_up.b[0] = VT_SCHEME_SCHNORR;
+    control(VT_DECISION_FREEZE, &id, AT(ALICE));
+    ck_assert_uint_eq(decide(VT_DECISION_UNFREEZE, &id, made_up), VT_TX_DONE);
+    ck_assert_uint_eq(call(ALICE, token, TRANSFER, AT(BOB), NULL, 1),
+                      VT_TX_RUN_REVERTED);
+}
+END_TEST
+
 START_TEST(no_right_goes_to_the_alias_of_a_native_account)
 {
-    const struct vt_address alias = vt_address_alias(f.box.people[0]);
+    const struct vt_address alias =
+        vt_evm_alias(vt_evm_shown(&f.box.people[0]));
     const struct vt_tx_guardians_set guardians = {
         .threshold = 1,
         .delay_ms = 1000,
@@ -739,6 +762,7 @@ int main(void)
         a_native_account_gets_what_its_ethereum_address_received,
         the_ethereum_address_pays_the_first_fee,
         a_decision_about_the_ethereum_address_holds_for_the_account,
+        a_decision_about_a_made_up_address_does_not_free_a_key,
         no_right_goes_to_the_alias_of_a_native_account,
         no_way_of_deploying_avoids_the_permission,
         nobody_spends_for_an_account_that_may_not_transact};

@@ -266,7 +266,7 @@ const chinese: Record<Code, string> = {
   evm_off: '本链没有 EVM，需由治理者添加',
   evm_invalid: '该以太坊交易的 Gas 不足以启动、超出区块上限，或不被本链的分叉版本支持',
   evm_fee_changed: '基础费用已变化，请重新发送该以太坊交易',
-  evm_alias: '该地址是原生账户或 WebAssembly 合约的以太坊形式；授予权限或冻结须使用该账户自己的地址',
+  evm_alias: '该地址是原生账户或 WebAssembly 合约的以太坊形式；请使用该账户自己的地址',
   not_action: '某个操作格式有误，或必须作为单独的交易发送',
 };
 
