@@ -12,7 +12,8 @@ EVM_INLINE uint64_t limb_divide(uint64_t high, uint64_t low, uint64_t divisor,
                                 uint64_t *remainder)
 {
 #if EVM_HAS_BUILTINS && defined(__x86_64__)
-    __asm__("divq %2" : "+a"(low), "+d"(high) : "r"(divisor) : "cc");
+    /* Otherwise the compiler may move it before its caller's guard. */
+    __asm__ volatile("divq %2" : "+a"(low), "+d"(high) : "r"(divisor) : "cc");
     *remainder = high;
     return low;
 #else
