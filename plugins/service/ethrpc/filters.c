@@ -24,6 +24,7 @@ struct ethrpc_filter {
     char id[2 * ID_LEN + 3];
     uint64_t polled_ms;
     uint64_t next_block; /* 0 until the node has accepted the filter */
+    uint64_t next_log;   /* in that block */
     /* The sorted prefixes of the transactions that were in the mempool at the
      * last poll. They were reported then, and will be in a block later. */
     uint64_t *reported;
@@ -136,6 +137,8 @@ static void advance(struct ethrpc_filter *filter, const json_t *changes)
 
     filter->next_block =
         (uint64_t)json_integer_value(json_object_get(changes, "next"));
+    filter->next_log =
+        (uint64_t)json_integer_value(json_object_get(changes, "next_log"));
     if (pending == NULL) {
         return;
     }
@@ -157,7 +160,8 @@ static void on_changes(struct vt_sv *sv, const struct ethrpc_call *call,
     json_t *news = json_array();
 
     /* Another poll may have overtaken this one, and reported the same. */
-    if (filter != NULL && filter->next_block == call->first_block) {
+    if (filter != NULL && filter->next_block == call->first_block &&
+        filter->next_log == call->first_log) {
         add_unreported(filter, json_object_get(changes, "items"), news);
         add_unreported(filter, json_object_get(changes, "pending"), news);
     } else {
@@ -303,7 +307,7 @@ vt_status ethrpc_filter_changes(struct vt_sv *sv,
 {
     const struct ethrpc_filter *filter = find(sv, request);
     struct ethrpc_call call = {.request = request->id, .finish = on_changes};
-    char params[CRITERIA_MAX + 32];
+    char params[CRITERIA_MAX + 64];
 
     (void)method;
     if (filter == NULL) {
@@ -311,8 +315,9 @@ vt_status ethrpc_filter_changes(struct vt_sv *sv,
     }
     memcpy(call.filter, filter->id, sizeof call.filter);
     call.first_block = filter->next_block;
-    (void)snprintf(params, sizeof params, "%s,%" PRIu64, filter->criteria,
-                   filter->next_block);
+    call.first_log = filter->next_log;
+    (void)snprintf(params, sizeof params, "%s,%" PRIu64 ",%" PRIu64,
+                   filter->criteria, filter->next_block, filter->next_log);
     return ethrpc_ask(sv, &call, "evm.changes", ethrpc_view(params));
 }
 

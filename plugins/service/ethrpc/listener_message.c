@@ -11,6 +11,7 @@
 
 #define NODE_BATCH_MAX 64u
 #define COLLECTED_MAX ((size_t)8 << 20)
+#define VALUES_MAX 65536u
 #define UNAUTHORIZED 401
 #define TOO_MANY_REQUESTS 429
 
@@ -97,11 +98,27 @@ static int sort(struct eth_message *m, json_t *call, int can_subscribe)
     return 1;
 }
 
+/* A parsed value takes some hundred bytes, and the sender may have no token.
+ * Marks inside strings count too, but Ethereum's strings have none. */
+static int has_too_many_values(struct vt_view text)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < text.len; i++) {
+        count += text.ptr[i] == ',' || text.ptr[i] == '[' || text.ptr[i] == '{';
+    }
+    return count > VALUES_MAX;
+}
+
 int eth_message_read(struct vt_view text, int can_subscribe,
                      struct eth_message *out)
 {
-    json_t *root = json_loadb((const char *)text.ptr, text.len,
-                              JSON_DECODE_ANY | JSON_REJECT_DUPLICATES, NULL);
+    const int is_too_large = has_too_many_values(text);
+    json_t *root =
+        is_too_large
+            ? NULL
+            : json_loadb((const char *)text.ptr, text.len,
+                         JSON_DECODE_ANY | JSON_REJECT_DUPLICATES, NULL);
     const size_t count = json_array_size(root);
     int ok = 1;
 
@@ -111,7 +128,12 @@ int eth_message_read(struct vt_view text, int can_subscribe,
                              .subscribing = json_array(),
                              .later = json_array(),
                              .is_batch = count > 0 && count <= ETH_BATCH_MAX};
-    if (root == NULL) {
+    if (is_too_large) {
+        add_answer(out, NULL, "error",
+                   eth_port_error(
+                       ETH_PORT_REQUEST,
+                       "request too large; send at most 65536 JSON values"));
+    } else if (root == NULL) {
         add_answer(out, NULL, "error",
                    eth_port_error(ETH_PORT_PARSE, "parse error"));
     } else if (count > ETH_BATCH_MAX) {

@@ -35,9 +35,9 @@ struct ethrpc_call {
     /* Responds from the result. NULL passes it on as it is. */
     void (*finish)(struct vt_sv *sv, const struct ethrpc_call *call,
                    json_t *result);
-    const char *member;   /* of the result, if only that is wanted */
-    char filter[35];      /* the id of the filter that is made or polled */
-    uint64_t first_block; /* of that poll */
+    const char *member; /* of the result, if only that is wanted */
+    char filter[35];    /* the id of the filter that is made or polled */
+    uint64_t first_block, first_log; /* of that poll */
 };
 
 struct ethrpc_method;

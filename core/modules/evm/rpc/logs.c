@@ -16,7 +16,7 @@
 #define CHOICES_MAX 1000u /* of addresses, and of each topic */
 #define TOPICS 4u
 #define PENDING_MAX 1024u
-/* A poll ends with the block that passes one of these. */
+/* A poll ends with the log or the block that passes one of these. */
 #define POLL_BYTES (1u << 20)
 #define POLL_STEPS 50u
 
@@ -26,12 +26,15 @@
 struct search {
     struct vt_evm_job job;
     enum { LOGS, BLOCKS, TRANSACTIONS } subject;
-    int is_poll, has_position, is_cut;
+    int is_poll, has_position;
     struct vt_evm_tag from, to;
     struct vt_buf addresses, topics[TOPICS]; /* Empty ones allow all. */
     uint32_t topic_count;
     uint64_t address_bits;
     uint64_t first, next, last;
+    /* The index in the block `first` of the first log that is wanted, and the
+     * same for the next poll. */
+    uint64_t first_log, next_log;
     uint32_t log_count, steps;
     struct vt_buf pending; /* the hashes in the mempool */
 };
@@ -96,10 +99,17 @@ static void add_logs(struct search *s, const struct vt_evm_final *final)
 
         for (; vt_run_event_take(&logs, &log); log_index++) {
             summary |= bit_of(vt_evm_shown(&log.contract));
-            if (matches(s, &log)) {
-                vt_evm_put_log(&s->job.out, final, i, log_index, &log);
-                s->log_count++;
+            if (!matches(s, &log) ||
+                (height == s->first && log_index < s->first_log)) {
+                continue;
             }
+            if (s->is_poll && s->job.out.len > POLL_BYTES) {
+                s->next = height;
+                s->next_log = log_index;
+                return;
+            }
+            vt_evm_put_log(&s->job.out, final, i, log_index, &log);
+            s->log_count++;
         }
     }
     *summary_of(s, height) = summary;
@@ -126,28 +136,16 @@ static void add_block(struct search *s, uint64_t height)
 
 /* ---- a range ------------------------------------------------------------- */
 
-/* The last block began at `len` bytes. A poll leaves it to the next one if it
- * does not fit. Nothing helps if it is the only block. */
-static void check_size(struct search *s, size_t len)
+/* No smaller range helps if there is only one block. */
+static void check_size(struct search *s)
 {
-    struct vt_buf *out = &s->job.out;
-    const uint64_t height = s->next - 1;
-
-    if (height == s->first ||
-        (s->log_count <= LOGS_MAX && out->failed != VT_E_LIMIT)) {
-        return;
-    }
-    if (!s->is_poll) {
+    if (!s->is_poll && s->next - 1 != s->first &&
+        (s->log_count > LOGS_MAX || s->job.out.failed == VT_E_LIMIT)) {
         vt_evm_fail(&s->job, VT_RPC_BUSY,
                     "query returned more than %u results or 7 MiB. Try with "
                     "this block range [0x%" PRIx64 ", 0x%" PRIx64 "].",
-                    LOGS_MAX, s->first, height - 1);
-        return;
+                    LOGS_MAX, s->first, s->next - 2);
     }
-    out->len = len;
-    out->failed = VT_OK;
-    s->next = height;
-    s->is_cut = 1;
 }
 
 static void finish(struct search *s)
@@ -165,12 +163,13 @@ static void finish(struct search *s)
         }
         vt_evm_put_end(out, ']');
     }
-    (void)vt_buf_printf(out, ",\"next\":%" PRIu64 "}", s->next);
+    (void)vt_buf_printf(out, ",\"next\":%" PRIu64 ",\"next_log\":%" PRIu64 "}",
+                        s->next, s->next_log);
 }
 
 static int is_over(const struct search *s)
 {
-    return s->next > s->last || s->is_cut || s->job.code != 0 ||
+    return s->next > s->last || s->job.code != 0 ||
            s->job.out.failed != VT_OK ||
            (s->is_poll &&
             (s->job.out.len > POLL_BYTES || s->steps > POLL_STEPS));
@@ -183,13 +182,11 @@ static int work(struct vt_evm_job *job)
 
     s->steps++;
     while (!is_over(s)) {
-        const size_t len = job->out.len;
-
         if (can_skip(s, s->next++)) {
             continue;
         }
         add_block(s, s->next - 1);
-        check_size(s, len);
+        check_size(s);
         if (vt_clock_mono_ns() > end_ns) {
             return 0;
         }
@@ -366,6 +363,7 @@ void vt_rpc_evm_changes(struct vt_call *call, struct vt_args *args)
         .is_poll = 1,
         .has_position = args->has_first,
         .first = args->first,
+        .first_log = args->first_log,
         .pending = VT_BUF_INIT((size_t)PENDING_MAX * VT_HASH_LEN)};
 
     if (s.subject == LOGS) {

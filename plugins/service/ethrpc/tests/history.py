@@ -54,8 +54,10 @@ def check_too_many_logs(node: EvmNode, contract: str, first: Any) -> None:
                        {"fromBlock": first["blockNumber"]})
     start, end = re.findall("0x[0-9a-f]+", error["message"])
     assert len(node.eth("eth_getLogs", {"fromBlock": start, "toBlock": end})) == 90
-    assert [len(node.eth("eth_getFilterChanges", watcher)) for _ in range(4)] == [
-        30, 30, 30, 0]
+    polls = [node.eth("eth_getFilterChanges", watcher) for _ in range(6)]
+    assert [len(logs) for logs in polls] == [17, 17, 17, 17, 17, 5]
+    assert [int(log["logIndex"], 16) for logs in polls for log in logs] == [
+        *range(30)] * 3
 
 
 def check_old_state(node: EvmNode, contract: str, stored: Any) -> None:

@@ -26,6 +26,7 @@ async function checkMessages(ask) {
     ['', -32700],
     ['[]', -32600],
     [Array(1001).fill(request('eth_chainId')), -32600],
+    [{ ...request('eth_chainId'), params: Array(70_000).fill(0) }, -32600],
   ]) {
     assert.equal((await ask(message)).error.code, code, JSON.stringify(message));
   }
