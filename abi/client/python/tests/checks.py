@@ -171,6 +171,15 @@ def a_sign_in_is_an_envelope_for_no_chain() -> None:
     assert token.endswith(ALICE.sign(bytes.fromhex(signed.id)).hex())
 
 
+def an_ethereum_envelope_is_refused_with_the_cure() -> None:
+    try:
+        vt.decode_transaction("0400" + "00" * 112)
+    except vt.InputError as error:
+        assert "an Ethereum transaction with tx.get" in str(error)
+    else:
+        raise AssertionError("the envelope was decoded")
+
+
 async def main() -> None:
     await a_cancelled_payment_is_settled_later(vt.AsyncClient(client))
     await contracts_and_events_are_awaited(vt.AsyncClient(client))
@@ -184,3 +193,4 @@ a_wrapped_signer_keeps_its_account()
 a_token_needs_a_whole_point()
 a_sign_in_is_an_envelope_for_no_chain()
 a_failure_of_the_token_is_an_input_error()
+an_ethereum_envelope_is_refused_with_the_cure()
