@@ -136,7 +136,7 @@ api:
     options: {schema: {type: object}, help: '`tracer`, which must be "callTracer", and its `tracerConfig`'}
     filter: {schema: {type: [object, string]}, help: 'a filter as in eth_getLogs; for evm.changes also "blocks" or "transactions"'}
     first_log: {type: integer, help: "the index in the block `first` of the first log to consider"}
-    sender_key: {type: hex, min: 64, max: 64, help: "the public key that has signed the transaction: x and y in hexadecimal"}
+    sender_key: {type: hex, min: 64, max: 64, help: "the public key that has signed the transaction: x and y in hexadecimal; by default the node recovers it, and it checks either"}
   methods:
     evm.status:
       help: >-
@@ -151,7 +151,7 @@ api:
     evm.send:
       help: Puts an Ethereum transaction into its envelope and into the mempool, and returns its hash.
       access: submit
-      params: raw sender_key
+      params: "raw [sender_key]"
       errors: [refused]
       result: string
     evm.account:

@@ -71,4 +71,17 @@ void vt_eth_address_of_creation(const uint8_t sender[VT_ETH_ADDRESS_LEN],
                                 uint64_t nonce,
                                 uint8_t out[VT_ETH_ADDRESS_LEN]);
 
+/* An interface that the plugin secp256k1 offers to the module evm. It is their
+ * own and no part of the ABI, so other hosts ignore it. Finding a key costs as
+ * much as verifying, so the plugin answers the next `verify` from memory. */
+#define VT_IF_ETH_RECOVERY "org.vtchain.recovery/1"
+
+struct vt_eth_recovery {
+    /* Finds the one key for which the plugin's `verify` accepts the signature.
+     * Returns 0 if there is none. Arguments are borrowed. Thread: any. */
+    int (*recover)(const uint8_t hash[32],
+                   const uint8_t signature[VT_ETH_SIGNATURE_LEN],
+                   uint8_t key[VT_ETH_KEY_LEN]);
+};
+
 #endif

@@ -128,16 +128,21 @@ static void on_gone(void *request)
 
 static void pass_on(const struct eth_caller *caller)
 {
+    const struct vt_view text = vt_http_body(caller->call);
+    const int is_plain = eth_message_is_plain(text);
     struct request *r = calloc(1, sizeof *r);
 
-    if (r == NULL ||
-        !eth_message_read(vt_http_body(caller->call), 0, &r->message)) {
+    if (r == NULL || (!is_plain && !eth_message_read(text, 0, &r->message))) {
         give_up(caller->call, r);
         return;
     }
     r->caller = *caller;
     vt_http_on_gone(caller->call, on_gone, r);
-    proceed(r);
+    if (!is_plain) {
+        proceed(r);
+    } else if (eth_caller_send(&r->caller, text, on_answer, r) == NULL) {
+        give_up(caller->call, r);
+    }
 }
 
 static void on_call(void *listener, struct vt_http_call *call)

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #define NODE_BATCH_MAX 64u
+#define ID_DIGITS_MAX 15u
 #define COLLECTED_MAX ((size_t)8 << 20)
 #define VALUES_MAX 65536u
 #define UNAUTHORIZED 401
@@ -235,6 +236,124 @@ int eth_message_complete(const struct eth_message *message,
     return ok;
 }
 
+/* ---- plain messages ------------------------------------------------------ */
+
+/* These take something from the beginning of the text, or return 0. They know
+ * only a part of JSON that no two parsers read differently. */
+
+static int take_mark(struct vt_view *text, const char *mark)
+{
+    const size_t len = strlen(mark);
+
+    while (text->len > 0 && text->ptr[0] == ' ') {
+        *text = (struct vt_view){text->ptr + 1, text->len - 1};
+    }
+    if (text->len < len || memcmp(text->ptr, mark, len) != 0) {
+        return 0;
+    }
+    *text = (struct vt_view){text->ptr + len, text->len - len};
+    return 1;
+}
+
+/* A string of letters, digits and underscores, so no method of the node's. */
+static int take_word(struct vt_view *text)
+{
+    size_t len = 0;
+
+    if (!take_mark(text, "\"")) {
+        return 0;
+    }
+    while (len < text->len && text->ptr[len] < 0x80 &&
+           (isalnum(text->ptr[len]) || text->ptr[len] == '_')) {
+        len++;
+    }
+    *text = (struct vt_view){text->ptr + len, text->len - len};
+    return text->len > 0 && text->ptr[0] == '"' && take_mark(text, "\"");
+}
+
+static int take_id(struct vt_view *text)
+{
+    size_t len = 0;
+
+    if (take_mark(text, "0")) {
+        return 1;
+    }
+    while (len < text->len && len < ID_DIGITS_MAX && isdigit(text->ptr[len])) {
+        len++;
+    }
+    *text = (struct vt_view){text->ptr + len, text->len - len};
+    return len > 0;
+}
+
+static int take_version(struct vt_view *text)
+{
+    return take_mark(text, "\"2.0\"");
+}
+
+static int take_method(struct vt_view *text)
+{
+    return !take_mark(text, "\"eth_subscribe") &&
+           !take_mark(text, "\"eth_unsubscribe") && take_word(text);
+}
+
+static int take_list(struct vt_view *text, int (*take)(struct vt_view *text))
+{
+    size_t count = 0;
+
+    if (!take_mark(text, "[")) {
+        return 0;
+    }
+    do {
+        if (++count > NODE_BATCH_MAX || !take(text)) {
+            return 0;
+        }
+    } while (take_mark(text, ","));
+    return take_mark(text, "]");
+}
+
+static int take_params(struct vt_view *text)
+{
+    return take_list(text, take_word);
+}
+
+/* It has each of the four members once, in any order. */
+static int take_call(struct vt_view *text)
+{
+    static const struct {
+        const char *key;
+        int (*take)(struct vt_view *text);
+    } members[] = {{"\"jsonrpc\":", take_version},
+                   {"\"id\":", take_id},
+                   {"\"method\":", take_method},
+                   {"\"params\":", take_params}};
+    const size_t count = sizeof members / sizeof members[0];
+    unsigned seen = 0;
+
+    for (size_t taken = 0; taken < count; taken++) {
+        size_t i = 0;
+
+        if (!take_mark(text, taken == 0 ? "{" : ",")) {
+            return 0;
+        }
+        while (i < count && !take_mark(text, members[i].key)) {
+            i++;
+        }
+        if (i == count || (seen >> i & 1) != 0 || !members[i].take(text)) {
+            return 0;
+        }
+        seen |= 1u << i;
+    }
+    return take_mark(text, "}");
+}
+
+int eth_message_is_plain(struct vt_view text)
+{
+    struct vt_view batch = text;
+
+    return (take_list(&batch, take_call) && batch.len == 0) ||
+           (take_call(&text) && text.len == 0);
+}
+
 /* ---- the caller ---------------------------------------------------------- */
 
 /* The path without its slashes at both ends. */
@@ -260,28 +379,39 @@ const char *eth_caller_flaw(const struct vt_http_call *call)
                : NULL;
 }
 
-struct web_fetch *eth_caller_ask(
-    const struct eth_caller *caller, const json_t *question,
+struct web_fetch *eth_caller_send(
+    const struct eth_caller *caller, struct vt_view text,
     void (*on_end)(void *ctx, const struct web_answer *answer), void *ctx)
 {
     const struct vt_view token = token_in_path(caller->call);
     char line[VT_HEAD_LINE_MAX + 32];
     const char *const lines[] = {token.len > 0 ? line : NULL, NULL};
-    char *body = json_dumps(question, JSON_COMPACT);
     const struct web_fetch_args args = {.browser = caller->call,
                                         .target = caller->target,
-                                        .body = body,
+                                        .body = (const char *)text.ptr,
                                         .body_type = WEB_JSON,
-                                        .body_len =
-                                            body == NULL ? 0 : strlen(body),
+                                        .body_len = text.len,
                                         .lines = lines,
                                         .on_end = on_end,
                                         .ctx = ctx};
-    struct web_fetch *fetch;
 
     (void)snprintf(line, sizeof line, "Authorization: Bearer %.*s",
                    (int)token.len, (const char *)token.ptr);
-    fetch = body == NULL ? NULL : web_fetch_start(caller->upstream, &args);
+    return web_fetch_start(caller->upstream, &args);
+}
+
+struct web_fetch *eth_caller_ask(
+    const struct eth_caller *caller, const json_t *question,
+    void (*on_end)(void *ctx, const struct web_answer *answer), void *ctx)
+{
+    char *body = json_dumps(question, JSON_COMPACT);
+    struct web_fetch *fetch =
+        body == NULL
+            ? NULL
+            : eth_caller_send(
+                  caller, (struct vt_view){(const uint8_t *)body, strlen(body)},
+                  on_end, ctx);
+
     free(body);
     return fetch;
 }

@@ -42,6 +42,10 @@ struct eth_message {
     int is_batch, is_split;
 };
 
+/* Whether the text is one call, or one batch that the node takes, of the simple
+ * form in which transactions arrive. The port has nothing to add to its answer,
+ * so it can be sent as it is. */
+int eth_message_is_plain(struct vt_view text);
 /* Returns 0 if out of memory. Call eth_message_fini in both cases. */
 int eth_message_read(struct vt_view text, int can_subscribe,
                      struct eth_message *out);
@@ -66,7 +70,10 @@ int eth_message_complete(const struct eth_message *message,
 
 /* Returns NULL, or why the URL's path cannot be used as a token. */
 const char *eth_caller_flaw(const struct vt_http_call *call);
-/* Sends a question in the caller's name. Works as web_fetch_start. */
+/* These send a question in the caller's name, and work as web_fetch_start. */
+struct web_fetch *eth_caller_send(
+    const struct eth_caller *caller, struct vt_view text,
+    void (*on_end)(void *ctx, const struct web_answer *answer), void *ctx);
 struct web_fetch *eth_caller_ask(
     const struct eth_caller *caller, const json_t *question,
     void (*on_end)(void *ctx, const struct web_answer *answer), void *ctx);

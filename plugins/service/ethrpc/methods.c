@@ -6,8 +6,8 @@
 #include "service.h"
 
 #include "../../common/ethereum/keccak.h"
-#include "../../common/ethereum/recover.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -43,127 +43,87 @@ static vt_status pass_on(struct vt_sv *sv, const struct ethrpc_method *method,
 
 /* ---- methods that take bytes --------------------------------------------- */
 
-static int digit_value(char c)
-{
-    static const char digits[] = "0123456789abcdef0123456789ABCDEF";
-    const char *at = memchr(digits, c, sizeof digits - 1);
+#define NO_BYTES                                                               \
+    "invalid argument 0: give 0x and an even number of hexadecimal digits"
 
-    return at == NULL ? -1 : (int)(at - digits) % 16;
+/* The digits of the first parameter, or a view of NULL. The node has printed
+ * the parameters anew, so digits have no escapes and need no parser. */
+static struct vt_view digits_of(struct vt_view body)
+{
+    static const char opening[] = "[\"0x";
+    const size_t first = strlen(opening);
+    size_t end = first;
+
+    if (body.len <= first || memcmp(body.ptr, opening, first) != 0) {
+        return (struct vt_view){NULL, 0};
+    }
+    while (end < body.len - 1 && isxdigit(body.ptr[end])) {
+        end++;
+    }
+    return body.ptr[end] == '"' && (end - first) % 2 == 0
+               ? (struct vt_view){body.ptr + first, end - first}
+               : (struct vt_view){NULL, 0};
 }
 
-/* Returns bytes that the caller frees, or NULL. */
-static uint8_t *decode(const char *text, size_t *len)
+static unsigned digit_value(uint8_t c)
 {
-    uint8_t *bytes = NULL;
-
-    if (text != NULL && strncmp(text, "0x", 2) == 0 && strlen(text) % 2 == 0) {
-        *len = strlen(text) / 2 - 1;
-        bytes = malloc(*len + 1);
-    }
-    for (size_t i = 0; bytes != NULL && i < *len; i++) {
-        const int high = digit_value(text[2 * i + 2]);
-        const int low = digit_value(text[2 * i + 3]);
-
-        if (high < 0 || low < 0) {
-            free(bytes);
-            return NULL;
-        }
-        bytes[i] = (uint8_t)(high << 4 | low);
-    }
-    return bytes;
-}
-
-typedef vt_status bytes_handler(struct vt_sv *sv, uint64_t request,
-                                struct vt_view bytes, const char *digits);
-
-static vt_status with_bytes(struct vt_sv *sv,
-                            const struct vt_sv_request *request,
-                            bytes_handler *handler)
-{
-    json_t *param = ethrpc_first_param(request);
-    const char *text = json_string_value(param);
-    size_t len = 0;
-    uint8_t *bytes = decode(text, &len);
-    const vt_status status =
-        bytes == NULL
-            ? ethrpc_fail(sv, request->id, ETHRPC_PARAMS,
-                          "invalid argument 0: give 0x and an even number of "
-                          "hexadecimal digits")
-            : handler(sv, request->id, (struct vt_view){bytes, len}, text + 2);
-
-    free(bytes);
-    json_decref(param);
-    return status;
-}
-
-static vt_status hash_bytes(struct vt_sv *sv, uint64_t request,
-                            struct vt_view bytes, const char *digits)
-{
-    uint8_t hash[32];
-    char hex[2 * sizeof hash + 3];
-    char quoted[sizeof hex + 2];
-
-    (void)digits;
-    vt_keccak256(bytes, hash);
-    ethrpc_hex(hash, sizeof hash, hex);
-    (void)snprintf(quoted, sizeof quoted, "\"%s\"", hex);
-    return ethrpc_respond_text(sv, request, quoted);
-}
-
-/* Returns NULL, or why the transaction has no sender. */
-static const char *recover_key(struct vt_view raw, uint8_t key[VT_ETH_KEY_LEN])
-{
-    struct vt_eth_tx tx;
-    uint8_t hash[32];
-    const char *flaw =
-        raw.len > RAW_MAX ? "oversized data" : vt_eth_tx_decode(raw, &tx);
-
-    if (flaw != NULL) {
-        return flaw;
-    }
-    vt_eth_tx_signing_hash(&tx, hash);
-    return vt_eth_recover(hash, tx.signature, 0, key)
-               ? NULL
-               : "invalid sender: invalid transaction v, r, s values";
-}
-
-static vt_status send_bytes(struct vt_sv *sv, uint64_t request,
-                            struct vt_view raw, const char *digits)
-{
-    uint8_t key[VT_ETH_KEY_LEN];
-    char key_hex[2 * sizeof key + 3];
-    const size_t size = 2 * raw.len + sizeof key_hex + sizeof "\"\",\"\"";
-    const char *flaw = recover_key(raw, key);
-    char *params;
-    vt_status status;
-
-    if (flaw != NULL) {
-        return ethrpc_fail(sv, request, ETHRPC_FAILED, flaw);
-    }
-    params = malloc(size);
-    if (params == NULL) {
-        return VT_E_NOMEM;
-    }
-    ethrpc_hex(key, sizeof key, key_hex);
-    (void)snprintf(params, size, "\"%s\",\"%s\"", digits, key_hex + 2);
-    status = ethrpc_ask(sv, &(struct ethrpc_call){.request = request},
-                        "evm.send", ethrpc_view(params));
-    free(params);
-    return status;
+    return c > '9' ? (c | 0x20u) - 'a' + 10 : c - (unsigned)'0';
 }
 
 static vt_status sha3(struct vt_sv *sv, const struct ethrpc_method *method,
                       const struct vt_sv_request *request)
 {
+    const struct vt_view digits = digits_of(request->body);
+    uint8_t hash[32];
+    char hex[2 * sizeof hash + 3];
+    char quoted[sizeof hex + 2];
+    uint8_t *bytes;
+
     (void)method;
-    return with_bytes(sv, request, hash_bytes);
+    if (digits.ptr == NULL) {
+        return ethrpc_fail(sv, request->id, ETHRPC_PARAMS, NO_BYTES);
+    }
+    bytes = malloc(digits.len / 2 + 1);
+    if (bytes == NULL) {
+        return VT_E_NOMEM;
+    }
+    for (size_t i = 0; i < digits.len; i += 2) {
+        bytes[i / 2] = (uint8_t)(digit_value(digits.ptr[i]) << 4 |
+                                 digit_value(digits.ptr[i + 1]));
+    }
+    vt_keccak256((struct vt_view){bytes, digits.len / 2}, hash);
+    free(bytes);
+    ethrpc_hex(hash, sizeof hash, hex);
+    (void)snprintf(quoted, sizeof quoted, "\"%s\"", hex);
+    return ethrpc_respond_text(sv, request->id, quoted);
 }
 
 static vt_status send_raw(struct vt_sv *sv, const struct ethrpc_method *method,
                           const struct vt_sv_request *request)
 {
-    (void)method;
-    return with_bytes(sv, request, send_bytes);
+    const struct vt_view digits = digits_of(request->body);
+    uint8_t *quoted;
+    vt_status status;
+
+    if (digits.ptr == NULL) {
+        return ethrpc_fail(sv, request->id, ETHRPC_PARAMS, NO_BYTES);
+    }
+    if (digits.len == 0 || digits.len / 2 > RAW_MAX) {
+        return ethrpc_fail(sv, request->id, ETHRPC_FAILED,
+                           digits.len == 0 ? "rlp: the transaction is malformed"
+                                           : "oversized data");
+    }
+    quoted = malloc(digits.len + 2);
+    if (quoted == NULL) {
+        return VT_E_NOMEM;
+    }
+    quoted[0] = quoted[digits.len + 1] = '"';
+    memcpy(quoted + 1, digits.ptr, digits.len);
+    status =
+        ethrpc_ask(sv, &(struct ethrpc_call){.request = request->id},
+                   method->target, (struct vt_view){quoted, digits.len + 2});
+    free(quoted);
+    return status;
 }
 
 /* ---- the table ----------------------------------------------------------- */
@@ -173,7 +133,8 @@ static vt_status send_raw(struct vt_sv *sv, const struct ethrpc_method *method,
 #define P2(a, b) P(a) "," P(b)
 #define P3(a, b, c) P(a) "," P(b) "," P(c)
 #define METHODS(X)                                                             \
-    X(eth_sendRawTransaction, SUBMIT, P(transaction), send_raw, NULL, NULL)    \
+    X(eth_sendRawTransaction, SUBMIT, P(transaction), send_raw, "evm.send",    \
+      NULL)                                                                    \
     X(eth_getTransactionReceipt, READ, P(hash), pass_on, "evm.receipt", NULL)  \
     X(eth_call, READ, P3(call, block, overrides), pass_on, "evm.call", NULL)   \
     X(eth_estimateGas, READ, P3(call, block, overrides), pass_on,              \

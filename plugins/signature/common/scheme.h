@@ -69,12 +69,15 @@ static inline vt_status scheme_self_test(const struct vt_signature *scheme,
  * Hosts take keys and signatures of more than 64 and 256 bytes from the `minor`
  * version 2 of the ABI on. */
 #define SCHEME_PLUGIN_DEFINE(stem, table, minor)                               \
+    SCHEME_PLUGIN_OFFER(stem, table, minor, {VT_IF_SIGNATURE, &(table)})
+/* The same with a list of interfaces, which includes that table. */
+#define SCHEME_PLUGIN_OFFER(stem, table, minor, ...)                           \
     static vt_status self_test(const struct vt_host *host, struct vt_err *err) \
     {                                                                          \
         (void)host;                                                            \
         return scheme_self_test(&(table), err);                                \
     }                                                                          \
-    static const struct vt_iface ifaces[] = {{VT_IF_SIGNATURE, &(table)}};     \
+    static const struct vt_iface ifaces[] = {__VA_ARGS__};                     \
     VT_PLUGIN_DEFINE(stem) = {.magic = VT_PLUGIN_MAGIC,                        \
                               .size = VT_UPTO(struct vt_plugin, self_test),    \
                               .abi_major = VT_ABI_MAJOR,                       \

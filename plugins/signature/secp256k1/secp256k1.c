@@ -7,10 +7,21 @@
 
 #include <secp256k1_preallocated.h>
 
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define SECRET_LEN 32u
+#define MEMOS 1024u
+
+/* A key that `recover` has found. Nothing else writes one, and all inputs are
+ * compared, so a memo saves time and never changes a verdict. A thread that
+ * finds one busy does without it. */
+static struct memo {
+    atomic_bool is_busy;
+    uint8_t is_filled;
+    uint8_t hash[32], signature[VT_ETH_SIGNATURE_LEN], key[VT_ETH_KEY_LEN];
+} memos[MEMOS];
 
 /* The library would abort if its own allocation failed. The caller frees
  * *memory. Returns NULL if there is none. */
@@ -68,6 +79,49 @@ static vt_status sign(const uint8_t *sk, const uint8_t msg[32], uint8_t *sig,
     return status;
 }
 
+/* Returns NULL, or a memo whose `is_busy` the caller clears. */
+static struct memo *take_memo(const uint8_t *signature)
+{
+    struct memo *memo =
+        &memos[((size_t)signature[30] << 8 | signature[31]) % MEMOS];
+
+    return atomic_exchange(&memo->is_busy, 1) ? NULL : memo;
+}
+
+static int recover(const uint8_t hash[32],
+                   const uint8_t signature[VT_ETH_SIGNATURE_LEN],
+                   uint8_t key[VT_ETH_KEY_LEN])
+{
+    const int is_found = vt_eth_recover(hash, signature, 0, key);
+    struct memo *memo = is_found ? take_memo(signature) : NULL;
+
+    if (memo != NULL) {
+        memcpy(memo->hash, hash, sizeof memo->hash);
+        memcpy(memo->signature, signature, sizeof memo->signature);
+        memcpy(memo->key, key, sizeof memo->key);
+        memo->is_filled = 1;
+        atomic_store(&memo->is_busy, 0);
+    }
+    return is_found;
+}
+
+static int recall(const uint8_t hash[32], const uint8_t *signature,
+                  uint8_t key[VT_ETH_KEY_LEN])
+{
+    struct memo *memo = take_memo(signature);
+    int is_found = 0;
+
+    if (memo != NULL) {
+        is_found =
+            memo->is_filled &&
+            memcmp(memo->hash, hash, sizeof memo->hash) == 0 &&
+            memcmp(memo->signature, signature, sizeof memo->signature) == 0;
+        memcpy(key, memo->key, sizeof memo->key);
+        atomic_store(&memo->is_busy, 0);
+    }
+    return is_found;
+}
+
 /* Recovery also checks the parity, which is a part of a transaction's hash. */
 static vt_status verify(struct vt_view pk, const uint8_t msg[32],
                         struct vt_view sig, uint32_t *verdict)
@@ -75,7 +129,8 @@ static vt_status verify(struct vt_view pk, const uint8_t msg[32],
     uint8_t key[VT_ETH_KEY_LEN];
 
     *verdict = pk.len == sizeof key && sig.len == VT_ETH_SIGNATURE_LEN &&
-                       vt_eth_recover(msg, sig.ptr, 0, key) &&
+                       (recall(msg, sig.ptr, key) ||
+                        vt_eth_recover(msg, sig.ptr, 0, key)) &&
                        memcmp(key, pk.ptr, sizeof key) == 0
                    ? VT_GOOD
                    : VT_BAD;
@@ -121,5 +176,8 @@ static const struct vt_signature table = {
     .pk_check = pk_check,
 };
 
+static const struct vt_eth_recovery recovery = {recover};
+
 /* An older host would derive other addresses from the keys. */
-SCHEME_PLUGIN_DEFINE(secp256k1, table, 2);
+SCHEME_PLUGIN_OFFER(secp256k1, table, 2, {VT_IF_SIGNATURE, &table},
+                    {VT_IF_ETH_RECOVERY, &recovery});

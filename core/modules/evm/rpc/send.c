@@ -5,6 +5,7 @@
  */
 #include "base/status.h"
 #include "modules/evm/rpc/rpc.h"
+#include "plugin/registry.h"
 
 #include <stdio.h>
 
@@ -104,14 +105,64 @@ static void release(struct vt_hop *hop)
     vt_buf_fini(&((struct submission *)hop)->envelope);
 }
 
+static void find_recovery(void *found, const struct vt_module *module)
+{
+    if (module->signature == NULL || module->isolated != NULL) {
+        return;
+    }
+    for (uint32_t i = 0; i < module->desc.ifaces.count; i++) {
+        const struct vt_iface *iface =
+            VT_AT(struct vt_iface, module->desc.ifaces, i);
+
+        if (strcmp(iface->id, VT_IF_ETH_RECOVERY) == 0) {
+            *(const struct vt_eth_recovery **)found = iface->table;
+        }
+    }
+}
+
+/* Returns NULL, or why the transaction has no sender. The mempool verifies the
+ * signature under this key as under one that a client gives. */
+static const char *recover_key(const struct vt_rules *rules, struct vt_view raw,
+                               uint8_t key[VT_ETH_KEY_LEN])
+{
+    const struct vt_eth_recovery *recovery = NULL;
+    struct vt_eth_tx tx;
+    uint8_t hash[32];
+    const char *flaw = vt_eth_tx_decode(raw, &tx);
+
+    if (flaw != NULL) {
+        return flaw;
+    }
+    vt_registry_each(find_recovery, (void *)&recovery);
+    if (recovery == NULL) {
+        return vt_evm_is_on(rules)
+                   ? "no signature plugin of this node recovers keys; add "
+                     "secp256k1 to chain.signatures, or give sender_key"
+                   : vt_tx_code_text(VT_TX_EVM_OFF);
+    }
+    vt_eth_tx_signing_hash(&tx, hash);
+    return recovery->recover(hash, tx.signature, key)
+               ? NULL
+               : "invalid sender: invalid transaction v, r, s values";
+}
+
 void vt_rpc_evm_send(struct vt_call *call, struct vt_args *args)
 {
     struct submission job = {
         .hop = {.ask = ask, .tell = tell, .release = release},
         .raw = args->raw,
         .envelope = VT_BUF_INIT(VT_TX_MAX)};
+    const char *flaw = NULL;
 
+    if (args->sender_key.len == sizeof job.key) {
+        memcpy(job.key, args->sender_key.data, sizeof job.key);
+    } else {
+        flaw = recover_key(args->chain->rules, vt_buf_view(&job.raw), job.key);
+    }
+    if (flaw != NULL) {
+        vt_call_fail(call, VT_RPC_REFUSED, "%s", flaw);
+        return;
+    }
     vt_buf_init(&args->raw, 0); /* The job owns the bytes. */
-    memcpy(job.key, args->sender_key.data, sizeof job.key);
     vt_call_send(call, args->chain, &job.hop, sizeof job);
 }

@@ -5,10 +5,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { ethers } from 'ethers';
 import * as viem from 'viem';
-import { privateKeyToAddress } from 'viem/accounts';
+import { generatePrivateKey, privateKeyToAccount, privateKeyToAddress } from 'viem/accounts';
 import { GAS_TOKEN, Socket, account, connect, done, until } from './common.js';
 
-const { evm } = JSON.parse(readFileSync(process.argv[2]));
+const { evm, nodes } = JSON.parse(readFileSync(process.argv[2]));
 // Its code logs the call data under the topic 7: CALLDATACOPY(0, 0, size); LOG1(0, size, 7).
 const LOGGER = '0x68365f5f376007365fa15f5260096017f3';
 const SEVEN = viem.pad('0x07');
@@ -83,6 +83,31 @@ async function withFullBatches() {
   assert.deepEqual(await balances(150, (address) => provider.getBalance(address)), Array(150).fill(0n));
 }
 
+// Each refusal for lack of funds leaves a recovered key in the node's memory, which must not vouch for anything else.
+async function withClaimedKeys() {
+  const send = async (raw, key) => {
+    const params = { chain: 'main', raw: raw.slice(2), sender_key: key?.slice(4) };
+    const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'evm.send', params });
+    const headers = { 'Content-Type': 'application/json' };
+    const response = await fetch(`http://${nodes[0].api}/rpc`, { method: 'POST', headers, body });
+    const { result, error } = await response.json();
+    return result ?? error.message;
+  };
+  const owner = account(7);
+  const payment =
+    { chainId: evm.chain_id, nonce: 0, to: stranger(7), value: 1n, gas: 21_000n, maxFeePerGas: 10n ** 13n };
+  const ofNobody = await privateKeyToAccount(generatePrivateKey()).signTransaction(payment);
+  assert.match(await send(ofNobody), /insufficient funds/);
+  assert.equal(await send(ofNobody, owner.publicKey), 'invalid sender');
+
+  const tooLarge = await owner.signTransaction({ ...payment, value: 10n ** 30n });
+  assert.match(await send(tooLarge), /insufficient funds/);
+  const altered = viem.serializeTransaction({ ...viem.parseTransaction(tooLarge), value: 1n });
+  assert.equal(await send(altered, owner.publicKey), 'invalid sender');
+  const good = await owner.signTransaction(payment);
+  assert.equal(await send(good, owner.publicKey), viem.keccak256(good));
+}
+
 const options = { pollingInterval: 200, cacheTimeout: -1 };
 await Promise.all([
   withViem(evm.rpc, 1),
@@ -92,4 +117,5 @@ await Promise.all([
 ]);
 await withSubscriptions();
 await withFullBatches();
+await withClaimedKeys();
 process.exit(0);

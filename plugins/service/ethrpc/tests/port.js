@@ -22,6 +22,10 @@ async function checkMessages(ask) {
     [request('eth_nothing'), -32601],
     ['{"jsonrpc": "2.0", "id": 1, "method": "node\\u002estatus"}', -32601],
     ['{"jsonrpc": "2.0", "id": 1, "method": "eth_chainId", "method": "node.status"}', -32700],
+    [request('node.status', 1, ['main']), -32601],
+    ['{"jsonrpc":"2.0","id":1,"params":["main"],"method":"eth_chainId","method":"node_status"}', -32700],
+    ['{"jsonrpc":"2.0","method":"eth_chainId","params":["main"],"method":"eth_chainId"}', -32700],
+    [`${JSON.stringify(request('web3_sha3', 1, ['0x']))}]`, -32700],
     ['{', -32700],
     ['', -32700],
     ['[]', -32600],
@@ -34,6 +38,10 @@ async function checkMessages(ask) {
   assert.deepEqual(codes(await ask(mixed)), ['result', -32601, 'result']);
   const long = Array.from({ length: 150 }, (_, id) => request('eth_chainId', id));
   assert.deepEqual(codes(await ask(long)), Array(150).fill('result'));
+  for (const length of [1, 64, 65]) {
+    const plainCalls = Array.from({ length }, (_, id) => request('web3_sha3', id, ['0xAb']));
+    assert.deepEqual(codes(await ask(plainCalls)), Array(length).fill('result'));
+  }
   assert.deepEqual(codes(await ask([[request('node.status')]])), [-32600]);
 }
 
