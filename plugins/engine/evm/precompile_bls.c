@@ -307,7 +307,6 @@ static int read_scalar(blst_scalar *out, const uint8_t bytes[SCALAR_LEN])
 /* Checks e(y * G1 - commitment - z * proof, G2) * e(proof, tau * G2) = 1. */
 static int proof_holds(const uint8_t *in, const blst_p2_affine *tau)
 {
-    blst_fp12 product = *blst_fp12_one();
     blst_p1_affine commitment;
     blst_p1_affine proof;
     blst_p1_affine left;
@@ -315,6 +314,9 @@ static int proof_holds(const uint8_t *in, const blst_p2_affine *tau)
     blst_scalar y;
     blst_p1 sum;
     blst_p1 value;
+    blst_fp12 product;
+    const blst_p1_affine *const g1[] = {&left, &proof};
+    const blst_p2_affine *const g2[] = {blst_p2_affine_generator(), tau};
 
     if (!read_scalar(&z, in + KZG_Z) || !read_scalar(&y, in + KZG_Y) ||
         !read_compressed(&commitment, in + KZG_COMMITMENT) ||
@@ -328,8 +330,11 @@ static int proof_holds(const uint8_t *in, const blst_p2_affine *tau)
     blst_p1_mult(&value, blst_p1_generator(), y.b, SCALAR_BITS);
     blst_p1_add_or_double(&sum, &sum, &value);
     blst_p1_to_affine(&left, &sum);
-    include_pair(&product, &left, blst_p2_affine_generator());
-    include_pair(&product, &proof, tau);
+    if (blst_p1_affine_is_inf(&left) || blst_p1_affine_is_inf(&proof)) {
+        /* Only a pair with the point at infinity gives 1. */
+        return blst_p1_affine_is_inf(&left) && blst_p1_affine_is_inf(&proof);
+    }
+    blst_miller_loop_n(&product, g2, g1, 2);
     return pairings_cancel(&product);
 }
 

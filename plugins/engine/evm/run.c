@@ -243,12 +243,17 @@ struct vt_evm_account evm_state_of(struct evm_run *run,
     return state;
 }
 
+/* SELFBALANCE costs 5 gas, and all else that calls the host at least 20. */
 struct word evm_balance_of(struct evm_run *run,
                            const struct evm_account *account)
 {
-    const struct vt_evm_account state = evm_state_of(run, account);
+    if (run->balance_owner != account) {
+        const struct vt_evm_account state = evm_state_of(run, account);
 
-    return word_load(state.balance);
+        run->balance = word_load(state.balance);
+        run->balance_owner = account;
+    }
+    return run->balance;
 }
 
 static struct evm_code *fetch_code(struct evm_run *run,

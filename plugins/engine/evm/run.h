@@ -63,6 +63,9 @@ struct evm_run {
     vt_status fault;
     uint64_t refund;
     struct evm_account *account_list;
+    /* The last balance that was read, until the host is called again. */
+    const struct evm_account *balance_owner;
+    struct word balance;
     /* The rest is private to run.c. */
     struct evm_node *accounts, *codes;
     struct evm_held_code *held;
@@ -75,9 +78,10 @@ struct evm_run {
 
 /* Calls a function of the host, unless there was a fault. */
 #define EVM_HOST(run, function, ...)                                           \
-    evm_fail((run), (run)->fault != VT_OK                                      \
-                        ? VT_OK                                                \
-                        : (run)->host->function((run)->host, __VA_ARGS__))
+    ((run)->balance_owner = NULL,                                              \
+     evm_fail((run), (run)->fault != VT_OK                                     \
+                         ? VT_OK                                               \
+                         : (run)->host->function((run)->host, __VA_ARGS__)))
 
 /* Records the first status that is not VT_OK. */
 static inline void evm_fail(struct evm_run *run, vt_status status)
@@ -110,7 +114,7 @@ void evm_assign(struct evm_run *run, struct word *place,
 struct evm_mark evm_mark(const struct evm_run *run);
 void evm_undo(struct evm_run *run, struct evm_mark mark);
 
-/* These ask the host each time, as it may have changed the answer. */
+/* These ask the host again, as each call of it may change the answer. */
 struct vt_evm_account evm_state_of(struct evm_run *run,
                                    const struct evm_account *account);
 struct word evm_balance_of(struct evm_run *run,

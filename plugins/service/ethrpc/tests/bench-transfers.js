@@ -3,30 +3,15 @@
 // bench-transfers.js COUNT (NAME URL PID)...: sends the same transfers of an OpenZeppelin token to each server, and
 // compares the CPU time of the first with that of the others. It fails unless that is at most half.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as viem from 'viem';
+import { compileCoin, cpuUs, send } from './bench.js';
 import { account, connect, done, until } from './common.js';
 
 const BATCH = 50;
 const WAVE = 400; // the transfers that fit into one block of each server
-const TICK_US = 10_000;
-const SOURCE = `import "@openzeppelin/contracts/token/ERC20/ERC20.sol";
-contract Coin is ERC20("Coin", "COIN") {
-    constructor(address[] memory holders) { for (uint i; i < holders.length; ++i) _mint(holders[i], 1e30); }
-}`;
 const [count, ...words] = process.argv.slice(2);
 const senders = Array.from({ length: 10 }, (_, i) => account(i));
-
-function compile() {
-  const require = createRequire(import.meta.url);
-  const settings = { optimizer: { enabled: true }, outputSelection: { coin: { Coin: ['abi', 'evm.bytecode'] } } };
-  const input = JSON.stringify({ language: 'Solidity', sources: { coin: { content: SOURCE } }, settings });
-  const read = (path) => ({ contents: readFileSync(require.resolve(path), 'utf8') });
-  const { abi, evm } = JSON.parse(require('solc').compile(input, { import: read })).contracts.coin.Coin;
-  return { abi, bytecode: `0x${evm.bytecode.object}` };
-}
 
 // Each pays a new recipient. The first sender has deployed the token.
 function sign(chainId, to) {
@@ -37,19 +22,6 @@ function sign(chainId, to) {
     const nonce = Math.floor(i / senders.length) + (sender === 0 ? 1 : 0);
     return senders[sender].signTransaction({ chainId, to, data, nonce, gas: 60_000n, maxFeePerGas: 10n ** 13n });
   }));
-}
-
-function cpuUs(pid) {
-  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' ');
-  return (Number(fields[11]) + Number(fields[12])) * TICK_US;
-}
-
-async function send(url, transactions) {
-  const method = 'eth_sendRawTransaction';
-  const calls = transactions.map((raw, id) => ({ jsonrpc: '2.0', id, method, params: [raw] }));
-  const headers = { 'Content-Type': 'application/json' };
-  const answers = await (await fetch(url, { method: 'POST', headers, body: JSON.stringify(calls) })).json();
-  assert.deepEqual(answers.filter((answer) => answer.error), []);
 }
 
 async function measure({ url, pid, client }, token, transactions) {
@@ -69,7 +41,7 @@ async function measure({ url, pid, client }, token, transactions) {
   return spent / transactions.length;
 }
 
-const coin = compile();
+const coin = compileCoin();
 const servers = [];
 let token;
 while (words.length > 0) {
