@@ -41,6 +41,16 @@ same "$(json '.accounts == 300 and .library_verify_us > 0')" true "the yardstick
 expect 0 vtchain bench --nodes 1 --seconds 1 --accounts 1000 --window 4 --binary --confirm-own --json
 same "$(json '.senders')" 1000 "senders that had a turn: $out"
 
+# Nothing is final before it has gone to another node and an answer is back.
+expect 0 vtchain bench --nodes 2 --seconds 1 --rate 50 --accounts 16 --json \
+    --delay 20ms --rules 2 --program "$(command -v vtchain)" --keep "$PWD/far"
+same "$(json '.final == .offered and .final > 0')" true "with a delay: $out"
+same "$(json '.delay_ms == 20 and .single_delays >= 2 and .latency_p50_ms >= 40')" \
+    true "the delay: $out"
+has "$(cat far/chains/main.ini)" 'rules = 2'
+expect 4 vtchain bench --program "$PWD/none"
+has "$err" "no such program"
+
 # A small mempool makes the refusals certain, whatever the machine's speed.
 expect 0 vtchain bench --engine universal --nodes 1 --overload --seconds 2 --json \
     --accounts 16 --window 64 --set 'chain.mempool_count = 32'

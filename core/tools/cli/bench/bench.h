@@ -40,6 +40,10 @@ struct vt_bench {
     struct vt_devnet *net;
     const char *chain;
     uint32_t seconds, rate, window;
+    uint64_t spacing_ns; /* if set, from one offer to the next, not `rate` */
+    /* Between the nodes, and the median latency of a payment that is alone. */
+    uint64_t delay_ns;
+    double single_ms;
     int is_binary;     /* POST /submit in place of tx.submit */
     int is_own_enough; /* final at the node that took it, not at all */
     uint32_t clients;  /* nodes that clients use, the first ones */
@@ -137,6 +141,12 @@ vt_status vt_bench_flood_start(struct vt_bench_flood *f, struct vt_err *err);
 vt_status vt_bench_flood_end(struct vt_bench_flood *f, double *out_tps,
                              struct vt_err *err);
 void vt_bench_flood_free(struct vt_bench_flood *f); /* NULL is fine */
+/* bench_delay.c: makes the nodes, which have not started yet, reach each other
+ * with this one-way delay until `free`. *out is freed in any case. */
+struct vt_bench_relay;
+vt_status vt_bench_relay_new(const struct vt_devnet *net, uint64_t delay_ns,
+                             struct vt_bench_relay **out, struct vt_err *err);
+void vt_bench_relay_free(struct vt_bench_relay *relay); /* NULL is fine */
 /* bench_token.c. `new` builds the token of --language and sets --mode before
  * the nodes start; it returns 0 or an exit code, and *out is freed in any case.
  * `deploy` funds the senders, and sets bench->contract and bench->gas_limit.

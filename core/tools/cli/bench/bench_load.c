@@ -6,6 +6,7 @@
 #include "cli/bench/bench.h"
 
 #include "base/alloc.h"
+#include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/status.h"
@@ -98,6 +99,24 @@ static vt_status ask_chain(struct vt_bench *bench, struct vt_client *client,
         *decimals = (uint32_t)vt_json_u64_or(answer, "token.decimals", 0);
     }
     return status;
+}
+
+static vt_status ask_nonce(const struct vt_bench *bench,
+                           struct vt_client *client,
+                           const struct vt_address *account, uint64_t *out,
+                           struct vt_err *err)
+{
+    char address[VT_BECH32_TEXT_MAX];
+    SCOPED_JSON params = NULL;
+    SCOPED_JSON answer = NULL;
+    vt_status status;
+
+    (void)vt_address_format("vt", account, address);
+    params = vt_json_object(AS_TEXT("chain", bench->chain),
+                            AS_TEXT("address", address));
+    status = vt_client_call(client, "account.get", params, 0, &answer, err);
+    return status == VT_OK ? vt_json_get_u64(answer, "next_nonce", out, err)
+                           : status;
 }
 
 vt_status vt_bench_make_senders(struct vt_bench *bench, struct vt_err *err)
@@ -230,9 +249,13 @@ vt_status vt_bench_fund(struct vt_bench *bench, const char *key_path,
                             .sk = vt_secret_view(secret).ptr,
                             .pk = vt_view_of(file->pk, file->pk_len)};
 
-        status = bench->accounts > VT_BENCH_SENDERS
-                     ? send_through_funders(bench, client, &from, decimals, err)
-                     : send_grants(bench, client, &from, decimals, err);
+        status = ask_nonce(bench, client, &file->address, &from.nonce, err);
+        if (status == VT_OK) {
+            status =
+                bench->accounts > VT_BENCH_SENDERS
+                    ? send_through_funders(bench, client, &from, decimals, err)
+                    : send_grants(bench, client, &from, decimals, err);
+        }
     }
     vt_secret_free(secret);
     vt_keyfile_free(file);

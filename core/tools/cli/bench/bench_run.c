@@ -183,7 +183,10 @@ static void offer(struct offerer *o, size_t count)
 /* How many transactions the rate allows from the start of the run until now. */
 static uint64_t due(const struct vt_bench *bench)
 {
-    return bench->rate * (vt_clock_mono_ns() - bench->start_ns) / NS_PER_S + 1;
+    const uint64_t ns = vt_clock_mono_ns() - bench->start_ns;
+
+    return 1 + (bench->spacing_ns != 0 ? ns / bench->spacing_ns
+                                       : bench->rate * ns / NS_PER_S);
 }
 
 /* Counts another transaction as sent, if the window and the rate allow it. */

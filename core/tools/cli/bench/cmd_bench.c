@@ -13,6 +13,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define READY_MS                                                               \
     120000u /* sixteen nodes may have to start on one busy core                \
@@ -20,6 +21,11 @@
 #define ROUND_SECONDS 5u
 #define ROWS_MAX 4096u
 #define VOTE_SCHEME "schnorr"
+/* Single payments are so far apart that the chain comes to rest in between. */
+#define SINGLES 8u
+#define SINGLE_DELAYS 12u
+#define SINGLE_REST_NS UINT64_C(100000000)
+#define SINGLES_SECONDS 600u
 
 static const char *const stage_names[6] = {
     "consensus", "verify", "execute", "log", "state store", "network and API"};
@@ -151,6 +157,23 @@ static uint32_t tx_bytes(const struct vt_bench *bench)
     return bench->count == 0 ? 0 : bench->txs[0].len;
 }
 
+static void report_delay(const struct vt_bench *bench, const struct report *r,
+                         struct vt_json_maker *m)
+{
+    const double ms = (double)bench->delay_ns / 1e6;
+
+    if (m == NULL) {
+        (void)printf(
+            "\nnodes %g ms apart, one way; the load's p50 is %.2f delays\n"
+            "a single payment   %.1f ms, which is %.2f delays\n",
+            ms, r->p50_ms / ms, bench->single_ms, bench->single_ms / ms);
+        return;
+    }
+    vt_json_put_real(m, "delay_ms", ms);
+    vt_json_put_real(m, "single_ms", bench->single_ms);
+    vt_json_put_real(m, "single_delays", bench->single_ms / ms);
+}
+
 static void print_report(const struct vt_bench *bench, const struct report *r)
 {
     (void)printf("%u nodes, chain %s, %u s of load\n\n"
@@ -220,6 +243,9 @@ static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
         if (bench->gas_limit != 0) {
             report_token(cli, r, NULL);
         }
+        if (bench->delay_ns != 0) {
+            report_delay(bench, r, NULL);
+        }
         return VT_EXIT_OK;
     }
     vt_json_begin(&m);
@@ -256,6 +282,9 @@ static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
     }
     if (bench->gas_limit != 0) {
         report_token(cli, r, &m);
+    }
+    if (bench->delay_ns != 0) {
+        report_delay(bench, r, &m);
     }
     return vt_cli_emit_made(cli, &m);
 }
@@ -359,6 +388,8 @@ static vt_status measure_token(struct vt_cli *cli, struct vt_bench *native,
                                .seconds = native->seconds,
                                .rate = native->rate,
                                .window = native->window,
+                               .delay_ns = native->delay_ns,
+                               .single_ms = native->single_ms,
                                .is_binary = native->is_binary,
                                .is_own_enough = native->is_own_enough,
                                .clients = native->clients,
@@ -380,6 +411,45 @@ static vt_status measure_token(struct vt_cli *cli, struct vt_bench *native,
                : status;
 }
 
+static vt_status measure_singles(struct vt_bench *bench, const char *key,
+                                 struct vt_registry *registry,
+                                 struct vt_err *err)
+{
+    struct vt_progress unseen = {.on = 0};
+    struct report r = {0};
+    struct vt_bench singles = {.net = bench->net,
+                               .chain = bench->chain,
+                               .rate = 1,
+                               .window = 1,
+                               .spacing_ns = SINGLE_DELAYS * bench->delay_ns +
+                                             SINGLE_REST_NS,
+                               .is_binary = bench->is_binary,
+                               .is_own_enough = bench->is_own_enough,
+                               .clients = bench->clients,
+                               .stem = bench->stem,
+                               .accounts = VT_DEVNET_NODES_MAX,
+                               .count = SINGLES};
+    vt_status status = vt_bench_fund(&singles, key, registry, err);
+
+    if (status == VT_OK) {
+        status = vt_bench_sign(&singles, &unseen, err);
+    }
+    if (status == VT_OK) {
+        status = vt_bench_run(&singles, SINGLES_SECONDS, &unseen, err);
+    }
+    if (status == VT_OK &&
+        (!fill_latency(&singles, &r) || r.final_all < SINGLES)) {
+        status = vt_err_set(
+            err, VT_E_STATE,
+            vt_interrupted ? "interrupted"
+                           : "single payments do not become final with this "
+                             "--delay; --keep DIR keeps the nodes' logs");
+    }
+    bench->single_ms = r.p50_ms;
+    vt_bench_free(&singles);
+    return status;
+}
+
 static vt_status prepare(struct vt_cli *cli, struct vt_bench *bench,
                          struct vt_registry *registry,
                          struct vt_bench_flood **out_flood, struct vt_err *err)
@@ -393,6 +463,9 @@ static vt_status prepare(struct vt_cli *cli, struct vt_bench *bench,
     if (status == VT_OK) {
         (void)snprintf(key, sizeof key, "%s/keys/alice.key", bench->net->dir);
         status = vt_bench_fund(bench, key, registry, err);
+    }
+    if (status == VT_OK && bench->delay_ns != 0) {
+        status = measure_singles(bench, key, registry, err);
     }
     if (status == VT_OK && vt_cli_flag(cli, "overload")) {
         status = vt_bench_signer_new(bench, err);
@@ -447,9 +520,12 @@ static int run_loads(struct vt_cli *cli, struct vt_bench *bench,
 {
     struct vt_bench_flood *flood = NULL;
     struct vt_err err = VT_ERR_INIT;
+    struct vt_bench_relay *relay = NULL;
     int code;
 
-    if (prepare(cli, bench, registry, &flood, &err) != VT_OK) {
+    if ((bench->delay_ns != 0 && vt_bench_relay_new(bench->net, bench->delay_ns,
+                                                    &relay, &err) != VT_OK) ||
+        prepare(cli, bench, registry, &flood, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     } else if (bench->signer != NULL) {
         code = vt_bench_overload(cli, bench);
@@ -458,6 +534,7 @@ static int run_loads(struct vt_cli *cli, struct vt_bench *bench,
                              : run_transfers(cli, bench, flood);
     }
     vt_devnet_stop(bench->net);
+    vt_bench_relay_free(relay);
     vt_bench_flood_free(flood);
     return code;
 }
@@ -481,6 +558,7 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
                       : vt_cli_text(cli, "scheme");
     bench->seconds = (uint32_t)vt_cli_u64(cli, "seconds");
     bench->rate = (uint32_t)vt_cli_u64(cli, "rate");
+    bench->delay_ns = vt_cli_u64(cli, "delay");
     bench->accounts = (uint32_t)vt_cli_u64(cli, "accounts");
     bench->is_binary =
         vt_cli_flag(cli, "binary") || vt_cli_flag(cli, "overload");
@@ -551,7 +629,13 @@ static int vt_cmd_bench(struct vt_cli *cli)
 {
     char more[ROWS_MAX];
     char rows[ROWS_MAX];
-    const struct vt_devnet_args args = {.chains = more, .rows = rows};
+    const char *program = vt_cli_text(cli, "program");
+    const struct vt_devnet_args args = {
+        .chains = more,
+        .rows = rows,
+        .program = program[0] == '\0' ? NULL : program,
+        .rules = (uint32_t)vt_cli_u64(cli, "rules"),
+        .port = (uint16_t)vt_cli_u64(cli, "port")};
     const int code = write_rows(cli, rows);
 
     if (is_token(cli)
@@ -562,9 +646,16 @@ static int vt_cmd_bench(struct vt_cli *cli)
     }
     if (vt_cli_flag(cli, "overload") &&
         (is_token(cli) || vt_cli_flag(cli, "flood") ||
-         vt_cli_given(cli, "rate") || vt_cli_given(cli, "scheme"))) {
-        return vt_cli_usage(cli, "--overload excludes --rate, --scheme, "
-                                 "--flood and --workload token");
+         vt_cli_given(cli, "delay") || vt_cli_given(cli, "rate") ||
+         vt_cli_given(cli, "scheme"))) {
+        return vt_cli_usage(cli,
+                            "--overload excludes --rate, --scheme, --delay, "
+                            "--flood and --workload token");
+    }
+    if (args.program != NULL && access(program, X_OK) != 0) {
+        return vt_cli_bad_input(
+            cli, "--program %s: no such program; give the path of a vtchain",
+            program);
     }
     list_chains(cli, more);
     return code != 0 ? code
@@ -610,6 +701,16 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
                 "maximum number of transactions in flight"),
           COUNT("neighbours", "0", "0..50",
                 "idle PBFT subchains to run alongside"),
+          DURATION(
+              "delay", "0s", "0s..1s",
+              "one-way delay between the nodes; also measures single payments"),
+          COUNT("port", "0", "0..65000",
+                "first port; 0 picks free ports from 7101"),
+          PATH("program", "FILE", VT_COMPLETE_FILE,
+               "another vtchain that runs the nodes; give its --plugins and "
+               "--rules"),
+          COUNT("rules", "0", "0..1000",
+                "rule version of the chains; 0 is the newest"),
           FLAG("binary", "submit through POST /submit instead of JSON-RPC"),
           FLAG("confirm_own",
                "wait only for the node that took a transfer, not for all"),

@@ -382,6 +382,8 @@ vt_status vt_devnet_make(const struct vt_devnet_args *args,
     (void)snprintf(net->plugins, sizeof net->plugins, "%s", args->plugins);
     net->engines = args->engines != NULL ? args->engines
                                          : vt_cli_default_vm(args->registry);
+    net->program = args->program;
+    net->rules = args->rules;
     net->node_count = args->nodes;
     if (args->wants_web) {
         vt_devnet_web_find(args->registry, &net->web);

@@ -59,6 +59,8 @@ struct vt_devnet {
     char dir[PATH_MAX - 512];
     char plugins[PATH_MAX]; /* folder of plugins, "" = the installed one */
     const char *engines;    /* of the chains' INIs, "" = none; borrowed */
+    const char *program;    /* of the nodes, NULL = this one; borrowed */
+    uint32_t rules;         /* of new chains, 0 = the newest */
     uint32_t node_count;
     struct vt_devnet_node nodes[VT_DEVNET_NODES_MAX];
     struct vt_devnet_account accounts[VT_DEVNET_ACCOUNTS];
@@ -75,6 +77,8 @@ struct vt_devnet_args {
     const char *chains;  /* more subchains, "fast=raft, coin=pow"; may be "" */
     const char *rows;    /* for the INIs of those, see devnet_rows.c; or NULL */
     const char *engines; /* NULL: the VM for packages, if it is installed */
+    const char *program; /* runs the nodes; NULL = this one */
+    uint32_t rules;      /* version of new chains; 0 = the newest */
     uint32_t nodes;      /* 1..VT_DEVNET_NODES_MAX */
     uint16_t port;       /* of node1; API is port + 100. 0 = find a free one */
     int has_coordinator; /* node1 keeps the history of its chains */

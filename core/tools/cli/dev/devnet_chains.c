@@ -239,7 +239,8 @@ static vt_status write_chain(const struct vt_devnet *net, uint32_t index,
     const struct vt_devnet_chain *chain = &net->chains[index];
     const struct example *example = example_for(chain);
     char now[32];
-    struct vt_devnet_change changes[4 + VT_DEVNET_ROWS_MAX] = {
+    char rules[16];
+    struct vt_devnet_change changes[5 + VT_DEVNET_ROWS_MAX] = {
         {"chain", "genesis_time", now, 0},
         {"chain", "name", chain->name, 0},
         {"chain", "consensus", chain->engine, 0},
@@ -257,6 +258,11 @@ static vt_status write_chain(const struct vt_devnet *net, uint32_t index,
     (void)snprintf(now, sizeof now, "%lld", (long long)now_ms);
     if (chain->engine[0] != '\0') {
         count = 3 + add_rows(net, changes + 3);
+    }
+    if (net->rules != 0) {
+        (void)snprintf(rules, sizeof rules, "%u", net->rules);
+        changes[count++] =
+            (struct vt_devnet_change){"chain", "rules", rules, 0};
     }
     if (is_without_leveldb(changes, count)) {
         drop[4] = "storage.leveldb";

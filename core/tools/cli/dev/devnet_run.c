@@ -22,8 +22,8 @@
 #define POLL_MS 20u
 
 /* In the child; never returns. */
-static _Noreturn void run_node(const char *config, const char *log,
-                               pid_t parent)
+static _Noreturn void run_node(const char *program, const char *config,
+                               const char *log, pid_t parent)
 {
     int fd = open(log, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
     int nothing = open("/dev/null", O_RDONLY | O_CLOEXEC);
@@ -41,7 +41,9 @@ static _Noreturn void run_node(const char *config, const char *log,
     }
     (void)snprintf(path, sizeof path, "%s", config);
     argv[2] = path;
-    if (readlink("/proc/self/exe", self, sizeof self - 1) > 0) {
+    if (program != NULL) {
+        (void)execv(program, argv);
+    } else if (readlink("/proc/self/exe", self, sizeof self - 1) > 0) {
         (void)execv(self, argv); /* by its own name, so that ps shows it */
     }
     _exit(127);
@@ -65,7 +67,7 @@ static vt_status start_one(struct vt_devnet *net, struct vt_devnet_node *node,
                           strerror(errno));
     }
     if (pid == 0) {
-        run_node(config, log, parent);
+        run_node(net->program, config, log, parent);
     }
     node->pid = pid;
     node->exit_status = 0;
