@@ -357,4 +357,13 @@ expect 0 vtchain bench --workload token --mode dynamic --nodes 1 --seconds 1 \
 same "$(json '.final == .offered and .final > 0 and .gas_per_tx > 20000 and
     .cpu_ratio > 0')" true "the report: $out"
 refused 2 "need --workload token" vtchain bench --language c
+# Without a rate, it sends at least as many transactions as there are accounts.
+expect 0 vtchain bench --workload mixed --mode dynamic --nodes 2 --accounts 300 \
+    --seconds 1 --window 64 --binary --json
+same "$(json '.final == .offered and .final >= 300 and .senders < .final and
+    .final == (.succeeded | add)')" true "all of the mix succeed: $out"
+same "$(json '.succeeded | .payments > .asset_transfers and
+    .asset_transfers > .calls and .calls > .batches and .batches > 0')" true \
+    "the shares: $out"
+refused 2 "rule version 3" vtchain bench --workload mixed --rules 2
 finish

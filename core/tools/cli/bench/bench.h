@@ -20,13 +20,17 @@
 /* Per second, signed when no rate is given. */
 #define VT_BENCH_RATE_MAX 20000u
 #define VT_BENCH_SIG_LEN 64u
+/* The room in `bytes` for each transaction. */
+#define VT_BENCH_TX_BYTES 512u
 
 /* One transaction on its way. */
 struct vt_bench_tx {
     struct vt_hash id;
     const uint8_t *raw;
     uint32_t len;
-    uint32_t seen; /* nodes that said final */
+    uint32_t sender;
+    uint32_t nonce; /* of the mixed workload */
+    uint32_t seen;  /* nodes that said final */
     _Atomic uint64_t sent_ns;
     uint64_t final_ns; /* the last node said so */
 };
@@ -34,6 +38,8 @@ struct vt_bench_tx {
 struct vt_bench_account {
     uint8_t sk[64], pk[64];
     struct vt_address address;
+    uint32_t next_nonce; /* of the mixed workload */
+    int has_final;
 };
 
 struct vt_bench {
@@ -58,7 +64,9 @@ struct vt_bench {
     /* If set, transfer i pays `grant` to payees[i]. */
     const struct vt_bench_account *payees;
     struct vt_amount grant;
-    struct vt_bench_tx *txs; /* tx i is of sender i % accounts */
+    /* If set, it chooses senders and kinds. Else the senders take turns. */
+    struct vt_bench_mix *mix;
+    struct vt_bench_tx *txs;
     size_t count;
     /* If set, the load has no end: transfer i is signed when its turn comes,
      * and takes the place i % count once the one before it there is final. */
@@ -96,6 +104,13 @@ struct vt_bench_cost {
     uint32_t precompiled_nodes; /* that have run a contract as native code */
     uint32_t children;          /* processes of the nodes, such as compilers */
 };
+
+/* The node that is offered transaction `index`. */
+static inline uint32_t vt_bench_node_of(const struct vt_bench *bench,
+                                        size_t index)
+{
+    return (uint32_t)(index % bench->accounts % bench->clients);
+}
 
 /* bench_load.c */
 vt_status vt_bench_fund(struct vt_bench *bench, const char *key_path,
@@ -147,6 +162,16 @@ struct vt_bench_relay;
 vt_status vt_bench_relay_new(const struct vt_devnet *net, uint64_t delay_ns,
                              struct vt_bench_relay **out, struct vt_err *err);
 void vt_bench_relay_free(struct vt_bench_relay *relay); /* NULL is fine */
+/* bench_mixed.c, for at least VT_BENCH_SENDERS funded senders and a deployed
+ * token. `new` issues the asset and sets bench->mix, which vt_bench_free frees.
+ * vt_bench_sign calls `plan`, and then `sign` from any thread. `check` fails
+ * unless all that was offered has succeeded. `report` prints if m is NULL. */
+vt_status vt_bench_mix_new(struct vt_bench *bench, struct vt_err *err);
+void vt_bench_mix_plan(struct vt_bench *bench);
+vt_status vt_bench_mix_sign(struct vt_bench *bench, size_t i);
+vt_status vt_bench_mix_check(struct vt_bench *bench, struct vt_err *err);
+void vt_bench_mix_report(const struct vt_bench_mix *mix,
+                         struct vt_json_maker *m);
 /* bench_token.c. `new` builds the token of --language and sets --mode before
  * the nodes start; it returns 0 or an exit code, and *out is freed in any case.
  * `deploy` funds the senders, and sets bench->contract and bench->gas_limit.

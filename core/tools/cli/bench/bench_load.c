@@ -15,7 +15,7 @@
 
 #include <string.h>
 
-#define TX_MAX 512u
+#define TX_MAX VT_BENCH_TX_BYTES
 #define GRANT "1000"
 #define SECOND_GRANT "0.2" /* A million of them fit into the first grants. */
 #define FUNDING_SECONDS 3600u
@@ -296,6 +296,7 @@ vt_status vt_bench_sign_one(struct vt_bench *bench, size_t i)
     if (status == VT_OK) {
         memcpy(at, raw.data, raw.len);
         tx->raw = at;
+        tx->sender = (uint32_t)(i % bench->accounts);
         tx->len = (uint32_t)raw.len;
         status = vt_tx_decode(vt_view_of(at, raw.len), &decoded, NULL);
         tx->id = decoded.id;
@@ -309,7 +310,8 @@ static void *sign_part(void *arg)
 
     for (size_t i = p->first; i < p->bench->count && p->status == VT_OK;
          i += p->step) {
-        p->status = vt_bench_sign_one(p->bench, i);
+        p->status = p->bench->mix != NULL ? vt_bench_mix_sign(p->bench, i)
+                                          : vt_bench_sign_one(p->bench, i);
         if (p->progress != NULL) {
             vt_progress_update(p->progress, i);
         }
@@ -358,6 +360,9 @@ vt_status vt_bench_sign(struct vt_bench *bench, struct vt_progress *progress,
     if (bench->signer != NULL) {
         return VT_OK;
     }
+    if (bench->mix != NULL) {
+        vt_bench_mix_plan(bench);
+    }
     status = sign_all(bench, progress);
     for (size_t i = 0; i < bench->count && status == VT_OK; i++) {
         status =
@@ -375,6 +380,7 @@ void vt_bench_free(struct vt_bench *bench)
     vt_free(bench->txs);
     vt_free(bench->bytes);
     vt_free(bench->signer);
+    vt_free(bench->mix);
     if (bench->senders != NULL) {
         vt_wipe(bench->senders, bench->accounts * sizeof *bench->senders);
     }

@@ -241,12 +241,6 @@ static int renew(struct vt_bench *bench, size_t i)
     return is_ready;
 }
 
-/* Senders are dealt out to the nodes. */
-static uint32_t node_of(const struct vt_bench *bench, size_t index)
-{
-    return (uint32_t)(index % bench->accounts % bench->clients);
-}
-
 /* Takes on the next transaction, if there is one and room for it. */
 static int take_next(struct offerer *o)
 {
@@ -264,7 +258,7 @@ static int take_next(struct offerer *o)
     bench->senders_used += o->next < bench->accounts;
     do {
         o->next++;
-    } while (node_of(bench, o->next) != o->node);
+    } while (vt_bench_node_of(bench, o->next) != o->node);
     return 1;
 }
 
@@ -336,7 +330,8 @@ static void note_final(const struct side *side, const struct vt_json *txs,
         }
         if (tx != NULL &&
             (bench->is_own_enough
-                 ? node_of(bench, (size_t)(tx - bench->txs)) == side->node
+                 ? vt_bench_node_of(bench, (size_t)(tx - bench->txs)) ==
+                       side->node
                  : ++tx->seen == bench->clients)) {
             tx->final_ns = now;
             bench->last_final_ns = now;

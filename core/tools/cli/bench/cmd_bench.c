@@ -19,6 +19,8 @@
     120000u /* sixteen nodes may have to start on one busy core                \
              */
 #define ROUND_SECONDS 5u
+#define MIXED_ACCOUNTS 10000u
+#define MIXED_RULES 3u
 #define ROWS_MAX 4096u
 #define VOTE_SCHEME "schnorr"
 /* Single payments are so far apart that the chain comes to rest in between. */
@@ -75,7 +77,8 @@ static int fill_latency(const struct vt_bench *bench, struct report *r)
 
         if (tx->final_ns != 0) {
             ns[n++] = tx->final_ns - atomic_load(&tx->sent_ns);
-            r->senders += i < bench->accounts;
+            r->senders += !bench->senders[tx->sender].has_final;
+            bench->senders[tx->sender].has_final = 1;
         }
     }
     qsort(ns, n, sizeof *ns, by_value);
@@ -151,10 +154,15 @@ static vt_status fill_report(const struct vt_bench *bench,
     return VT_OK;
 }
 
-/* All transfers are of one size. */
+/* The mean size. */
 static uint32_t tx_bytes(const struct vt_bench *bench)
 {
-    return bench->count == 0 ? 0 : bench->txs[0].len;
+    uint64_t sum = 0;
+
+    for (size_t i = 0; i < bench->count; i++) {
+        sum += bench->txs[i].len;
+    }
+    return bench->count == 0 ? 0 : (uint32_t)(sum / bench->count);
 }
 
 static void report_delay(const struct vt_bench *bench, const struct report *r,
@@ -224,11 +232,27 @@ static void report_token(struct vt_cli *cli, const struct report *r,
                      r->gas_per_tx, r->cpu_ms_per_1000, native, ratio);
         return;
     }
-    vt_json_put_text(m, "language", vt_cli_text(cli, "language"));
-    vt_json_put_text(m, "mode", vt_cli_text(cli, "mode"));
     vt_json_put_u64(m, "gas_per_tx", r->gas_per_tx);
     vt_json_put_real(m, "native_cpu_ms_per_1000", native);
     vt_json_put_real(m, "cpu_ratio", ratio);
+}
+
+/* What only some runs have. It prints if m is NULL. */
+static void report_more(struct vt_cli *cli, const struct vt_bench *bench,
+                        const struct report *r, struct vt_json_maker *m)
+{
+    if (m != NULL && bench->gas_limit != 0) {
+        vt_json_put_text(m, "language", vt_cli_text(cli, "language"));
+        vt_json_put_text(m, "mode", vt_cli_text(cli, "mode"));
+    }
+    if (bench->mix != NULL) {
+        vt_bench_mix_report(bench->mix, m);
+    } else if (bench->gas_limit != 0) {
+        report_token(cli, r, m);
+    }
+    if (bench->delay_ns != 0) {
+        report_delay(bench, r, m);
+    }
 }
 
 static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
@@ -240,12 +264,7 @@ static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
 
     if (!cli->json) {
         print_report(bench, r);
-        if (bench->gas_limit != 0) {
-            report_token(cli, r, NULL);
-        }
-        if (bench->delay_ns != 0) {
-            report_delay(bench, r, NULL);
-        }
+        report_more(cli, bench, r, NULL);
         return VT_EXIT_OK;
     }
     vt_json_begin(&m);
@@ -280,12 +299,7 @@ static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
     if (r->flood_tps > 0) {
         vt_json_put_real(&m, "neighbour_tps", r->flood_tps);
     }
-    if (bench->gas_limit != 0) {
-        report_token(cli, r, &m);
-    }
-    if (bench->delay_ns != 0) {
-        report_delay(bench, r, &m);
-    }
+    report_more(cli, bench, r, &m);
     return vt_cli_emit_made(cli, &m);
 }
 
@@ -450,7 +464,13 @@ static vt_status measure_singles(struct vt_bench *bench, const char *key,
     return status;
 }
 
+static int is_workload(const struct vt_cli *cli, const char *name)
+{
+    return strcmp(vt_cli_text(cli, "workload"), name) == 0;
+}
+
 static vt_status prepare(struct vt_cli *cli, struct vt_bench *bench,
+                         struct vt_bench_token *token,
                          struct vt_registry *registry,
                          struct vt_bench_flood **out_flood, struct vt_err *err)
 {
@@ -464,6 +484,10 @@ static vt_status prepare(struct vt_cli *cli, struct vt_bench *bench,
         (void)snprintf(key, sizeof key, "%s/keys/alice.key", bench->net->dir);
         status = vt_bench_fund(bench, key, registry, err);
     }
+    if (status == VT_OK && is_workload(cli, "mixed")) {
+        status = vt_bench_token_deploy(cli, token, bench, err);
+        status = status != VT_OK ? status : vt_bench_mix_new(bench, err);
+    }
     if (status == VT_OK && bench->delay_ns != 0) {
         status = measure_singles(bench, key, registry, err);
     }
@@ -476,11 +500,6 @@ static vt_status prepare(struct vt_cli *cli, struct vt_bench *bench,
     return status == VT_OK && vt_cli_flag(cli, "flood")
                ? vt_bench_flood_new(bench, key, registry, out_flood, err)
                : status;
-}
-
-static int is_token(const struct vt_cli *cli)
-{
-    return strcmp(vt_cli_text(cli, "workload"), "token") == 0;
 }
 
 static int run_token(struct vt_cli *cli, struct vt_bench *native,
@@ -510,6 +529,8 @@ static int run_transfers(struct vt_cli *cli, struct vt_bench *bench,
     struct vt_err err = VT_ERR_INIT;
 
     return measure(cli, bench, bench->seconds, flood, &totals, &err) == VT_OK &&
+                   (bench->mix == NULL ||
+                    vt_bench_mix_check(bench, &err) == VT_OK) &&
                    fill_report(bench, &totals, &report, &err) == VT_OK
                ? emit_report(cli, bench, &report)
                : vt_cli_fail_err(cli, &err);
@@ -525,13 +546,13 @@ static int run_loads(struct vt_cli *cli, struct vt_bench *bench,
 
     if ((bench->delay_ns != 0 && vt_bench_relay_new(bench->net, bench->delay_ns,
                                                     &relay, &err) != VT_OK) ||
-        prepare(cli, bench, registry, &flood, &err) != VT_OK) {
+        prepare(cli, bench, token, registry, &flood, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     } else if (bench->signer != NULL) {
         code = vt_bench_overload(cli, bench);
     } else {
-        code = token != NULL ? run_token(cli, bench, token)
-                             : run_transfers(cli, bench, flood);
+        code = is_workload(cli, "token") ? run_token(cli, bench, token)
+                                         : run_transfers(cli, bench, flood);
     }
     vt_devnet_stop(bench->net);
     vt_bench_relay_free(relay);
@@ -559,7 +580,10 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
     bench->seconds = (uint32_t)vt_cli_u64(cli, "seconds");
     bench->rate = (uint32_t)vt_cli_u64(cli, "rate");
     bench->delay_ns = vt_cli_u64(cli, "delay");
-    bench->accounts = (uint32_t)vt_cli_u64(cli, "accounts");
+    bench->accounts =
+        is_workload(cli, "mixed") && !vt_cli_given(cli, "accounts")
+            ? MIXED_ACCOUNTS
+            : (uint32_t)vt_cli_u64(cli, "accounts");
     bench->is_binary =
         vt_cli_flag(cli, "binary") || vt_cli_flag(cli, "overload");
     bench->is_own_enough = vt_cli_flag(cli, "confirm_own");
@@ -568,7 +592,9 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
     if (bench->clients == 0 || bench->clients > net->node_count) {
         bench->clients = net->node_count;
     }
-    code = is_token(cli) ? vt_bench_token_new(cli, bench, &token) : 0;
+    code = is_workload(cli, "transfer")
+               ? 0
+               : vt_bench_token_new(cli, bench, &token);
     if (code == 0) {
         code = run_loads(cli, bench, token, registry);
     }
@@ -625,6 +651,38 @@ static void list_chains(const struct vt_cli *cli, char out[ROWS_MAX])
     }
 }
 
+static int check_options(struct vt_cli *cli)
+{
+    const int is_plain = is_workload(cli, "transfer");
+    const uint64_t rules = vt_cli_u64(cli, "rules");
+
+    if (is_plain &&
+        (vt_cli_given(cli, "language") || vt_cli_given(cli, "mode"))) {
+        return vt_cli_usage(
+            cli, "--language and --mode need --workload token or mixed");
+    }
+    if (is_workload(cli, "token") &&
+        (vt_cli_flag(cli, "flood") || vt_cli_given(cli, "accounts"))) {
+        return vt_cli_usage(cli,
+                            "--workload token excludes --flood and --accounts");
+    }
+    if (is_workload(cli, "mixed") &&
+        (vt_cli_u64(cli, "accounts") < VT_BENCH_SENDERS ||
+         (rules != 0 && rules < MIXED_RULES))) {
+        return vt_cli_usage(
+            cli,
+            "--workload mixed needs at least %u accounts and rule version %u",
+            VT_BENCH_SENDERS, MIXED_RULES);
+    }
+    if (vt_cli_flag(cli, "overload") &&
+        (!is_plain || vt_cli_flag(cli, "flood") || vt_cli_given(cli, "delay") ||
+         vt_cli_given(cli, "rate") || vt_cli_given(cli, "scheme"))) {
+        return vt_cli_usage(cli, "--overload excludes --rate, --scheme, "
+                                 "--delay, --flood and --workload");
+    }
+    return 0;
+}
+
 static int vt_cmd_bench(struct vt_cli *cli)
 {
     char more[ROWS_MAX];
@@ -636,23 +694,10 @@ static int vt_cmd_bench(struct vt_cli *cli)
         .program = program[0] == '\0' ? NULL : program,
         .rules = (uint32_t)vt_cli_u64(cli, "rules"),
         .port = (uint16_t)vt_cli_u64(cli, "port")};
-    const int code = write_rows(cli, rows);
+    const int code =
+        check_options(cli) != 0 ? cli->exit_code : write_rows(cli, rows);
 
-    if (is_token(cli)
-            ? vt_cli_flag(cli, "flood") || vt_cli_given(cli, "accounts")
-            : vt_cli_given(cli, "language") || vt_cli_given(cli, "mode")) {
-        return vt_cli_usage(cli, "--language and --mode need --workload token, "
-                                 "which excludes --flood and --accounts");
-    }
-    if (vt_cli_flag(cli, "overload") &&
-        (is_token(cli) || vt_cli_flag(cli, "flood") ||
-         vt_cli_given(cli, "delay") || vt_cli_given(cli, "rate") ||
-         vt_cli_given(cli, "scheme"))) {
-        return vt_cli_usage(cli,
-                            "--overload excludes --rate, --scheme, --delay, "
-                            "--flood and --workload token");
-    }
-    if (args.program != NULL && access(program, X_OK) != 0) {
+    if (code == 0 && args.program != NULL && access(program, X_OK) != 0) {
         return vt_cli_bad_input(
             cli, "--program %s: no such program; give the path of a vtchain",
             program);
@@ -679,10 +724,12 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
           SET,
           TEXT("scheme", "", "PLUGIN", VT_COMPLETE_STEM,
                "sign the transfers with this plugin; needs --consensus"),
-          OPTION("workload", VT_T_ENUM, 0, "transfer", "transfer|token", "NAME",
-                 VT_COMPLETE_NONE,
-                 "with token, transfers of a token contract alternate with "
-                 "native ones, and their CPU time is compared"),
+          OPTION(
+              "workload", VT_T_ENUM, 0, "transfer", "transfer|token|mixed",
+              "NAME", VT_COMPLETE_NONE,
+              "with token, transfers of a token contract alternate with "
+              "native ones, and their CPU time is compared; mixed is payments, "
+              "an asset, batches and that token among 10,000 accounts"),
           OPTION("language", VT_T_ENUM, 0, "javascript", VT_SDK_LANGUAGES,
                  "NAME", VT_COMPLETE_NONE, "language of that token"),
           OPTION("mode", VT_T_ENUM, 0, "precompiled", "precompiled|dynamic",
