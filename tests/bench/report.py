@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Measures the speed targets and writes the head of docs/performance.md.
+"""Measures the speed targets and writes the marked blocks of docs/performance.md.
 
 Each part's raw result is kept in the folder --results, and the page is written
 again from all kept results after each part.
@@ -17,15 +17,13 @@ from typing import Any
 
 from networks import measured, say
 from report_measure import FULL, QUICK, Lab, vector_paths
-from report_rows import ROWS, Row
+from report_rows import ROWS, TABLES, Row
 from report_svg import plot
 
-BEGIN = "<!-- make bench-report writes from here -->\n"
+BEGIN = "<!-- make bench-report writes {}from here -->\n"
 END = "<!-- make bench-report writes up to here -->\n"
 PLOT = "images/latency.svg"
-# In the order of measurement. Each is a method of Lab and a key of ROWS.
-PARTS = ("four", "avx2", "senders", "sixteen", "signatures", "latency", "etcd",
-         "parallel", "overload")
+PARTS = (*ROWS, *TABLES)
 
 Kept = dict[str, dict[str, Any]]
 
@@ -45,7 +43,7 @@ def load(folder: Path) -> Kept:
 def format_row(row: Row, part: str) -> str:
     target = verdict = ""
     if row.most is not None:
-        target, is_met = f"at most {row.most:g}", row.value <= row.most
+        target, is_met = f"at most {round(row.most, 2):,g}", row.value <= row.most
     elif row.least is not None:
         target, is_met = f"at least {row.least:g}", row.value >= row.least
     if target:
@@ -57,7 +55,7 @@ def format_row(row: Row, part: str) -> str:
 def render(kept: Kept) -> str:
     machines: dict[str, list[str]] = {}
     table, methods = [], []
-    for name in PARTS:
+    for name in ROWS:
         found = name in kept and measured(name, ROWS[name], kept[name]["result"])
         if not found:
             table.append(f"| not measured | | | | {name} |")
@@ -73,12 +71,27 @@ def render(kept: Kept) -> str:
         "", f"![Latency against offered load]({PLOT})", "", *methods, ""])
 
 
+def render_table(part: dict[str, Any]) -> str:
+    return "\n".join([f"`{part['result']['command']}`, measured on {part['machine']}.",
+                      "", *part["result"]["table"], "", ""])
+
+
+def replace_block(text: str, begin: str, block: str) -> str:
+    head, rest = text.split(begin)
+    return head + begin + block + END + rest.split(END, 1)[1]
+
+
 def write(page: Path, out: Path, kept: Kept) -> None:
-    head, rest = page.read_text().split(BEGIN)
-    out.write_text(head + BEGIN + render(kept) + END + rest.split(END)[1])
+    """A table that has no result keeps its figures, with their machine."""
+    text = replace_block(page.read_text(), BEGIN.format(""), render(kept))
+    for name in kept.keys() & TABLES:
+        text = replace_block(text, BEGIN.format(f"{name} "), render_table(kept[name]))
+    out.write_text(text)
+    (out.parent / PLOT).parent.mkdir(exist_ok=True)
     if "latency" in kept:
-        (out.parent / PLOT).parent.mkdir(exist_ok=True)
         (out.parent / PLOT).write_text(plot(kept["latency"]["result"]))
+    if "scale" in kept:
+        (out.parent / "images/scale.svg").write_text(kept["scale"]["result"]["plot"])
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -92,7 +105,6 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--results", type=Path,
                         help="by default bench-report, or bench-report-quick")
     parser.add_argument("build", type=Path, help="the build folder")
-    parser.add_argument("release", type=Path, help="that of release 0.1.0")
     parser.add_argument("page", type=Path)
     args = parser.parse_args()
     args.parts = set(args.parts.split(",")) - {"none"}
@@ -110,7 +122,7 @@ def main() -> None:
     kept, failed, start = load(args.results), [], time.monotonic()
     names = [name for name in PARTS if name in args.parts]
     write(args.page, out, kept)
-    with Lab(args.build, args.release, QUICK if args.quick else FULL) as lab:
+    with Lab(args.build, QUICK if args.quick else FULL) as lab:
         for number, name in enumerate(names, 1):
             say(f"[{time.monotonic() - start:3.0f} s] part {number} of {len(names)}: "
                 f"{name}")

@@ -4,10 +4,13 @@ from collections.abc import Callable
 from statistics import fmean
 from typing import NamedTuple
 
-from report_measure import Result
+from report_measure import DELAY_WINDOW, MIXED_RATE, Result
 
 NAMES = {"ifma": "IFMA", "avx2": "AVX2", "portable": "portable",
-         "universal": "Universal", "pbft": "PBFT", "raft": "Raft"}
+         "universal": "Universal", "pbft": "PBFT", "raft": "Raft",
+         "c": "C", "rust": "Rust", "javascript": "JavaScript", "java": "Java",
+         "csharp": "C#", "go": "Go", "python": "Python",
+         "sqlite": "SQLite", "postgresql": "PostgreSQL"}
 MOST_IN_L = {"ifma": 1.5, "avx2": 3}
 LEAST_GAIN = {"avx2": 3, "portable": 1.8}
 STAGES = {"verify": "signatures", "net": "network and API", "consensus": "consensus",
@@ -56,6 +59,122 @@ def profile(runs: list[Result]) -> str:
             f"{mean(runs, 'library_verify_us'):.0f} µs")
 
 
+def p50(runs: list[Result]) -> float:
+    return mean(runs, "latency_p50_ms")
+
+
+def mixed(result: Result) -> Section:
+    peak, steady = result["peak"], result["steady"]
+    rate = f"{MIXED_RATE:,} a second"
+    rows = [
+        Row("mixed workload: transactions a second at the peak",
+            round(mean(peak, "final_tps"))),
+        Row("its CPU per transaction, µs", round(cpu(peak))),
+        Row("the same over a plain transfer's", cpu(peak) / cpu(result["plain"])),
+        Row(f"its CPU per transaction at {rate}, µs", round(cpu(steady))),
+        Row(f"its median latency at {rate}, ms", round(p50(steady)))]
+    return Section(rows, (
+        "[`--workload mixed`](../tests/bench/README.md#the-mixed-workload) with "
+        f"{peak[0]['accounts']:,} accounts and the token in "
+        f"{NAMES[peak[0]['language']]}, for {peak[0]['seconds']} s at each rate. The "
+        f"peak was {profile(peak)}. Plain transfers among 256 accounts made "
+        f"{figures(result['plain'])} in between."))
+
+
+def at_rate(result: Result) -> Section:
+    now, release, rate = result["now"], result["release"], result["rate"]
+    rows = [Row(f"CPU per transfer at {rate:,} a second over 0.2.0's",
+                cpu(now) / cpu(release), most=1 / 3),
+            Row("median latency meanwhile over 0.2.0's", p50(now) / p50(release),
+                most=1)]
+    return Section(rows, (
+        f"The two take turns under `--rate {rate}`, {len(now)} x {now[0]['seconds']} s "
+        f"each, and the figures are means. This tree made {profile(now)}. Release "
+        f"0.2.0 made {figures(release)}. The median latencies were {p50(now):.1f} and "
+        f"{p50(release):.1f} ms."))
+
+
+def distance(result: Result) -> Section:
+    near, far = result["near"], result["far"]
+    delay = f"{far[0]['delay_ms']:g}"
+    return Section(
+        [Row(f"peak rate with nodes {delay} ms apart over that on loopback",
+             mean(far, "final_tps") / mean(near, "final_tps"), least=0.8)],
+        f"{far[0]['seconds']} s each with {DELAY_WINDOW:,} in flight. Loopback made "
+        f"{figures(near)}, and [`--delay {delay}ms`]"
+        f"(../tests/bench/README.md#distance-between-nodes) {figures(far)}.")
+
+
+def single(result: Result) -> Section:
+    now, release = result["now"], result["release"]
+    new, old = mean(now, "single_ms"), mean(release, "single_ms")
+    return Section(
+        [Row(f"a single payment's latency in delays of {now[0]['delay_ms']:g} ms",
+             mean(now, "single_delays"), most=4.2),
+         Row("the same over 0.2.0's", new / old, most=1)],
+        f"A payment on a chain at rest was final on all nodes after {new:.0f} ms, and "
+        f"after {old:.0f} ms under release 0.2.0.")
+
+
+def tokens(result: Result) -> Section:
+    runs = {name: run for name, run in result["figures"].items() if run}
+    lacking = [NAMES[name] for name in result["figures"] if name not in runs]
+    costs = ", ".join(f"{NAMES[name]} {run['token_us']:.0f} and {run['native_us']:.0f}"
+                      for name, run in runs.items())
+    return Section(
+        [Row(f"CPU per token transfer over a native one's, {NAMES[name]}",
+             run["ratio"], most=run["target"]) for name, run in runs.items()],
+        f"`{result['command']}`. The two kinds take turns, and took in µs: {costs}."
+        + (f" **Not measured:** {', '.join(lacking)}." if lacking else ""))
+
+
+def bids(result: Result) -> Section:
+    runs = result["figures"]
+    cases = {"alone": "alone in its block", "together": "among others"}
+    costs = "; ".join(f"{words}, {runs[name]['bid_us']:,.0f} µs against "
+                      f"{runs[name]['release_us']:,.0f}"
+                      for name, words in cases.items())
+    return Section(
+        [Row(f"CPU per bid in the car auction over 0.2.0's, {words}",
+             runs[name]["ratio"], most=runs[name]["target"])
+         for name, words in cases.items()],
+        f"`{result['command']}`. The two take turns, on one node each: {costs}.")
+
+
+def sql(result: Result) -> Section:
+    runs = {name: result["figures"][name] for name in ("sqlite", "postgresql")}
+    rates = "; ".join(f"{NAMES[name]} {run['final_tps']:,.0f}, with a median lag of "
+                      f"{run['lag_median_s']:.1f} s" for name, run in runs.items())
+    return Section(
+        [Row(f"peak rate with the index in {NAMES[name]} over that without",
+             run["ratio"], least=0.85) for name, run in runs.items()],
+        f"`{result['command']}`. One node writes the index with its postings. The "
+        f"rates were: no index {result['figures']['none']['final_tps']:,.0f} tx/s; "
+        f"{rates}.")
+
+
+def start(result: Result) -> Section:
+    small, *_, large = result["figures"]
+    return Section(
+        [Row(f"start after a clean stop, {large['accounts']:,} accounts over "
+             f"{small['accounts']:,}", large["start_multiple"], most=2)],
+        f"`{result['command']}`. Payments created the accounts of both nodes, whose "
+        f"starts take turns. The medians were {large['start_ms']:,.0f} and "
+        f"{small['start_ms']:,.0f} ms.")
+
+
+def subchains(result: Result) -> Section:
+    run = result["figures"]
+    count = run["subchains"]
+    return Section(
+        [Row(f"memory for each of {count:,} idle subchains, KiB", run["kib_each"],
+             most=1024),
+         Row("threads that they all share", run["threads"], most=16),
+         Row("their CPU time, % of a core", run["cpu_percent"], most=5)],
+        f"`{result['command']}`. Each subchain has had one payment. The figures are "
+        "what one node needs more than without them.")
+
+
 def four(result: Result) -> Section:
     now, release, pbft = result["universal"], result["release"], result["pbft"]
     rows = [
@@ -88,10 +207,15 @@ def avx2(run: Result) -> Section:
         f"{run['seconds']} s with `VT_SCHNORR_IMPL=avx2` gave {profile([run])}."))
 
 
-def senders(run: Result) -> Section:
-    return Section([cost_row([run])], (
-        f"`--accounts {run['accounts']}` runs until each sender has had a turn. "
-        f"{run['final']:,} transfers gave {profile([run])}."))
+def senders(result: Result) -> Section:
+    now, release = result["now"], result["release"]
+    rows = [cost_row(now),
+            Row(f"CPU per transfer at the peak over 0.2.0's, {now[0]['senders']:,} "
+                "senders", cpu(now) / cpu(release), most=0.75)]
+    return Section(rows, (
+        f"`--accounts {now[0]['accounts']}` runs until each sender has had a turn. "
+        f"{now[0]['final']:,} transfers gave {profile(now)}. Just before, release "
+        f"0.2.0 made {figures(release)}."))
 
 
 def sixteen(result: Result) -> Section:
@@ -165,6 +289,11 @@ def overload(run: Result) -> Section:
         "files that it maps."))
 
 
+# The parts of the table of targets, in the order of measurement.
 ROWS: dict[str, Callable[[Result], Section]] = {
-    part.__name__: part for part in (four, avx2, senders, sixteen, signatures, latency,
-                                     etcd, parallel, overload)}
+    "mixed": mixed, "rate100": at_rate, "rate1000": at_rate,
+    **{part.__name__: part
+       for part in (distance, single, four, avx2, senders, sixteen, signatures, latency,
+                    etcd, parallel, overload, tokens, bids, sql, start, subchains)}}
+# The parts that fill a block of their own with their command's table.
+TABLES = ("scale", "journal", "restore")
