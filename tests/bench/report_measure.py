@@ -60,7 +60,7 @@ QUICK = Effort(1, 1, 2_000, (0.02, 0.5), 1, 3, 1,
                 "bench-bids": "--bids 2 --rounds 1",
                 "bench-subchains": "--count 4 --seconds 2",
                 "bench-scale": "--accounts 1000,2000 --payments 10000",
-                "bench-restore": "--accounts 1000,2000 --payments 500 --rounds 1",
+                "bench-restore": "--accounts 1000,2000 --payments 1000 --rounds 1",
                 "bench-journal": "--part transfers --transfers 4000"})
 
 
