@@ -63,6 +63,10 @@ vt_status vt_stored_context(struct vt_chain *chain,
 vt_status vt_stored_run(struct vt_chain *chain, struct vt_job *job,
                         void (*fn)(struct vt_job *job),
                         void (*finish)(struct vt_job *job));
+/* Makes vt_chain_open() check only the newest MiB of the log, unless
+ * `log_check` is 0. The rest follows once the chain runs, and damage then halts
+ * it. Thread: the one that opens the chain, before it does. */
+void vt_stored_defer_log_check(struct vt_chain *chain);
 /* The highest block that this subchain's parent has accepted, or 0. */
 uint64_t vt_stored_attested_height(const struct vt_chain *chain);
 

@@ -4,12 +4,15 @@
  */
 #include "node/disk.h"
 
+#include "base/bytes.h"
+#include "base/file.h"
 #include "net/loop.h"
 
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -19,6 +22,7 @@
 #define LEVELS 3u
 #define BLOCK_BYTES 512u /* st_blocks counts in these */
 #define MIB 1048576u
+#define QUICK_START_BYTES (UINT64_C(2) * MIB) /* needs no note of a stop */
 #define ROOM_MIN_BYTES MIB
 #define ROOM_MIN_INODES 8u
 #define RESERVE_MIN_BYTES (UINT64_C(16) * MIB)
@@ -191,4 +195,26 @@ static void drop_pages(void *ctx, const char *path, const struct stat *st)
 void vt_disk_drop_cache(const char *dir)
 {
     each_file(dir, LEVELS, drop_pages, NULL);
+}
+
+static const char *clean_stop_in(const char *dir, char path[PATH_MAX])
+{
+    (void)snprintf(path, PATH_MAX, "%s/stopped-cleanly", dir);
+    return path;
+}
+
+void vt_disk_note_clean_stop(const char *dir)
+{
+    char path[PATH_MAX];
+
+    if (vt_disk_used(dir) > QUICK_START_BYTES) {
+        (void)vt_file_create(clean_stop_in(dir, path), vt_view_str(""), 0600);
+    }
+}
+
+int vt_disk_take_clean_stop(const char *dir)
+{
+    char path[PATH_MAX];
+
+    return unlink(clean_stop_in(dir, path)) == 0 && vt_parent_sync(path) == 0;
 }

@@ -45,4 +45,10 @@ int vt_disk_probe(const char *dir);
  * Dropping them lets the recovery of a closed store see what really is. */
 void vt_disk_drop_cache(const char *dir);
 
+/* Notes in a chain's folder that it has stopped in order and without a failure.
+ * Without the note the next start is only slower, so errors are ignored. */
+void vt_disk_note_clean_stop(const char *dir);
+/* Returns 1 if that note was there and is now durably gone. */
+int vt_disk_take_clean_stop(const char *dir);
+
 #endif

@@ -14,6 +14,7 @@
 #include "chain/peer_directory.h"
 #include "chain/restored.h"
 #include "chain/setup.h"
+#include "chain/stored.h"
 #include "modules/channels/channels.h"
 #include "modules/subchains/subchains.h"
 #include "net/clocks.h"
@@ -311,6 +312,10 @@ static vt_status open_chain(struct vt_unit *unit, struct vt_err *err)
     }
     if (status == VT_OK) {
         status = vt_chain_new(&args, &unit->chain, err);
+    }
+    if (status == VT_OK && !unit->args.is_dry_run &&
+        vt_disk_take_clean_stop(unit->dir)) {
+        vt_stored_defer_log_check(unit->chain);
     }
     return status == VT_OK ? vt_chain_open(unit->chain, unit->args.on_replay,
                                            unit->args.ctx, err)
@@ -661,6 +666,9 @@ void vt_unit_stop(struct vt_unit *unit)
     vt_monitor_stop(unit->monitor);
     vt_runner_stop(unit->runner);
     unit->is_started = 0;
+    if (!unit->is_halted) {
+        vt_disk_note_clean_stop(unit->dir);
+    }
 }
 
 void vt_unit_free(struct vt_unit *unit)

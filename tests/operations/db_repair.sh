@@ -16,6 +16,13 @@ repairs()
     expect 0 vtchain db check "$ini" --json
 }
 
+# refuses_block HEIGHT: the node does not start.
+refuses_block()
+{
+    expect 4 timeout 60 "$vtchain" node "$ini"
+    has "$err" "block $1 in the log" "db repair"
+}
+
 damage_state()
 {
     for file in "$data"/main/state-leveldb/*.ldb "$data"/main/state-leveldb/*.log; do
@@ -76,6 +83,35 @@ eventually 60 bob_owns 1 803
 ready 1
 stop_node TERM 2
 expect 0 pay_bob 1 1
+
+echo "== a start checks older blocks later only after a clean stop"
+make_chain raft 1
+printf '%s\n' '[storage.segment]' 'segment_size = 64KiB' >>"$net/main.ini"
+start_node 1
+ready 1
+require on_node 1 tx send "$bob" 1 --key alice --memo "soon damaged" --json
+height=$(json .height)
+require pay_many 1 8000
+stop_node TERM 1
+same "$(cat "$data"/main/state-leveldb/*.log | wc -c)" 0 "bytes for LevelDB to recover"
+segment=$(grep -laF "soon damaged" "$data"/main/log-segment/*.seg)
+cp "$segment" whole.seg
+flip_text "$segment" "soon damaged"
+cp "$segment" damaged.seg
+start_node 1
+eventually 60 grep "main is halted.*block $height in the log.*db repair" \
+    "$net/node1/node.log"
+stop_node TERM 1
+refuses_block "$height"
+cp whole.seg "$segment"
+start_node 1
+ready 1
+stop_node TERM 1
+start_node 1
+ready 1
+stop_node KILL 1
+cp damaged.seg "$segment"
+refuses_block "$height"
 
 echo "== a pruned node is backed up, restored and migrated"
 make_chain pbft 1 2

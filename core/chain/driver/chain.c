@@ -402,6 +402,7 @@ void vt_chain_tick(struct vt_chain *chain)
         flush(chain);
         review_peers(chain);
         vt_prune_tick(chain);
+        vt_log_check_continue(chain);
     }
     if (vt_ctx_works(&chain->ctx) && vt_say_is_due(&chain->intake, now)) {
         follow_duties(chain);

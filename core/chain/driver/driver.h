@@ -34,6 +34,17 @@ struct vt_dump_session {
     struct vt_buf page;
 };
 
+/* Reads the newest `log_check` bytes of blocks, from the last one down. */
+struct vt_log_check {
+    struct vt_job job;
+    int is_deferred, is_busy;
+    uint64_t height;   /* of the next block; 0 when none is left */
+    struct vt_hash id; /* that its child names; zero for the last block */
+    uint64_t read_bytes;
+    vt_status status; /* of the job */
+    struct vt_err err;
+};
+
 struct vt_chain {
     struct vt_ctx ctx;
     struct vt_disk disk;
@@ -54,6 +65,7 @@ struct vt_chain {
     int is_tracing;
     void (*on_stopped)(void *ctx);
     void *on_stopped_ctx;
+    struct vt_log_check log_check;
 };
 
 /* ---- handover.c: from one epoch to the next ------------------------------ */
@@ -74,6 +86,10 @@ vt_status vt_handover_make(struct vt_chain *chain, struct vt_err *err);
 uint64_t vt_dump_session_deadline(const struct vt_dump_session *s);
 /* No read may be under way. */
 void vt_dump_session_fini(struct vt_dump_session *s);
+
+/* ---- open.c -------------------------------------------------------------- */
+/* Goes on with a deferred check of the log, unless it is under way or done. */
+void vt_log_check_continue(struct vt_chain *chain);
 
 /* ---- open_state.c -------------------------------------------------------- */
 /* Moves the tip from the genesis block to the state stores' checkpoint. `last`

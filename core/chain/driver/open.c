@@ -6,17 +6,125 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/driver/driver.h"
+#include "chain/stored.h"
 #include "ledger/missing.h"
 #include "ledger/speculate.h"
 
 #include <inttypes.h>
 
 #define WRITE_EVERY 32u /* blocks replayed between writes of the state */
+#define CHECK_STEP_BYTES (UINT64_C(1) << 20)
 
 struct progress {
     void (*fn)(void *ctx, uint64_t done, uint64_t total);
     void *ctx;
 };
+
+/* ---- the newest part of the log ------------------------------------------ */
+
+static vt_status check_next_block(struct vt_chain *chain, struct vt_err *err)
+{
+    struct vt_log_check *check = &chain->log_check;
+    struct vt_block *block = NULL;
+    vt_status status =
+        vt_log_read_at(&chain->ctx.args.log, check->height, &block, NULL, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    if (check->read_bytes > 0 && !vt_hash_eq(&block->id, &check->id)) {
+        status = vt_err_set(err, VT_E_CORRUPT,
+                            "block %" PRIu64 " in the log is not the parent of "
+                            "the next one: run `vtchain db repair`",
+                            check->height);
+    } else {
+        check->id = block->header.parent;
+        check->read_bytes += block->raw.len;
+        check->height--;
+    }
+    vt_block_unref(block);
+    return status;
+}
+
+/* Blocks beyond `log_check` are read when they are needed. */
+static int has_blocks_to_check(const struct vt_chain *chain)
+{
+    const struct vt_log_check *check = &chain->log_check;
+    const uint64_t budget = chain->ctx.args.config->log_check_bytes;
+
+    return check->height > 0 && check->height >= chain->disk.first_height &&
+           (budget == 0 || check->read_bytes <= budget);
+}
+
+static vt_status check_step(struct vt_chain *chain, struct vt_err *err)
+{
+    const uint64_t end = chain->log_check.read_bytes + CHECK_STEP_BYTES;
+    vt_status status = VT_OK;
+
+    while (status == VT_OK && chain->log_check.read_bytes < end &&
+           has_blocks_to_check(chain)) {
+        status = check_next_block(chain, err);
+    }
+    return status;
+}
+
+static vt_status check_log(struct vt_chain *chain, uint64_t last,
+                           struct vt_err *err)
+{
+    struct vt_log_check *check = &chain->log_check;
+    vt_status status;
+
+    check->height = last;
+    do {
+        status = check_step(chain, err);
+    } while (status == VT_OK && !check->is_deferred &&
+             has_blocks_to_check(chain));
+    if (!has_blocks_to_check(chain)) {
+        check->height = 0; /* A backfill must not make it go on. */
+    }
+    return status;
+}
+
+static void run_check(struct vt_job *job)
+{
+    struct vt_log_check *check = &job->ctx->chain->log_check;
+
+    check->err = (struct vt_err)VT_ERR_INIT;
+    check->status = check_step(job->ctx->chain, &check->err);
+}
+
+static void end_check(struct vt_job *job)
+{
+    struct vt_chain *chain = job->ctx->chain;
+    struct vt_log_check *check = &chain->log_check;
+
+    check->is_busy = 0;
+    if (!has_blocks_to_check(chain)) {
+        check->height = 0; /* A block that was pruned meanwhile is no damage. */
+    } else if (check->status != VT_OK) {
+        check->height = 0;
+        vt_ctx_fail_with(&chain->ctx, "the check of the log failed",
+                         &check->err);
+    }
+    vt_log_check_continue(chain);
+}
+
+/* The steps are short, because a stop and a new epoch wait for every job. */
+void vt_log_check_continue(struct vt_chain *chain)
+{
+    struct vt_log_check *check = &chain->log_check;
+
+    if (!check->is_busy && check->height > 0 && vt_ctx_works(&chain->ctx)) {
+        check->is_busy =
+            vt_ctx_run(&chain->ctx, VT_LANE_POOL, &check->job, VT_STAGE_STORE,
+                       run_check, end_check) == VT_OK;
+    }
+}
+
+void vt_stored_defer_log_check(struct vt_chain *chain)
+{
+    chain->log_check.is_deferred = chain->ctx.args.config->log_check_bytes > 0;
+}
 
 static vt_status check_last_seal(struct vt_chain *chain, uint64_t last,
                                  struct vt_err *err)
@@ -152,6 +260,9 @@ vt_status vt_chain_open(struct vt_chain *chain,
     uint64_t last = 0;
     vt_status status = vt_disk_open(&chain->disk, &base, &last, err);
 
+    if (status == VT_OK) {
+        status = check_log(chain, last, err);
+    }
     if (status == VT_OK) {
         status = vt_open_state(chain, &base, last, err);
     }

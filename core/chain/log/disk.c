@@ -7,7 +7,6 @@
 #include "base/bytes.h"
 #include "base/status.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #define META_FORMAT "format"
@@ -131,43 +130,6 @@ static vt_status open_meta(struct vt_disk *disk, struct vt_err *err)
     return status;
 }
 
-/* ---- the newest part of the log ------------------------------------------ */
-
-/* Read back to front so that a damaged byte is found before anything is built
- * on it; older parts are read when they are needed. */
-static vt_status check_log(struct vt_disk *disk, uint64_t last,
-                           struct vt_err *err)
-{
-    uint64_t budget = disk->ctx->args.config->log_check_bytes;
-    uint64_t seen = 0;
-    struct vt_hash want;
-    vt_status status = VT_OK;
-
-    for (uint64_t h = last; h > 0 && h >= disk->first_height && status == VT_OK;
-         h--) {
-        struct vt_block *block = NULL;
-
-        if (budget > 0 && seen > budget) {
-            break;
-        }
-        status = vt_log_read_at(&disk->ctx->args.log, h, &block, NULL, err);
-        if (status != VT_OK) {
-            break;
-        }
-        if (h != last && !vt_hash_eq(&block->id, &want)) {
-            status = vt_err_set(err, VT_E_CORRUPT,
-                                "block %" PRIu64 " in the log is not the "
-                                "parent of the next one: run `vtchain db "
-                                "repair`",
-                                h);
-        }
-        want = block->header.parent;
-        seen += block->raw.len;
-        vt_block_unref(block);
-    }
-    return status;
-}
-
 vt_status vt_disk_open(struct vt_disk *disk, struct vt_base *base,
                        uint64_t *last, struct vt_err *err)
 {
@@ -188,9 +150,6 @@ vt_status vt_disk_open(struct vt_disk *disk, struct vt_base *base,
     if (status == VT_OK) {
         status = vt_log_last_final(&disk->ctx->args.log, last, err);
         status = status == VT_E_NOTFOUND ? VT_OK : status;
-    }
-    if (status == VT_OK) {
-        status = check_log(disk, *last, err);
     }
     return status;
 }

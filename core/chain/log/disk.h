@@ -47,8 +47,8 @@ uint64_t vt_disk_awaited_height(const struct vt_disk *disk);
 /* Returns VT_OK, VT_E_NOMEM. vt_disk_fini() follows a failure, too. */
 vt_status vt_disk_init(struct vt_disk *disk, struct vt_ctx *ctx);
 void vt_disk_fini(struct vt_disk *disk);
-/* Checks the log's parameters and newest blocks, and finds where it begins and
- * ends. Errors are those of vt_chain_open(). Thread: init, also for votes. */
+/* Checks the log's parameters, and finds where it begins and ends. Errors are
+ * those of vt_chain_open(). Thread: init, also for votes. */
 vt_status vt_disk_open(struct vt_disk *disk, struct vt_base *base,
                        uint64_t *last, struct vt_err *err);
 vt_status vt_disk_open_votes(struct vt_disk *disk, struct vt_err *err);

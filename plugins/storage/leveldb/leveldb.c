@@ -16,6 +16,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#define FLUSH_MIN_BYTES (UINT64_C(1) << 20) /* written since the open */
+
 enum {
     KEY_CACHE,
     KEY_WRITE_BUFFER,
@@ -260,6 +262,15 @@ static vt_status leveldb_plugin_open(const struct vt_host *host,
     return VT_OK;
 }
 
+/* An open would read the log twice and turn it into a table. Compacting a range
+ * without keys writes only that table. If it fails, the synced log stays. */
+static void flush_log(struct vt_db *db)
+{
+    if (!db->failed && db->logical >= FLUSH_MIN_BYTES) {
+        leveldb_compact_range(db->h.db, "", 0, "", 0);
+    }
+}
+
 static void leveldb_plugin_close(struct vt_db *db)
 {
     struct vt_err err = {.size = sizeof err};
@@ -269,6 +280,8 @@ static void leveldb_plugin_close(struct vt_db *db)
     }
     if (ldb_finish(db, &err) != VT_OK) {
         ldb_log(db, VT_LOG_WARN, "closing: %s", err.text);
+    } else {
+        flush_log(db);
     }
     db_free(db);
 }
