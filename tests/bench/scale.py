@@ -11,11 +11,14 @@ A shared machine's speed drifts within seconds. So each size takes short turns
 with a node of the first size, and its multiples refer to that node.
 With --storage, each size is kept in that plugin instead, and takes its turns
 with a LevelDB node of the same size. The table then has a row for each.
+With --grown, payments create the accounts, so the log grows with the state, and
+only the start after a clean stop is measured. Those nodes keep all their roles.
 Filling and signing take minutes, so --keep saves them for later runs.
 """
 import argparse
 import configparser
 import contextlib
+import ctypes
 import http.client
 import json
 import os
@@ -26,6 +29,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Iterable
 from pathlib import Path
 
 import scale_svg
@@ -37,6 +41,8 @@ TURN = 10_000  # payments
 STARTS = 5
 MIB = 1 << 20
 PAYMENTS = "payments.jsonl"
+PAYERS = 256  # of a state that is grown by payments
+GROWN_STARTS = 11
 DEFAULT_STORAGE = "leveldb"
 # From this size on, the branches of the tree outgrow the default cache.
 LARGE = 5_000_000
@@ -75,11 +81,12 @@ class Node:
     def store(self) -> Path:
         return next((self.home / "data/main").glob("state-*"))
 
-    def strip(self) -> None:
+    def strip(self, keeps_roles: bool = False) -> None:
         """Leaves the main chain, without blocks, and the role of a validator."""
         ini = read_ini(self.home / "node.ini")
         ini["chains"] = {"main": ini["chains"]["main"]}
-        ini["node"]["roles"] = "consensus"
+        if not keeps_roles:
+            ini["node"]["roles"] = "consensus"
         write_ini(self.home / "node.ini", ini)
         shutil.rmtree(self.home / "node.key.votes")
         shutil.rmtree(self.home / "data")
@@ -121,18 +128,27 @@ class Node:
     def cpu_seconds(self) -> float:
         return cpu_seconds(self.process.pid)
 
+    def exact_cpu_seconds(self) -> float:
+        """From the process's CPU-time clock, as /proc counts in steps of 10 ms."""
+        clock = ctypes.c_int()
+        ctypes.CDLL(None).clock_getcpuclockid(self.process.pid, ctypes.byref(clock))
+        return time.clock_gettime(clock.value)
+
     def counter(self, file: str, name: str) -> int:
         text = Path(f"/proc/{self.process.pid}/{file}").read_text("ascii")
-        return int(text.split(f"\n{name}:")[1].split()[0])
+        return int(f"\n{text}".split(f"\n{name}:")[1].split()[0])
 
     def written_bytes(self) -> int:
         """By write calls, as `write_bytes` may count a whole folio for one page."""
         return self.counter("io", "wchar")
 
+    def read_bytes(self) -> int:
+        return self.counter("io", "rchar")
+
     def final(self) -> int:
         return int(status(self.api, "main")["txs_total"])
 
-    def pay(self, batches: list[bytes]) -> int:
+    def pay(self, batches: Iterable[bytes]) -> int:
         """Returns the number of payments, once all are final."""
         host, port = self.api.rsplit(":", 1)
         conn = http.client.HTTPConnection(host, int(port), timeout=60)
@@ -152,6 +168,22 @@ class Node:
         return sent - before
 
 
+def new_node(tool: Tool, folder: Path, storage: str,
+             keeps_roles: bool = False) -> Node:
+    """Returns a stopped node whose state store is at genesis."""
+    shutil.rmtree(folder, ignore_errors=True)
+    tool("dev", "--nodes", "1", "--no-web", "--keep", str(folder), "--for", "1ms")
+    node = Node(tool, folder)
+    node.strip(keeps_roles)
+    node.use_storage(storage)
+    node.take_free_ports()
+    try:
+        node.start()
+    finally:
+        node.stop()
+    return node
+
+
 def prepare(tool: Tool, args: argparse.Namespace, accounts: int,
             parent: Path, storage: str = DEFAULT_STORAGE) -> Path:
     """Returns the folder of a filled network with its payments."""
@@ -159,15 +191,7 @@ def prepare(tool: Tool, args: argparse.Namespace, accounts: int,
     if (folder / PAYMENTS).exists():
         return folder
     say(f"filling {accounts:,} accounts")
-    shutil.rmtree(folder, ignore_errors=True)
-    tool("dev", "--nodes", "1", "--no-web", "--keep", str(folder), "--for", "1ms")
-    node = Node(tool, folder)
-    node.strip()
-    node.use_storage(storage)
-    try:
-        node.start()
-    finally:
-        node.stop()
+    node = new_node(tool, folder, storage)
     with (folder / "unfinished").open("wb") as out:
         subprocess.run([args.fill, storage, node.store, str(accounts),
                         str(args.payments)], stdout=out, check=True)
@@ -290,6 +314,66 @@ def run_storage_rounds(tool: Tool, args: argparse.Namespace,
     return rows
 
 
+def grow(tool: Tool, args: argparse.Namespace, accounts: int, parent: Path) -> Node:
+    """Returns a stopped node on which a payment has created each account."""
+    folder = parent / f"grown-{accounts}-accounts"
+    if (folder / "finished").exists():
+        return Node(tool, folder)
+    say(f"paying {accounts:,} new accounts")
+    node = new_node(tool, folder, DEFAULT_STORAGE, keeps_roles=True)
+    with tempfile.TemporaryFile(dir=folder) as payments:
+        subprocess.run([args.fill, DEFAULT_STORAGE, node.store, str(PAYERS),
+                        str(accounts), "new"], stdout=payments, check=True)
+        payments.seek(0)
+        node.take_free_ports()  # Another program may have taken them meanwhile.
+        try:
+            node.start()
+            node.pay(payments)
+        finally:
+            node.stop()
+    (folder / "finished").touch()
+    return node
+
+
+def time_start(grown: Node) -> dict[str, float]:
+    """Starts a copy, because a second start finds less to recover than the first."""
+    folder = grown.home.parent
+    with tempfile.TemporaryDirectory(prefix="vt-bench-", dir=folder.parent) as copy:
+        shutil.copytree(folder, copy, copy_function=link_or_copy, dirs_exist_ok=True)
+        os.sync()  # The node's first sync must not pay for the copy.
+        node = Node(grown.tool, Path(copy))
+        node.take_free_ports()
+        try:
+            return {"start_ms": node.start() * 1e3,
+                    "start_cpu_ms": node.exact_cpu_seconds() * 1e3,
+                    "read_mib": node.read_bytes() / MIB}
+        finally:
+            node.stop()
+
+
+def run_grown(tool: Tool, args: argparse.Namespace, parent: Path) -> list[dict]:
+    """The sizes take turns, and the multiples refer to the first one."""
+    sizes = [int(n) for n in args.accounts.split(",")]
+    nodes = [grow(tool, args, accounts, parent) for accounts in sizes]
+    turns = [[time_start(node) for node in nodes]
+             for _ in range(GROWN_STARTS * args.rounds)]
+    rows = [{"accounts": accounts,
+             **{key: statistics.median(s[key] for s in starts) for key in starts[0]}}
+            for accounts, starts in zip(sizes, zip(*turns))]
+    return [{**row, "start_multiple": row["start_ms"] / rows[0]["start_ms"],
+             "start_cpu_multiple": row["start_cpu_ms"] / rows[0]["start_cpu_ms"]}
+            for row in rows]
+
+
+def print_grown_table(rows: list[dict]) -> None:
+    print("| accounts | start | its CPU time | read |\n|---|---|---|---|")
+    for r in rows:
+        print(f"| {r['accounts']:,} "
+              f"| {r['start_ms']:,.0f} ms ({r['start_multiple']:.2f}x) "
+              f"| {r['start_cpu_ms']:,.0f} ms ({r['start_cpu_multiple']:.2f}x) "
+              f"| {r['read_mib']:,.1f} MiB |")
+
+
 def print_storage_table(rows: list[dict]) -> None:
     print("| accounts | storage | CPU per payment | written per payment "
           "| peak memory | anonymous memory | state store |\n" + "|---" * 7 + "|")
@@ -315,10 +399,13 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("vtchain")
     parser.add_argument("fill", help="the scale_fill program")
-    parser.add_argument("--accounts", default="10000,100000,1000000,10000000")
+    parser.add_argument("--accounts", help="the sizes, with commas between them")
     parser.add_argument("--payments", type=int, default=1_200_000)
     parser.add_argument("--rounds", type=int, default=1)
-    parser.add_argument("--storage", help="a storage plugin to compare with LevelDB")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--storage", help="a storage plugin to compare with LevelDB")
+    mode.add_argument("--grown", action="store_true",
+                      help="time the start of nodes that were grown by payments")
     parser.add_argument("--keep", type=Path,
                         help="an existing folder for the filled stores")
     parser.add_argument("--svg", help="file for the plot")
@@ -326,10 +413,14 @@ def main() -> int:
     args = parser.parse_args()
     if args.rounds < 1 or args.payments < TURN:
         parser.error(f"--rounds must be at least 1, and --payments at least {TURN}")
+    args.accounts = args.accounts or ("30000,600000" if args.grown
+                                      else "10000,100000,1000000,10000000")
+    run, show = ((run_grown, print_grown_table) if args.grown
+                 else (run_storage_rounds, print_storage_table) if args.storage
+                 else (run_rounds, print_table))
     tool = Tool(args.vtchain)
     try:
         with tempfile.TemporaryDirectory(prefix="vt-bench-") as scratch:
-            run = run_storage_rounds if args.storage else run_rounds
             rows = run(tool, args, args.keep or Path(scratch))
     except (Failed, subprocess.CalledProcessError) as why:
         say(str(why))
@@ -338,11 +429,9 @@ def main() -> int:
         tool.close()
     if args.json:
         print(json.dumps(rows))
-    elif args.storage:
-        print_storage_table(rows)
     else:
-        print_table(rows)
-    if args.svg and not args.storage:
+        show(rows)
+    if args.svg and run is run_rounds:
         scale_svg.write(args.svg, rows)
     return 0
 

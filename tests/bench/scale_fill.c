@@ -4,10 +4,10 @@
  * of a stopped chain that has no block yet, and prints signed payments between
  * uniformly random ones, as one JSON-RPC batch on each line.
  *
- *   scale_fill PLUGIN FOLDER ACCOUNTS PAYMENTS
+ *   scale_fill PLUGIN FOLDER ACCOUNTS PAYMENTS [new]
  *
  * Only the accounts that pay have a key. The tokens come from a genesis
- * account.
+ * account. With `new`, each payment goes to an account that does not exist yet.
  */
 #include "api/client.h"
 #include "base/alloc.h"
@@ -32,6 +32,7 @@ struct payer {
 static struct vt_err err = VT_ERR_INIT;
 static const struct vt_signature *scheme;
 static struct payer **payers; /* by account; NULL if it never pays */
+static uint64_t payer_count;
 
 static void must(int is_good, const char *what)
 {
@@ -43,7 +44,7 @@ static void must(int is_good, const char *what)
 
 static void address_of(uint64_t account, struct vt_address *out)
 {
-    const struct payer *p = payers[account];
+    const struct payer *p = account < payer_count ? payers[account] : NULL;
 
     vt_address_from_key((uint8_t)scheme->code,
                         p != NULL ? vt_view_of(p->pk, scheme->pk_len)
@@ -58,6 +59,7 @@ static void make_payers(uint64_t accounts, uint64_t payments)
 
     payers = vt_alloc_array(accounts, sizeof(struct payer *));
     must(payers != NULL, "memory");
+    payer_count = accounts;
     vt_rng_init(&rng, 1);
     for (uint64_t i = 0; i < payments; i++) {
         struct payer **p = &payers[vt_rng_below(&rng, accounts)];
@@ -185,7 +187,7 @@ static void print_payment(const struct vt_hash *chain_id, struct payer *from,
 }
 
 static void print_payments(const struct vt_hash *chain_id, uint64_t accounts,
-                           uint64_t payments)
+                           uint64_t payments, int to_new)
 {
     struct vt_rng from;
     struct vt_rng to;
@@ -197,7 +199,8 @@ static void print_payments(const struct vt_hash *chain_id, uint64_t accounts,
 
         (void)putchar(number == 0 ? '[' : ',');
         print_payment(chain_id, payers[vt_rng_below(&from, accounts)],
-                      vt_rng_below(&to, accounts), number);
+                      to_new ? accounts + i : vt_rng_below(&to, accounts),
+                      number);
         if (number + 1 == VT_CLIENT_BATCH_MAX || i + 1 == payments) {
             (void)puts("]");
         }
@@ -235,8 +238,10 @@ int main(int argc, char **argv)
 {
     const struct vt_registry_policy policy = {.path = getenv("VT_PLUGIN_PATH"),
                                               .trust_any_owner = 1};
-    const uint64_t accounts = argc == 5 ? strtoull(argv[3], NULL, 10) : 0;
-    const uint64_t payments = argc == 5 ? strtoull(argv[4], NULL, 10) : 0;
+    const int to_new = argc == 6 && strcmp(argv[5], "new") == 0;
+    const int has_sizes = argc == 5 || to_new;
+    const uint64_t accounts = has_sizes ? strtoull(argv[3], NULL, 10) : 0;
+    const uint64_t payments = has_sizes ? strtoull(argv[4], NULL, 10) : 0;
     struct vt_store ledger[VT_LEDGER_COUNT];
     const struct vt_module *schnorr;
     struct vt_registry *registry;
@@ -244,7 +249,7 @@ int main(int argc, char **argv)
 
     must(accounts > 0 && policy.path != NULL,
          "usage: VT_PLUGIN_PATH=... scale_fill PLUGIN FOLDER ACCOUNTS "
-         "PAYMENTS");
+         "PAYMENTS [new]");
     must(vt_registry_new(&policy, &registry, &err) == VT_OK &&
              vt_registry_load(registry, "schnorr", VT_KIND_SIGNATURE, &schnorr,
                               &err) == VT_OK,
@@ -255,6 +260,6 @@ int main(int argc, char **argv)
     make_payers(accounts, payments);
     fill(ledger, accounts, &chain_id);
     ledger[0].table->close(ledger[0].db);
-    print_payments(&chain_id, accounts, payments);
+    print_payments(&chain_id, accounts, payments, to_new);
     return fflush(stdout) != 0;
 }
