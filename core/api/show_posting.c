@@ -7,8 +7,7 @@
 #include "api/pruned.h"
 #include "api/show.h"
 #include "base/bytes.h"
-
-#include <stdio.h>
+#include "json/json_line.h"
 
 #define POSTINGS_PER_EVENT 256u
 
@@ -26,11 +25,9 @@ static void put_signed(const struct vt_describe *d, const char *key,
                        const char *sign, struct vt_amount amount,
                        uint32_t decimals)
 {
-    char digits[64];
-    char text[sizeof digits + 1];
+    char text[1 + 64] = {sign[0]};
 
-    vt_amount_format(amount, decimals, digits);
-    (void)snprintf(text, sizeof text, "%.1s%s", sign, digits);
+    vt_amount_format(amount, decimals, text + (sign[0] != '\0'));
     vt_json_put_text(d->json, key, text);
 }
 
@@ -203,17 +200,17 @@ void vt_show_posting_event(struct vt_api_chain *chain,
                            const struct vt_posting_reader *reader,
                            struct vt_buf *out)
 {
-    struct vt_json_maker m;
-    struct vt_describe d = {.json = &m, .rules = chain->rules};
+    struct vt_json_line line;
+    struct vt_json_maker *m = vt_json_line_begin(&line, out);
+    struct vt_describe d = {.json = m, .rules = chain->rules};
     struct vt_snap snap;
 
     vt_api_snap(chain, &snap);
     d.state = snap.state;
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", chain->name);
-    vt_json_put_hash(&m, "block", &block->id);
+    vt_json_put_text(m, "chain", chain->name);
+    vt_json_put_hash(m, "block", &block->id);
     vt_show_block_posting(&d, block, reader);
-    vt_show_line(&m, out);
+    vt_json_line_end(&line);
     vt_api_snap_fini(&snap);
 }
 

@@ -7,7 +7,9 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "json/json.h"
+#include "json/json_line.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define BYTES_MAX 4096u
@@ -341,12 +343,94 @@ START_TEST(a_line_is_the_indented_form_without_its_spaces)
 }
 END_TEST
 
+static void put_sample(struct vt_json_maker *m, int variant)
+{
+    struct vt_json *shared = parse("{\"a\":[1.5,null]}");
+    char text[] = "0123456789abcdefghi";
+
+    vt_json_put_u64(m, "id", 7);
+    vt_json_open_array(m, "texts");
+    for (size_t i = 0; i < 4 * (sizeof text - 1); i++) {
+        const char before = text[i / 4];
+
+        text[i / 4] = "\"\\\x1f\n"[i % 4];
+        vt_json_put_view(m, NULL, vt_view_of(text, sizeof text - 1));
+        text[i / 4] = before;
+    }
+    vt_json_put_text(m, NULL, "eight or more: \xc3\xa9");
+    vt_json_close(m);
+    vt_json_open_object(m, "inner");
+    vt_json_put_hex(m, "id", vt_view_str("\x01\xfe"));
+    vt_json_put_hex(m, "empty", vt_view_str(""));
+    vt_json_put_i64(m, "negative", -3);
+    vt_json_put(m, "shared", shared);
+    for (uint32_t i = 0; variant == 1 && i < 2 * VT_JSON_LINE_KEYS; i++) {
+        (void)snprintf(text, sizeof text, "%u", i % (VT_JSON_LINE_KEYS + 9));
+        vt_json_put_u64(m, text, i);
+    }
+    vt_json_close(m);
+    vt_json_put_bool(m, variant == 2 ? "id" : "other", 1);
+    vt_json_open_array(m, "left open");
+    vt_json_free(shared);
+}
+
+/* The variants 1 and 2 repeat keys. */
+START_TEST(a_line_equals_the_printed_tree)
+{
+    for (int variant = 0; variant < 3; variant++) {
+        struct vt_buf out = VT_BUF_INIT(BYTES_MAX);
+        struct vt_json *json = NULL;
+        struct vt_json_line line;
+        struct vt_json_maker m;
+
+        (void)vt_buf_put_u8(&out, '>');
+        put_sample(vt_json_line_begin(&line, &out), variant);
+        vt_json_line_end(&line);
+        ck_assert_int_eq(out.failed, VT_OK);
+        vt_json_begin(&m);
+        put_sample(&m, variant);
+        ck_assert_int_eq(vt_json_end(&m, &json), VT_OK);
+        expect_print(json, vt_buf_text(&out) + 1);
+        vt_json_free(json);
+        if (variant == 0) { /* the parser refuses what lacks an escape */
+            json = parse(vt_buf_text(&out) + 1);
+            vt_json_free(json);
+        }
+        vt_buf_fini(&out);
+    }
+}
+END_TEST
+
+START_TEST(a_failed_put_fails_the_line)
+{
+    struct vt_buf out = VT_BUF_INIT(BYTES_MAX);
+    struct vt_json_line line;
+    struct vt_json_maker *m = vt_json_line_begin(&line, &out);
+
+    vt_json_put_text(m, "text", "not UTF-8: \xff, in a word");
+    vt_json_line_end(&line);
+    ck_assert_int_eq(out.failed, VT_E_INVALID);
+    vt_buf_clear(&out);
+    m = vt_json_line_begin(&line, &out);
+    for (uint32_t i = 0; i < VT_JSON_DEPTH_MAX; i++) {
+        vt_json_open_object(m, "deeper");
+    }
+    vt_json_line_end(&line);
+    ck_assert_int_eq(out.failed, VT_E_LIMIT);
+    vt_buf_fini(&out);
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const making[] = {
-        a_maker_prints_what_was_put_in_order, a_failed_put_fails_the_end,
-        every_failed_allocation_while_making_is_told, a_value_can_be_shared,
-        a_line_is_the_indented_form_without_its_spaces};
+        a_maker_prints_what_was_put_in_order,
+        a_failed_put_fails_the_end,
+        every_failed_allocation_while_making_is_told,
+        a_value_can_be_shared,
+        a_line_is_the_indented_form_without_its_spaces,
+        a_line_equals_the_printed_tree,
+        a_failed_put_fails_the_line};
     const TTest *const reading[] = {
         reading_is_strict,
         depth_and_size_are_bounded,

@@ -9,10 +9,15 @@
 #include "api/show.h"
 #include "api/show_posting.h"
 #include "base/bytes.h"
+#include "json/json_line.h"
 #include "ledger/concern.h"
 #include "ledger/timer.h"
 #include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
+
+/* Usual sizes, which save growing the buffer in many steps. */
+#define TX_EVENT_BYTES 2000u
+#define POSTING_EVENT_BYTES 1000u
 
 static uint32_t topic_of(const struct vt_tx *tx)
 {
@@ -60,10 +65,9 @@ static struct vt_view run_of(const struct vt_told *told, uint32_t at)
                : vt_view_of(told->runs.data + first, told->run_end[at] - first);
 }
 
-static void begin_event(struct vt_json_maker *m, const struct vt_sub *sub,
-                        uint32_t index)
+static void put_event_head(struct vt_json_maker *m, const struct vt_sub *sub,
+                           uint32_t index)
 {
-    vt_json_begin(m);
     vt_json_put_text(m, "chain", sub->chain->name);
     vt_show_u64(m, "height", sub->told->block->header.height);
     if ((sub->wants & VT_WANT_INDEX) == 0) {
@@ -110,28 +114,28 @@ static void show_tx(struct vt_sub *sub, uint32_t index, struct vt_buf *out)
     const struct vt_told *told = sub->told;
     const struct vt_tx *tx = &told->block->txs[index];
     const struct vt_receipt *receipt = &told->receipts[index - told->first];
-    struct vt_json_maker m;
+    struct vt_json_line line;
+    struct vt_json_maker *m = vt_json_line_begin(&line, out);
     struct vt_snap snap;
 
     vt_api_snap(sub->chain, &snap);
-    begin_event(&m, sub, index);
-    vt_json_put_text(&m, "topic",
+    put_event_head(m, sub, index);
+    vt_json_put_text(m, "topic",
                      topic_of(tx) == VT_WANT_PARTICIPANT ? "participant"
                                                          : "transaction");
-    vt_json_put_text(&m, "code", vt_tx_code_name(receipt->code));
-    vt_show_run(&m, "run", sub->chain->rules,
-                run_of(told, index - told->first));
-    vt_show_tx(&m, "tx", sub->chain->rules, snap.state, tx);
-    put_subjects(&m, sub->chain->rules, tx);
-    put_effects(&m, sub, snap.state,
+    vt_json_put_text(m, "code", vt_tx_code_name(receipt->code));
+    vt_show_run(m, "run", sub->chain->rules, run_of(told, index - told->first));
+    vt_show_tx(m, "tx", sub->chain->rules, snap.state, tx);
+    put_subjects(m, sub->chain->rules, tx);
+    put_effects(m, sub, snap.state,
                 (struct vt_posting_origin){VT_POSTED_BY_TRANSACTION, index});
     if ((sub->wants & VT_WANT_INDEX) != 0) {
-        vt_show_receipt(&m, sub->chain->rules, receipt);
+        vt_show_receipt(m, sub->chain->rules, receipt);
     }
     if (sub->wants_proof) {
-        put_proof(&m, told, index);
+        put_proof(m, told, index);
     }
-    vt_show_line(&m, out);
+    vt_json_line_end(&line);
     vt_api_snap_fini(&snap);
 }
 
@@ -156,6 +160,7 @@ static int send_tx(struct vt_sub *sub, uint32_t index)
     const struct vt_place behind = {sub->told->block->header.height, index + 1};
     int is_there;
 
+    (void)vt_buf_reserve(&data, TX_EVENT_BYTES);
     show_tx(sub, index, &data);
     is_there = send_event(sub, "transaction", &data, &behind);
     vt_buf_fini(&data);
@@ -201,7 +206,8 @@ static int send_emitted(struct vt_sub *sub, uint32_t index,
     if (!has_event && !(sub->wants_calls && is_chosen(sub, &run.contract))) {
         return 1;
     }
-    begin_event(&m, sub, index);
+    vt_json_begin(&m);
+    put_event_head(&m, sub, index);
     if (tx == NULL) {
         vt_json_put_null(&m, "id");
     } else {
@@ -236,7 +242,8 @@ static int send_timer(struct vt_sub *sub, const struct vt_timer_result *timer)
     if ((sub->wants & VT_WANT_TIMER) == 0) {
         return send_emitted(sub, index, NULL, timer->run);
     }
-    begin_event(&m, sub, index);
+    vt_json_begin(&m);
+    put_event_head(&m, sub, index);
     vt_show_u64(&m, "timer", timer->id);
     vt_show_run(&m, "run", sub->chain->rules, timer->run);
     vt_api_snap(sub->chain, &snap);
@@ -265,6 +272,7 @@ static int send_posting(struct vt_sub *sub)
         return 1; /* The subscriber has resumed after this one. */
     }
     sub->next = behind;
+    (void)vt_buf_reserve(&data, POSTING_EVENT_BYTES);
     vt_show_posting_event(sub->chain, sub->told->block, &sub->unsent, &data);
     is_there = send_event(sub, "posting", &data, &behind);
     vt_buf_fini(&data);

@@ -9,6 +9,7 @@
 #include "api/show.h"
 #include "api/show_posting.h"
 #include "base/bytes.h"
+#include "json/json_line.h"
 #include "ledger/rules.h"
 #include "modules/bank/changes.h"
 #include "modules/contracts/changes.h"
@@ -19,7 +20,6 @@
 static void begin(struct vt_json_maker *m, const struct vt_api_chain *chain,
                   uint64_t height)
 {
-    vt_json_begin(m);
     vt_json_put_text(m, "chain", chain->name);
     vt_show_u64(m, "height", height);
 }
@@ -28,24 +28,25 @@ void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
                       struct vt_buf *out)
 {
     const uint64_t first_posted = vt_api_first_posted(chain);
-    struct vt_json_maker m;
+    struct vt_json_line line;
+    struct vt_json_maker *m = vt_json_line_begin(&line, out);
     struct vt_snap snap;
     struct vt_retention retention;
 
     vt_api_snap(chain, &snap);
     vt_api_retention(chain, &retention);
-    begin(&m, chain, height);
-    vt_json_put_hash(&m, "chain_id", &chain->id);
-    vt_show_u64(&m, "first_height", retention.complete_from);
-    vt_show_u64(&m, "postings_from", first_posted > 1 ? first_posted : 0);
-    vt_show_u64(&m, "tip_height", snap.status.executed_height);
-    vt_json_put_hash(&m, "tip_id", &snap.status.final_id);
-    vt_json_put_bool(&m, "fills_gaps", 1);
-    vt_json_put_bool(&m, "volatile", snap.status.has_volatile_log);
-    vt_json_put_bool(&m, "alone",
+    begin(m, chain, height);
+    vt_json_put_hash(m, "chain_id", &chain->id);
+    vt_show_u64(m, "first_height", retention.complete_from);
+    vt_show_u64(m, "postings_from", first_posted > 1 ? first_posted : 0);
+    vt_show_u64(m, "tip_height", snap.status.executed_height);
+    vt_json_put_hash(m, "tip_id", &snap.status.final_id);
+    vt_json_put_bool(m, "fills_gaps", 1);
+    vt_json_put_bool(m, "volatile", snap.status.has_volatile_log);
+    vt_json_put_bool(m, "alone",
                      snap.status.member_count == 1 && snap.status.self == 0 &&
                          snap.status.peers_up == 0);
-    vt_show_line(&m, out);
+    vt_json_line_end(&line);
     vt_api_snap_fini(&snap);
 }
 
@@ -144,7 +145,8 @@ void vt_indexed_balances(struct vt_api_chain *chain,
                          struct vt_buf *out)
 {
     struct vt_view part = vt_view_of(list->ptr, 0);
-    struct vt_json_maker m;
+    struct vt_json_line line;
+    struct vt_json_maker *m = vt_json_line_begin(&line, out);
 
     while (part.len < (size_t)CHANGES_PER_EVENT * VT_BANK_CHANGE_LEN &&
            part.len < list->len &&
@@ -153,34 +155,35 @@ void vt_indexed_balances(struct vt_api_chain *chain,
     }
     part.len = part.len < list->len ? part.len : list->len;
     *list = vt_view_of(list->ptr + part.len, list->len - part.len);
-    begin(&m, chain, header->height);
-    put_changes(&m, chain, part, 0);
-    put_changes(&m, chain, part, 1);
+    begin(m, chain, header->height);
+    put_changes(m, chain, part, 0);
+    put_changes(m, chain, part, 1);
     if (list->len > 0 && list->ptr[0] == VT_STORAGE_CHANGES_MARK) {
-        put_storage(&m, chain->rules, header, list);
+        put_storage(m, chain->rules, header, list);
     }
-    vt_show_line(&m, out);
+    vt_json_line_end(&line);
 }
 
 void vt_indexed_block(struct vt_api_chain *chain, const struct vt_block *block,
                       int lacks_postings, struct vt_buf *out)
 {
-    struct vt_json_maker m;
+    struct vt_json_line line;
+    struct vt_json_maker *m = vt_json_line_begin(&line, out);
 
-    begin(&m, chain, block->header.height);
-    vt_show_u64(&m, "tip_height", vt_events_newest(chain));
+    begin(m, chain, block->header.height);
+    vt_show_u64(m, "tip_height", vt_events_newest(chain));
     if (lacks_postings) {
-        vt_json_put_bool(&m, "lacks_postings", 1);
+        vt_json_put_bool(m, "lacks_postings", 1);
     }
-    vt_show_address(&m, "burn_address", chain->rules, &vt_address_black_hole);
-    vt_json_put_hash(&m, "token", &vt_asset_token);
-    vt_json_put_amount(&m, "emitted",
+    vt_show_address(m, "burn_address", chain->rules, &vt_address_black_hole);
+    vt_json_put_hash(m, "token", &vt_asset_token);
+    vt_json_put_amount(m, "emitted",
                        vt_economy_emission(chain->rules,
                                            chain->rules->genesis_time_ms,
                                            block->header.time_ms),
                        vt_rules_asset_decimals(chain->rules, 1));
-    vt_json_open_object(&m, "header");
-    vt_show_header(&m, chain->rules, &block->header, &block->id);
-    vt_json_close(&m);
-    vt_show_line(&m, out);
+    vt_json_open_object(m, "header");
+    vt_show_header(m, chain->rules, &block->header, &block->id);
+    vt_json_close(m);
+    vt_json_line_end(&line);
 }
