@@ -13,6 +13,7 @@
 #include <stdlib.h>
 
 #define BUSY_STEP_MS 20
+#define INT64_DIGITS 18u /* Any number of so many fits. */
 #define STEPS_BETWEEN_STOP_CHECKS 100000
 
 /* With a write-ahead log readers never wait for the plugin. A power failure may
@@ -109,6 +110,28 @@ static int prepare(sqlite3 *handle, const struct sql_call *call,
     return sqlite3_prepare_v2(handle, text, -1, out, NULL);
 }
 
+/* SQLite would convert the text of an integer through floating point. */
+static int bind_param(sqlite3_stmt *statement, const struct sql_call *call,
+                      int index)
+{
+    const char *text = call->params[index];
+
+    if (text != NULL && call->insert != NULL &&
+        call->insert->types[index] == 'i') {
+        int64_t number = 0;
+        size_t len = 0;
+
+        for (; len < INT64_DIGITS && text[len] >= '0' && text[len] <= '9';
+             len++) {
+            number = number * 10 + (text[len] - '0');
+        }
+        if (len > 0 && text[len] == '\0') {
+            return sqlite3_bind_int64(statement, index + 1, number);
+        }
+    }
+    return sqlite3_bind_text(statement, index + 1, text, -1, SQLITE_STATIC);
+}
+
 static int execute(struct sql_database *db, const struct sql_call *call)
 {
     struct connection *c = db->connection;
@@ -116,8 +139,7 @@ static int execute(struct sql_database *db, const struct sql_call *call)
     int code = call->is_new ? prepare(c->handle, call, statement) : SQLITE_OK;
 
     for (int i = 0; i < call->param_count && code == SQLITE_OK; i++) {
-        code = sqlite3_bind_text(*statement, i + 1, call->params[i], -1,
-                                 SQLITE_STATIC);
+        code = bind_param(*statement, call, i);
     }
     if (code == SQLITE_OK) {
         code = sqlite3_step(*statement);

@@ -20,6 +20,8 @@
 #define IDLE_MS 500u /* without events, before the position is checked */
 #define BATCH_MS 500u
 #define BATCH_MAX_MS 3000u
+#define BUSY_TXS 64u   /* from so many on, a commit waits for further blocks */
+#define LINGER_MS 150u /* for the next of those */
 #define TELL_BYTES 262144u /* of events, before the node is asked for more */
 #define AHEAD_MS 10000u    /* for which the node may lack a stored block */
 #define PRUNE_MS 1000u     /* of pruning at most, and of the pause after it */
@@ -105,14 +107,16 @@ static int begin(struct sql_indexer *x)
 }
 
 /* A commit writes each changed page and balance once, so a larger one costs
- * less for each row. The further behind the index is, the longer it goes on. */
+ * less for each row. The further behind the index is, the longer it goes on.
+ * On a busy chain the next block changes the same pages again. */
 static int is_time_to_commit(const struct sql_indexer *x)
 {
     const uint64_t next = x->position.next_height;
     const uint64_t longest_ms =
         next > x->tip_at_begin ? BATCH_MS : BATCH_MAX_MS;
 
-    return next > x->tip_height || sv_now_ms() - x->began_ms >= longest_ms ||
+    return (next > x->tip_height && x->uncommitted_txs < BUSY_TXS) ||
+           sv_now_ms() - x->began_ms >= longest_ms ||
            sql_rows_are_many(&x->rows);
 }
 
@@ -540,6 +544,8 @@ static void recover(struct sql_indexer *x)
  * always before a wait. */
 static struct sv_event *next_event(struct sql_indexer *x)
 {
+    const int is_at_tip =
+        x->is_in_transaction && x->position.next_height > x->tip_height;
     struct sv_event *event = sv_worker_next(&x->worker, 0);
 
     if (x->untold_bytes >= (event == NULL ? 1 : TELL_BYTES)) {
@@ -547,7 +553,7 @@ static struct sv_event *next_event(struct sql_indexer *x)
         x->untold_bytes = 0;
     }
     if (event == NULL) {
-        event = sv_worker_next(&x->worker, IDLE_MS);
+        event = sv_worker_next(&x->worker, is_at_tip ? LINGER_MS : IDLE_MS);
     }
     if (event != NULL) {
         x->last_event = event->number;

@@ -16,6 +16,7 @@
 #define UNITS_DIGITS 39 /* of 2^128 */
 #define KEY_MAX 256u /* bytes; PostgreSQL limits the size of an index entry */
 #define BALANCES_MANY 20000u
+#define ROW_ROOM 1280u
 
 int sql_event_read(struct sql_json text, struct sql_event *out)
 {
@@ -33,24 +34,37 @@ int sql_event_read(struct sql_json text, struct sql_event *out)
 
 /* ---- one row ------------------------------------------------------------- */
 
-/* The parameters of one statement, which it owns. */
+/* The parameters of one statement, which it owns. Most fit into its room. */
 struct row {
     char *values[SQL_INSERT_COLUMNS_MAX];
+    char *allocated[SQL_INSERT_COLUMNS_MAX]; /* or NULL */
     int count;
     int is_out_of_memory;
+    size_t used;
+    char room[ROW_ROOM];
 };
 
 static void add(struct row *row, char *value)
 {
+    row->allocated[row->count] = value;
     row->values[row->count++] = value;
 } /* NOLINT(clang-analyzer-unix.Malloc): empty() frees the values */
 
 static void add_copy(struct row *row, const char *text, size_t len)
 {
-    char *copy = strndup(text, len);
+    char *copy = row->room + row->used;
 
-    row->is_out_of_memory |= copy == NULL;
-    add(row, copy);
+    if (len >= sizeof row->room - row->used) {
+        copy = strndup(text, len);
+        row->is_out_of_memory |= copy == NULL;
+        add(row, copy);
+        return;
+    }
+    memcpy(copy, text, len);
+    copy[len] = '\0';
+    row->used += len + 1;
+    row->allocated[row->count] = NULL;
+    row->values[row->count++] = copy;
 }
 
 static void add_integer(struct row *row, uint64_t value)
@@ -72,19 +86,24 @@ static void add_json(struct row *row, struct sql_json value)
 
 static void add_text(struct row *row, struct sql_json value)
 {
-    add(row, sql_json_text(value, &row->is_out_of_memory));
+    struct sql_json text;
+
+    if (sql_json_plain(value, &text)) {
+        add_copy(row, text.text, text.len);
+    } else {
+        add(row, sql_json_text(value, &row->is_out_of_memory));
+    }
 }
 
 static void add_text_if(struct row *row, struct sql_json value,
                         int (*is_valid)(const char *text))
 {
-    char *text = sql_json_text(value, &row->is_out_of_memory);
+    char **text = &row->values[row->count];
 
-    if (text != NULL && !is_valid(text)) {
-        free(text);
-        text = NULL;
+    add_text(row, value);
+    if (*text != NULL && !is_valid(*text)) {
+        *text = NULL;
     }
-    add(row, text);
 }
 
 static int is_short(const char *text)
@@ -158,8 +177,9 @@ static void add_position(struct row *row, const struct sql_event *event)
 static void empty(struct row *row)
 {
     while (row->count > 0) {
-        free(row->values[--row->count]);
+        free(row->allocated[--row->count]);
     }
+    row->used = 0;
 }
 
 static int is_whole(struct sql_database *db, const struct row *row)

@@ -152,17 +152,29 @@ static int is_integer(struct sql_json value)
     return at > sign && at == value.len;
 }
 
+static int is_string(struct sql_json value)
+{
+    return value.len >= 2 && starts_with(value, '"');
+}
+
+int sql_json_plain(struct sql_json value, struct sql_json *text)
+{
+    if (is_string(value)) {
+        *text = (struct sql_json){value.text + 1, value.len - 2};
+        return memchr(value.text, '\\', value.len) == NULL;
+    }
+    *text = value;
+    return is_integer(value);
+}
+
 char *sql_json_text(struct sql_json value, int *is_out_of_memory)
 {
-    if (is_integer(value)) {
-        return copy(value.text, value.len, is_out_of_memory);
+    struct sql_json text;
+
+    if (sql_json_plain(value, &text)) {
+        return copy(text.text, text.len, is_out_of_memory);
     }
-    if (value.len < 2 || !starts_with(value, '"')) {
-        return NULL;
-    }
-    return memchr(value.text, '\\', value.len) != NULL
-               ? unescape(value, is_out_of_memory)
-               : copy(value.text + 1, value.len - 2, is_out_of_memory);
+    return is_string(value) ? unescape(value, is_out_of_memory) : NULL;
 }
 
 unsigned long long sql_json_number(struct sql_json value)

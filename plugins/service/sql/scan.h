@@ -31,6 +31,9 @@ struct sql_json sql_json_get(struct sql_json object, const char *key);
  * after the last one, or if this is not an array. */
 int sql_json_next(struct sql_json array, struct sql_json *item);
 
+/* Returns 1 and the part of the value that is its text, for an integer or a
+ * string without an escape. */
+int sql_json_plain(struct sql_json value, struct sql_json *text);
 /* Returns a string's decoded text or an integer's digits, which the caller
  * frees with free(). Returns NULL for other values and for text with a NUL;
  * then it sets *is_out_of_memory if that was the cause. */

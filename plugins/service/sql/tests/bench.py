@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""bench.py API [SHELL...]: prints the lag of an index, until the node stops.
+"""bench.py API [SHELL...]: prints the lag of an index as JSON, once the node stops.
 
 SHELL is a command that answers each line of SQL with a line. Without it only
 the node is asked, so that a run without an index bears that cost, too.
@@ -63,14 +63,13 @@ def report(chain: list[Sample], index: list[Sample]) -> None:
                   if s.height >= block.height and s.time >= block.time), None)
             for block in load]
     known = [lag for lag in lags if lag is not None]
-    end = ("still behind when the node stopped" if lags[-1] is None
-           else f"last block {lags[-1]:.2f} s")
-    print(f"lag: median {statistics.median(known):.2f} s, "
-          f"largest {max(known):.2f} s, {end}")
+    print(json.dumps({"lag_median_s": statistics.median(known),
+                      "lag_max_s": max(known)}))
 
 
 if len(sys.argv) == 2:
     watch(sys.argv[1], None)
+    print("{}")
 else:
     with subprocess.Popen(sys.argv[2:], stdin=subprocess.PIPE,
                           stdout=subprocess.PIPE, text=True) as process:
