@@ -93,7 +93,6 @@ require on_node 1 tx send "$bob" 1 --key alice --memo "soon damaged" --json
 height=$(json .height)
 require pay_many 1 8000
 stop_node TERM 1
-same "$(cat "$data"/main/state-leveldb/*.log | wc -c)" 0 "bytes for LevelDB to recover"
 segment=$(grep -laF "soon damaged" "$data"/main/log-segment/*.seg)
 cp "$segment" whole.seg
 flip_text "$segment" "soon damaged"

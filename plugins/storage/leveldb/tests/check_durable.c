@@ -14,6 +14,7 @@
 #include <pthread.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -179,6 +180,29 @@ START_TEST(an_empty_synced_commit_covers_unsynced_ones)
 }
 END_TEST
 
+START_TEST(a_close_after_many_writes_leaves_no_log_to_recover)
+{
+    char name[LDB_NAME_LEN];
+    char path[sizeof s.dir + LDB_NAME_LEN + 1];
+    struct ldb_logs logs;
+    struct stat st;
+
+    for (int i = 0; i < 20; i++) {
+        put(60000, 0);
+    }
+    store_close(&s);
+    logs = list();
+    ck_assert_uint_eq(logs.count, 1);
+    (void)snprintf(path, sizeof path, "%s/%s", s.dir,
+                   ldb_log_name(logs.numbers[0], name));
+    ldb_logs_free(&logs);
+    ck_assert_int_eq(stat(path, &st), 0);
+    ck_assert_int_eq(st.st_size, 0);
+    ck_assert_int_eq(store_open(&s), VT_OK);
+    ck_assert_int_eq(store_len(&s, "key"), 60000);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("leveldb");
@@ -188,6 +212,7 @@ int main(void)
     tcase_add_test(tcase, a_synced_commit_makes_earlier_logs_and_names_durable);
     tcase_add_test(tcase, a_synced_commit_in_the_same_log_syncs_that_alone);
     tcase_add_test(tcase, an_empty_synced_commit_covers_unsynced_ones);
+    tcase_add_test(tcase, a_close_after_many_writes_leaves_no_log_to_recover);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }
