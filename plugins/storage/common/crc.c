@@ -46,16 +46,61 @@ static int has_instruction(void)
     return __get_cpuid(1, &eax, &ebx, &ecx, &edx) && (ecx & bit_SSE4_2) != 0;
 }
 
+/* The instruction takes three cycles, but one can begin in each. So three lanes
+ * are summed at once, which together just fit into a page. */
+#define LANE ((size_t)1360)
+
+/* What each byte of a sum becomes when a lane of zeros follows. */
+static uint32_t after_lane[4][256];
+
+__attribute__((target("sse4.2"))) static void init_lanes(void)
+{
+    for (uint32_t bit = 0; bit < 32; bit++) {
+        uint32_t *row = after_lane[bit / 8];
+        const uint32_t first = 1u << bit % 8;
+        uint64_t sum = UINT64_C(1) << bit;
+
+        for (size_t at = 0; at < LANE; at += 8) {
+            sum = _mm_crc32_u64(sum, 0);
+        }
+        for (uint32_t i = 0; i < first; i++) {
+            row[first + i] = row[i] ^ (uint32_t)sum;
+        }
+    }
+}
+
+static uint64_t skip_lane(uint64_t sum)
+{
+    return after_lane[0][sum & 0xff] ^ after_lane[1][sum >> 8 & 0xff] ^
+           after_lane[2][sum >> 16 & 0xff] ^ after_lane[3][sum >> 24 & 0xff];
+}
+
+static uint64_t word_at(const uint8_t *p)
+{
+    uint64_t word;
+
+    memcpy(&word, p, sizeof word);
+    return word;
+}
+
 __attribute__((target("sse4.2"))) static uint32_t by_instruction(
     uint32_t crc, const uint8_t *p, size_t len)
 {
     uint64_t sum = ~crc;
 
-    for (; len >= 8; p += 8, len -= 8) {
-        uint64_t word;
+    for (; len >= 3 * LANE; p += 3 * LANE, len -= 3 * LANE) {
+        uint64_t second = 0;
+        uint64_t third = 0;
 
-        memcpy(&word, p, sizeof word);
-        sum = _mm_crc32_u64(sum, word);
+        for (size_t at = 0; at < LANE; at += 8) {
+            sum = _mm_crc32_u64(sum, word_at(p + at));
+            second = _mm_crc32_u64(second, word_at(p + LANE + at));
+            third = _mm_crc32_u64(third, word_at(p + 2 * LANE + at));
+        }
+        sum = skip_lane(skip_lane(sum) ^ second) ^ third;
+    }
+    for (; len >= 8; p += 8, len -= 8) {
+        sum = _mm_crc32_u64(sum, word_at(p));
     }
     for (; len > 0; p++, len--) {
         sum = _mm_crc32_u8((uint32_t)sum, *p);
@@ -84,6 +129,7 @@ static void init(void)
     chosen = by_table;
 #if defined(__x86_64__)
     if (has_instruction()) {
+        init_lanes();
         chosen = by_instruction;
     }
 #endif

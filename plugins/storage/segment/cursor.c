@@ -23,6 +23,7 @@ struct offer {
     int state; /* OFFER_KEY: slot is not read yet */
     struct seg_slot slot;
     struct seg_key key; /* points into the segment's index */
+    struct seg_pos pos; /* of a full offer of a sealed segment */
 };
 
 struct vt_db_cursor {
@@ -99,6 +100,7 @@ static vt_status look_inside(const struct seg_sealed *s, struct seg_key from,
         status = seg_index_prev(s, &pos);
     }
     if (status == VT_OK) {
+        o->pos = pos;
         status = seg_index_entry(s, pos, &o->slot, &o->key);
     }
     return status;
@@ -165,6 +167,19 @@ static vt_status offer_all(struct vt_db_cursor *cur, struct seg_key from,
     return VT_OK;
 }
 
+/* A walk may pass many deletions, so it does not search for each. */
+static vt_status offer_following(struct vt_db_cursor *cur, uint32_t i)
+{
+    struct offer *o = &cur->offers[i];
+    const vt_status status = seg_index_step(
+        cur->tx->snap.version->sealed[i - 1], &o->pos, &o->slot, &o->key);
+
+    if (status != VT_OK || o->key.space != cur->space) {
+        o->state = OFFER_NONE;
+    }
+    return status == VT_E_NOTFOUND ? VT_OK : status;
+}
+
 /* All that offer this key move past it. */
 static vt_status pass(struct vt_db_cursor *cur, struct seg_key key)
 {
@@ -176,7 +191,9 @@ static vt_status pass(struct vt_db_cursor *cur, struct seg_key key)
         vt_status status = VT_OK;
 
         if (o->state != OFFER_NONE && seg_key_cmp(o->key, key) == 0) {
-            status = offer(cur, i, key, dir, 0);
+            status = i > 0 && dir > 0 && o->state == OFFER_FULL
+                         ? offer_following(cur, i)
+                         : offer(cur, i, key, dir, 0);
         }
         if (status != VT_OK) {
             return status;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * index.c - open and search index files. The map is read-only; every block
- * that is looked at has its checksum taken first, so that a damaged one is a
+ * that an answer rests on has its checksum taken, so that a damaged one is a
  * failure and never a wrong answer.
  */
 #include "index.h"
@@ -127,86 +127,103 @@ vt_status seg_index_prev(const struct seg_sealed *s, struct seg_pos *pos)
 
 /* ---- search ------------------------------------------------------------- */
 
-/* Is the entry before the place looked for? 1, 0, or -1 when damaged. */
-static int is_before(const struct seg_sealed *s, struct seg_pos pos,
-                     struct seg_key key, int inclusive)
+/* Is entry i of a block before the place looked for? One that does not lie
+ * inside is not. */
+static int is_before(const uint8_t *b, uint32_t i, struct seg_key key,
+                     int inclusive)
 {
     struct seg_slot slot;
     struct seg_key found;
     int order;
 
-    if (seg_index_entry(s, pos, &slot, &found) != VT_OK) {
-        return -1;
+    if (!entry_of(b, i, &slot, &found)) {
+        return 0;
     }
     order = seg_key_cmp(found, key);
     return order < 0 || (order == 0 && !inclusive);
 }
 
-/* How many blocks begin before the place looked for; -1 when damaged. */
-static int64_t blocks_before(const struct seg_sealed *s, struct seg_key key,
-                             int inclusive)
+/* How many blocks begin before the place looked for. It takes no checksums: a
+ * damaged block that misleads it is one of the two beside the result. */
+static uint32_t blocks_before(const struct seg_sealed *s, struct seg_key key,
+                              int inclusive)
 {
     uint32_t lo = 0;
     uint32_t hi = s->blocks;
 
     while (lo < hi) {
-        struct seg_pos mid = {lo + (hi - lo) / 2, 0};
-        int before = is_before(s, mid, key, inclusive);
+        const uint32_t mid = lo + (hi - lo) / 2;
 
-        if (before < 0) {
-            return -1;
-        }
-        if (before) {
-            lo = mid.block + 1;
-        } else {
-            hi = mid.block;
-        }
-    }
-    return lo;
-}
-
-vt_status seg_index_seek(const struct seg_sealed *s, struct seg_key key,
-                         int inclusive, struct seg_pos *out)
-{
-    int64_t before = blocks_before(s, key, inclusive);
-    const uint8_t *b;
-    uint32_t lo = 0;
-    uint32_t hi;
-    uint32_t number;
-
-    if (before < 0) {
-        return VT_E_CORRUPT;
-    }
-    if (before == 0) {
-        out->block = 0;
-        out->at = 0;
-        return s->blocks == 0 ? VT_E_NOTFOUND : VT_OK;
-    }
-    number = (uint32_t)before - 1;
-    b = block_at(s, number);
-    if (b == NULL) {
-        return VT_E_CORRUPT;
-    }
-    hi = get16(b + 4);
-    while (lo < hi) {
-        uint32_t mid = lo + (hi - lo) / 2;
-        struct seg_slot slot;
-        struct seg_key found;
-        int order;
-
-        if (!entry_of(b, mid, &slot, &found)) {
-            return VT_E_CORRUPT;
-        }
-        order = seg_key_cmp(found, key);
-        if (order < 0 || (order == 0 && !inclusive)) {
+        if (is_before(s->map + (size_t)mid * SEG_BLOCK, 0, key, inclusive)) {
             lo = mid + 1;
         } else {
             hi = mid;
         }
     }
-    out->block = lo == get16(b + 4) ? number + 1 : number;
-    out->at = lo == get16(b + 4) ? 0 : lo;
-    return out->block == s->blocks ? VT_E_NOTFOUND : VT_OK;
+    return lo;
+}
+
+/* How many entries of a checked block are before the place looked for. */
+static uint32_t entries_before(const uint8_t *b, struct seg_key key,
+                               int inclusive)
+{
+    uint32_t lo = 0;
+    uint32_t hi = get16(b + 4);
+
+    while (lo < hi) {
+        const uint32_t mid = lo + (hi - lo) / 2;
+
+        if (is_before(b, mid, key, inclusive)) {
+            lo = mid + 1;
+        } else {
+            hi = mid;
+        }
+    }
+    return lo;
+}
+
+/* The entries on both sides of the result are in checked blocks. */
+vt_status seg_index_seek(const struct seg_sealed *s, struct seg_key key,
+                         int inclusive, struct seg_pos *out)
+{
+    const uint32_t before = blocks_before(s, key, inclusive);
+
+    if (before > 0) {
+        const uint8_t *b = block_at(s, before - 1);
+
+        if (b == NULL) {
+            return VT_E_CORRUPT;
+        }
+        *out = (struct seg_pos){before - 1, entries_before(b, key, inclusive)};
+        if (out->at < get16(b + 4)) {
+            return VT_OK;
+        }
+    }
+    *out = (struct seg_pos){before, 0};
+    if (before == s->blocks) {
+        return VT_E_NOTFOUND;
+    }
+    return block_at(s, before) == NULL ? VT_E_CORRUPT : VT_OK;
+}
+
+vt_status seg_index_found(const struct seg_sealed *s, struct seg_pos pos,
+                          struct seg_slot *slot, struct seg_key *key)
+{
+    return entry_of(s->map + (size_t)pos.block * SEG_BLOCK, pos.at, slot, key)
+               ? VT_OK
+               : VT_E_CORRUPT;
+}
+
+vt_status seg_index_step(const struct seg_sealed *s, struct seg_pos *pos,
+                         struct seg_slot *slot, struct seg_key *key)
+{
+    const uint32_t count = get16(s->map + (size_t)pos->block * SEG_BLOCK + 4);
+
+    if (++pos->at < count && count <= BLOCK_ENTRIES) {
+        return seg_index_found(s, *pos, slot, key);
+    }
+    *pos = (struct seg_pos){pos->block + 1, 0};
+    return seg_index_entry(s, *pos, slot, key);
 }
 
 const struct seg_range *seg_index_range(const struct seg_sealed *s,

@@ -48,6 +48,13 @@ vt_status seg_index_entry(const struct seg_sealed *s, struct seg_pos pos,
 /* First entry >= key, or > key when not inclusive. Returns as entry. */
 vt_status seg_index_seek(const struct seg_sealed *s, struct seg_key key,
                          int inclusive, struct seg_pos *out);
+/* The entry that a seek has just found, whose block is not checked again. */
+vt_status seg_index_found(const struct seg_sealed *s, struct seg_pos pos,
+                          struct seg_slot *slot, struct seg_key *key);
+/* Moves from an entry that has been read to the next one, and checks only a
+ * block that it enters. Returns as entry. */
+vt_status seg_index_step(const struct seg_sealed *s, struct seg_pos *pos,
+                         struct seg_slot *slot, struct seg_key *key);
 /* The entries around pos. next may end one past the last. */
 vt_status seg_index_next(const struct seg_sealed *s, struct seg_pos *pos);
 vt_status seg_index_prev(const struct seg_sealed *s, struct seg_pos *pos);

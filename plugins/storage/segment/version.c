@@ -128,7 +128,7 @@ static vt_status find_sealed(struct seg_sealed *s, struct seg_key key,
     vt_status status = seg_index_seek(s, key, 1, &pos);
 
     if (status == VT_OK) {
-        status = seg_index_entry(s, pos, slot, &found);
+        status = seg_index_found(s, pos, slot, &found);
     }
     if (status == VT_OK && seg_key_cmp(found, key) != 0) {
         status = VT_E_NOTFOUND;

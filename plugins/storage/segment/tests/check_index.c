@@ -5,7 +5,9 @@
  */
 #include <vt/plugin.h>
 
+#include "../../common/crc.h"
 #include "../index.h"
+#include "../index_format.h"
 #include "base/bytes.h"
 #include "support/store.h"
 #include "unit/suite.h"
@@ -17,6 +19,7 @@
 extern const struct vt_plugin segment_LTX_vt_plugin_v1;
 
 #define KEYS 200u
+#define SMALL_KEYS 2000u  /* so that the fifth index has several blocks */
 #define VALUE_BYTES 1000u /* so that three segments and more are sealed */
 
 static struct store s;
@@ -114,6 +117,64 @@ START_TEST(an_old_index_is_checked_when_it_is_used)
 }
 END_TEST
 
+/* Returns how many lookups have failed. No other may give a wrong answer. */
+static unsigned look_up_small_keys(void)
+{
+    struct vt_db_tx *tx = store_begin(&s, VT_TX_RO);
+    unsigned failed = 0;
+
+    for (unsigned i = KEYS; i < KEYS + SMALL_KEYS; i++) {
+        struct vt_view found;
+        const vt_status status =
+            s.table->get(tx, 0, vt_view_str(key_of(i)), &found);
+
+        if (status != VT_OK) {
+            ck_assert_int_eq(status, VT_E_CORRUPT);
+            failed++;
+        }
+    }
+    s.table->abort(tx);
+    return failed;
+}
+
+/* A search compares the first keys of blocks before it has checked them. */
+START_TEST(a_damaged_first_key_never_hides_an_entry)
+{
+    const off_t first_key = INDEX_BLOCK_HEAD + INDEX_ENTRY;
+    int fd;
+
+    ck_assert_int_eq(store_open(&s), VT_OK);
+    for (unsigned i = KEYS; i < KEYS + SMALL_KEYS; i++) {
+        ck_assert_int_eq(store_put(&s, key_of(i), vt_view_str("v"), 0), VT_OK);
+    }
+    fd = open(index_path(5), O_RDWR | O_CLOEXEC);
+    ck_assert_int_ge(fd, 0);
+    for (off_t block = 0; block < 4; block++) {
+        const off_t at = block * SEG_BLOCK + first_key;
+
+        for (const char *byte = "azk"; *byte != '\0'; byte++) {
+            ck_assert_int_eq(pwrite(fd, byte, 1, at), 1);
+            ck_assert_int_eq(look_up_small_keys() > 0, *byte != 'k');
+        }
+    }
+    (void)close(fd);
+}
+END_TEST
+
+START_TEST(long_checksums_equal_those_by_table)
+{
+    static uint8_t bytes[3 * SEG_BLOCK];
+
+    for (size_t i = 0; i < sizeof bytes; i++) {
+        bytes[i] = (uint8_t)(i * i / 7);
+    }
+    for (uint32_t len = 0; len < sizeof bytes; len += 17) {
+        ck_assert_uint_eq(crc32c(len, bytes + 1, len),
+                          crc32c_portable(len, bytes + 1, len));
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("segment");
@@ -122,6 +183,8 @@ int main(void)
     tcase_add_checked_fixture(tcase, setup, teardown);
     tcase_add_test(tcase, a_block_of_another_index_is_found_out);
     tcase_add_test(tcase, an_old_index_is_checked_when_it_is_used);
+    tcase_add_test(tcase, a_damaged_first_key_never_hides_an_entry);
+    tcase_add_test(tcase, long_checksums_equal_those_by_table);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }
