@@ -17,11 +17,11 @@
 read_options()
 {
     rounds=1
-    format=text
+    is_json=
     BENCH_ARGS=
     while [ $# -gt 0 ]; do
         case $1 in
-        --json) format=json ;;
+        --json) is_json=1 ;;
         --rounds) rounds=$2 && shift ;;
         *) BENCH_ARGS="$BENCH_ARGS $1" ;;
         esac
@@ -105,11 +105,6 @@ print_text()
             "largest \(.lag_max_s | cut) s")'
 }
 
-print_json()
-{
-    jq -c .
-}
-
 sampler=$VT_TEST_SRC_DIR/plugins/service/sql/tests/bench.py
 # shellcheck disable=SC2086
 read_options ${BENCH_ARGS:-}
@@ -123,5 +118,5 @@ for round in $(seq "$rounds"); do
     query "$pg_url" 'SET client_min_messages = warning;
         DROP SCHEMA public CASCADE; CREATE SCHEMA public; CHECKPOINT'
 done
-summarize | "print_$format" >&3
+summarize | if [ -n "$is_json" ]; then jq -c .; else print_text; fi >&3
 finish
