@@ -313,7 +313,8 @@ static vt_status open_chain(struct vt_unit *unit, struct vt_err *err)
     if (status == VT_OK) {
         status = vt_chain_new(&args, &unit->chain, err);
     }
-    if (status == VT_OK && !unit->args.is_dry_run &&
+    /* Only a node may wait. Checks and tools never run the chain. */
+    if (status == VT_OK && unit->args.may_wait &&
         vt_disk_take_clean_stop(unit->dir)) {
         vt_stored_defer_log_check(unit->chain);
     }

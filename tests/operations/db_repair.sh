@@ -97,6 +97,8 @@ segment=$(grep -laF "soon damaged" "$data"/main/log-segment/*.seg)
 cp "$segment" whole.seg
 flip_text "$segment" "soon damaged"
 cp "$segment" damaged.seg
+expect 4 vtchain node "$ini" --check
+has "$err" "block $height in the log"
 start_node 1
 eventually 60 grep "main is halted.*block $height in the log.*db repair" \
     "$net/node1/node.log"

@@ -21,7 +21,7 @@
 #define BATCH_MS 500u
 #define BATCH_MAX_MS 3000u
 #define BUSY_TXS 64u   /* from so many on, a commit waits for further blocks */
-#define LINGER_MS 150u /* for the next of those */
+#define LINGER_MS 100u /* for the next of those */
 #define TELL_BYTES 262144u /* of events, before the node is asked for more */
 #define AHEAD_MS 10000u    /* for which the node may lack a stored block */
 #define PRUNE_MS 1000u     /* of pruning at most, and of the pause after it */
