@@ -49,9 +49,10 @@ block_interval = 100ms
 [contracts]
 block_gas = 1000000000
 
-; A production node compiles the interpreter, which takes minutes of CPU time once.
+; The packages bring the interpreter as native code. Without them, a production
+; node compiles it, which takes minutes of CPU time once.
 [engine.wasm]
-mode = dynamic
+mode = installed
 
 [economy]
 token          = YUAN

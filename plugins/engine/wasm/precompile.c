@@ -160,6 +160,10 @@ static void start(struct precompiler *p, const struct precompile_options *given)
                                             .progress = show_progress,
                                             .context = p};
 
+    if (p->mode == MODE_INSTALLED) {
+        p->compiler = wasm_compiler_new(&options, &error);
+        return;
+    }
     if (p->native->folder(p->host, &options.directory, &err) != VT_OK) {
         options.directory = NULL;
         obstacle = err.text;
@@ -202,7 +206,8 @@ struct precompiler *precompiler_new(const struct vt_host *host,
     }
     p = native != NULL ? malloc(sizeof *p) : NULL;
     if (p == NULL) {
-        say(host, options->mode == MODE_AUTO ? VT_LOG_DEBUG : VT_LOG_WARN,
+        say(host,
+            options->mode == MODE_PRECOMPILED ? VT_LOG_WARN : VT_LOG_DEBUG,
             "contracts are interpreted: %s",
             native == NULL ? "this program does not load native code"
                            : "there is no memory for a compiler");
@@ -243,7 +248,8 @@ void precompile_loaded(struct precompiler *p, struct wasm_module *module,
 void precompile_used(struct precompiler *p, struct wasm_module *module,
                      uint64_t gas, struct precompile_heat *heat)
 {
-    if (p != NULL && !wasm_module_is_native(module) &&
+    if (p != NULL && p->mode != MODE_INSTALLED &&
+        !wasm_module_is_native(module) &&
         atomic_fetch_add(&heat->gas, gas) + gas >= heat->threshold) {
         (void)wasm_compiler_submit(p->compiler, module);
     }

@@ -16,7 +16,12 @@
 struct precompiler;
 
 /* In the order of the option's values. */
-enum precompile_mode { MODE_AUTO, MODE_DYNAMIC, MODE_PRECOMPILED };
+enum precompile_mode {
+    MODE_AUTO,
+    MODE_DYNAMIC,
+    MODE_PRECOMPILED,
+    MODE_INSTALLED
+};
 
 struct precompile_options {
     enum precompile_mode mode;

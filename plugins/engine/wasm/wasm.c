@@ -19,9 +19,9 @@
 enum { KEY_MODE, KEY_COMPILER, KEY_CACHE_SIZE, KEY_POOL_SIZE };
 
 static const struct vt_key keys[] = {
-    {"mode", VT_T_ENUM, 0, "auto", "auto|dynamic|precompiled",
-     "What is compiled to native code in the background: much-used code, "
-     "nothing, or everything.",
+    {"mode", VT_T_ENUM, 0, "auto", "auto|dynamic|precompiled|installed",
+     "What runs as native code: much-used code, nothing, everything, or only "
+     "the installed runtimes.",
      "0.1"},
     {"compiler", VT_T_STRING, 0, "cc", "1..1024",
      "The C compiler, gcc or clang: a name in PATH, or an absolute path.",

@@ -502,6 +502,24 @@ START_TEST(installed_code_needs_no_compiler_and_no_folder)
 }
 END_TEST
 
+/* Any attempt to compile would fail, and the log would say so. */
+START_TEST(the_mode_installed_looks_for_no_compiler)
+{
+    struct mock mock = {.folder = folder,
+                        .compiler = "no-such-compiler",
+                        .never_compiles = true};
+    struct vt_code *code;
+
+    mock_open(&mock);
+    code = mock_load(&mock, contract, GAS, NULL).code;
+    mock_execute(&mock, code, "z", 1000000000, 0);
+    ck_assert_str_eq(mock_execute(&mock, code, "d", GAS, 0).output, "Bb1");
+    ck_assert_uint_eq(mock_metric(&mock, "interpreted_calls"), 2);
+    close_with(&mock, code);
+    ck_assert_uint_eq(mock.log_count, 0);
+}
+END_TEST
+
 static void read_contract(void)
 {
     size_t size;
@@ -527,6 +545,7 @@ int main(void)
         the_gas_table_is_the_released_one,
         the_programs_for_conformance_work,
         installed_code_needs_no_compiler_and_no_folder,
+        the_mode_installed_looks_for_no_compiler,
         much_used_code_is_compiled};
     Suite *suite;
     TCase *tcase;

@@ -112,6 +112,9 @@ static uint64_t option_number(const struct vt_cfg *cfg, uint32_t index)
         VT_AT(struct vt_key, VT_PLUGIN_SYMBOL(wasm).keys, index)->name;
 
     if (strcmp(name, "mode") == 0) {
+        if (mock->never_compiles) {
+            return 3;
+        }
         return mock->is_lazy || mock->folder == NULL ? 0 : 2;
     }
     return strcmp(name, "pool_size") == 0 && mock->pool_bytes != 0

@@ -31,7 +31,8 @@ struct mock {
     const char *folder;    /* for native code; without it, all is interpreted */
     const char *installed; /* the folder of installed native code */
     const char *compiler;
-    bool is_lazy; /* the mode is auto, and not precompiled */
+    bool is_lazy;        /* the mode is auto, and not precompiled */
+    bool never_compiles; /* the mode is installed */
     uint64_t pool_bytes;
 
     struct vt_host host;
