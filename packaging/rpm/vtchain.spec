@@ -71,6 +71,7 @@ Requires:       vtchain%{?_isa} = %{version}-%{release}
 Recommends:     vtchain-plugins
 Recommends:     vtchain-plugin-signature-schnorr
 Recommends:     vtchain-plugin-storage-leveldb
+Recommends:     gcc
 %{?systemd_requires}
 
 %description -n vtchaind
