@@ -43,6 +43,7 @@ struct vt_candidate {
     uint8_t is_retired;   /* a batch that was given up */
     uint8_t is_adopted;   /* a batch that was offered to the mempool */
     uint8_t is_joined;    /* made of batches, which keep what it holds */
+    uint8_t is_taken;     /* a batch that a join has begun to execute */
     uint8_t has_rest;     /* a batch that a join did not take whole */
     uint8_t is_late;      /* refused for its time alone: may be asked again */
     uint64_t overdue_ns;  /* when a batch should have been ordered */

@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "chain/mempool/mempool.h"
+#include "chain/pipeline/window.h"
 #include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
 
@@ -166,6 +167,72 @@ START_TEST(gas_is_chosen_for_a_block_and_is_no_bid)
     ck_assert_uint_eq(add_call(pool, 4, 9000, 8999, 1), VT_TX_POOL_FULL);
     ck_assert_uint_eq(add_call(pool, 4, 9000, 8998, 1), VT_TX_DONE);
     vt_mempool_free(pool);
+}
+END_TEST
+
+START_TEST(a_window_holds_back_only_calls)
+{
+    struct vt_mempool_wish wish = {
+        .count_max = 8, .bytes_max = 1u << 20, .gas_max = 100, .gas_window = 1};
+    struct vt_mempool *pool = pool_of(8, 10);
+    struct vt_pooled *out[8];
+
+    for (uint8_t sender = 1; sender <= 4; sender++) {
+        ck_assert_uint_eq(add_call(pool, sender, 10u + sender, 0, 70),
+                          VT_TX_DONE);
+    }
+    ck_assert_uint_eq(add_new(pool, 5, 0, 1), VT_TX_DONE);
+    /* No call is too large for a window that is open. */
+    ck_assert_uint_eq(vt_mempool_select_of(pool, &wish, out), 2);
+    ck_assert_uint_eq(out[0]->tx.fee.lo, 14);
+    wish.gas_window = 210;
+    ck_assert_uint_eq(vt_mempool_select_of(pool, &wish, out), 4);
+    wish.gas_sent = 210;
+    ck_assert_uint_eq(vt_mempool_select_of(pool, &wish, out), 1);
+    ck_assert_uint_eq(out[0]->tx.fee.lo, 1);
+    wish.gas_window = 0;
+    ck_assert_uint_eq(vt_mempool_select_of(pool, &wish, out), 5);
+    vt_mempool_free(pool);
+}
+END_TEST
+
+#define CALL_USE UINT64_C(1000)
+#define CALL_LIMIT (4 * CALL_USE)
+#define BLOCK_CALLS UINT64_C(1000)
+
+/* Each busy lane of 16 sends what its window allows. Returns how many. */
+static uint64_t join_calls(struct vt_call_window *window, uint64_t busy)
+{
+    const uint64_t size = vt_call_window_size(window);
+    const uint64_t sent =
+        size == 0 ? 8 * BLOCK_CALLS : busy * ((size - 1) / CALL_LIMIT + 1);
+    const uint64_t fit = sent < BLOCK_CALLS ? sent : BLOCK_CALLS;
+
+    window->was_shut = size != 0;
+    vt_call_window_learn(
+        window, &(struct vt_block_calls){.block_gas = BLOCK_CALLS * CALL_USE,
+                                         .used = fit * CALL_USE,
+                                         .limits = fit * CALL_LIMIT,
+                                         .largest = CALL_LIMIT,
+                                         .lanes = 16,
+                                         .is_full = fit < sent});
+    return sent;
+}
+
+START_TEST(windows_fill_blocks_without_exceeding_them)
+{
+    struct vt_call_window window = {0};
+
+    ck_assert_uint_gt(join_calls(&window, 1), BLOCK_CALLS);
+    for (uint64_t busy = 1; busy <= 16; busy *= 4) {
+        unsigned excessive = 0;
+
+        for (int i = 0; i < 30; i++) {
+            excessive += join_calls(&window, busy) > BLOCK_CALLS;
+        }
+        ck_assert_uint_le(excessive, busy == 1 ? 0 : 2);
+        ck_assert_uint_gt(join_calls(&window, busy), BLOCK_CALLS / 2);
+    }
 }
 END_TEST
 
@@ -593,6 +660,8 @@ static Suite *suite(void)
     const TTest *const rules[] = {
         best_fee_goes_first_but_each_sender_in_nonce_order,
         gas_is_chosen_for_a_block_and_is_no_bid,
+        a_window_holds_back_only_calls,
+        windows_fill_blocks_without_exceeding_them,
         a_gap_is_kept_but_not_ready,
         a_higher_fee_replaces_and_an_equal_one_does_not,
         a_full_pool_gives_way_to_better_fees_only,

@@ -98,6 +98,9 @@ struct vt_pooled *vt_mempool_at(const struct vt_mempool *pool,
 struct vt_mempool_wish {
     size_t count_max, bytes_max;
     uint64_t gas_max; /* of contracts, by their limits; others come last */
+    /* Calls are taken only while gas_sent and their limits so far are below
+     * gas_window. A window of 0 takes all. */
+    uint64_t gas_sent, gas_window;
     /* Leaves out a sender whose next transaction it does not take. NULL: all.
      */
     int (*takes)(const void *ctx, struct vt_pooled *p);

@@ -14,7 +14,7 @@ struct selection {
     const struct vt_mempool_wish *wish;
     struct vt_pooled **out;
     size_t chosen, bytes;
-    uint64_t gas_left;
+    uint64_t gas_left, gas_sent;
     struct sender *touched;
     struct sender *thirsty; /* whose next one gas alone kept out */
 };
@@ -42,6 +42,10 @@ static void choose_one(struct selection *sel, struct sender *s)
         p->len + TX_PREFIX > wish->bytes_max - sel->bytes) {
         return; /* a smaller one of another sender may still fit */
     }
+    if (gas_of(p) > 0 && wish->gas_window > 0 &&
+        sel->gas_sent >= wish->gas_window) {
+        return;
+    }
     if (gas_of(p) > sel->gas_left) {
         s->next_thirsty = sel->thirsty;
         sel->thirsty = s;
@@ -50,6 +54,7 @@ static void choose_one(struct selection *sel, struct sender *s)
     sel->out[sel->chosen++] = p;
     sel->bytes += p->len + TX_PREFIX;
     sel->gas_left -= gas_of(p);
+    sel->gas_sent += gas_of(p);
     if (++s->taken < s->ready_count) {
         stand(sel->pool, s);
     }
@@ -68,8 +73,11 @@ size_t vt_mempool_select_of(struct vt_mempool *pool,
                             const struct vt_mempool_wish *wish,
                             struct vt_pooled **out)
 {
-    struct selection sel = {
-        .pool = pool, .wish = wish, .out = out, .gas_left = wish->gas_max};
+    struct selection sel = {.pool = pool,
+                            .wish = wish,
+                            .out = out,
+                            .gas_left = wish->gas_max,
+                            .gas_sent = wish->gas_sent};
     struct sender *s;
 
     choose(&sel);

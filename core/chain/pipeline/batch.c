@@ -2,14 +2,19 @@
  *
  * batch.c - a batch for the engine: transactions that wait here and belong to
  * its lane, put together outside of the chain. Nothing is executed: what fits
- * is seen when batches are joined to a block.
+ * is seen when batches are joined to a block. What does not fit is sent again,
+ * so the lane holds calls back that its window (window.h) has no room for.
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "chain/pipeline/pipeline.h"
 #include "modules/contracts/contracts.h"
+#include "modules/contracts/run.h"
 
 #include <string.h>
+
+/* Looking past calls that are held back visits all their senders. */
+#define SHUT_NS (20 * VT_MS)
 
 struct batch {
     struct vt_job job;
@@ -66,19 +71,123 @@ static int is_of_lane(const void *ctx, struct vt_pooled *p)
                                             lane->pipe->engine->self)) <= turns;
 }
 
+/* ---- the window for calls ------------------------------------------------ */
+
+static uint64_t gas_limit_of(const struct vt_tx *tx)
+{
+    return vt_tx_has_flag(tx, VT_KIND_METERED) ? tx->gas_limit : 0;
+}
+
+static uint64_t gas_limits_of(const struct vt_tx *txs, size_t count)
+{
+    uint64_t sum = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        sum += gas_limit_of(&txs[i]);
+    }
+    return sum;
+}
+
+static int is_own(const struct vt_pipeline *pipe, const struct vt_candidate *c)
+{
+    return c->is_marked && vt_header_is_batch(&c->block->header) &&
+           c->block->header.proposer_index == pipe->engine->self;
+}
+
+/* A batch with a rest counts until that is ready again, because its senders'
+ * later calls would only find a gap in their nonces. */
+static uint64_t gas_in_flight(const struct vt_pipeline *pipe)
+{
+    uint64_t sum = 0;
+
+    VT_LIST_FOR (item, &pipe->blocks.all) {
+        const struct vt_candidate *c =
+            VT_CONTAINER(item, struct vt_candidate, all);
+
+        if (is_own(pipe, c) && (!c->is_taken || c->has_rest)) {
+            sum += gas_limits_of(c->block->txs, c->block->header.tx_count);
+        }
+    }
+    return sum;
+}
+
+/* What waits for a lane that makes progress is not lost. If it were sent to the
+ * others, their lanes would spend their windows on the same calls. */
+static void put_off_gossip(struct vt_pipeline *pipe)
+{
+    const uint64_t now_ns = vt_ctx_now(pipe->ctx);
+    size_t position = 0;
+    struct vt_pooled *p;
+
+    while ((p = vt_mempool_next(pipe->intake->pool, &position)) != NULL) {
+        if (p->is_kept) {
+            p->gossip_ns = now_ns;
+        }
+    }
+}
+
+void vt_batch_taken(struct vt_pipeline *pipe, struct vt_candidate *c)
+{
+    if (c == NULL) {
+        return;
+    }
+    c->is_taken = 1;
+    if (pipe->window_shut_ns != 0 && is_own(pipe, c)) {
+        put_off_gossip(pipe);
+        /* A plugin that was refused asks again after the next TXS event. */
+        pipe->window_shut_ns = 0;
+        pipe->engine->told_bytes = UINT64_MAX;
+        vt_ctx_dirty(pipe->ctx);
+    }
+}
+
+void vt_batch_joined(struct vt_pipeline *pipe, const struct vt_exec *exec,
+                     const struct vt_tx *txs, const uint32_t *codes,
+                     size_t count)
+{
+    const struct vt_block_usage *usage =
+        exec->scratch[VT_MODULE_INDEX_CONTRACTS];
+    struct vt_block_calls calls = {.block_gas = vt_rules_block_gas(exec->rules),
+                                   .used = usage == NULL ? 0 : usage->gas,
+                                   .lanes =
+                                       pipe->epochs->current->cs.members.count};
+
+    for (size_t i = 0; i < count; i++) {
+        const uint64_t limit =
+            codes[i] == VT_TX_DONE ? gas_limit_of(&txs[i]) : 0;
+
+        calls.limits += limit;
+        calls.largest = limit > calls.largest ? limit : calls.largest;
+        calls.is_full |= codes[i] == VT_TX_BLOCK_GAS;
+    }
+    vt_call_window_learn(&pipe->window, &calls);
+}
+
 /* ---- choosing ------------------------------------------------------------ */
 
 static vt_status choose(struct batch *b, const struct vt_eff_batch *want)
 {
     struct vt_pipeline *pipe = b->pipe;
     const struct lane lane = {want, pipe, vt_ctx_now(pipe->ctx)};
-    const struct vt_mempool_wish wish = {
+    struct vt_mempool_wish wish = {
         .count_max = vt_mempool_ready(pipe->intake->pool),
         .bytes_max = vt_build_room(pipe, want->max_bytes, want->payload.len),
+        .gas_window = vt_call_window_size(&pipe->window),
         .takes = is_of_lane,
         .ctx = &lane};
-    const vt_status status = vt_build_pick(pipe, wish, &b->txs, &b->count);
+    vt_status status;
 
+    if (lane.now_ns < pipe->window_shut_ns) {
+        return VT_E_NOTFOUND;
+    }
+    wish.gas_sent = wish.gas_window == 0 ? 0 : gas_in_flight(pipe);
+    status = vt_build_pick(pipe, wish, &b->txs, &b->count);
+    pipe->window_shut_ns = 0;
+    if (status == VT_OK && wish.gas_window > 0 && b->count < wish.count_max &&
+        wish.gas_sent + gas_limits_of(b->txs, b->count) >= wish.gas_window) {
+        pipe->window.was_shut = 1;
+        pipe->window_shut_ns = lane.now_ns + SHUT_NS;
+    }
     return status == VT_OK && b->count == 0 ? VT_E_NOTFOUND : status;
 }
 

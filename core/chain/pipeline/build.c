@@ -203,6 +203,9 @@ static void build_done(struct vt_job *job)
         drop_unfit(b);
         note_rests(b);
     }
+    if (b->status == VT_OK && b->is_join) {
+        vt_batch_joined(pipe, b->exec, b->chosen, b->codes, b->chosen_count);
+    }
     if (b->exec != NULL && b->exec->missing != NULL) {
         vt_ctx_fail(pipe->ctx, "block %" PRIu64 " cannot be built: %s",
                     b->height, vt_exec_failure_text(b->exec, b->status));
@@ -410,6 +413,10 @@ static void start(struct build *b, const struct vt_parent *parent)
     b->job.is_short = vt_txs_are_short(b->chosen, b->chosen_count);
     vt_list_remove(&b->list);
     vt_list_append(&b->pipe->running_builds, &b->list);
+    for (size_t i = 0; i < b->batch_count; i++) {
+        vt_batch_taken(b->pipe,
+                       vt_blocks_get(&b->pipe->blocks, &b->batch[i]->id));
+    }
     if (vt_ctx_run(b->pipe->ctx, VT_LANE_POOL, &b->job, VT_STAGE_EXECUTE,
                    build_run, build_done) != VT_OK) {
         fail(b, VT_E_LIMIT);

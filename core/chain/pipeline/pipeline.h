@@ -8,6 +8,7 @@
 #define VT_CHAIN_PIPELINE_PIPELINE_H
 
 #include "chain/mempool/intake.h"
+#include "chain/pipeline/window.h"
 #include "chain/timestamps.h"
 
 #define VT_BATCHES_RETIRED 128u
@@ -40,6 +41,8 @@ struct vt_pipeline {
     uint64_t retired_count;
     struct vt_divergence divergence;
     struct vt_skewed_proposal skewed;
+    struct vt_call_window window;
+    uint64_t window_shut_ns; /* until when no batch is tried, or 0 */
 };
 
 /* ---- check.c: from HAVE to EXECUTED -------------------------------------- */
@@ -96,6 +99,12 @@ int vt_txs_are_short(const struct vt_tx *txs, size_t count);
 
 /* ---- batch.c: transactions put together outside of the chain ------------- */
 void vt_batch_want(struct vt_pipeline *pipe, const struct vt_eff_batch *want);
+/* A join has begun to execute this batch, which may be NULL. */
+void vt_batch_taken(struct vt_pipeline *pipe, struct vt_candidate *c);
+/* That join is executed, and has given each transaction this code. */
+void vt_batch_joined(struct vt_pipeline *pipe, const struct vt_exec *exec,
+                     const struct vt_tx *txs, const uint32_t *codes,
+                     size_t count);
 
 /* ---- commit.c ------------------------------------------------------------ */
 /* id is decided for height with this seal; the block is held. */
