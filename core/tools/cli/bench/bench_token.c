@@ -27,6 +27,7 @@ struct vt_bench_token {
     struct vt_cli user;
     struct vt_target *chain;
     char keys[PATH_MAX];
+    uint64_t block_gas;
 };
 
 static int set_mode(struct vt_cli *cli, const struct vt_bench *bench)
@@ -134,11 +135,18 @@ static int connect_user(struct vt_bench_token *token,
     const char *const options[] = {
         "--chain", bench->chain, "--node", net->nodes[0].api,
         "--keys",  token->keys,  NULL};
+    SCOPED_JSON status = NULL;
     int code;
 
     (void)snprintf(token->keys, sizeof token->keys, "%s/keys", net->dir);
     code = vt_cli_parse_words(&token->user, words, options, net->plugins);
-    return code != 0 ? code : vt_remote_open(&token->user, &token->chain);
+    code = code != 0 ? code : vt_remote_open(&token->user, &token->chain);
+    if (code != 0) {
+        return code;
+    }
+    status = vt_cli_ask_chain(&token->user, "chain.status");
+    token->block_gas = vt_json_u64_or(status, "contracts.block_gas", 0);
+    return status == NULL ? token->user.exit_code : 0;
 }
 
 /* Frees the outcome. */
@@ -157,7 +165,7 @@ static int deploy(struct vt_bench_token *token, struct vt_bench *bench)
 {
     struct vt_invocation call = {
         .sender = FUNDER,
-        .gas = VT_CONTRACT_BLOCK_GAS,
+        .gas = token->block_gas,
         .payload = {.act = VT_INVOKE_DEPLOY,
                     .code = token->package.id,
                     .input = vt_view_str("[\"init\",\"1000000000000\"]")}};
@@ -177,9 +185,8 @@ static int give(struct vt_bench_token *token, struct vt_bench *bench,
                 uint32_t sender, uint64_t amount, int waits)
 {
     struct vt_cli_send tx = {.kind = VT_TX_INVOKE,
-                             .gas = bench->gas_limit != 0
-                                        ? bench->gas_limit
-                                        : VT_CONTRACT_BLOCK_GAS};
+                             .gas = bench->gas_limit != 0 ? bench->gas_limit
+                                                          : token->block_gas};
     SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_json *outcome = NULL;
     int code;
@@ -234,8 +241,9 @@ vt_status vt_bench_token_deploy(struct vt_cli *cli,
             give(token, bench, i, GRANT, i == 0 || i + 1 == VT_BENCH_SENDERS);
     }
     if (code == 0 && token->is_precompiled) {
-        vt_cli_note(cli, "waiting until the token is compiled, which takes up "
-                         "to six minutes for JavaScript or Python");
+        vt_cli_note(cli,
+                    "waiting for the token's native code; compiling a runtime "
+                    "that is not installed takes many minutes");
         code = await_native_code(token, bench);
     }
     return code == 0 ? VT_OK
