@@ -190,16 +190,17 @@ def members_of(folder, count):
 class Network:
     """Nodes without load. Unless the engine is empty, they get a subchain with it."""
 
-    def __init__(self, tool, engine, rows, deadline, nodes=4):
+    def __init__(self, tool, engine, rows, deadline, nodes=4, app=None):
         self.tool = tool
         self.chain = engine or "main"
         self.dir = tempfile.mkdtemp(prefix="vt-bench-")
         self.again = {}
         subchain = ["--chain", f"{engine}={engine}", "--set", rows] if engine else []
-        self.process = tool.start("dev", "--no-web", "--keep", self.dir, *subchain,
+        pages = ["--app", app] if app else ["--no-web"]
+        self.process = tool.start("dev", *pages, "--keep", self.dir, *subchain,
                                   "--nodes", str(nodes))
         try:
-            self.about = self.read(deadline.cut(60))
+            self.about = self.read(deadline.cut(600 if app else 60))
         except Failed:
             self.close()
             raise

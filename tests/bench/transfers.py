@@ -108,13 +108,13 @@ def id_of(transfer: bytes) -> str:
     return hashlib.sha256(TX_TAG + transfer[:UNSIGNED.size]).hexdigest()
 
 
-def submit(api: str, transfers: Iterable[bytes]) -> None:
+def submit(api: str, transfers: Iterable[bytes], chain: str = "main") -> None:
     """Sends a batch again if the connection ends, as after a stall of the machine."""
     body = b"".join(struct.pack("<I", len(t)) + t for t in transfers)
     for attempt in range(ATTEMPTS):
         try:
             with closing(http.client.HTTPConnection(api, timeout=600)) as conn:
-                conn.request("POST", "/submit/main", body,
+                conn.request("POST", f"/submit/{chain}", body,
                              {"Content-Type": "application/octet-stream"})
                 answer = conn.getresponse().read()
         except (OSError, http.client.HTTPException):
