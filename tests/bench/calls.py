@@ -142,8 +142,8 @@ def show(result: Result) -> None:
             print(f"{name:12}-")
             continue
         cost, reference = list(row.values())[:2]
-        print(f"{name:12}{cost:8.0f} µs over {reference:6.0f} µs is {row['ratio']:.2f}; "
-              f"the target is {row['target']}")
+        print(f"{name:12}{cost:8.0f} µs over {reference:6.0f} µs "
+              f"is {row['ratio']:.2f}; the target is {row['target']}")
 
 
 def main() -> int:
@@ -162,8 +162,10 @@ def main() -> int:
     parser.add_argument("--rounds", type=int, default=5, help="turns of bids")
     parser.add_argument("--json", action="store_true", help="print one object")
     args = parser.parse_args()
-    if args.part == "bids" and (args.release is None or min(args.bids, args.rounds) < 1):
-        parser.error("bids needs the release's folder, and at least one bid and round")
+    if args.part == "bids" and args.release is None:
+        parser.error("bids needs a build folder of release 0.2.0")
+    if min(args.bids, args.rounds) < 1:
+        parser.error("--bids and --rounds must be at least 1")
     with contextlib.closing(tool_of(args.build)) as tool:
         result = measured(args.part, measure_bids if args.part == "bids"
                           else measure_tokens, tool, args)
