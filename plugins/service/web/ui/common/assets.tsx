@@ -53,7 +53,12 @@ export interface AssetInfo {
 
 /** An asset's symbol and decimal places never change, but the chain of a voucher may close. */
 const known = new Map<string, Promise<AssetInfo>>();
-session.subscribe(() => known.clear());
+/** The latest answers. Without them, an amount would first appear in smallest units. */
+const answered = new Map<string, AssetInfo>();
+session.subscribe(() => {
+  known.clear();
+  answered.clear();
+});
 
 export function assetInfo(chain: string, asset: string): Promise<AssetInfo> {
   const key = `${chain}/${asset}`;
@@ -61,7 +66,10 @@ export function assetInfo(chain: string, asset: string): Promise<AssetInfo> {
     const info = client(chain).call('asset.get', { asset }).then((found) => {
       const { label, symbol, decimals, origin_chain, origin_closed } = found;
       if (origin_chain && !origin_closed) setTimeout(() => known.delete(key), VOUCHER_CACHE_MS);
-      return { symbol: labelOf({ label, symbol }), decimals: Number(decimals), origin_closed };
+      const name = labelOf({ label, symbol });
+      const answer = { symbol: name, decimals: Number(decimals), origin_closed };
+      answered.set(key, answer);
+      return answer;
     });
     known.set(key, info);
     info.catch(() => known.delete(key));
@@ -79,7 +87,8 @@ interface AssetProps {
 
 /** Its `symbol` is ready to be shown. */
 export function useAsset(chain: string, asset: string): AssetInfo | undefined {
-  const info = useQuery(() => assetInfo(chain, asset), [chain, asset]).data;
+  const { data, error } = useQuery(() => assetInfo(chain, asset), [chain, asset]);
+  const info = data ?? (error ? undefined : answered.get(`${chain}/${asset}`));
   return info && { symbol: labelOf(info), decimals: info.decimals };
 }
 
