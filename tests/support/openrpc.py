@@ -348,7 +348,7 @@ def check_evm(address: str, tx_hash: str, raw: str, key: str) -> None:
                 "message": {"to": tx["to"], "input": tx["input"]}, "overrides": {},
                 "options": {"tracer": "callTracer"}, "blocks": 2, "percentiles": [50],
                 "filter": {"fromBlock": tx["blockNumber"]}, "first": 1,
-                "alias": tx["to"], "proof": False}
+                "first_log": 0, "alias": tx["to"], "proof": False}
     for name in (name for name in node.methods if name.startswith("evm.")):
         params = {p["name"]: samples[p["name"]] for p in node.methods[name]["params"]}
         if name == "evm.bytecode":

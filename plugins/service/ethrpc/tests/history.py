@@ -28,8 +28,9 @@ def streamed(node: EvmNode, height: int) -> Any:
 
 def indexed(height: int) -> int:
     """The service creates its file and tables a moment after the node has started."""
-    with contextlib.suppress(sqlite3.OperationalError), contextlib.closing(
-            sqlite3.connect("file:net/node1/data/index.sqlite?mode=ro", uri=True)) as db:
+    uri = "file:net/node1/data/index.sqlite?mode=ro"
+    with (contextlib.suppress(sqlite3.OperationalError),
+          contextlib.closing(sqlite3.connect(uri, uri=True)) as db):
         return int(db.execute("SELECT count(*) FROM events WHERE height = ?",
                               (height,)).fetchone()[0])
     return 0
