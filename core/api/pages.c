@@ -20,7 +20,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#define METRICS_MAX 1048576u
+#define METRICS_MAX (32u << 20)
 
 /* ---- the process --------------------------------------------------------- */
 

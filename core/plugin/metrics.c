@@ -13,7 +13,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define METRICS_MAX 1024u
+#define METRICS_MAX                                                            \
+    131072u /* Only the used part of the table takes memory.                   \
+             */
+#define BUCKETS 4096u
 #define NAME_SIZE 112U /* of a name as it is shown */
 #define NAME_CHARS                                                             \
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
@@ -23,12 +26,25 @@ struct metric {
     char labels[VT_METRIC_LABELS_SIZE];
     char help[160];
     int is_counter;
+    _Atomic uint32_t next; /* in its bucket, in the order of declaration */
     _Atomic int64_t value;
 };
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct metric table[METRICS_MAX];
 static _Atomic uint32_t count = 1; /* handle 0 is nobody's */
+static _Atomic uint32_t buckets[BUCKETS];
+
+/* All metrics with the same labels are in one bucket. The hash is FNV-1a. */
+static _Atomic uint32_t *bucket_of(const char *labels)
+{
+    uint32_t hash = 2166136261u;
+
+    for (; *labels != '\0'; labels++) {
+        hash = (hash ^ (uint8_t)*labels) * 16777619u;
+    }
+    return &buckets[hash % BUCKETS];
+}
 
 /* Escapes backslashes, line feeds and, in a label value, quotes. Malformed
  * UTF-8 becomes '?', because Prometheus would discard the scrape. */
@@ -68,17 +84,18 @@ void vt_metric_escape_value(const char *text, char out[VT_METRIC_VALUE_SIZE])
 uint32_t vt_metric_declare(const char *full_name, const char *labels,
                            const char *help, int is_counter)
 {
+    _Atomic uint32_t *link;
     uint32_t used;
-    uint32_t handle = 0;
+    uint32_t handle;
 
     labels = labels == NULL ? "" : labels;
     (void)pthread_mutex_lock(&lock);
     used = atomic_load(&count);
-    for (uint32_t i = 1; i < used && handle == 0; i++) {
-        if (strcmp(table[i].name, full_name) == 0 &&
-            strcmp(table[i].labels, labels) == 0) {
-            handle = i;
-        }
+    link = bucket_of(labels);
+    while ((handle = *link) != 0 &&
+           (strcmp(table[handle].name, full_name) != 0 ||
+            strcmp(table[handle].labels, labels) != 0)) {
+        link = &table[handle].next;
     }
     if (handle == 0 && used < METRICS_MAX) {
         struct metric *m = &table[used];
@@ -87,7 +104,7 @@ uint32_t vt_metric_declare(const char *full_name, const char *labels,
         (void)snprintf(m->labels, sizeof m->labels, "%s", labels);
         (void)snprintf(m->help, sizeof m->help, "%s", help);
         m->is_counter = is_counter;
-        handle = used;
+        *link = handle = used;
         atomic_store(&count, used + 1);
     }
     (void)pthread_mutex_unlock(&lock);
@@ -131,7 +148,6 @@ void vt_metric_of_plugin(const char *stem, const char *chain,
                          void (*fn)(void *ctx, const char *name, int64_t value),
                          void *ctx)
 {
-    uint32_t used = atomic_load(&count);
     char prefix[96];
     char labels[96];
     size_t len;
@@ -139,7 +155,7 @@ void vt_metric_of_plugin(const char *stem, const char *chain,
     (void)snprintf(prefix, sizeof prefix, "vtchain_%.40s_", stem);
     (void)snprintf(labels, sizeof labels, "chain=\"%.40s\"", chain);
     len = strlen(prefix);
-    for (uint32_t i = 1; i < used; i++) {
+    for (uint32_t i = *bucket_of(labels); i != 0; i = table[i].next) {
         if (strncmp(table[i].name, prefix, len) == 0 &&
             strcmp(table[i].labels, labels) == 0) {
             fn(ctx, table[i].name + len,
@@ -150,14 +166,14 @@ void vt_metric_of_plugin(const char *stem, const char *chain,
 
 int vt_metric_sum(const char *chain, const char *name, int64_t *sum)
 {
-    const uint32_t used = atomic_load(&count);
     const size_t len = strlen(name);
     char labels[96];
     int is_found = 0;
 
     (void)snprintf(labels, sizeof labels, "chain=\"%s\"", chain);
     *sum = 0;
-    for (const struct metric *m = &table[1]; m < &table[used]; m++) {
+    for (const struct metric *m = &table[*bucket_of(labels)]; m != table;
+         m = &table[m->next]) {
         const size_t full = strlen(m->name);
 
         if (full > len && m->name[full - len - 1] == '_' &&
