@@ -17,10 +17,11 @@ struct wasm_compiler {
     char *program;
     char *directory;
     pthread_t worker;
+    bool has_worker; /* which has yet to be joined */
     atomic_bool cancelled;
     /* A ring that belongs to the worker. Without it, whoever can have a module
      * unloaded and loaded again could repeat a failure without end. */
-    struct wasm_key failed[FAILURES_KEPT];
+    struct wasm_key *failed; /* FAILURES_KEPT */
     size_t failures;
 
     pthread_mutex_t lock; /* guards the queue */
@@ -68,13 +69,9 @@ static void *work(void *argument)
     struct wasm_compiler *c = argument;
 
     pthread_mutex_lock(&c->lock);
-    while (c->count > 0 || !atomic_load(&c->cancelled)) {
+    while (c->count > 0) {
         struct wasm_module *module = c->queue[c->first];
 
-        if (c->count == 0) {
-            pthread_cond_wait(&c->changed, &c->lock);
-            continue;
-        }
         pthread_mutex_unlock(&c->lock);
         if (!atomic_load(&c->cancelled)) {
             compile(c, module);
@@ -89,24 +86,30 @@ static void *work(void *argument)
     return NULL;
 }
 
-/* The thread blocks all signals, which are the embedder's to handle. */
+/* The worker ends when its queue is empty, so an idle chain has no thread. It
+ * blocks all signals, which are the embedder's to handle. */
 static bool start_worker(struct wasm_compiler *c)
 {
     sigset_t all;
     sigset_t before;
     int failure;
 
+    if (c->has_worker) {
+        pthread_join(c->worker, NULL);
+    }
     sigfillset(&all);
     pthread_sigmask(SIG_SETMASK, &all, &before);
     failure = pthread_create(&c->worker, NULL, work, c);
     pthread_sigmask(SIG_SETMASK, &before, NULL);
-    return failure == 0;
+    c->has_worker = failure == 0;
+    return c->has_worker;
 }
 
 static void destroy(struct wasm_compiler *c)
 {
     pthread_cond_destroy(&c->changed);
     pthread_mutex_destroy(&c->lock);
+    free(c->failed);
     free(c->queue);
     free(c->directory);
     free(c->program);
@@ -124,7 +127,7 @@ struct wasm_compiler *wasm_compiler_new(
         return NULL;
     }
     (void)snprintf(error->text, sizeof error->text,
-                   "no memory or no thread is available for the compiler");
+                   "no memory is available for the compiler");
     c = calloc(1, sizeof *c);
     if (c == NULL) {
         return NULL;
@@ -136,11 +139,11 @@ struct wasm_compiler *wasm_compiler_new(
     c->directory =
         options->directory ? wasm_cache_open(options->directory, error) : NULL;
     c->queue = calloc(options->queue_length, sizeof *c->queue);
+    c->failed = malloc(FAILURES_KEPT * sizeof *c->failed);
     c->options.program = c->program;
     c->options.directory = c->directory;
     if ((options->program && !c->program) ||
-        (options->directory && !c->directory) || !c->queue ||
-        !start_worker(c)) {
+        (options->directory && !c->directory) || !c->queue || !c->failed) {
         destroy(c);
         return NULL;
     }
@@ -152,11 +155,10 @@ void wasm_compiler_free(struct wasm_compiler *compiler)
     if (compiler == NULL) {
         return;
     }
-    pthread_mutex_lock(&compiler->lock);
     atomic_store(&compiler->cancelled, true);
-    pthread_cond_broadcast(&compiler->changed);
-    pthread_mutex_unlock(&compiler->lock);
-    pthread_join(compiler->worker, NULL);
+    if (compiler->has_worker) {
+        pthread_join(compiler->worker, NULL);
+    }
     destroy(compiler);
 }
 
@@ -172,9 +174,13 @@ bool wasm_compiler_submit(struct wasm_compiler *compiler,
     pthread_mutex_lock(&compiler->lock);
     has_room = compiler->count < length;
     if (has_room && !atomic_exchange(&module->submitted, true)) {
+        if (compiler->count == 0 && !start_worker(compiler)) {
+            atomic_store(&module->submitted, false);
+            pthread_mutex_unlock(&compiler->lock);
+            return false;
+        }
         compiler->queue[(compiler->first + compiler->count++) % length] =
             wasm_module_retain(module);
-        pthread_cond_broadcast(&compiler->changed);
     }
     pthread_mutex_unlock(&compiler->lock);
     return has_room;
