@@ -20,19 +20,13 @@ struct note {
     struct vt_address sender;
 };
 
-static struct vt_unit *find_parent(struct vt_unit *const *units, size_t count,
-                                   const struct vt_unit *child)
+/* Only a main chain counts: the parent of a parent would run before it is read.
+ */
+static int is_child_of(const struct vt_unit *child,
+                       const struct vt_unit *parent)
 {
-    const char *name = vt_unit_parent(child);
-
-    for (size_t i = 0; i < count && name[0] != '\0'; i++) {
-        /* a main chain: the parent of a parent would run before it is read */
-        if (strcmp(vt_unit_name(units[i]), name) == 0 &&
-            vt_unit_parent(units[i])[0] == '\0') {
-            return units[i];
-        }
-    }
-    return NULL;
+    return vt_unit_parent(parent)[0] == '\0' &&
+           strcmp(vt_unit_parent(child), vt_unit_name(parent)) == 0;
 }
 
 static void post(const struct vt_unit *unit, void (*fn)(void *arg),
@@ -69,30 +63,42 @@ static void come_down(void *arg)
 
 /* ---- events -------------------------------------------------------------- */
 
-/* What this block of the parent says of the child's chain. Receipts are not
- * looked at: the log has none, and a start must count as a running node does.
- */
-static void tell(const struct vt_unit *child, const struct vt_block *block)
+/* What this block of the parent says of its children among `units`. Receipts
+ * are not looked at: the log has none, and a start must count as a running node
+ * does. */
+static void tell(const struct vt_unit *parent, struct vt_unit *const *units,
+                 size_t count, const struct vt_block *block)
 {
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         const struct vt_tx *tx = &block->txs[i];
         struct note note = {.sender = tx->sender};
 
-        if (tx->kind == VT_TX_ANCHOR &&
-            vt_tx_anchor_decode(tx->payload, &note.anchor) == VT_OK &&
-            vt_hash_eq(vt_chain_id(vt_unit_chain(child)), &note.anchor.chain)) {
-            post(child, come_down, &note);
+        if (tx->kind != VT_TX_ANCHOR ||
+            vt_tx_anchor_decode(tx->payload, &note.anchor) != VT_OK) {
+            continue;
+        }
+        for (size_t k = 0; k < count; k++) {
+            if (vt_hash_eq(vt_chain_id(vt_unit_chain(units[k])),
+                           &note.anchor.chain) &&
+                is_child_of(units[k], parent)) {
+                post(units[k], come_down, &note);
+            }
         }
     }
 }
 
 /* A subchain that anchors reads the newest blocks of its parent at a start. */
 static void hold_blocks(const struct vt_unit *parent,
-                        const struct vt_unit *child, uint64_t height)
+                        struct vt_unit *const *units, size_t count,
+                        uint64_t height)
 {
-    if (vt_chain_conf(vt_unit_chain(child))->anchor_every > 0) {
-        (void)vt_chain_hold(vt_unit_chain(parent), "subchains",
-                            height > REPLAY_MAX ? height - REPLAY_MAX : 0);
+    for (size_t i = 0; i < count; i++) {
+        if (vt_chain_conf(vt_unit_chain(units[i]))->anchor_every > 0 &&
+            is_child_of(units[i], parent)) {
+            (void)vt_chain_hold(vt_unit_chain(parent), "subchains",
+                                height > REPLAY_MAX ? height - REPLAY_MAX : 0);
+            return;
+        }
     }
 }
 
@@ -100,41 +106,43 @@ void vt_anchors_event(struct vt_unit *const *units, size_t count,
                       const struct vt_chain_event *event)
 {
     const struct note note = {.anchor = event->anchor};
+    const int is_main = vt_chain_conf(event->chain)->parent[0] == '\0';
+    const struct vt_unit *own = NULL;
 
-    if (event->type != VT_CHAIN_FINAL && event->type != VT_CHAIN_ANCHOR) {
+    if (event->type != (is_main ? VT_CHAIN_FINAL : VT_CHAIN_ANCHOR)) {
         return;
     }
-    for (size_t i = 0; i < count; i++) {
-        const struct vt_unit *parent = find_parent(units, count, units[i]);
-
-        if (parent == NULL) {
-            continue;
-        }
-        if (event->type == VT_CHAIN_FINAL &&
-            vt_unit_chain(parent) == event->chain) {
-            tell(units[i], event->block);
-            hold_blocks(parent, units[i], event->block->header.height);
-        } else if (event->type == VT_CHAIN_ANCHOR &&
-                   vt_unit_chain(units[i]) == event->chain) {
-            post(parent, go_up, &note);
+    for (size_t i = 0; i < count && own == NULL; i++) {
+        own = vt_unit_chain(units[i]) == event->chain ? units[i] : NULL;
+    }
+    if (own != NULL && is_main) {
+        tell(own, units, count, event->block);
+        hold_blocks(own, units, count, event->block->header.height);
+    }
+    for (size_t i = 0; i < count && own != NULL && !is_main; i++) {
+        if (is_child_of(own, units[i])) {
+            post(units[i], go_up, &note);
         }
     }
 }
 
 /* ---- the start ----------------------------------------------------------- */
 
-void vt_anchors_replay(struct vt_unit *const *units, size_t count,
-                       struct vt_unit *child)
+void vt_anchors_replay(const struct vt_unit *parent,
+                       struct vt_unit *const *units, size_t count)
 {
-    const struct vt_unit *parent = find_parent(units, count, child);
     struct vt_chain_status status;
     uint64_t from = 1;
+    size_t child = 0;
 
-    if (parent == NULL) {
+    while (child < count && !is_child_of(units[child], parent)) {
+        child++;
+    }
+    if (child == count) {
         return;
     }
     vt_chain_get_status(vt_unit_chain(parent), &status);
-    hold_blocks(parent, child, status.final_height);
+    hold_blocks(parent, units, count, status.final_height);
     if (status.final_height > REPLAY_MAX) {
         from = status.final_height - REPLAY_MAX;
     }
@@ -142,7 +150,7 @@ void vt_anchors_replay(struct vt_unit *const *units, size_t count,
         struct vt_block *block;
 
         if (vt_chain_block(vt_unit_chain(parent), h, &block, NULL) == VT_OK) {
-            tell(child, block);
+            tell(parent, units, count, block);
             vt_block_unref(block);
         }
     }

@@ -12,9 +12,9 @@
 /* An event of one of the units. Thread: that unit's chain. */
 void vt_anchors_event(struct vt_unit *const *units, size_t count,
                       const struct vt_chain_event *event);
-/* What the parent's last 10000 final blocks say of a child that runs, when the
- * parent does not run yet. Thread: main, or that of a parent that runs. */
-void vt_anchors_replay(struct vt_unit *const *units, size_t count,
-                       struct vt_unit *child);
+/* Tells the parent's children among `units` what its last 10000 final blocks
+ * say of them. Thread: main before the parent runs, or else the parent's. */
+void vt_anchors_replay(const struct vt_unit *parent,
+                       struct vt_unit *const *units, size_t count);
 
 #endif

@@ -10,9 +10,12 @@
 #include "base/status.h"
 #include "chain/attest.h"
 #include "chain/facts.h"
+#include "ledger/module.h"
 #include "modules/moves/moves.h"
 
 #include <string.h>
+
+#define DEMANDS_REPEATED 16u /* after a block that changes none */
 
 /* A payload on its way to another chain's thread. */
 struct note {
@@ -136,31 +139,79 @@ void vt_moves_pass_demand(const struct vt_unit *parent,
     }
 }
 
-static void pass_demands(struct vt_unit *const *units, size_t count,
-                         const struct vt_chain *chain)
+static void note_change(void *has_changed, const struct vt_record_type *record,
+                        struct vt_view before, struct vt_view after)
 {
-    for (size_t i = 0; i < count; i++) {
-        if (vt_unit_chain(units[i]) != chain) {
-            continue;
-        }
-        for (size_t child = 0; child < count; child++) {
-            vt_moves_pass_demand(units[i], units[child]);
+    (void)before;
+    (void)after;
+    *(int *)has_changed |=
+        record == &vt_moved_count_record || record == &vt_vouched_record ||
+        record == &vt_exit_status_record || record == &vt_exit_root_record;
+}
+
+/* Demands follow from those records and from the rules. */
+static int may_change_demands(const struct vt_chain_event *event)
+{
+    struct vt_chain_status status;
+    int has_changed;
+
+    if (event->type == VT_CHAIN_LANDED) {
+        return 1;
+    }
+    vt_chain_get_status(event->chain, &status);
+    has_changed = event->block->header.height <= status.epoch_start;
+    vt_store_visit_changes(event->exec->store, note_change, &has_changed);
+    return has_changed;
+}
+
+/* Other blocks repeat a few demands in turn, in case a note was lost. */
+static void pass_demands(struct vt_unit *const *units, size_t count,
+                         const struct vt_chain_event *event)
+{
+    size_t first = 0;
+    size_t end = count;
+    size_t own = 0;
+
+    while (own < count && vt_unit_chain(units[own]) != event->chain) {
+        own++;
+    }
+    if (own == count) {
+        return;
+    }
+    if (count > DEMANDS_REPEATED && !may_change_demands(event)) {
+        first = event->block->header.height % count * DEMANDS_REPEATED;
+        end = first + DEMANDS_REPEATED;
+    }
+    for (size_t i = first; i < end; i++) {
+        vt_moves_pass_demand(units[own], units[i % count]);
+    }
+}
+
+static int asks_any_vouch(const struct vt_block *block)
+{
+    struct vt_hash chain;
+
+    for (uint32_t i = 0; i < block->header.tx_count; i++) {
+        if (vt_tx_asks_vouch(&block->txs[i], &chain)) {
+            return 1;
         }
     }
+    return 0;
 }
 
 static void on_final(struct vt_unit *const *units, size_t count,
                      const struct vt_chain_event *event)
 {
+    const int asks = asks_any_vouch(event->block);
+    const int is_checkpoint = vt_attest_is_checkpoint(event->chain);
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
-    pass_demands(units, count, event->chain);
-    for (size_t i = 0; i < count; i++) {
+    pass_demands(units, count, event);
+    for (size_t i = 0; i < count && (asks || is_checkpoint); i++) {
         const struct vt_chain *other = vt_unit_chain(units[i]);
 
-        if (vt_block_asks_vouch(event->block, vt_chain_id(other)) ||
-            (is_parent_of(units[i], event->chain) &&
-             vt_attest_is_checkpoint(event->chain))) {
+        if ((asks && vt_block_asks_vouch(event->block, vt_chain_id(other))) ||
+            (is_checkpoint && is_parent_of(units[i], event->chain))) {
             if (payload.len == 0) {
                 vt_attest_state(event->chain, &payload);
             }
@@ -196,5 +247,7 @@ void vt_moves_event(struct vt_unit *const *units, size_t count,
         on_final(units, count, event);
     } else if (event->type == VT_CHAIN_EPOCH) {
         on_epoch(units, count, event->chain);
+    } else if (event->type == VT_CHAIN_LANDED && count > DEMANDS_REPEATED) {
+        pass_demands(units, count, event);
     }
 }

@@ -164,9 +164,11 @@ vt_status vt_units_start(struct vt_units *units, struct vt_err *err)
             if ((vt_unit_parent(unit)[0] != '\0') != is_child) {
                 continue;
             }
+            if (!is_child) {
+                vt_anchors_replay(unit, units->list, units->count);
+            }
             status = vt_unit_start(unit, err);
             if (status == VT_OK) {
-                vt_anchors_replay(units->list, units->count, unit);
                 (void)pass_demand(units, unit);
             }
             if (status == VT_OK && !is_child) {
@@ -397,7 +399,10 @@ void vt_units_admit_peers(struct vt_units *units, const char *name,
 /* On the parent's thread, so that no anchor is missed or told twice. */
 static vt_status add_below_parent(struct vt_units *units, struct vt_unit *unit)
 {
-    vt_anchors_replay(units->list, units->count, unit);
+    const size_t parent =
+        index_of(units->list, units->count, vt_unit_parent(unit));
+
+    vt_anchors_replay(units->list[parent], &unit, 1);
     return add(units, unit);
 }
 

@@ -217,6 +217,7 @@ void vt_chain_free(struct vt_chain *chain)
     vt_evidence_fini(&chain->duties.evidence);
     vt_moves_fini(&chain->duties);
     vt_successions_fini(&chain->duties);
+    vt_anchors_fini(&chain->duties);
     vt_checkpoints_fini(&chain->duties);
     vt_epochs_fini(&chain->epochs);
     vt_ctx_fini(&chain->ctx);

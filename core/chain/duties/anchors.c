@@ -4,6 +4,7 @@
  * there is counted and the engine told; and which block is due to be said next.
  * The node carries both between the chains (node/anchors.c).
  */
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
@@ -222,13 +223,35 @@ static int keep_sending(struct vt_duties *duties, struct vt_tx_anchor anchor)
 
 void vt_anchors_send(struct vt_duties *duties)
 {
-    for (size_t i = 0; i < VT_SUBCHAINS_MAX && vt_ctx_works(duties->ctx); i++) {
+    for (size_t i = 0;
+         i < duties->anchors.waiting_count && vt_ctx_works(duties->ctx); i++) {
         struct vt_tx_anchor *anchor = &duties->anchors.waiting[i];
 
         if (anchor->height != 0 && !keep_sending(duties, *anchor)) {
             anchor->height = 0;
         }
     }
+}
+
+/* Returns a free place, or NULL. */
+static struct vt_tx_anchor *add_place(struct vt_anchors *a)
+{
+    struct vt_tx_anchor *all =
+        a->waiting_count == VT_SUBCHAINS_MAX
+            ? NULL
+            : vt_grow(a->waiting, sizeof *all, a->waiting_count,
+                      &a->waiting_cap, 8);
+
+    if (all == NULL) {
+        return NULL;
+    }
+    a->waiting = all;
+    return memset(&all[a->waiting_count++], 0, sizeof *all);
+}
+
+void vt_anchors_fini(struct vt_duties *duties)
+{
+    vt_free(duties->anchors.waiting);
 }
 
 void vt_anchors_post(struct vt_duties *duties,
@@ -239,7 +262,7 @@ void vt_anchors_post(struct vt_duties *duties,
     if (duties->ctx->args.signer == NULL || !vt_ctx_is_open(duties->ctx)) {
         return;
     }
-    for (size_t i = 0; i < VT_SUBCHAINS_MAX; i++) {
+    for (size_t i = 0; i < duties->anchors.waiting_count; i++) {
         struct vt_tx_anchor *w = &duties->anchors.waiting[i];
 
         if (w->height != 0 && vt_hash_eq(&w->chain, &anchor->chain)) {
@@ -248,6 +271,7 @@ void vt_anchors_post(struct vt_duties *duties,
         }
         place = place == NULL && w->height == 0 ? w : place;
     }
+    place = place == NULL ? add_place(&duties->anchors) : place;
     if (place != NULL && place->height < anchor->height) {
         *place = *anchor;
     }

@@ -21,7 +21,7 @@ struct vt_readiness {
 
 /* Blocks of this chain on its parent. */
 #define VT_CLAIMS_MAX 16u
-#define VT_SUBCHAINS_MAX 64u /* that one node runs */
+#define VT_SUBCHAINS_MAX 1024u /* that one node runs */
 struct vt_claim {
     uint64_t height; /* 0: a free place */
     struct vt_hash id;
@@ -35,7 +35,8 @@ struct vt_anchors {
     uint64_t last[VT_MEMBERS_MAX]; /* height each member named */
     struct vt_claim claims[VT_CLAIMS_MAX];
     /* This node's newest anchor of each subchain, until the ledger has it. */
-    struct vt_tx_anchor waiting[VT_SUBCHAINS_MAX]; /* height 0: free */
+    struct vt_tx_anchor *waiting; /* height 0: free */
+    size_t waiting_count, waiting_cap;
 };
 
 /* Assets between this chain and others. */
@@ -46,6 +47,7 @@ struct vt_shown {
 struct vt_word {
     struct vt_buf payload; /* empty: a free place */
     uint64_t number;       /* in the order they came */
+    struct vt_hash chain;  /* whose state it attests */
     /* The last accepted state that the subchain has confirmed since. */
     struct vt_hash confirmed_root;
 };
@@ -53,7 +55,8 @@ struct vt_moves {
     struct vt_shown shown[VT_VOUCHED_MAX]; /* by height */
     /* For each, the ids of the chains on which it is attested. */
     struct vt_buf shown_to[VT_VOUCHED_MAX];
-    struct vt_word words[VT_VOUCHED_MAX];
+    struct vt_word *words;
+    size_t word_count, word_cap;
     uint64_t count;
     int has_caught_up; /* with its peers, since this chain started */
     /* Facts wait apart from the states, so that they displace none. */
@@ -116,7 +119,8 @@ struct vt_duties {
     struct vt_evidence_book evidence;
     struct vt_anchors anchors;
     struct vt_moves moves;
-    struct vt_successions successions[VT_SUBCHAINS_MAX];
+    struct vt_successions *successions;
+    size_t succession_count, succession_cap;
     struct vt_checkpoints checkpoints;
 };
 
@@ -176,6 +180,7 @@ void vt_checkpoints_fini(struct vt_duties *duties);
 void vt_anchors_follow(struct vt_duties *duties);
 /* Sends the subchains' anchors that the ledger lacks. */
 void vt_anchors_send(struct vt_duties *duties);
+void vt_anchors_fini(struct vt_duties *duties);
 /* As vt_chain_anchored() and vt_chain_post_anchor(). */
 void vt_anchors_count(struct vt_duties *duties, const struct vt_address *sender,
                       const struct vt_tx_anchor *anchor);

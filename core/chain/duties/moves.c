@@ -7,6 +7,7 @@
  */
 #include "chain/duties/duties.h"
 
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "ledger/rules.h"
 #include "modules/moves/origin.h"
@@ -52,8 +53,11 @@ void vt_moves_fini(struct vt_duties *duties)
     for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
         vt_state_unref(duties->moves.shown[i].state);
         vt_buf_fini(&duties->moves.shown_to[i]);
+    }
+    for (size_t i = 0; i < duties->moves.word_count; i++) {
         vt_buf_fini(&duties->moves.words[i].payload);
     }
+    vt_free(duties->moves.words);
     vt_buf_fini(&duties->moves.facts);
 }
 
@@ -105,7 +109,7 @@ static int attest_state(struct vt_duties *duties)
 {
     struct vt_word *next = NULL;
 
-    for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
+    for (size_t i = 0; i < duties->moves.word_count; i++) {
         struct vt_word *word = &duties->moves.words[i];
 
         if (word->payload.len == 0) {
@@ -207,15 +211,63 @@ void vt_moves_learn(struct vt_duties *duties, struct vt_view list)
     }
 }
 
+/* Returns a free place, or NULL. */
+static struct vt_word *add_word(struct vt_moves *moves)
+{
+    struct vt_word *all = moves->word_count == VT_VOUCHED_MAX + VT_SUBCHAINS_MAX
+                              ? NULL
+                              : vt_grow(moves->words, sizeof *all,
+                                        moves->word_count, &moves->word_cap, 4);
+
+    if (all == NULL) {
+        return NULL;
+    }
+    moves->words = all;
+    return memset(&all[moves->word_count++], 0, sizeof *all);
+}
+
+static struct vt_word *older(struct vt_word *a, struct vt_word *b)
+{
+    return a != NULL && a->number < b->number ? a : b;
+}
+
+/* When many wait, one displaces the oldest of its own chain, because a newer
+ * state shows as much. Another chain's goes only if there is no other way. */
+static struct vt_word *place_for(struct vt_moves *moves,
+                                 const struct vt_hash *chain)
+{
+    struct vt_word *own = NULL;
+    struct vt_word *any = NULL;
+    struct vt_word *added;
+
+    for (size_t i = 0; i < moves->word_count; i++) {
+        struct vt_word *word = &moves->words[i];
+
+        if (word->payload.len == 0) {
+            return word;
+        }
+        own = vt_hash_eq(&word->chain, chain) ? older(own, word) : own;
+        any = older(any, word);
+    }
+    if (own != NULL && moves->word_count >= VT_VOUCHED_MAX) {
+        return own;
+    }
+    added = add_word(moves);
+    return added != NULL ? added : any;
+}
+
 void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload)
 {
-    struct vt_word *word =
-        &duties->moves.words[duties->moves.count % VT_VOUCHED_MAX];
+    struct vt_word *word;
+    struct vt_tx_move p;
 
-    if (duties->ctx->args.signer == NULL || !vt_ctx_is_open(duties->ctx)) {
+    if (duties->ctx->args.signer == NULL || !vt_ctx_is_open(duties->ctx) ||
+        vt_tx_move_decode(payload, &p) != VT_OK ||
+        (word = place_for(&duties->moves, &p.chain)) == NULL) {
         return;
     }
-    vt_buf_fini(&word->payload); /* a newer state shows as much */
+    word->chain = p.chain;
+    vt_buf_fini(&word->payload);
     vt_buf_init(&word->payload, VT_TX_MAX);
     word->number = duties->moves.count++;
     word->confirmed_root = (struct vt_hash){{0}};
@@ -239,7 +291,7 @@ void vt_moves_confirm(struct vt_duties *duties, struct vt_view confirmation)
     if (rd.failed || !vt_ctx_is_open(duties->ctx)) {
         return;
     }
-    for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
+    for (size_t i = 0; i < duties->moves.word_count; i++) {
         struct vt_word *word = &duties->moves.words[i];
         struct vt_tx_move p;
 

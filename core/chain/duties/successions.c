@@ -7,8 +7,14 @@
  */
 #include "chain/duties/duties.h"
 
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "chain/attest.h"
+
+#include <string.h>
+
+/* Each place costs time after every block. */
+#define PLACES_KEPT 64u
 
 /* Returns 0 if the ledger cannot be told. */
 static int keep_voting(struct vt_duties *duties, struct vt_successions *place)
@@ -37,25 +43,43 @@ static int keep_voting(struct vt_duties *duties, struct vt_successions *place)
 
 void vt_successions_follow(struct vt_duties *duties)
 {
-    for (size_t i = 0; i < VT_SUBCHAINS_MAX && vt_ctx_works(duties->ctx); i++) {
+    for (size_t i = 0;
+         i < duties->succession_count && vt_ctx_works(duties->ctx); i++) {
         struct vt_successions *place = &duties->successions[i];
 
-        if (place->votes.len > 0 && !keep_voting(duties, place)) {
+        if (place->votes.len > 0 && (!keep_voting(duties, place) ||
+                                     (place->is_known && i >= PLACES_KEPT))) {
             vt_buf_clear(&place->votes);
         }
     }
 }
 
-/* Subchains come and go, so votes that have counted give way if all places are
- * taken. A subchain that still runs sends them again with its next attestation.
- */
+/* Returns a free place, or NULL. */
+static struct vt_successions *add_place(struct vt_duties *duties)
+{
+    struct vt_successions *all =
+        duties->succession_count == VT_SUBCHAINS_MAX
+            ? NULL
+            : vt_grow(duties->successions, sizeof *all,
+                      duties->succession_count, &duties->succession_cap, 8);
+
+    if (all == NULL) {
+        return NULL;
+    }
+    duties->successions = all;
+    return memset(&all[duties->succession_count++], 0, sizeof *all);
+}
+
+/* Subchains come and go, so votes that have counted give way if the kept places
+ * are taken. A subchain that still runs sends them again with its next
+ * attestation. */
 static struct vt_successions *place_for(struct vt_duties *duties,
                                         const struct vt_hash *chain)
 {
     struct vt_successions *unused = NULL;
     struct vt_successions *known = NULL;
 
-    for (size_t i = VT_SUBCHAINS_MAX; i-- > 0;) {
+    for (size_t i = duties->succession_count; i-- > 0;) {
         struct vt_successions *place = &duties->successions[i];
 
         if (vt_hash_eq(&place->chain, chain)) {
@@ -64,7 +88,12 @@ static struct vt_successions *place_for(struct vt_duties *duties,
         unused = place->votes.len == 0 ? place : unused;
         known = place->is_known ? place : known;
     }
-    return unused != NULL ? unused : known;
+    if (unused != NULL) {
+        return unused;
+    }
+    return known != NULL && duties->succession_count >= PLACES_KEPT
+               ? known
+               : add_place(duties);
 }
 
 void vt_successions_post(struct vt_duties *duties, struct vt_view votes)
@@ -89,7 +118,8 @@ void vt_successions_post(struct vt_duties *duties, struct vt_view votes)
 
 void vt_successions_fini(struct vt_duties *duties)
 {
-    for (size_t i = 0; i < VT_SUBCHAINS_MAX; i++) {
+    for (size_t i = 0; i < duties->succession_count; i++) {
         vt_buf_fini(&duties->successions[i].votes);
     }
+    vt_free(duties->successions);
 }

@@ -72,6 +72,8 @@ struct vt_data_chain {
     /* The planner's own. */
     struct vt_map *tasks;
     uint64_t passes;
+    struct vt_hash seen_id; /* the chain and its next height in the last one */
+    uint64_t seen_end;
     uint64_t sent_nonce, sent_until_ns; /* after its last transactions */
     uint64_t scrubbed_period;
     struct vt_scrub_position scrub_position;
@@ -93,8 +95,7 @@ struct vt_data_service {
     pthread_mutex_t lock;   /* of what follows */
     pthread_cond_t woken;
     int is_woken, may_wake;
-    struct vt_data_chain *chains[4 * VT_CHAINS_MAX];
-    size_t chain_count;
+    struct vt_map *chains; /* by name, filled up with zeros */
 };
 
 /* How the copies of a file are distributed. */

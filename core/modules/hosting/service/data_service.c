@@ -23,6 +23,10 @@
 #define SERVING_THREADS 2u
 #define REPAIR_THREADS 2u
 #define REPAIR_JOBS_MAX 8u
+#define NAME_SIZE 33u
+#define CHAINS_MAX                                                             \
+    ((size_t)4 * VT_CHAINS_MAX) /* with those that have ended                  \
+                                 */
 #define NS_PER_S UINT64_C(1000000000)
 #define PAUSE_NS (NS_PER_S / 20) /* at least, between two passes */
 #define PAUSE_MAX_NS (5 * NS_PER_S)
@@ -35,14 +39,14 @@ static const char *const standings[] = {"uncertified", "registering",
 struct vt_data_chain *vt_data_chain_find(struct vt_data_service *service,
                                          const char *name)
 {
-    struct vt_data_chain *found = NULL;
+    struct vt_data_chain *found;
+    char key[NAME_SIZE] = "";
 
-    (void)pthread_mutex_lock(&service->lock);
-    for (size_t i = 0; i < service->chain_count && found == NULL; i++) {
-        if (strcmp(service->chains[i]->name, name) == 0) {
-            found = service->chains[i];
-        }
+    if (snprintf(key, sizeof key, "%s", name) >= (int)sizeof key) {
+        return NULL;
     }
+    (void)pthread_mutex_lock(&service->lock);
+    found = vt_map_get(service->chains, key);
     (void)pthread_mutex_unlock(&service->lock);
     return found;
 }
@@ -97,10 +101,9 @@ static void declare_metrics(struct vt_data_chain *chain)
 static struct vt_data_chain *add_chain(struct vt_data_service *service,
                                        const char name[33])
 {
-    const size_t most = sizeof service->chains / sizeof service->chains[0];
-    struct vt_data_chain *chain =
-        service->chain_count < most ? vt_alloc(sizeof *chain) : NULL;
+    struct vt_data_chain *chain = vt_alloc(sizeof *chain);
     uint8_t seed[16] = {0};
+    vt_status status;
 
     if (chain == NULL) {
         return NULL;
@@ -112,12 +115,17 @@ static struct vt_data_chain *add_chain(struct vt_data_service *service,
         return NULL;
     }
     chain->service = service;
-    memcpy(chain->name, name, sizeof chain->name);
+    (void)snprintf(chain->name, sizeof chain->name, "%s", name);
     (void)snprintf(chain->dir, sizeof chain->dir, "%s/%.32s", service->dir,
                    name);
     (void)pthread_mutex_lock(&service->lock);
-    service->chains[service->chain_count++] = chain;
+    status = vt_map_put(service->chains, chain->name, chain, NULL);
     (void)pthread_mutex_unlock(&service->lock);
+    if (status != VT_OK) {
+        vt_map_free(chain->tasks);
+        vt_free(chain);
+        return NULL;
+    }
     return chain;
 }
 
@@ -227,6 +235,15 @@ void vt_data_service_describe(struct vt_data_service *service, const char *name,
 
 /* ---- the planner's loop -------------------------------------------------- */
 
+/* A chain without files needs another pass only after a block. */
+static int needs_pass(const struct vt_data_chain *chain,
+                      const struct vt_chain_view *view)
+{
+    return chain->store != NULL || chain->report.problem[0] != '\0' ||
+           chain->seen_end != view->height + 1 ||
+           !vt_hash_eq(&chain->seen_id, &view->id);
+}
+
 static void plan_all(struct vt_data_service *service)
 {
     struct vt_chain_view views[VT_CHAINS_MAX];
@@ -239,7 +256,9 @@ static void plan_all(struct vt_data_service *service)
         struct vt_data_report report;
 
         chain = chain == NULL ? add_chain(service, views[i].name) : chain;
-        if (chain != NULL && !service->stop) {
+        if (chain != NULL && !service->stop && needs_pass(chain, &views[i])) {
+            chain->seen_id = views[i].id;
+            chain->seen_end = views[i].height + 1;
             vt_data_plan(chain, &views[i], &report);
             publish(chain, &report);
         }
@@ -340,6 +359,7 @@ static vt_status create(const struct vt_node_config *config,
 {
     struct vt_data_settings settings;
     struct vt_data_service *service;
+    uint8_t seed[16] = {0};
     int has_dir;
 
     vt_options_store(vt_sections_find(&config->sections, "hosting"), &settings);
@@ -364,6 +384,11 @@ static vt_status create(const struct vt_node_config *config,
     }
     vt_cond_init(&service->woken);
     (void)pthread_mutex_init(&service->lock, NULL);
+    (void)!vt_random(seed, sizeof seed);
+    service->chains = vt_map_new(NAME_SIZE, CHAINS_MAX, seed);
+    if (service->chains == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for the data service");
+    }
     service->config = config;
     service->signer = *signer;
     vt_address_from_key((uint8_t)signer->scheme->code, signer->pk,
@@ -418,13 +443,16 @@ static void stop(void *self)
 static void destroy(void *self)
 {
     struct vt_data_service *service = self;
+    void *chain;
 
     if (service == NULL) {
         return;
     }
-    for (size_t i = 0; i < service->chain_count; i++) {
-        free_chain(service->chains[i]);
+    for (size_t at = 0; service->chains != NULL &&
+                        vt_map_next(service->chains, &at, NULL, &chain);) {
+        free_chain(chain);
     }
+    vt_map_free(service->chains);
     (void)pthread_cond_destroy(&service->woken);
     (void)pthread_mutex_destroy(&service->lock);
     vt_free(service);
