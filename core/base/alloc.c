@@ -6,11 +6,14 @@
 #include "base/alloc.h"
 
 #include "base/bytes.h"
+#include "base/sparse.h"
 
 #include <malloc.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 /* 0: off; n: the n-th allocation from now fails. */
 static _Atomic uint64_t fail_countdown;
@@ -33,6 +36,30 @@ static int must_fail(void)
  * much. Large blocks come from the kernel and are zero already. */
 #define SMALL 1024u
 
+static _Thread_local int is_sparse;
+
+void vt_alloc_sparsely(int on)
+{
+    is_sparse = on;
+}
+
+/* calloc writes the zeros into memory that was used before. */
+static void *zeroed(size_t count, size_t size)
+{
+    uint8_t *ptr = calloc(count, size);
+
+    if (ptr != NULL && is_sparse) {
+        const size_t page = (size_t)sysconf(_SC_PAGESIZE);
+        const size_t head = (page - (uintptr_t)ptr % page) % page;
+
+        if (count * size >= head + page) {
+            (void)madvise(ptr + head, (count * size - head) / page * page,
+                          MADV_DONTNEED);
+        }
+    }
+    return ptr;
+}
+
 void *vt_alloc(size_t size)
 {
     void *ptr;
@@ -41,7 +68,7 @@ void *vt_alloc(size_t size)
         return NULL;
     }
     if (size > SMALL) {
-        return calloc(1, size);
+        return zeroed(1, size);
     }
     ptr = malloc(size == 0 ? 1 : size);
     return ptr == NULL ? NULL : memset(ptr, 0, size);
@@ -53,7 +80,7 @@ void *vt_alloc_array(size_t count, size_t size)
         return vt_alloc(count * size);
     }
     return must_fail() ? NULL
-                       : calloc(count == 0 ? 1 : count, size == 0 ? 1 : size);
+                       : zeroed(count == 0 ? 1 : count, size == 0 ? 1 : size);
 }
 
 void *vt_realloc(void *old, size_t size)

@@ -5,7 +5,9 @@
  */
 #include "node/units.h"
 
+#include "base/alloc.h"
 #include "base/log.h"
+#include "base/sparse.h"
 #include "base/status.h"
 #include "chain/retention.h"
 #include "net/clocks.h"
@@ -32,6 +34,7 @@ static vt_status new_unit(struct vt_units *units,
                           struct vt_unit **out, struct vt_err *err)
 {
     struct vt_unit_args args = units->args.unit;
+    vt_status status;
 
     args.name = entry->name;
     args.recoveries = units->args.config->recoveries;
@@ -42,7 +45,11 @@ static vt_status new_unit(struct vt_units *units,
         is_hosted ? units->hosted_dir : units->args.config->data_dir;
     args.miners = is_hosted ? units->args.config->subchains_miners
                             : units->args.config->miners;
-    return vt_unit_new(&args, out, err);
+    /* A small chain uses little of its tables, and there may be many. */
+    vt_alloc_sparsely(is_hosted);
+    status = vt_unit_new(&args, out, err);
+    vt_alloc_sparsely(0);
+    return status;
 }
 
 static vt_status add(struct vt_units *units, struct vt_unit *unit)
@@ -302,8 +309,11 @@ static vt_status open_unit(struct vt_units *units,
                            struct vt_err *err)
 {
     struct vt_unit *unit;
-    vt_status status = new_unit(units, entry, 1, &unit, err);
+    vt_status status;
 
+    /* Or buffers that plugins never fill would keep used pages resident. */
+    vt_alloc_trim();
+    status = new_unit(units, entry, 1, &unit, err);
     if (status != VT_OK) {
         return status;
     }
