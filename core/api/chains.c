@@ -329,20 +329,29 @@ static void looked(struct vt_hop *hop)
     }
 }
 
+static void refresh(struct vt_api_chain *chain)
+{
+    struct refresh r = {.hop = {.ask = look_again,
+                                .tell = looked,
+                                .counter = &chain->is_refreshing,
+                                .chain = chain},
+                        .is_attached = chain->is_attached};
+
+    if (!chain->is_refreshing) {
+        (void)vt_hop_send(&chain->route, &r.hop, sizeof r);
+    }
+}
+
 void vt_api_refresh(struct vt_api_node *node)
 {
     uint32_t count = node->chain_count;
 
     for (uint32_t i = 0; i < count; i++) {
         struct vt_api_chain *chain = node->chains[i];
-        struct refresh r = {.hop = {.ask = look_again,
-                                    .tell = looked,
-                                    .counter = &chain->is_refreshing,
-                                    .chain = chain},
-                            .is_attached = chain->is_attached};
 
-        if (!chain->is_refreshing) {
-            (void)vt_hop_send(&chain->route, &r.hop, sizeof r);
+        if (chain->route.runner == NULL ||
+            vt_runner_is_look_due(chain->route.runner, &chain->look_turn)) {
+            refresh(chain);
         }
     }
 }
@@ -427,7 +436,7 @@ static void find_trouble(struct vt_api_chain *chain, int is_for_node,
     }
     vt_api_snap_fini(&snap);
     if (out[0] != '\0' && chain->far == NULL) {
-        vt_api_refresh(chain->node); /* a caller that waits will ask again */
+        refresh(chain); /* a caller that waits will ask again */
     }
 }
 

@@ -51,6 +51,7 @@ struct vt_api_chain {
     struct vt_hash id;
     uint32_t block_reads, replays;
     uint32_t is_refreshing; /* a look is under way */
+    uint64_t look_turn;     /* see vt_runner_is_look_due */
     int is_attached;        /* the assets that accounts hold are known */
     int shows_customers;    /* the log has said that anybody can read them */
     _Atomic uint32_t subscribers;
@@ -122,7 +123,7 @@ void vt_api_look(struct vt_api_chain *chain,
                  const struct vt_chain_event *event);
 /* Returns as policy in struct vt_far. Thread: pool. */
 vt_status vt_api_refresh_policy(struct vt_api_chain *chain);
-/* Asks every chain to be looked at. */
+/* Asks every chain to be looked at, an idle subchain only when it is due. */
 void vt_api_refresh(struct vt_api_node *node);
 /* "" when the chain can serve, else why not. */
 void vt_api_chain_trouble(struct vt_api_chain *chain, char out[320]);

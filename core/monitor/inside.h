@@ -8,6 +8,7 @@
 
 #include "modules/contracts/contracts.h"
 #include "monitor/monitor.h"
+#include "net/task.h"
 
 #include <pthread.h>
 #include <stdatomic.h>
@@ -94,6 +95,11 @@ struct vt_peers {
     int has_new_evidence;
 };
 
+/* When each kind of work may run next, on the monotonic clock. */
+struct vt_monitor_schedule {
+    uint64_t look_ns, inspect_ns, scan_ns;
+};
+
 struct vt_monitor {
     struct vt_monitor_config config;
     struct vt_chain *chain;
@@ -104,8 +110,8 @@ struct vt_monitor {
     _Atomic uint64_t counters[VT_COUNTERS], cpu_ns;
     uint32_t metrics[VT_COUNTERS], metric_cpu;
     _Atomic int is_stopping, is_looking;
-    pthread_t thread;
-    int is_started;
+    struct vt_task *task;
+    struct vt_monitor_schedule at;
     struct vt_peers peers;
     struct vt_scans scans;
     /* Successful calls of each method of each code, by hash; collisions only
@@ -115,7 +121,8 @@ struct vt_monitor {
     } methods[VT_METHODS_TRACKED];
 
     pthread_mutex_t lock; /* of all below */
-    pthread_cond_t wake;
+    pthread_cond_t has_stopped;
+    int is_started;
     struct vt_recent recent;
     struct vt_chain_view view;
     struct vt_list requests; /* struct vt_trace_request */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * monitor.c - the monitor's thread, and the order and pace of its work.
+ * monitor.c - the monitor's task, and the order and pace of its work.
  *
  * Trace requests and the counting of outcomes run at once. Inspections and
  * scans each have a share of the CPU, and pay for a step by waiting after it.
@@ -15,19 +15,12 @@
 #include "net/loop.h"
 #include "plugin/host.h"
 
-#include <time.h>
-
 #define LOOK_NS VT_SECOND_NS
 /* A share that was idle may catch up on this much time. */
 #define CREDIT_NS (10 * VT_SECOND_NS)
 /* A node that has just started has read its log, and has better things to do.
  */
 #define FIRST_SCAN_NS (10 * VT_SECOND_NS)
-
-/* When each kind of work may run next, on the monotonic clock. */
-struct schedule {
-    uint64_t look_ns, inspect_ns, scan_ns;
-};
 
 /* ---- on the chain's thread ----------------------------------------------- */
 
@@ -46,7 +39,7 @@ void vt_monitor_on_event(struct vt_monitor *m,
                          const struct vt_chain_event *event)
 {
     if (event->type == VT_CHAIN_FINAL && vt_recent_add(m, event)) {
-        (void)pthread_cond_signal(&m->wake);
+        vt_task_wake(m->task);
     } else if (event->type == VT_CHAIN_LANDED) {
         vt_recent_clear(m); /* they would keep the whole old state alive */
     } else if (event->type == VT_CHAIN_EVIDENCE) {
@@ -116,7 +109,7 @@ static int count_block(struct vt_monitor *m)
 }
 
 static uint64_t inspection_due(const struct vt_monitor *m,
-                               const struct schedule *at)
+                               const struct vt_monitor_schedule *at)
 {
     return m->config.cpu_percent == 0 ||
                    m->recent.inspected >= m->recent.counted
@@ -124,7 +117,7 @@ static uint64_t inspection_due(const struct vt_monitor *m,
                : at->inspect_ns;
 }
 
-static int inspect_block(struct vt_monitor *m, struct schedule *at)
+static int inspect_block(struct vt_monitor *m, struct vt_monitor_schedule *at)
 {
     struct vt_recent_block *recent;
     uint64_t from_ns;
@@ -146,7 +139,8 @@ static int inspect_block(struct vt_monitor *m, struct schedule *at)
     return 1;
 }
 
-static uint64_t scan_due(const struct vt_monitor *m, const struct schedule *at)
+static uint64_t scan_due(const struct vt_monitor *m,
+                         const struct vt_monitor_schedule *at)
 {
     const uint64_t due_ns = vt_scans_due(&m->scans);
 
@@ -157,7 +151,7 @@ static uint64_t scan_due(const struct vt_monitor *m, const struct schedule *at)
 }
 
 /* A scan pays for the elapsed time, so it also backs off from a busy disk. */
-static int scan(struct vt_monitor *m, struct schedule *at)
+static int scan(struct vt_monitor *m, struct vt_monitor_schedule *at)
 {
     const uint64_t from_ns = vt_clock_mono_ns();
 
@@ -171,64 +165,72 @@ static int scan(struct vt_monitor *m, struct schedule *at)
     return 1;
 }
 
-static void ask_for_look(struct vt_monitor *m, struct schedule *at)
+static void ask_for_look(struct vt_monitor *m, struct vt_monitor_schedule *at)
 {
     const uint64_t now_ns = vt_clock_mono_ns();
-    uint64_t cpu_ns;
+    uint64_t idle_until_ns;
 
     if (now_ns < at->look_ns) {
         return;
     }
-    at->look_ns = now_ns + LOOK_NS;
-    cpu_ns = vt_clock_cpu_ns();
-    vt_metric_add(m->metric_cpu, cpu_ns - atomic_exchange(&m->cpu_ns, cpu_ns));
+    idle_until_ns = vt_runner_idle_until(m->runner);
+    at->look_ns = idle_until_ns == 0 ? now_ns + LOOK_NS : idle_until_ns;
     if (!atomic_exchange(&m->is_looking, 1) &&
         vt_runner_post(m->runner, look, m) != VT_OK) {
         m->is_looking = 0;
     }
 }
 
-static void wait_for_work(struct vt_monitor *m, const struct schedule *at)
+static uint64_t next_due(const struct vt_monitor *m,
+                         const struct vt_monitor_schedule *at)
 {
     const uint64_t inspect_ns = inspection_due(m, at);
     const uint64_t scan_ns = scan_due(m, at);
-    uint64_t until_ns = inspect_ns < scan_ns ? inspect_ns : scan_ns;
+    const uint64_t until_ns = inspect_ns < scan_ns ? inspect_ns : scan_ns;
 
-    until_ns = at->look_ns < until_ns ? at->look_ns : until_ns;
-    (void)pthread_cond_timedwait(
-        &m->wake, &m->lock,
-        &(struct timespec){(time_t)(until_ns / VT_SECOND_NS),
-                           (long)(until_ns % VT_SECOND_NS)});
+    return at->look_ns < until_ns ? at->look_ns : until_ns;
 }
 
-static void *run(void *arg)
+static int take_turn(struct vt_monitor *m)
+{
+    const uint64_t from_ns = vt_clock_cpu_ns();
+    int worked = serve_request(m);
+    uint64_t spent_ns;
+
+    /* All that have arrived, so that clients cannot starve the counting. */
+    for (uint64_t n = m->recent.end - m->recent.counted; n > 0; n--) {
+        worked |= count_block(m);
+    }
+    ask_for_look(m, &m->at);
+    worked |= inspect_block(m, &m->at);
+    worked |= scan(m, &m->at);
+    spent_ns = vt_clock_cpu_ns() - from_ns;
+    m->cpu_ns += spent_ns;
+    vt_metric_add(m->metric_cpu, spent_ns);
+    return worked;
+}
+
+static uint64_t run(void *arg)
 {
     struct vt_monitor *m = arg;
-    struct schedule at = {0};
+    uint64_t next_ns = UINT64_MAX;
 
-    (void)pthread_setname_np(pthread_self(), "vt-monitor");
-    vt_thread_give_way();
     vt_validate_set_domain("pool");
     (void)pthread_mutex_lock(&m->lock);
-    while (!m->is_stopping) {
-        int worked = serve_request(m);
-
-        /* All that have arrived, so that clients cannot starve the counting. */
-        for (uint64_t n = m->recent.end - m->recent.counted; n > 0; n--) {
-            worked |= count_block(m);
-        }
-        ask_for_look(m, &at);
-        worked |= inspect_block(m, &at);
-        worked |= scan(m, &at);
-        if (!worked) {
-            wait_for_work(m, &at);
-        }
+    while (m->is_started && !m->is_stopping && take_turn(m)) {
+        /* There may be more. */
     }
-    while (serve_request(m)) {
-        /* Each replay ends at once with VT_E_STATE. */
+    if (m->is_stopping) {
+        while (serve_request(m)) {
+            /* Each replay ends at once with VT_E_STATE. */
+        }
+        m->is_started = 0;
+        (void)pthread_cond_signal(&m->has_stopped);
+    } else if (m->is_started) {
+        next_ns = next_due(m, &m->at);
     }
     (void)pthread_mutex_unlock(&m->lock);
-    return NULL;
+    return next_ns;
 }
 
 /* ---- on other threads ---------------------------------------------------- */
@@ -250,7 +252,7 @@ vt_status vt_monitor_trace(struct vt_monitor *m,
     } else {
         vt_list_append(&m->requests, &request->list);
         m->request_count++;
-        (void)pthread_cond_signal(&m->wake);
+        vt_task_wake(m->task);
     }
     (void)pthread_mutex_unlock(&m->lock);
     vt_recent_release(recent);
@@ -275,7 +277,7 @@ vt_status vt_monitor_new(const struct vt_monitor_config *config,
     }
     vt_chain_get_status(chain, &status);
     (void)pthread_mutex_init(&m->lock, NULL);
-    vt_cond_init(&m->wake);
+    vt_cond_init(&m->has_stopped);
     vt_list_init(&m->requests);
     m->config = *config;
     m->chain = chain;
@@ -291,30 +293,32 @@ vt_status vt_monitor_new(const struct vt_monitor_config *config,
         vt_monitor_free(m);
         return vt_err_set(err, VT_E_NOMEM, "no memory for the monitor");
     }
+    m->task = vt_task_new(run, m);
+    if (m->task == NULL) {
+        vt_monitor_free(m);
+        return vt_err_set(err, VT_E_NOMEM,
+                          "no thread for the monitor: too many processes "
+                          "(ulimit -u) or out of memory");
+    }
     vt_monitor_declare_metrics(m, status.name);
     vt_view_update(m, status.first_height, status.rules);
     *out = m;
     return VT_OK;
 }
 
-vt_status vt_monitor_start(struct vt_monitor *m, struct vt_err *err)
+void vt_monitor_start(struct vt_monitor *m)
 {
     const uint64_t interval_ns = m->config.scan_interval_ns;
-    sigset_t before;
 
     for (size_t i = 0; i < VT_SCANS; i++) {
         m->scans.due_ns[i] =
             vt_clock_mono_ns() +
             (interval_ns < FIRST_SCAN_NS ? interval_ns : FIRST_SCAN_NS);
     }
-    vt_thread_block_signals(&before);
-    m->is_started = pthread_create(&m->thread, NULL, run, m) == 0;
-    (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
-    return m->is_started
-               ? VT_OK
-               : vt_err_set(err, VT_E_NOMEM,
-                            "no thread for the monitor: too many processes "
-                            "(ulimit -u) or out of memory");
+    (void)pthread_mutex_lock(&m->lock);
+    m->is_started = 1;
+    (void)pthread_mutex_unlock(&m->lock);
+    vt_task_wake(m->task);
 }
 
 void vt_monitor_stop(struct vt_monitor *m)
@@ -324,12 +328,11 @@ void vt_monitor_stop(struct vt_monitor *m)
     if (m->scans.walked != NULL) {
         vt_state_cancel(m->scans.walked);
     }
-    (void)pthread_cond_signal(&m->wake);
-    (void)pthread_mutex_unlock(&m->lock);
-    if (m->is_started) {
-        (void)pthread_join(m->thread, NULL);
-        m->is_started = 0;
+    vt_task_wake(m->task);
+    while (m->is_started) {
+        (void)pthread_cond_wait(&m->has_stopped, &m->lock);
     }
+    (void)pthread_mutex_unlock(&m->lock);
 }
 
 void vt_monitor_free(struct vt_monitor *m)
@@ -337,13 +340,14 @@ void vt_monitor_free(struct vt_monitor *m)
     if (m == NULL) {
         return;
     }
+    vt_task_free(m->task);
     vt_recent_clear(m);
     vt_free((void *)m->recent.ring);
     vt_state_unref(m->view.state);
     vt_interface_free(m->scans.interface);
     vt_free(m->peers.list);
     vt_findings_free(m->findings);
-    (void)pthread_cond_destroy(&m->wake);
+    (void)pthread_cond_destroy(&m->has_stopped);
     (void)pthread_mutex_destroy(&m->lock);
     vt_free(m);
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * monitor.h - the security monitor of one chain. It only reads: nothing that it
- * finds changes what the chain decides. Its work runs on a thread of its own,
- * at a low priority. docs/monitor.md describes the checks.
+ * finds changes what the chain decides. Its work is a task (net/task.h),
+ * which has a low priority. docs/monitor.md describes the checks.
  *
  *   new -> start -> stop -> (the runner stops) -> free
  */
@@ -23,8 +23,7 @@ struct vt_monitor;
 vt_status vt_monitor_new(const struct vt_monitor_config *config,
                          struct vt_chain *chain, struct vt_runner *runner,
                          struct vt_monitor **out, struct vt_err *err);
-/* Returns VT_OK, or VT_E_NOMEM if no thread can be created. */
-vt_status vt_monitor_start(struct vt_monitor *monitor, struct vt_err *err);
+void vt_monitor_start(struct vt_monitor *monitor);
 /* Waits for the current step and fails the waiting trace requests. */
 void vt_monitor_stop(struct vt_monitor *monitor);
 /* NULL is fine. */

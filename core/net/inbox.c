@@ -91,13 +91,20 @@ static void append(struct vt_inbox *inbox, struct vt_item *item)
 static void unlock_and_wake(struct vt_inbox *inbox)
 {
     const int wake = inbox->sleeping && inbox->head != NULL;
+    const int wakes_task = inbox->is_parked && inbox->head != NULL;
 
+    if (wakes_task) {
+        inbox->is_parked = 0;
+    }
     if (wake) {
         inbox->sleeping = 0;
     }
     (void)pthread_mutex_unlock(&inbox->lock);
     if (wake) {
         (void)pthread_cond_signal(&inbox->filled);
+    }
+    if (wakes_task) {
+        vt_task_wake(inbox->task);
     }
 }
 
@@ -316,6 +323,16 @@ struct vt_item *vt_inbox_take(struct vt_inbox *inbox, uint64_t deadline_ns)
     vt_metric_set(inbox->length_gauge, inbox->count);
     (void)pthread_mutex_unlock(&inbox->lock);
     return first;
+}
+
+int vt_inbox_park(struct vt_inbox *inbox)
+{
+    int is_empty;
+
+    (void)pthread_mutex_lock(&inbox->lock);
+    is_empty = inbox->is_parked = inbox->head == NULL;
+    (void)pthread_mutex_unlock(&inbox->lock);
+    return is_empty;
 }
 
 void vt_inbox_close(struct vt_inbox *inbox)

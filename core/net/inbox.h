@@ -13,6 +13,7 @@
 #include "chain/world.h"
 #include "config/chain_config.h"
 #include "net/peer_slots.h"
+#include "net/task.h"
 
 #include <pthread.h>
 
@@ -71,6 +72,10 @@ struct vt_inbox {
     uint32_t max;
     uint64_t bytes; /* of frames */
     int sleeping;   /* the thread waits; a push must wake it */
+    /* It takes the entries, if no thread does. While it is parked, a push must
+     * wake it. */
+    struct vt_task *task;
+    int is_parked;
     int closed;
     struct vt_item_peer *peers;                             /* VT_INBOX_PEERS */
     uint32_t drop_full, drop_bulk, drop_share, drop_closed; /* metrics */
@@ -100,6 +105,8 @@ void vt_inbox_put_peer(struct vt_inbox *inbox, uint32_t peer, int up);
  * monotonic clock for the first (0: does not wait, UINT64_MAX: for ever).
  * Only the chain's thread. */
 struct vt_item *vt_inbox_take(struct vt_inbox *inbox, uint64_t deadline_ns);
+/* Returns 1 if the inbox is empty; its next entry then wakes the task. */
+int vt_inbox_park(struct vt_inbox *inbox);
 /* What to tell the chain about the peer of a taken entry: *down first, then
  * *up. Only the chain's thread. */
 void vt_inbox_peer_news(struct vt_inbox *inbox, struct vt_item_peer *peer,

@@ -18,6 +18,7 @@
 #define ROUND_MAX 1024u       /* entries between two looks at the clock */
 #define UNSENT_MAX_NS 500000u /* a queued vote waits no longer than this */
 #define THREAD_NAME_BYTES 16u
+#define IDLE_AFTER_NS (2 * VT_IDLE_LOOK_NS)
 #define SHARE_PERCENT 2u /* of a processor, for a chain that gives way */
 #define NS_PER_PERCENT UINT64_C(10000000) /* of a processor, a second */
 
@@ -35,6 +36,14 @@ static void declare_metrics(struct vt_runner *runner)
             vt_metric_counter("cpu_nanoseconds_total", labels,
                               "Processor time by chain and stage.");
     }
+}
+
+/* Whole seconds, so that many chains share a wake-up. */
+static uint64_t next_look_offset_ns(void)
+{
+    static _Atomic uint64_t count;
+
+    return atomic_fetch_add(&count, 1) * UINT64_C(1000000000) % VT_IDLE_LOOK_NS;
 }
 
 vt_status vt_runner_new(const struct vt_runner_args *args,
@@ -59,6 +68,8 @@ vt_status vt_runner_new(const struct vt_runner_args *args,
     runner->on_event = args->on_event;
     runner->ctx = args->ctx;
     runner->wake_ns = UINT64_MAX;
+    runner->active_ns = vt_clock_mono_ns();
+    runner->look_offset_ns = next_look_offset_ns();
     runner->stop_item.kind = VT_ITEM_STOP;
     (void)sem_init(&runner->start_done, 0, 0);
     if (vt_inbox_init(&runner->inbox, args->inbox_max, runner->name) != VT_OK) {
@@ -78,6 +89,9 @@ void vt_runner_free(struct vt_runner *runner)
     if (runner == NULL) {
         return;
     }
+    vt_task_free(runner->inbox.task);
+    vt_task_free(runner->store_task);
+    vt_queue_free(runner->store_jobs);
     while (runner->spare_jobs != NULL) {
         struct vt_item *item = runner->spare_jobs;
 
@@ -124,6 +138,25 @@ void vt_runner_peer(struct vt_runner *runner, uint32_t peer, int up)
     vt_inbox_put_peer(&runner->inbox, peer, up);
 }
 
+uint64_t vt_runner_idle_until(const struct vt_runner *runner)
+{
+    const uint64_t now_ns = vt_clock_mono_ns();
+
+    if (!runner->gives_way || now_ns < runner->active_ns + IDLE_AFTER_NS) {
+        return 0;
+    }
+    return now_ns + VT_IDLE_LOOK_NS -
+           (now_ns + runner->look_offset_ns) % VT_IDLE_LOOK_NS;
+}
+
+int vt_runner_is_look_due(const struct vt_runner *runner, uint64_t *turn)
+{
+    const uint64_t last = *turn;
+
+    *turn = vt_runner_idle_until(runner);
+    return *turn == 0 || *turn != last;
+}
+
 /* ---- the chain's thread -------------------------------------------------- */
 
 void vt_runner_spend(struct vt_runner *runner, uint64_t ns)
@@ -159,6 +192,9 @@ static void take_frame(struct vt_runner *runner, struct vt_item_frame *item)
 
     if (!runner->stopping && vt_frame_decode(vt_view_of(item->bytes, item->len),
                                              &frame, NULL) == VT_OK) {
+        /* Idle peers repeat these two. One that is news leads to a job. */
+        runner->was_active |=
+            frame.kind != VT_FRAME_STATUS && frame.kind != VT_FRAME_CONSENSUS;
         vt_chain_on_frame(runner->chain, item->peer, &frame);
     }
     vt_free(item);
@@ -200,12 +236,14 @@ static void take(struct vt_runner *runner, struct vt_item *item)
         take_frame(runner, (struct vt_item_frame *)(void *)item);
         break;
     case VT_ITEM_PEER:
+        runner->was_active = 1;
         take_peer(runner, (struct vt_item_peer *)(void *)item);
         break;
     case VT_ITEM_CALL:
         take_call((struct vt_item_call *)(void *)item);
         break;
     case VT_ITEM_JOB:
+        runner->was_active = 1;
         vt_runner_job_done(runner, (struct vt_item_job *)(void *)item);
         break;
     case VT_ITEM_STOP:
@@ -244,11 +282,9 @@ static void weigh(struct vt_runner *runner)
     vt_thread_stand_back(later_ns != 0);
 }
 
-/* Waits, takes what is there, ticks when due, sends. */
-static void run_round(struct vt_runner *runner)
+/* Waits until the deadline, takes what is there, ticks when due, sends. */
+static void run_round(struct vt_runner *runner, uint64_t deadline_ns)
 {
-    uint64_t deadline_ns = runner->wake_ns;
-
     for (uint32_t i = 0; i < ROUND_MAX; i += VT_INBOX_TAKE_MAX) {
         struct vt_item *items = vt_inbox_take(&runner->inbox, deadline_ns);
 
@@ -265,6 +301,10 @@ static void run_round(struct vt_runner *runner)
     }
     flush(runner);
     vt_runner_book(runner, VT_STAGE_CONSENSUS);
+    if (runner->gives_way && runner->was_active) {
+        runner->was_active = 0;
+        runner->active_ns = vt_clock_mono_ns();
+    }
     if (runner->gives_way && runner->cpu.each_s > 0) {
         weigh(runner);
     }
@@ -286,30 +326,67 @@ static void close_inbox(struct vt_runner *runner)
     flush(runner);
 }
 
+static void begin(struct vt_runner *runner)
+{
+    runner->has_begun = 1;
+    runner->start_err = (struct vt_err)VT_ERR_INIT;
+    runner->start_status = vt_chain_start(runner->chain, &runner->start_err);
+    (void)sem_post(&runner->start_done);
+}
+
+static int goes_on(const struct vt_runner *runner)
+{
+    return runner->start_status == VT_OK &&
+           !(runner->stopped && runner->jobs_out == 0);
+}
+
 static void *chain_thread(void *arg)
 {
     struct vt_runner *runner = arg;
-    struct vt_err err = VT_ERR_INIT;
     char name[THREAD_NAME_BYTES];
-    vt_status status;
 
     (void)snprintf(name, sizeof name, "vt-%s", runner->name);
     (void)pthread_setname_np(pthread_self(), name);
-    if (runner->gives_way) {
-        vt_thread_give_way();
-    }
     vt_validate_set_domain("chain");
     runner->booked_cpu_ns = vt_clock_cpu_ns();
-    status = vt_chain_start(runner->chain, &err);
-    runner->start_status = status;
-    runner->start_err = err;
-    (void)sem_post(&runner->start_done);
-    while (status == VT_OK && !(runner->stopped && runner->jobs_out == 0)) {
-        run_round(runner);
+    begin(runner);
+    while (goes_on(runner)) {
+        run_round(runner, runner->wake_ns);
     }
     close_inbox(runner);
     vt_runner_book(runner, VT_STAGE_CONSENSUS);
     return NULL;
+}
+
+/* The same, but it gives its thread back instead of waiting. */
+static uint64_t chain_task(void *arg)
+{
+    struct vt_runner *runner = arg;
+
+    if (runner->has_ended) {
+        return UINT64_MAX;
+    }
+    vt_validate_set_domain("chain");
+    vt_thread_stand_back(atomic_load(&runner->is_greedy));
+    runner->booked_cpu_ns = vt_clock_cpu_ns();
+    if (!runner->has_begun) {
+        begin(runner);
+    }
+    while (goes_on(runner)) {
+        uint64_t wake_ns;
+
+        run_round(runner, 0);
+        wake_ns = runner->stopped ? UINT64_MAX : runner->wake_ns;
+        if (goes_on(runner) && wake_ns > vt_clock_mono_ns() &&
+            vt_inbox_park(&runner->inbox)) {
+            return wake_ns;
+        }
+    }
+    close_inbox(runner);
+    vt_runner_book(runner, VT_STAGE_CONSENSUS);
+    runner->has_ended = 1;
+    (void)sem_post(&runner->start_done);
+    return UINT64_MAX;
 }
 
 static vt_status start_thread(struct vt_runner *runner)
@@ -317,8 +394,7 @@ static vt_status start_thread(struct vt_runner *runner)
     sigset_t before;
     int failed;
 
-    runner->store =
-        vt_pool_new_serial("vt-store", VT_STORE_JOBS_MAX, runner->gives_way);
+    runner->store = vt_pool_new_serial("vt-store", VT_STORE_JOBS_MAX, 0);
     vt_thread_block_signals(&before);
     failed = runner->store == NULL ||
              pthread_create(&runner->thread, NULL, chain_thread, runner) != 0;
@@ -327,20 +403,39 @@ static vt_status start_thread(struct vt_runner *runner)
     return failed ? VT_E_NOMEM : VT_OK;
 }
 
+static vt_status start_tasks(struct vt_runner *runner)
+{
+    runner->store_jobs = vt_queue_new(VT_STORE_JOBS_MAX);
+    runner->store_task = vt_task_new(vt_runner_run_store_jobs, runner);
+    runner->inbox.task = vt_task_new(chain_task, runner);
+    if (runner->store_jobs == NULL || runner->store_task == NULL ||
+        runner->inbox.task == NULL) {
+        return VT_E_NOMEM;
+    }
+    runner->started = 1;
+    vt_task_wake(runner->inbox.task);
+    return VT_OK;
+}
+
+static void await_chain(struct vt_runner *runner)
+{
+    while (sem_wait(&runner->start_done) != 0) {
+        /* interrupted by a signal */
+    }
+}
+
 vt_status vt_runner_start(struct vt_runner *runner, struct vt_chain *chain,
                           struct vt_err *err)
 {
     runner->chain = chain;
-    if (start_thread(runner) != VT_OK) {
+    if ((runner->gives_way ? start_tasks : start_thread)(runner) != VT_OK) {
         vt_pool_free(runner->store);
         return vt_err_set(err, VT_E_NOMEM,
                           "no thread for chain %s: too many processes (ulimit "
                           "-u) or out of memory",
                           runner->name);
     }
-    while (sem_wait(&runner->start_done) != 0) {
-        /* interrupted by a signal */
-    }
+    await_chain(runner);
     if (runner->start_status != VT_OK && err != NULL) {
         *err = runner->start_err;
     }
@@ -354,7 +449,11 @@ void vt_runner_stop(struct vt_runner *runner)
     }
     /* after a failed start nobody takes it, which is fine */
     vt_inbox_put_item(&runner->inbox, &runner->stop_item);
-    (void)pthread_join(runner->thread, NULL);
+    if (runner->gives_way) {
+        await_chain(runner);
+    } else {
+        (void)pthread_join(runner->thread, NULL);
+    }
     runner->started = 0;
     vt_miner_free(runner->miner);
     runner->miner = NULL;

@@ -4,14 +4,14 @@
  * chain/world.h.
  *
  * One chain thread with a bounded inbox, one store thread for its STORE lane,
- * the node's shared worker pool for POOL jobs. The chain's thread takes all
- * that is in the inbox (at most 1024 entries, so that a flood cannot keep time
- * from passing), then ticks if a tick is due: a wake-up wish for "now" runs
- * after what has already arrived, which is how a chain coalesces. What the
- * chain sends leaves when the burst is over, written by the chain's thread
- * itself. The processor time of each job and of the chain's thread is booked
- * under its stage in the metric
- * vtchain_cpu_seconds_total{chain,stage}.
+ * the node's shared worker pool for POOL jobs. A chain that gives way borrows
+ * those two threads only while it has work, see task.h. The chain's thread
+ * takes all that is in the inbox (at most 1024 entries, so that a flood cannot
+ * keep time from passing), then ticks if a tick is due: a wake-up wish for
+ * "now" runs after what has already arrived, which is how a chain coalesces.
+ * What the chain sends leaves when the burst is over, written by the chain's
+ * thread itself. The processor time of each job and of the chain's thread is
+ * booked under its stage in the metric vtchain_cpu_seconds_total{chain,stage}.
  */
 #ifndef VT_NET_RUNNER_H
 #define VT_NET_RUNNER_H
@@ -59,6 +59,15 @@ vt_status vt_runner_post(struct vt_runner *runner, void (*fn)(void *arg),
 vt_status vt_runner_queue(struct vt_runner *runner, void (*fn)(void *arg),
                           void *arg);
 void vt_runner_wake(struct vt_runner *runner);
+/* For those who look at the chain every second: returns 0 if this look can be
+ * skipped. A chain that gives way and has been idle for ten seconds is due only
+ * every VT_IDLE_LOOK_NS. *turn is the caller's own, and 0 at first.
+ * Thread: any. */
+#define VT_IDLE_LOOK_NS UINT64_C(5000000000)
+int vt_runner_is_look_due(const struct vt_runner *runner, uint64_t *turn);
+/* When an idle chain is due next, on the monotonic clock, or 0 for another one.
+ * Thread: any. */
+uint64_t vt_runner_idle_until(const struct vt_runner *runner);
 /* Stops the chain, runs what was posted, waits for its jobs, joins the
  * threads. Take the chain out of the links first. Once; not on the chain's
  * thread. */

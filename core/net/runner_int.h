@@ -5,6 +5,7 @@
 #ifndef VT_NET_RUNNER_INT_H
 #define VT_NET_RUNNER_INT_H
 
+#include "base/queue.h"
 #include "ledger/speculate.h"
 #include "net/budget.h"
 #include "net/inbox.h"
@@ -39,6 +40,10 @@ struct vt_runner {
     struct vt_inbox inbox;
     struct vt_pool *store;  /* the lane whose jobs run one after the other */
     struct vt_pool *signer; /* made for the first job of its lane */
+    /* In place of `store` for a chain that gives way, whose `thread` is
+     * inbox.task. */
+    struct vt_task *store_task;
+    struct vt_queue *store_jobs;
     struct vt_item stop_item;
     pthread_t thread;
     int started; /* the thread is to be joined */
@@ -49,7 +54,10 @@ struct vt_runner {
     _Atomic uint64_t weighed_ns; /* and in share */
     _Atomic int is_greedy;       /* it had more than its share */
 
-    /* start hands over its result */
+    _Atomic uint64_t active_ns; /* when more than a look last happened */
+    uint64_t look_offset_ns;    /* spreads the looks at idle chains */
+
+    /* start hands over its result, and a task tells of its end */
     sem_t start_done;
     vt_status start_status;
     struct vt_err start_err;
@@ -62,6 +70,7 @@ struct vt_runner {
     struct vt_budget share; /* of one that gives way */
     uint32_t jobs_out;
     struct vt_item *spare_jobs; /* of struct vt_item_job, to use again */
+    int has_begun, has_ended, was_active;
     int stopping, stopped;
 
     uint32_t cpu_metric[VT_STAGE_COUNT];
@@ -73,6 +82,8 @@ extern const struct vt_world_ops vt_runner_world_ops;
 /* runner_jobs.c */
 vt_status vt_runner_run_job(struct vt_runner *runner, enum vt_lane lane,
                             struct vt_job *job);
+/* The function of store_task. */
+uint64_t vt_runner_run_store_jobs(void *arg);
 /* Lets up to so many workers run the contract calls of one block. */
 void vt_runner_lend_threads(struct vt_runner *runner, uint32_t threads);
 /* On the chain's thread: a job came back. */

@@ -42,6 +42,17 @@ static void work(void *arg)
     atomic_fetch_sub(&runner->touching, 1);
 }
 
+uint64_t vt_runner_run_store_jobs(void *arg)
+{
+    struct vt_runner *runner = arg;
+    void *item;
+
+    while (vt_queue_pop(runner->store_jobs, &item, 1, 0) == 1) {
+        work(item);
+    }
+    return UINT64_MAX;
+}
+
 /* Returns NULL if there is no thread for the lane. */
 static struct vt_pool *pool_of(struct vt_runner *runner, enum vt_lane lane)
 {
@@ -73,6 +84,9 @@ vt_status vt_runner_run_job(struct vt_runner *runner, enum vt_lane lane,
     if (item->is_here) {
         vt_inbox_put_item(&runner->inbox, &item->item);
         status = VT_OK;
+    } else if (lane == VT_LANE_STORE && runner->store_task != NULL) {
+        status = vt_queue_push(runner->store_jobs, item);
+        vt_task_wake(runner->store_task);
     } else {
         struct vt_pool *pool = pool_of(runner, lane);
 

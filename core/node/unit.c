@@ -64,6 +64,7 @@ struct vt_unit {
     _Atomic int is_halted;
     _Atomic int wants_reopen; /* halted or closed for a cause that may pass */
     uint64_t reopened_ns, pause_ns;
+    uint64_t clock_turn; /* see vt_runner_is_look_due */
 };
 
 /* ---- stores -------------------------------------------------------------- */
@@ -638,7 +639,7 @@ vt_status vt_unit_start(struct vt_unit *unit, struct vt_err *err)
         unit->is_started = 1;
     }
     if (status == VT_OK) {
-        status = vt_monitor_start(unit->monitor, err);
+        vt_monitor_start(unit->monitor);
     }
     if (status == VT_OK && unit->args.links != NULL) {
         status = vt_links_add_chain(unit->args.links, &link, err);
@@ -756,12 +757,19 @@ void vt_unit_close(struct vt_unit *unit, const char *why)
     await_storage(unit, why);
 }
 
-void vt_unit_check_clock(void *arg)
+static void check_clock(void *arg)
 {
     struct vt_unit *unit = arg;
 
     vt_clocks_check_chain(unit->args.links, unit->chain);
     vt_fork_watch_update(&unit->forks);
+}
+
+void vt_unit_check_clock(struct vt_unit *unit)
+{
+    if (vt_runner_is_look_due(unit->runner, &unit->clock_turn)) {
+        (void)vt_runner_post(unit->runner, check_clock, unit);
+    }
 }
 
 struct vt_chain *vt_unit_chain(const struct vt_unit *unit)

@@ -77,8 +77,8 @@ void vt_unit_close(struct vt_unit *unit, const char *why);
 struct vt_subchain;
 void vt_unit_admit_peers(struct vt_unit *unit,
                          const struct vt_subchain *registration);
-/* Reports clock problems; for vt_runner_post. Thread: the chain's. */
-void vt_unit_check_clock(void *arg);
+/* Has the chain report clock problems and forks. Thread: loop. */
+void vt_unit_check_clock(struct vt_unit *unit);
 
 /* NULL while the unit is closed. */
 struct vt_chain *vt_unit_chain(const struct vt_unit *unit);

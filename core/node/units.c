@@ -540,7 +540,7 @@ void vt_units_check_clocks(struct vt_units *units)
             vt_chain_conf(vt_unit_chain(unit))->time_drift_ns;
 
         drift_ns = own_ns < drift_ns ? own_ns : drift_ns;
-        (void)vt_runner_post(vt_unit_runner(unit), vt_unit_check_clock, unit);
+        vt_unit_check_clock(unit);
     }
     (void)pthread_rwlock_unlock(&units->lock);
     if (units->args.unit.links != NULL) {

@@ -27,13 +27,15 @@
 static struct vt_pool *pool;
 static struct vt_runner *runner;
 static struct vt_chain chain;
+static int gives_way; /* It then borrows its threads. */
 
 /* The chain's thread waits in a call until let go. */
 static sem_t held, let_go;
 
 static void make(uint32_t inbox_max, const struct fake_hooks *hooks)
 {
-    struct vt_runner_args args = {.name = "test", .inbox_max = inbox_max};
+    struct vt_runner_args args = {
+        .name = "test", .inbox_max = inbox_max, .gives_way = gives_way};
     struct vt_err err = VT_ERR_INIT;
 
     (void)sem_init(&held, 0, 0);
@@ -702,6 +704,16 @@ START_TEST(without_links_a_chain_still_has_a_world)
 }
 END_TEST
 
+static void give_way(void)
+{
+    gives_way = 1;
+}
+
+static void stop_giving_way(void)
+{
+    gives_way = 0;
+}
+
 int main(void)
 {
     const TTest *const order[] = {
@@ -730,11 +742,30 @@ int main(void)
         what_is_saved_is_private_and_overwrites_nothing,
         without_links_a_chain_still_has_a_world,
     };
+    const TTest *const borrowed[] = {
+        what_arrives_is_taken_in_order,
+        a_wish_for_now_runs_after_what_has_arrived,
+        queued_calls_arrive_together_and_none_is_lost_in_a_stop,
+        a_flood_does_not_keep_time_from_passing,
+        the_last_wish_counts_and_is_not_early,
+        store_jobs_keep_their_order_and_all_jobs_come_back,
+        a_full_store_lane_refuses_and_is_not_full_below_1024,
+        jobs_come_back_though_the_inbox_is_full,
+        a_chain_that_cannot_start_says_why,
+        stopping_under_load_ends_and_loses_no_call,
+    };
     Suite *suite = suite_create("core/net/runner");
+    TCase *with_tasks = tcase_create("borrowed threads");
 
     VT_SUITE_ADD(suite, "order and time", order);
     VT_SUITE_ADD(suite, "jobs", work);
     VT_SUITE_ADD(suite, "full inbox", full);
     VT_SUITE_ADD(suite, "life", life);
+    tcase_add_checked_fixture(with_tasks, give_way, stop_giving_way);
+    tcase_set_timeout(with_tasks, 60);
+    for (size_t i = 0; i < sizeof borrowed / sizeof borrowed[0]; i++) {
+        tcase_add_test(with_tasks, borrowed[i]);
+    }
+    suite_add_tcase(suite, with_tasks);
     return vt_suite_run(suite);
 }

@@ -11,8 +11,10 @@
 #include "net/runner_int.h"
 #include "support/fake_chain.h"
 
+#include <dirent.h>
 #include <pthread.h>
 #include <sched.h>
+#include <semaphore.h>
 #include <stdatomic.h>
 #include <unistd.h>
 
@@ -99,11 +101,18 @@ static void *stand_back(void *arg)
     return NULL;
 }
 
+/* One question at a time, so that a busy machine cannot hide an answer. */
 static void wait_for_policy(int wanted)
 {
     do {
-        (void)usleep(1000);
+        atomic_store(&policy, -1);
+        if (wanted == SCHED_IDLE) {
+            ck_assert_int_eq(vt_runner_post(runner, work_hard, NULL), VT_OK);
+        }
         ck_assert_int_eq(vt_runner_post(runner, look_at_policy, NULL), VT_OK);
+        do {
+            (void)usleep(10000);
+        } while (atomic_load(&policy) == -1);
     } while (atomic_load(&policy) != wanted);
 }
 
@@ -122,10 +131,73 @@ START_TEST(a_chain_that_gives_way_stands_back_once_it_had_its_share)
     make(&args);
     ck_assert_int_eq(vt_runner_start(runner, &chain, &err), VT_OK);
     wait_for_policy(SCHED_OTHER);
-    ck_assert_int_eq(vt_runner_post(runner, work_hard, NULL), VT_OK);
     wait_for_policy(SCHED_IDLE);
     wait_for_policy(SCHED_OTHER);
     end();
+}
+END_TEST
+
+#define CROWD 100u
+#define STUCK 40u
+
+static sem_t has_run, let_go;
+
+static void get_stuck(void *arg)
+{
+    (void)arg;
+    (void)sem_post(&has_run);
+    (void)sem_wait(&let_go);
+}
+
+static void answer(void *arg)
+{
+    (void)arg;
+    (void)sem_post(&has_run);
+}
+
+static unsigned count_threads(void)
+{
+    DIR *dir = opendir("/proc/self/task");
+    const struct dirent *entry;
+    unsigned count = 0;
+
+    ck_assert_ptr_nonnull(dir);
+    while ((entry = readdir(dir)) != NULL) {
+        count += entry->d_name[0] != '.';
+    }
+    (void)closedir(dir);
+    return count;
+}
+
+START_TEST(stuck_chains_stall_no_other_and_idle_ones_keep_no_thread)
+{
+    static struct vt_chain chains[CROWD];
+    const struct vt_runner_args args = {.name = "test", .gives_way = 1};
+    const unsigned before = count_threads();
+    struct vt_runner *runners[CROWD];
+
+    (void)sem_init(&has_run, 0, 0);
+    (void)sem_init(&let_go, 0, 0);
+    for (unsigned i = 0; i < CROWD; i++) {
+        ck_assert_int_eq(vt_runner_new(&args, &runners[i], NULL), VT_OK);
+        fake_chain_init(&chains[i], vt_runner_world(runners[i]), NULL);
+        ck_assert_int_eq(vt_runner_start(runners[i], &chains[i], NULL), VT_OK);
+        ck_assert_int_eq(
+            vt_runner_post(runners[i], i < STUCK ? get_stuck : answer, NULL),
+            VT_OK);
+        (void)sem_wait(&has_run);
+    }
+    for (unsigned i = 0; i < STUCK; i++) {
+        (void)sem_post(&let_go);
+    }
+    while (count_threads() > before + STUCK / 3) {
+        (void)usleep(50000);
+    }
+    for (unsigned i = 0; i < CROWD; i++) {
+        vt_runner_stop(runners[i]);
+        vt_runner_free(runners[i]);
+        ck_assert_uint_eq(atomic_load(&chains[i].stops), 1);
+    }
 }
 END_TEST
 
@@ -135,6 +207,7 @@ int main(void)
         what_is_spent_beyond_a_budget_is_waited_for,
         a_chain_that_used_up_its_processor_time_takes_in_nothing,
         a_chain_that_gives_way_stands_back_once_it_had_its_share,
+        stuck_chains_stall_no_other_and_idle_ones_keep_no_thread,
     };
     Suite *suite = suite_create("core/net/shares");
 
