@@ -74,7 +74,7 @@ params:
   tag: {type: integer, max: 255, help: "the tag of a state entry, as in its module's reference"}
   start: {type: hash, help: the value of `next` in the previous response}
   space: {type: integer, max: 33, help: "0 to 15 for the log, 16 to 31 for the state, 32 for the chain's hosted files, or 33 for the node's own files"}
-  others: {type: hex, max: 2048, help: "up to 64 chain ids in hexadecimal, one after the other"}
+  others: {type: hex, max: 32768, help: "up to 1024 chain ids in hexadecimal, one after the other"}
   after_key: {type: hex, max: 255, help: "the last key of the previous page in hexadecimal, at most 255 bytes"}
   known: {type: hash, help: the SHA-256 of a page that need not be sent}
   offset: {type: integer, help: "a position in the page that was read last, or 0 to read a new page"}

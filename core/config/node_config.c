@@ -195,7 +195,7 @@ static const struct vt_setting subchain_keys[] = {
         "Owner addresses to which auto applies, others need a join; empty is "
         "all.",
         "0.1"),
-    KEY(subchains_max, "max", VT_T_UINT, 0, "8", "0..63",
+    KEY(subchains_max, "max", VT_T_UINT, 0, "8", "0..1023",
         "Maximum chains besides those in [chains].", "0.1"),
     KEY(subchains_miners, "miners", VT_T_UINT, 0, "0", "0..256",
         "Mining threads per proof-of-work subchain.", "0.1"),

@@ -9,7 +9,7 @@
 #include "config/roles.h"
 #include "config/sections.h"
 
-#define VT_CHAINS_MAX 64u
+#define VT_CHAINS_MAX 1024u
 #define VT_PEERS_MAX 64u
 #define VT_SERVICES_MAX 8u
 #define VT_SERVICE_ROWS_MAX 32u

@@ -26,11 +26,20 @@ void vt_links_set_archive(struct vt_links *links,
     (void)pthread_rwlock_unlock(&links->table);
 }
 
+static void put_notes(struct vt_conn *conn, struct vt_buf *frame)
+{
+    if (frame->len > 0 && frame->failed == VT_OK) {
+        vt_conn_put(conn, VT_FRAME_ARCHIVES, vt_buf_view(frame));
+    }
+    vt_buf_clear(frame);
+}
+
 /* Repeating the notes every second reaches a chain that the peer reopens. */
 void vt_archives_send(struct vt_peer *peer)
 {
     struct vt_buf frame = VT_BUF_INIT(vt_frame_max(VT_FRAME_ARCHIVES));
     struct vt_links *links = peer->links;
+    int has_notes = 0;
 
     if (peer->conn == NULL || !vt_peer_has_mark(peer, VT_ARCHIVES_MARK)) {
         return;
@@ -45,11 +54,15 @@ void vt_archives_send(struct vt_peer *peer)
 
         if (own->name[0] != '\0' && atomic_load(&chain->shared[peer->slot])) {
             (void)vt_archive_note_encode(&note, &frame);
+            has_notes = 1;
+        }
+        if (frame.len > vt_frame_max(VT_FRAME_ARCHIVES) / 2) {
+            put_notes(peer->conn, &frame);
         }
     }
     (void)pthread_rwlock_unlock(&links->table);
-    if (frame.len > 0 && frame.failed == VT_OK) {
-        vt_conn_put(peer->conn, VT_FRAME_ARCHIVES, vt_buf_view(&frame));
+    put_notes(peer->conn, &frame);
+    if (has_notes) {
         vt_conn_push(peer->conn);
     }
     vt_buf_fini(&frame);

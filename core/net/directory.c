@@ -135,7 +135,8 @@ static void drop_expired(struct vt_directory *d, int64_t now_ms)
 
 /* ---- what this node says of itself --------------------------------------- */
 
-static void say(struct vt_links *links, const struct vt_notice *notice)
+/* Returns 0 if it could not be signed. */
+static int say(struct vt_links *links, const struct vt_notice *notice)
 {
     struct vt_buf bytes = VT_BUF_INIT(VT_SIGNED_MAX);
     struct vt_buf raw = VT_BUF_INIT(VT_SIGNED_MAX);
@@ -157,6 +158,7 @@ static void say(struct vt_links *links, const struct vt_notice *notice)
     }
     vt_buf_fini(&bytes);
     vt_buf_fini(&raw);
+    return !links->directory->is_mute;
 }
 
 static void say_own(struct vt_links *links, int64_t now_ms)
@@ -168,8 +170,7 @@ static void say_own(struct vt_links *links, int64_t now_ms)
     }
     (void)pthread_rwlock_rdlock(&links->table);
     for (uint32_t i = 0; i < links->chain_count; i++) {
-        const struct vt_chain_link *chain = links->chains[i];
-        const struct entry *said = find(d, &chain->chain_id, links->name);
+        struct vt_chain_link *chain = links->chains[i];
         struct vt_notice notice = {.chain_id = chain->chain_id,
                                    .roles = d->roles,
                                    .first_height =
@@ -177,10 +178,14 @@ static void say_own(struct vt_links *links, int64_t now_ms)
                                    .issued_ms = now_ms,
                                    .expires_ms = now_ms + GOOD_FOR_MS};
 
-        if (said == NULL || said->notice.issued_ms + SAY_AGAIN_MS <= now_ms ||
-            said->notice.first_height != notice.first_height) {
-            memcpy(notice.address, d->address, sizeof notice.address);
-            say(links, &notice);
+        if (chain->notice_ms + SAY_AGAIN_MS > now_ms &&
+            chain->notice_first == notice.first_height) {
+            continue;
+        }
+        memcpy(notice.address, d->address, sizeof notice.address);
+        if (say(links, &notice)) {
+            chain->notice_ms = now_ms;
+            chain->notice_first = notice.first_height;
         }
     }
     (void)pthread_rwlock_unlock(&links->table);
@@ -219,7 +224,9 @@ static void tell(struct vt_links *links, struct vt_peer *peer)
 {
     struct vt_directory *d = links->directory;
     struct vt_buf frame = VT_BUF_INIT(vt_frame_max(VT_FRAME_NOTICES));
-    const struct entry *e = next_after(d, d->told[peer->slot]);
+    const struct entry *e = d->told[peer->slot] == d->number
+                                ? NULL
+                                : next_after(d, d->told[peer->slot]);
 
     (void)pthread_rwlock_rdlock(&links->table);
     while (e != NULL && frame.len < FRAME_BYTES) {

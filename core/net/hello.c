@@ -17,11 +17,14 @@
 #include "wire/plugin_note.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define TOLD 1u  /* we sent our parameters on this link */
 #define HEARD 2u /* it sent its own */
 #define STALE_NS 1000000000u
+
+_Static_assert(VT_CHAINS_MAX + 8 <= VT_HELLO_CHAINS_MAX, "with the marks");
 
 /* ---- sending ------------------------------------------------------------- */
 
@@ -44,24 +47,20 @@ static int is_said(struct vt_conn *conn, struct vt_view payload)
     return 0;
 }
 
-void vt_hello_send(struct vt_conn *conn)
+/* With table held. `only_common` leaves out the chains whose names the peer has
+ * not listed. */
+static void list_chains(const struct vt_conn *conn, struct vt_hello *hello,
+                        uint32_t max, int only_common)
 {
-    static const char *const marks[] = {VT_PLUGINS_MARK, VT_ARCHIVES_MARK,
-                                        VT_COMPACT_MARK, VT_HISTORY_MARK};
-    struct vt_links *links = conn->links;
-    struct vt_hello *hello = vt_alloc(sizeof *hello);
-    struct vt_buf buf = VT_BUF_INIT(vt_frame_max(VT_FRAME_HELLO));
+    const struct vt_links *links = conn->links;
 
-    if (hello == NULL) {
-        return; /* the other side gives up after its deadline */
-    }
-    hello->version = VT_HELLO_VERSION;
-    (void)snprintf(hello->node, sizeof hello->node, "%s", links->name);
-    (void)pthread_rwlock_rdlock(&links->table);
-    for (uint32_t i = 0; i < links->chain_count; i++) {
+    for (uint32_t i = 0; i < links->chain_count && hello->chain_count < max;
+         i++) {
         const struct vt_chain_link *chain = links->chains[i];
 
-        if (vt_access_ok(chain, conn->peer, &conn->cert)) {
+        if (chain->is_announced &&
+            vt_access_ok(chain, conn->peer, &conn->cert) &&
+            (!only_common || vt_peer_has_mark(conn->peer, chain->name))) {
             struct vt_hello_chain *to = &hello->chains[hello->chain_count++];
 
             to->chain_id = chain->chain_id;
@@ -69,17 +68,58 @@ void vt_hello_send(struct vt_conn *conn)
             memcpy(to->name, chain->name, sizeof to->name);
         }
     }
-    (void)pthread_rwlock_unlock(&links->table);
-    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
-        (void)snprintf(hello->chains[hello->chain_count++].name,
-                       sizeof hello->chains[0].name, "%s", marks[i]);
+}
+
+/* If the chains do not fit a short greeting, the first one lists some of them.
+ * After the peer's own, it gets all, or those that it runs if it is older. */
+static void fill(const struct vt_conn *conn, struct vt_hello *hello)
+{
+    static const char *const marks[] = {VT_PLUGINS_MARK, VT_ARCHIVES_MARK,
+                                        VT_COMPACT_MARK, VT_HISTORY_MARK,
+                                        VT_CHAINS_MARK};
+    const uint32_t mark_count = sizeof marks / sizeof marks[0];
+    const uint32_t short_max = VT_HELLO_SHORT_MAX - mark_count;
+    struct vt_links *links = conn->links;
+    const int takes_long =
+        links->frame_max_bytes >= vt_frame_max(VT_FRAME_HELLO) + VT_FRAME_HEAD;
+
+    hello->version = VT_HELLO_VERSION;
+    (void)snprintf(hello->node, sizeof hello->node, "%s", links->name);
+    (void)pthread_rwlock_rdlock(&links->table);
+    list_chains(conn, hello, VT_CHAINS_MAX, 0);
+    if (hello->chain_count > short_max &&
+        !(vt_conn_is_up(conn) &&
+          vt_peer_has_mark(conn->peer, VT_CHAINS_MARK))) {
+        hello->chain_count = 0;
+        list_chains(conn, hello, short_max, vt_conn_is_up(conn));
     }
-    if (vt_hello_encode(hello, &buf) == VT_OK &&
-        !is_said(conn, vt_buf_view(&buf))) {
+    (void)pthread_rwlock_unlock(&links->table);
+    for (uint32_t i = 0; i < mark_count - !takes_long; i++) {
+        struct vt_hello_chain *to = &hello->chains[hello->chain_count++];
+
+        memset(to, 0, sizeof *to);
+        (void)snprintf(to->name, sizeof to->name, "%s", marks[i]);
+    }
+}
+
+int vt_hello_send(struct vt_conn *conn)
+{
+    struct vt_hello *hello = vt_alloc(sizeof *hello);
+    struct vt_buf buf = VT_BUF_INIT(vt_frame_max(VT_FRAME_HELLO));
+    int is_new;
+
+    if (hello == NULL) {
+        return 0; /* the other side gives up after its deadline */
+    }
+    fill(conn, hello);
+    is_new = vt_hello_encode(hello, &buf) == VT_OK &&
+             !is_said(conn, vt_buf_view(&buf));
+    if (is_new) {
         vt_conn_put(conn, VT_FRAME_HELLO, vt_buf_view(&buf));
     }
     vt_buf_fini(&buf);
     vt_free(hello);
+    return is_new;
 }
 
 /* With table held. */
@@ -101,27 +141,31 @@ static void tell_params(struct vt_conn *conn, struct vt_chain_link *chain)
 
 enum kinship { STRANGER, SAME, NAMESAKE };
 
+static int compare_chains(const void *a, const void *b)
+{
+    const struct vt_hello_chain *x = a;
+    const struct vt_hello_chain *y = b;
+    const int order = memcmp(x->chain_id.b, y->chain_id.b, VT_HASH_LEN);
+
+    return order != 0 ? order : memcmp(x->params.b, y->params.b, VT_HASH_LEN);
+}
+
 /* Whoever may not know of a chain is a stranger to it, whatever it claims. */
 static enum kinship compare(const struct vt_chain_link *chain,
                             const struct vt_peer *peer)
 {
-    enum kinship found = STRANGER;
+    const struct vt_hello_chain own = {.chain_id = chain->chain_id,
+                                       .params = chain->params};
 
-    if (peer->conn == NULL || !vt_access_ok(chain, peer, &peer->conn->cert)) {
+    if (peer->conn == NULL || peer->their_count == 0 || !chain->is_announced ||
+        !vt_access_ok(chain, peer, &peer->conn->cert)) {
         return STRANGER;
     }
-    for (uint32_t i = 0; i < peer->their_count; i++) {
-        const struct vt_hello_chain *theirs = &peer->their_chains[i];
-
-        if (vt_hash_eq(&theirs->chain_id, &chain->chain_id) &&
-            vt_hash_eq(&theirs->params, &chain->params)) {
-            return SAME;
-        }
-        if (strcmp(theirs->name, chain->name) == 0) {
-            found = NAMESAKE;
-        }
+    if (bsearch(&own, peer->their_chains, peer->their_count, sizeof own,
+                compare_chains) != NULL) {
+        return SAME;
     }
-    return found;
+    return vt_peer_has_mark(peer, chain->name) ? NAMESAKE : STRANGER;
 }
 
 void vt_share_update(struct vt_peer *peer)
@@ -194,6 +238,7 @@ static int keep_chains(struct vt_peer *peer, const struct vt_hello *hello)
         return 0;
     }
     vt_free(peer->their_chains);
+    qsort(chains, hello->chain_count, sizeof *chains, compare_chains);
     peer->their_chains = chains;
     peer->their_count = hello->chain_count;
     atomic_store(&peer->takes_compact, vt_peer_has_mark(peer, VT_COMPACT_MARK));
@@ -221,7 +266,7 @@ static int become_link(struct vt_conn *conn)
             vt_conn_close(conn, VT_GOODBYE_DUPLICATE);
             return 0;
         }
-        vt_hello_send(conn);
+        (void)vt_hello_send(conn);
     }
     if (peer->conn != NULL) {
         vt_conn_close(peer->conn, "replaced by a newer connection");
@@ -262,6 +307,8 @@ static void take(struct vt_conn *conn, const struct vt_hello *hello)
         vt_conn_fail(conn, "no memory for a greeting");
         return;
     }
+    /* It must know of a chain before that chain sends it anything. */
+    (void)vt_hello_send(conn);
     vt_share_update(conn->peer);
     vt_plugins_send(conn);
 }

@@ -21,6 +21,8 @@
 #include <string.h>
 
 #define LOG_TOKENS_MAX 10u /* lines about strangers; one more a second */
+/* New greetings a second. Peers penalise more than VT_LINK_FRAMES_MAX. */
+#define ANNOUNCEMENTS_MAX 8u
 
 static const struct vt_links_tune defaults = {
     .handshake_ms = 5000,
@@ -66,6 +68,7 @@ static vt_status fill(struct vt_links *links, const struct vt_links_args *args,
 {
     const struct vt_node_config *config = args->config;
     struct event_base *base = vt_loop_base(args->loop);
+    uint8_t map_seed[16];
     uint64_t seed;
 
     (void)snprintf(links->name, sizeof links->name, "%s", config->name);
@@ -77,8 +80,13 @@ static vt_status fill(struct vt_links *links, const struct vt_links_args *args,
     if (links->tick == NULL || links->wake == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for links");
     }
-    if (vt_random(&seed, sizeof seed) != VT_OK) {
+    if (vt_random(&seed, sizeof seed) != VT_OK ||
+        vt_random(map_seed, sizeof map_seed) != VT_OK) {
         return vt_err_set(err, VT_E_IO, "no random numbers");
+    }
+    links->chains_by_id = vt_map_new(VT_HASH_LEN, VT_CHAINS_MAX, map_seed);
+    if (links->chains_by_id == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for links");
     }
     vt_rng_init(&links->rng, seed);
     for (size_t i = 0; i < config->peer_count; i++) {
@@ -109,6 +117,7 @@ vt_status vt_links_new_over(const struct vt_links_args *args,
     links->log_tokens = 1;
     vt_list_init(&links->conns);
     vt_list_init(&links->dead);
+    vt_list_init(&links->batched);
     (void)pthread_rwlock_init(&links->table, NULL);
     declare_metrics(links);
     status = fill(links, args, err);
@@ -190,6 +199,7 @@ void vt_links_free(struct vt_links *links)
         event_free(links->wake);
     }
     (void)pthread_rwlock_destroy(&links->table);
+    vt_map_free(links->chains_by_id);
     vt_renewal_free(links->renewal);
     vt_directory_free(links->directory);
     vt_tls_free(links->tls);
@@ -244,6 +254,11 @@ static vt_status insert_chain(struct vt_links *links,
     }
     if (vt_links_chain_by_id(links, &chain->chain_id) != NULL) {
         return vt_err_set(err, VT_E_STATE, "chain %s is linked already",
+                          chain->name);
+    }
+    if (vt_map_put(links->chains_by_id, chain->chain_id.b, chain, NULL) !=
+        VT_OK) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for chain %s",
                           chain->name);
     }
     vt_peer_map(links, chain);
@@ -312,12 +327,7 @@ static int same_members(const struct vt_chain_link *chain,
 struct vt_chain_link *vt_links_chain_by_id(struct vt_links *links,
                                            const struct vt_hash *id)
 {
-    for (uint32_t i = 0; i < links->chain_count; i++) {
-        if (vt_hash_eq(&links->chains[i]->chain_id, id)) {
-            return links->chains[i];
-        }
-    }
-    return NULL;
+    return vt_map_get(links->chains_by_id, id->b);
 }
 
 vt_status vt_links_set_members(struct vt_links *links,
@@ -365,7 +375,11 @@ void vt_links_remove_chain(struct vt_links *links,
         if (vt_hash_eq(&links->chains[i]->chain_id, chain_id)) {
             chain = links->chains[i];
             links->chains[i] = links->chains[--links->chain_count];
+            (void)vt_map_remove(links->chains_by_id, chain_id->b);
         }
+    }
+    if (chain != NULL && chain->batch != NULL) {
+        vt_list_remove(&chain->in_batched);
     }
     (void)pthread_rwlock_unlock(&links->table);
     if (chain != NULL) {
@@ -396,16 +410,27 @@ static int is_failed(struct vt_peer *peer)
 static void announce(struct vt_links *links)
 {
     const uint32_t count = atomic_load(&links->slot_count);
+    int has_greeted = 0;
 
+    if (links->announcements == ANNOUNCEMENTS_MAX ||
+        !atomic_exchange(&links->announce, 0)) {
+        return;
+    }
+    (void)pthread_rwlock_rdlock(&links->table);
+    for (uint32_t i = 0; i < links->chain_count; i++) {
+        links->chains[i]->is_announced = 1;
+    }
+    (void)pthread_rwlock_unlock(&links->table);
     for (uint32_t slot = 0; slot < count; slot++) {
         struct vt_peer *peer = vt_peer_at(links, slot);
 
         if (peer->conn != NULL) {
-            vt_hello_send(peer->conn);
+            has_greeted |= vt_hello_send(peer->conn);
             vt_share_update(peer);
             vt_plugins_send(peer->conn);
         }
     }
+    links->announcements += (uint32_t)has_greeted;
 }
 
 static void on_wake(evutil_socket_t fd, short what, void *arg)
@@ -426,9 +451,7 @@ static void on_wake(evutil_socket_t fd, short what, void *arg)
         }
         vt_peer_reported(peer);
     }
-    if (atomic_exchange(&links->announce, 0)) {
-        announce(links);
-    }
+    announce(links);
     vt_renewal_wake(links);
     vt_conn_reap(links);
 }
@@ -452,6 +475,8 @@ static void on_tick(evutil_socket_t fd, short what, void *arg)
 
     (void)fd;
     (void)what;
+    links->announcements = 0;
+    announce(links);
     for (uint32_t slot = 0; slot < count; slot++) {
         vt_peer_tick(vt_peer_at(links, slot));
         vt_archives_send(vt_peer_at(links, slot));

@@ -165,7 +165,7 @@ void vt_links_cert_warning(const struct vt_links *links,
  * well. Borrowed until the loop goes on. Thread: loop. */
 const char *vt_links_crl_warning(const struct vt_links *links);
 
-#define VT_NOTICES_MAX 4096u /* of all chains */
+#define VT_NOTICES_MAX 16384u /* of all chains */
 /* The directory of a chain: who says that it serves it, this node included.
  * Views live until the loop goes on. Returns how many, at most max. Thread:
  * loop. */

@@ -15,6 +15,7 @@
 #define VT_NET_LINKS_INT_H
 
 #include "base/list.h"
+#include "base/map.h"
 #include "base/rng.h"
 #include "chain/retention.h"
 #include "modules/channels/channels.h"
@@ -143,9 +144,9 @@ struct vt_peer {
     uint64_t up_since_ns, used_ns;
     uint64_t banned_until_ns;
     uint32_t bans;
-    uint32_t link_frames; /* in this second */
-    uint32_t notices;     /* whose signature was checked in it */
-    struct vt_hello_chain *their_chains;
+    uint32_t link_frames;                /* in this second */
+    uint32_t notices;                    /* whose signature was checked in it */
+    struct vt_hello_chain *their_chains; /* ordered by id */
     uint32_t their_count;
     struct vt_plugin_note *plugins; /* it says that it runs */
     uint32_t plugin_count;
@@ -180,6 +181,7 @@ struct vt_chain_link {
     uint32_t plugin_count;
     struct vt_archive_info archive;     /* this node's; without a name: none */
     struct vt_item *batch, **batch_end; /* received in this turn; loop */
+    struct vt_list in_batched;          /* while `batch` is not NULL */
     struct vt_budget out;               /* bytes; the chain's thread */
     /* set by the loop with table held, cleared by who holds it for writing */
     _Atomic uint8_t shared[VT_SLOTS_MAX];
@@ -188,6 +190,9 @@ struct vt_chain_link {
     uint8_t told[VT_SLOTS_MAX];    /* we sent our parameters */
     uint8_t differs[VT_SLOTS_MAX]; /* its parameters are others */
     char difference[200];
+    int is_announced;  /* greetings list it, and only then may it be shared */
+    int64_t notice_ms; /* when this node last signed its notice; or 0 */
+    uint64_t notice_first; /* the first height in it */
     int halt_tried;
 };
 
@@ -207,6 +212,10 @@ struct vt_links {
     pthread_rwlock_t table;
     struct vt_chain_link *chains[VT_CHAINS_MAX];
     uint32_t chain_count;
+    struct vt_map *chains_by_id;
+    /* The chains that have a batch. The loop changes it with table held, and
+     * others with table held for writing. */
+    struct vt_list batched;
     _Atomic uint64_t removed_ns; /* a chain left: its late frames are free */
 
     _Atomic(struct vt_peer *) slots[VT_SLOTS_MAX];
@@ -224,6 +233,7 @@ struct vt_links {
     int started, stopping;
     struct vt_rng rng;
     uint32_t log_tokens, log_hidden;
+    uint32_t announcements; /* since the last tick */
 
     uint32_t metric_dropped[VT_OUT_CLASSES];
     uint32_t metric_refused, metric_faults, metric_strangers;
@@ -407,8 +417,8 @@ void vt_archives_forget(struct vt_chain_link *chain,
  * link, by greeting last: 1 when that is us. */
 int vt_hello_we_decide(const struct vt_peer *peer);
 /* With the chains the other side may know of; nothing when it heard the same
- * before. */
-void vt_hello_send(struct vt_conn *conn);
+ * before. Returns 1 if it has queued one. */
+int vt_hello_send(struct vt_conn *conn);
 /* Whether its greeting announces a feature, by a chain of this name. */
 int vt_peer_has_mark(const struct vt_peer *peer, const char *mark);
 void vt_hello_take(struct vt_conn *conn, struct vt_view payload);

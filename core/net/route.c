@@ -290,6 +290,9 @@ int vt_route_in(struct vt_conn *conn, const struct vt_hash *chain_id,
         item->item.kind = VT_ITEM_FRAME;
         item->peer = chain->id_of[slot];
         item->len = (uint32_t)bytes.len;
+        if (chain->batch == NULL) {
+            vt_list_append(&links->batched, &chain->in_batched);
+        }
         *chain->batch_end = &item->item;
         chain->batch_end = &item->item.next;
     }
@@ -300,16 +303,15 @@ int vt_route_in(struct vt_conn *conn, const struct vt_hash *chain_id,
 void vt_route_deliver(struct vt_links *links)
 {
     (void)pthread_rwlock_rdlock(&links->table);
-    for (uint32_t i = 0; i < links->chain_count; i++) {
-        struct vt_chain_link *chain = links->chains[i];
+    while (!vt_list_empty(&links->batched)) {
+        struct vt_chain_link *chain =
+            VT_CONTAINER(links->batched.next, struct vt_chain_link, in_batched);
+        struct vt_item *batch = chain->batch;
 
-        if (chain->batch != NULL) {
-            struct vt_item *batch = chain->batch;
-
-            chain->batch = NULL;
-            chain->batch_end = &chain->batch;
-            vt_runner_frames(chain->runner, batch);
-        }
+        vt_list_remove(&chain->in_batched);
+        chain->batch = NULL;
+        chain->batch_end = &chain->batch;
+        vt_runner_frames(chain->runner, batch);
     }
     (void)pthread_rwlock_unlock(&links->table);
 }

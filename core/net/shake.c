@@ -86,7 +86,7 @@ static void shaken(struct vt_conn *conn)
     }
     conn->peer->cert_expires_ms = conn->cert.not_after_ms;
     if (!vt_hello_we_decide(conn->peer)) {
-        vt_hello_send(conn);
+        (void)vt_hello_send(conn);
     }
     vt_conn_push(conn); /* the end of the handshake, too */
     if (conn->state == VT_CONN_GREETING) {

@@ -20,10 +20,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #define PATH_LEN 4096u
 #define INI_MAX (VT_SUBCHAIN_INI_MAX + 1024u)
+#define CHAIN_FILES 10u  /* that a chain with the default stores keeps open */
+#define OTHER_FILES 128u /* for peers, clients and the node itself */
 
 vt_status vt_hosted_open(const struct vt_node_config *config,
                          struct vt_hosted_files *out, struct vt_err *err)
@@ -117,6 +120,45 @@ size_t vt_hosted_list(const struct vt_hosted_files *files,
     return filled;
 }
 
+/* ---- open files ---------------------------------------------------------- */
+
+static rlim_t files_of(const struct vt_node_config *config, size_t subchains)
+{
+    return (config->chain_count + subchains) * CHAIN_FILES + OTHER_FILES;
+}
+
+/* Clients may take half of the limit, and a busy chain opens more files. */
+void vt_hosted_raise_file_limit(const struct vt_node_config *config)
+{
+    const rlim_t wanted = 2 * files_of(config, config->subchains_max);
+    struct rlimit limit;
+
+    if (getrlimit(RLIMIT_NOFILE, &limit) == 0 && limit.rlim_cur < wanted) {
+        limit.rlim_cur = wanted < limit.rlim_max ? wanted : limit.rlim_max;
+        (void)setrlimit(RLIMIT_NOFILE, &limit);
+    }
+}
+
+vt_status vt_hosted_check_files(const struct vt_node_config *config,
+                                size_t count, struct vt_err *err)
+{
+    struct rlimit limit;
+
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0 ||
+        limit.rlim_cur >= files_of(config, count)) {
+        return VT_OK;
+    }
+    return vt_err_set(
+        err, VT_E_LIMIT,
+        "the limit of %" PRIu64 " open files is too low for %zu subchains: "
+        "raise it to %" PRIu64 " (`ulimit -n`, or LimitNOFILE) and restart "
+        "the node",
+        (uint64_t)limit.rlim_cur, count,
+        (uint64_t)(2 * files_of(config, count > config->subchains_max
+                                            ? count
+                                            : config->subchains_max)));
+}
+
 /* ---- one more ------------------------------------------------------------ */
 
 static vt_status check_count(const struct vt_hosted_files *files,
@@ -134,7 +176,7 @@ static vt_status check_count(const struct vt_hosted_files *files,
                           "[subchains] max in the node's INI",
                           count);
     }
-    return VT_OK;
+    return vt_hosted_check_files(files->config, count + 1, err);
 }
 
 /* What everybody needs of the INI, and limits of our own. */

@@ -57,4 +57,11 @@ vt_status vt_hosted_install(const struct vt_hosted_files *files,
 void vt_hosted_remove(const struct vt_hosted_files *files, const char *name,
                       int is_left);
 
+/* Raises the process's soft limit on open files to what [subchains] max needs,
+ * as far as the hard limit allows. */
+void vt_hosted_raise_file_limit(const struct vt_node_config *config);
+/* Returns VT_E_LIMIT if so many subchains would leave too few descriptors. */
+vt_status vt_hosted_check_files(const struct vt_node_config *config,
+                                size_t count, struct vt_err *err);
+
 #endif

@@ -19,8 +19,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define JOBS_MAX 256u
-#define REFUSALS_MAX 64u
+#define JOBS_MAX (4u * VT_CHAINS_MAX)
+#define REFUSALS_MAX VT_CHAINS_MAX
 #define OWNERS_MAX 4u
 
 /* A chain that is registered, or everything that is (name ""), or a wish. */

@@ -186,6 +186,7 @@ static vt_status load_config(struct node *n, struct vt_err *err)
     }
     if (status == VT_OK) {
         vt_sections_log_warnings(&n->config->sections);
+        vt_hosted_raise_file_limit(n->config);
         limit_clients(n->config);
         status = vt_reload_init(&n->reload, n->config, err);
     }
@@ -424,7 +425,8 @@ static vt_status make_all(struct node *n, struct vt_err *err)
         struct vt_err why = VT_ERR_INIT;
 
         if (status == VT_OK &&
-            vt_units_make(&n->units, &hosted[i], 1, &why) != VT_OK) {
+            (vt_hosted_check_files(n->config, i + 1, &why) != VT_OK ||
+             vt_units_make(&n->units, &hosted[i], 1, &why) != VT_OK)) {
             vt_hosting_refuse(n->hosting, hosted[i].name, why.text);
         }
         vt_hosted_entry_fini(&hosted[i]);

@@ -19,7 +19,6 @@ enum attachment { ATTACH_NONE, ATTACH_WHOLE, ATTACH_COMPACT };
 uint32_t vt_frame_max(uint8_t kind)
 {
     switch (kind) {
-    case VT_FRAME_HELLO:
     case VT_FRAME_PLUGINS:
     case VT_FRAME_ARCHIVES:
         return SMALL_MAX;
@@ -28,6 +27,7 @@ uint32_t vt_frame_max(uint8_t kind)
         return 8;
     case VT_FRAME_GOODBYE:
         return 512;
+    case VT_FRAME_HELLO:
     case VT_FRAME_NOTICES:
         return 2 * SMALL_MAX;
     case VT_FRAME_PARAMS:

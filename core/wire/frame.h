@@ -64,7 +64,11 @@ vt_status vt_frame_length(const uint8_t head[4], size_t *out_total);
 vt_status vt_frame_decode(struct vt_view bytes, struct vt_frame *out,
                           struct vt_err *err);
 
-#define VT_HELLO_CHAINS_MAX 256u
+/* Only a node that greets with a chain of this name gets a greeting with more
+ * than VT_HELLO_SHORT_MAX chains. */
+#define VT_CHAINS_MARK "+chains"
+#define VT_HELLO_SHORT_MAX 256u
+#define VT_HELLO_CHAINS_MAX 1280u
 struct vt_hello_chain {
     struct vt_hash chain_id;
     struct vt_hash params;

@@ -327,6 +327,76 @@ START_TEST(chains_come_and_go_while_the_link_stays)
 }
 END_TEST
 
+#define CROWD (VT_HELLO_SHORT_MAX + 44u)
+
+struct crowd {
+    struct vt_chain fakes[CROWD];
+    struct vt_runner *runners[CROWD];
+};
+
+static void join_crowd(struct crowd *crowd, struct test_node *node,
+                       uint32_t first)
+{
+    for (uint32_t i = first; i < CROWD; i++) {
+        const struct vt_runner_args args = {
+            .name = "crowd", .links = node->links, .gives_way = 1};
+        struct vt_links_chain link = node->chains[0].args;
+        char name[16];
+
+        (void)snprintf(name, sizeof name, "c%u", i);
+        ck_assert_int_eq(vt_runner_new(&args, &link.runner, NULL), VT_OK);
+        crowd->runners[i] = link.runner;
+        link.chain = &crowd->fakes[i];
+        link.name = name;
+        fake_chain_init(link.chain, vt_runner_world(link.runner), NULL);
+        vt_hash_bytes("id", name, strlen(name), &link.chain_id);
+        link.chain->id = link.chain_id;
+        ck_assert_int_eq(vt_runner_start(link.runner, link.chain, NULL), VT_OK);
+        ck_assert_int_eq(vt_links_add_chain(node->links, &link, NULL), VT_OK);
+    }
+}
+
+static void leave_crowd(struct crowd *crowd, struct test_node *node,
+                        uint32_t first)
+{
+    for (uint32_t i = first; i < CROWD; i++) {
+        vt_links_remove_chain(node->links, &crowd->fakes[i].id);
+        vt_runner_stop(crowd->runners[i]);
+        vt_runner_free(crowd->runners[i]);
+    }
+}
+
+/* Like release 0.2.0, it then takes no long greeting. */
+static void limit_frames(void *node)
+{
+    ((struct test_node *)node)->links->frame_max_bytes = 65536;
+}
+
+START_TEST(more_chains_than_a_short_greeting_holds_are_shared)
+{
+    static struct crowd crowds[3];
+    const uint32_t firsts[3] = {0, 0, CROWD - 3};
+
+    start_all(3);
+    node_run(&nodes[2], limit_frames, &nodes[2]);
+    for (unsigned n = 3; n-- > 0;) {
+        join_crowd(&crowds[n], &nodes[n], firsts[n]);
+    }
+    for (unsigned n = 0; n < 3; n++) {
+        for (uint32_t i = firsts[n]; i < CROWD; i++) {
+            WAIT_FOR(atomic_load(&crowds[n].fakes[i].peers_up) ==
+                     (i < firsts[2] ? 1 : 2));
+        }
+        ck_assert_uint_eq(atomic_load(&chain_of(n)->fake.peer_downs), 0);
+    }
+    ck_assert(!log_has("too many control frames"));
+    for (unsigned n = 0; n < 3; n++) {
+        leave_crowd(&crowds[n], &nodes[n], firsts[n]);
+    }
+    stop_all(3);
+}
+END_TEST
+
 START_TEST(a_node_that_is_no_member_is_an_observer)
 {
     start_all(2);
@@ -513,6 +583,7 @@ int main(void)
     const TTest *const chains[] = {
         frames_go_to_their_chain_and_no_other,
         chains_come_and_go_while_the_link_stays,
+        more_chains_than_a_short_greeting_holds_are_shared,
         a_node_that_is_no_member_is_an_observer,
         other_parameters_are_named_on_both_sides,
         a_new_chain_that_most_members_run_otherwise_halts,

@@ -216,7 +216,7 @@ static const struct bad_frame {
     {0, VT_FRAME_MAX, VT_FRAME_BODY, 0, "is impossible"},
     {0, 50, 99, 0, "frame kind 99 is not known"},
     {0, 50, VT_FRAME_PING, 0, "claims 54 bytes, at most 53"},
-    {0, 70000, VT_FRAME_HELLO, 0, "claims 70004 bytes"},
+    {0, 140000, VT_FRAME_HELLO, 0, "claims 140004 bytes"},
     {0, 1u << 20, VT_FRAME_STATUS, 0, "claims 1048580 bytes, at most 86"},
     {0, 49, VT_FRAME_PING, 1, "control frame with a chain id"},
     {1, 49, VT_FRAME_PING, 0, "kind 2 before the handshake"},

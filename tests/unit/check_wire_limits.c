@@ -283,7 +283,7 @@ END_TEST
 static int greeting_decodes(const char *node, uint32_t chains,
                             const char *chain)
 {
-    struct vt_buf raw = VT_BUF_INIT(65536);
+    struct vt_buf raw = VT_BUF_INIT(vt_frame_max(VT_FRAME_HELLO));
     struct vt_hello *hello = vt_alloc(sizeof *hello);
     int good;
 
@@ -326,7 +326,7 @@ END_TEST
 
 START_TEST(a_greeting_that_nobody_would_take_is_not_made)
 {
-    struct vt_buf raw = VT_BUF_INIT(65536);
+    struct vt_buf raw = VT_BUF_INIT(vt_frame_max(VT_FRAME_HELLO));
     struct vt_hello *hello = vt_alloc(sizeof *hello);
 
     hello->version = 1;

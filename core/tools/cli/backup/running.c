@@ -20,8 +20,7 @@
 #define NS_PER_S UINT64_C(1000000000)
 #define REFRESH_NS (VT_DUMP_IDLE_S / 5 * NS_PER_S)
 #define NOTE_NS (5 * NS_PER_S)
-
-_Static_assert(VT_CHAINS_MAX <= VT_CLIENT_BATCH_MAX, "one request pins all");
+#define ALL_PAIRS_MAX 64u /* chains */
 
 /* Ends params. A failure is also set as the command's error. */
 static vt_status call(struct vt_cli *cli, const char *method,
@@ -45,19 +44,31 @@ static vt_status call(struct vt_cli *cli, const char *method,
 
 /* ---- beginning sessions -------------------------------------------------- */
 
+/* Whether `chain` is asked what it relies on in `other`. Only older rules let
+ * one subchain rely on another, and all pairs of many would be too many. The
+ * check of the finished backup still compares them. */
+static int is_compared(const struct vt_running_chain *chain,
+                       const struct vt_running_chain *other)
+{
+    return chain->node->count <= ALL_PAIRS_MAX || !chain->is_subchain ||
+           !other->is_subchain;
+}
+
 static void begin_params(const struct vt_running_chain *chain,
                          struct vt_json_maker *m)
 {
     const struct vt_running *node = chain->node;
     struct vt_hash ids[VT_CHAINS_MAX] = {0};
+    size_t count = 0;
 
     for (size_t i = 0; i < node->count; i++) {
-        ids[i] = node->chains[i].id;
+        if (is_compared(chain, &node->chains[i])) {
+            ids[count++] = node->chains[i].id;
+        }
     }
     vt_cli_params(chain->name, m);
     if (node->has_files) {
-        vt_json_put_hex(m, "others",
-                        vt_view_of(ids, node->count * sizeof *ids));
+        vt_json_put_hex(m, "others", vt_view_of(ids, count * sizeof *ids));
     }
 }
 
@@ -81,16 +92,17 @@ static vt_status begin_one(struct vt_running_chain *chain)
 }
 
 /* One request reaches all chains at nearly the same moment, however far away
- * the node is. What fails here is repeated alone, which explains it. */
+ * the node is. What fails here is repeated alone, which explains it, and so is
+ * what does not fit. */
 static void begin_together(struct vt_running *node, struct vt_client *client)
 {
-    struct vt_running_chain *asked[VT_CHAINS_MAX] = {0};
-    struct vt_json *params[VT_CHAINS_MAX] = {0};
+    struct vt_running_chain *asked[VT_CLIENT_BATCH_MAX] = {0};
+    struct vt_json *params[VT_CLIENT_BATCH_MAX] = {0};
     SCOPED_JSON answers = NULL;
     struct vt_json_maker m;
     size_t count = 0;
 
-    for (size_t i = 0; i < node->count; i++) {
+    for (size_t i = 0; i < node->count && count < VT_CLIENT_BATCH_MAX; i++) {
         if (node->chains[i].is_stale) {
             asked[count] = &node->chains[i];
             begin_params(asked[count], &m);
@@ -146,12 +158,14 @@ static vt_status find_lagging(struct vt_running *node, struct vt_err *err)
         const struct vt_json *list =
             vt_json_at(node->chains[i].session, "relies_on");
 
-        for (size_t k = 0; k < node->count && list != NULL; k++) {
+        for (size_t k = 0, at = 0; k < node->count && list != NULL; k++) {
             struct vt_running_chain *other = &node->chains[k];
+            const struct vt_json *item = is_compared(&node->chains[i], other)
+                                             ? vt_json_item(list, at++)
+                                             : NULL;
             const uint64_t height = height_at(other->session, "height");
-            uint64_t needed = height_at(vt_json_item(list, k), "attested");
-            const uint64_t anchored =
-                height_at(vt_json_item(list, k), "anchored");
+            uint64_t needed = height_at(item, "attested");
+            const uint64_t anchored = height_at(item, "anchored");
 
             if (anchored > height_at(other->session, "head_height")) {
                 needed = anchored > needed ? anchored : needed;
@@ -329,6 +343,7 @@ static vt_status find_chains(struct vt_running *node, struct vt_err *err)
             struct vt_running_chain *chain = &node->chains[node->count++];
 
             *chain = (struct vt_running_chain){.node = node, .name = name};
+            chain->is_subchain = vt_json_text_or(item, "parent", "")[0] != '\0';
             status = vt_json_get_hash(item, "id", &chain->id, err);
         }
     }

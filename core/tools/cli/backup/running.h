@@ -19,7 +19,8 @@ struct vt_running_chain {
     const char *name;
     struct vt_hash id;
     struct vt_json *session; /* the result of backup.begin; NULL if none */
-    int is_stale;            /* it needs a new session */
+    int is_subchain;
+    int is_stale; /* it needs a new session */
 };
 
 struct vt_running {
