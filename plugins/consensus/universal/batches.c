@@ -51,7 +51,7 @@ struct uni_batch *uni_batch_add(struct vt_cs *cs, const uint8_t id[32],
     if (!uni_is_near(cs, lane, seq) || !has_room(cs, lane)) {
         return NULL;
     }
-    while (at < uni_places(cs) && cs->batches[at].is_used) {
+    while (at < cs->batch_top && cs->batches[at].is_used) {
         at++;
     }
     if (at == uni_places(cs)) {

@@ -51,7 +51,7 @@ struct uni_cut *uni_cut_add(struct vt_cs *cs, const uint8_t id[32])
     if (cut != NULL) {
         return cut;
     }
-    while (at < UNI_CUTS && cs->cuts[at].is_used) {
+    while (at < cs->cut_top && cs->cuts[at].is_used) {
         at++;
     }
     if (at == UNI_CUTS) {

@@ -117,15 +117,17 @@ static void engine_destroy(struct vt_cs *cs)
     free(cs);
 }
 
+/* Batches and cuts are cleared as their places are taken, so the pages above
+ * batch_top and cut_top take no memory. */
 static int allocate(struct vt_cs *cs)
 {
-    cs->batches = calloc(uni_places(cs), sizeof *cs->batches);
+    cs->batches = malloc(uni_places(cs) * sizeof *cs->batches);
     cs->buckets = malloc(UNI_BUCKETS * sizeof *cs->buckets);
     cs->lanes = calloc(cs->n, sizeof *cs->lanes);
     cs->vouchers = calloc(cs->n, sizeof *cs->vouchers);
     cs->candidates = calloc((size_t)cs->n * UNI_CHECKS, sizeof *cs->candidates);
-    cs->cuts = calloc(UNI_CUTS, sizeof *cs->cuts);
-    cs->cut_tips = calloc((size_t)UNI_CUTS * cs->n, sizeof *cs->cut_tips);
+    cs->cuts = malloc(UNI_CUTS * sizeof *cs->cuts);
+    cs->cut_tips = malloc((size_t)UNI_CUTS * cs->n * sizeof *cs->cut_tips);
     cs->ring = calloc(UNI_HISTORY, sizeof *cs->ring);
     cs->joined = malloc((size_t)32 * UNI_JOINED_MAX);
     cs->buffer = malloc(UNI_BUFFER);

@@ -50,7 +50,7 @@ static int take_memory(struct bft *core)
     core->tallies = calloc(BFT_TALLIES, sizeof *core->tallies);
     core->peers = calloc(n, sizeof *core->peers);
     core->votes = calloc(BFT_TALLIES * 3 * n, sizeof *core->votes);
-    core->sigs = calloc(certs * n, sizeof *core->sigs);
+    core->sigs = malloc(certs * n * sizeof *core->sigs);
     if (core->ring == NULL || core->tallies == NULL || core->peers == NULL ||
         core->votes == NULL || core->sigs == NULL) {
         return 0;
