@@ -76,6 +76,23 @@ checks_are 6 7 'rules = 2' 'nodes = 16'
 # Small blocks leave most of each batch for a later one.
 checks_are 4 4.4 'rules = 1' 'block_max = 16384'
 
+# sparse SEED TXS FAULT...: transactions so far apart that the nodes rest.
+sparse()
+{
+    printf '%s\n' '[sim]' 'engine = universal' 'rules = 2' 'calm = 600s' \
+        "seed = $1" "txs = $2" '[faults]' >sparse.ini
+    shift 2
+    printf 'at = %s\n' "$@" >>sparse.ini
+    expect 0 vtchain sim --replay sparse.ini --json
+}
+sparse 1 4 '0 loss by 1'
+same "$(json '.frames < 12000')" true "frames of an idle chain: $out"
+for seed in $(seq $((seeds / 10))); do
+    sparse "$seed" 12 '0 loss by 200' '50s crash node2 for 100s' \
+        '200s partition 1 2 | 3 4 for 80s' '350s cut votes all > node4 for 90s' \
+        '460s partition 1 | 2 3 4 for 100s'
+done
+
 # auditors, of one shard and of two
 for profile in usual network disk machine byzantine twins storm; do
     campaign --seeds $((seeds / 40)) --seed 810000 --profile "$profile" \

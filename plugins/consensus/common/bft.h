@@ -180,6 +180,9 @@ void bft_poke(struct bft *core);
 /* Is there nothing to propose? Then views are not given up for want of a
  * proposal. Not idle until told; all members must come to know of work. */
 void bft_idle(struct bft *core, int is_idle);
+/* Sends what opened the view, and the highest FINALIZATION, to all. Each tick
+ * does that too. */
+void bft_show_certs(struct bft *core);
 /* Lower bounds for T_v and t_r while the host is behind with its work. A view
  * that is under way is extended. Both are 0 until set. */
 void bft_stretch(struct bft *core, uint64_t view_ns, uint64_t tick_ns);

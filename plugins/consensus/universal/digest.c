@@ -269,6 +269,10 @@ vt_status uni_digest(const struct vt_cs *cs, uint8_t out[32])
     cs_fold_set(&f, cs->flawed);
     cs_fold_num(&f, cs->approvals);
     cs_fold_num(&f, cs->counted);
+    cs_fold_num(&f, cs->is_resting);
+    cs_fold_num(&f, cs->stirred_ns);
+    cs_fold_num(&f, cs->rest_view);
+    cs_fold_num(&f, cs->shown_ns);
     cs_fold_num(&f, cs->witness_us);
     cs_fold_num(&f, cs->cut_us);
     cs_fold_gauges(&f, cs->gauge_told, UNI_GAUGES);

@@ -299,6 +299,9 @@ struct vt_cs {
     uint32_t gauge[UNI_GAUGES];
     int64_t gauge_told[UNI_GAUGES];
     uint32_t is_idle;
+    uint32_t is_resting;          /* its ticks are far apart */
+    uint64_t stirred_ns;          /* the last event that was no repetition */
+    uint64_t rest_view, shown_ns; /* of this rest */
 
     uint8_t *buffer;
     uint8_t *joined; /* ids of a cut's batches */

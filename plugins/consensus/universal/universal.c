@@ -7,6 +7,9 @@
 
 #include "common/plugin.h"
 
+#define REST_AFTER_NS UINT64_C(10000000000)
+#define REST_TICK_NS UINT64_C(60000000000)
+
 /* ---- options; order is enum uni_key -------------------------------------- */
 
 static const struct vt_key keys[] = {
@@ -82,6 +85,9 @@ static void stretch_waits(struct vt_cs *cs)
             cs_stretch(box, base->lane_wait_ns, 3 * CS_LAGS_VIEW);
     }
     cs_bft_stretch(box, cs->bft);
+    if (cs->is_resting) {
+        bft_stretch(cs->bft, 0, REST_TICK_NS);
+    }
 }
 
 /* ---- create and destroy -------------------------------------------------- */
@@ -464,8 +470,73 @@ static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
     return VT_OK;
 }
 
+/* ---- rest ---------------------------------------------------------------- */
+
+static int is_from_core(const struct vt_ev *ev, uint32_t proto)
+{
+    return (ev->type & ~VT_EV_CRITICAL) == VT_EV_RECV &&
+           CS_AS(struct vt_ev_recv, ev)->proto == UNI_PROTO_BFT + proto;
+}
+
+/* Idle members repeat certificates and votes, which must not keep each other
+ * awake. One that is news leads to another event or another view. */
+static int is_repetition(const struct vt_ev *ev)
+{
+    if ((ev->type & ~VT_EV_CRITICAL) == VT_EV_TIMER) {
+        const uint64_t id = CS_AS(struct vt_ev_timer, ev)->timer;
+
+        return id == UNI_TIMER_TICK || id == UNI_TIMER_BFT + BFT_TIMER_TICK;
+    }
+    return is_from_core(ev, BFT_CERT) || is_from_core(ev, BFT_VOTE);
+}
+
+static int has_nothing_open(const struct vt_cs *cs)
+{
+    const uint64_t height = uni_root(cs)->height;
+    int is_done = cs->is_idle && cs->pace.waiting == 0 && cs->seal == 0 &&
+                  cs->applied == height &&
+                  bft_notarized(cs->bft)->height == height &&
+                  cs->ask_batch.state == CS_NOT_ASKED;
+
+    for (uint32_t i = 0; i < cs->batch_top && is_done; i++) {
+        is_done = !cs->batches[i].is_used;
+    }
+    for (uint32_t i = 0; i < cs->cut_top && is_done; i++) {
+        const struct uni_cut *cut = &cs->cuts[i];
+
+        is_done = !cut->is_used || !cut->is_wanted ||
+                  (cut->is_told && cut->height <= height);
+    }
+    return is_done;
+}
+
+/* An idle chain would else send its last certificate ten times a second. */
+static void rest_or_wake(struct vt_cs *cs, const struct vt_ev *ev)
+{
+    const uint64_t now_ns = cs->box.now_ns;
+    const uint32_t was_resting = cs->is_resting;
+
+    if (!is_repetition(ev) || cs->rest_view != bft_view(cs->bft)) {
+        cs->stirred_ns = now_ns;
+        cs->rest_view = bft_view(cs->bft);
+    }
+    cs->is_resting =
+        now_ns - cs->stirred_ns >= REST_AFTER_NS && has_nothing_open(cs);
+    if (was_resting && !cs->is_resting) {
+        cs_bft_timer(&cs->port, BFT_TIMER_TICK, cs->opt.tick_ns);
+    }
+    /* Its sender may lack the certificate that has made this vote needless. */
+    if (cs->is_resting && is_from_core(ev, BFT_VOTE) && uni_is_member(cs) &&
+        now_ns - cs->shown_ns >= cs->opt.tick_ns) {
+        cs->shown_ns = now_ns;
+        bft_show_certs(cs->bft);
+    }
+}
+
+/* ---- a step -------------------------------------------------------------- */
+
 /* Each round makes a batch sure, said or held, or decides a height: it ends. */
-static void advance(struct vt_cs *cs)
+static void advance(struct vt_cs *cs, const struct vt_ev *ev)
 {
     while (cs->is_moved && !cs->is_halted) {
         cs->is_moved = 0;
@@ -480,8 +551,10 @@ static void advance(struct vt_cs *cs)
         return;
     }
     uni_author_build(cs);
+    rest_or_wake(cs, ev);
     cs_timer_want(&cs->timers[UNI_TIMER_TICK],
-                  cs->box.now_ns + cs->opt.tick_ns);
+                  cs->box.now_ns +
+                      (cs->is_resting ? REST_TICK_NS : cs->opt.tick_ns));
     for (uint32_t id = UNI_TIMER_PACE; id < UNI_TIMERS; id++) {
         cs_timer_arm(&cs->box, &cs->timers[id], id);
     }
@@ -499,7 +572,7 @@ static vt_status engine_step(struct vt_cs *cs, const struct vt_ev *ev,
     if (!cs->is_halted && (cs->is_started || ev->type == VT_EV_START)) {
         status = dispatch(cs, ev);
         if (status == VT_OK) {
-            advance(cs);
+            advance(cs, ev);
         }
     }
     return status != VT_OK ? status : cs->box.failed;

@@ -127,6 +127,16 @@ void bft_resume(struct bft *core)
     }
 }
 
+void bft_show_certs(struct bft *core)
+{
+    if (core->entered.kind != 0) {
+        bft_send_cert(core, VT_PEER_ALL, &core->entered);
+    }
+    if (core->fin.kind != 0 && core->fin.view != core->entered.view) {
+        bft_send_cert(core, VT_PEER_ALL, &core->fin);
+    }
+}
+
 void bft_repeat(struct bft *core)
 {
     for (uint32_t kind = 0; kind < BFT_KINDS; kind++) {
@@ -142,11 +152,6 @@ void bft_repeat(struct bft *core)
             bft_ask_word(core, kind);
         }
     }
-    if (core->entered.kind != 0) {
-        bft_send_cert(core, VT_PEER_ALL, &core->entered);
-    }
-    if (core->fin.kind != 0 && core->fin.view != core->entered.view) {
-        bft_send_cert(core, VT_PEER_ALL, &core->fin);
-    }
+    bft_show_certs(core);
     bft_ask_missing(core, VT_PEER_ALL);
 }
