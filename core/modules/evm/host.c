@@ -5,6 +5,7 @@
 #include "base/bytes.h"
 #include "base/list.h"
 #include "modules/evm/private.h"
+#include "modules/moves/moves.h"
 #include "modules/permissions/permissions.h"
 
 #define LOG_HEAD_LEN (VT_ADDRESS_LEN + 5u) /* of an encoded run_event */
@@ -394,6 +395,8 @@ static void admit_frame(struct vt_evm_session *s,
             vt_address_eq(&place.owner, &place.alias)) {
             place.entry.role = VT_EVM_ROLE_CONTRACT;
             vt_evm_keep(s->x, &place);
+            /* On another chain its creator could put other code there. */
+            vt_moves_note_key(s->x, &place.alias, &vt_address_black_hole);
         }
     }
 }

@@ -4,7 +4,7 @@ help: >-
   is an ERC-20 token. The alias of an Ethereum address is the scheme code 8 and its 20 bytes.
 since: 3
 ledger: contract
-uses: [bank, compound, contracts, governance, permissions]
+uses: [bank, compound, contracts, governance, moves, permissions]
 hooks: [screen, on_signed, run_code, standing, end_block, release, merge, invariants]
 node: [follower]
 limits:

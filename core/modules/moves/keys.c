@@ -220,6 +220,9 @@ uint32_t vt_key_check_exit(struct vt_exec *x, const struct vt_hash *root,
     if (finding == UNPROVEN) {
         return VT_TX_EXIT_KEY_UNPROVEN;
     }
+    if (finding == REPLACED && vt_address_eq(&key, &vt_address_black_hole)) {
+        return VT_TX_EXIT_KEYLESS;
+    }
     if (finding == NEVER_REPLACED || vt_address_eq(&key, account) ||
         rules_here(x, account, &key) ||
         vt_accepted_key_load(x->store, account, &key, &height)) {

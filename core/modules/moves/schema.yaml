@@ -202,7 +202,7 @@ state:
     domain: VTC/rulingkey/1
     key: {account: address}
     fields:
-      key: {type: address, help: The owner's key.}
+      key: {type: address, help: "The owner's key, or the burn address for a Solidity contract."}
   accepted_key:
     help: The height at which a key last took over an account. The entry outlasts that key's rule.
     since: 3

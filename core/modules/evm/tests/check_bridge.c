@@ -12,6 +12,7 @@
 #include "modules/evm/abi.h"
 #include "modules/evm/sim/puppet.h"
 #include "modules/evm/tests/fixture.h"
+#include "modules/moves/schema.h"
 
 #include <stdio.h>
 
@@ -524,6 +525,16 @@ START_TEST(payments_of_webassembly_have_postings)
 END_TEST
 
 /* end() checks the invariants. */
+START_TEST(other_chains_can_see_that_a_contract_has_no_key)
+{
+    const struct vt_address contract = deploy_puppet();
+    struct vt_address key;
+
+    ck_assert_int_eq(vt_ruling_key_get(f.box.state, &contract, &key), VT_OK);
+    ck_assert(vt_address_eq(&key, &vt_address_black_hole));
+}
+END_TEST
+
 START_TEST(a_contract_may_pay_the_reserve)
 {
     ck_assert_uint_eq(
@@ -653,19 +664,21 @@ END_TEST
 
 int main(void)
 {
-    const TTest *const tests[] = {values_and_results_cross,
-                                  errors_reach_solidity_as_text,
-                                  a_failure_undoes_both_sides,
-                                  read_only_calls_stay_so,
-                                  reentry_is_refused,
-                                  any_gas_limit_fails_cleanly,
-                                  limits_fail_cleanly,
-                                  the_engines_alternate_only_so_often,
-                                  a_timer_calls_solidity,
-                                  a_compound_transaction_calls_solidity,
-                                  payments_of_webassembly_have_postings,
-                                  a_contract_may_pay_the_reserve,
-                                  parallel_execution_gives_the_same_roots};
+    const TTest *const tests[] = {
+        values_and_results_cross,
+        errors_reach_solidity_as_text,
+        a_failure_undoes_both_sides,
+        read_only_calls_stay_so,
+        reentry_is_refused,
+        any_gas_limit_fails_cleanly,
+        limits_fail_cleanly,
+        the_engines_alternate_only_so_often,
+        a_timer_calls_solidity,
+        a_compound_transaction_calls_solidity,
+        payments_of_webassembly_have_postings,
+        other_chains_can_see_that_a_contract_has_no_key,
+        a_contract_may_pay_the_reserve,
+        parallel_execution_gives_the_same_roots};
     Suite *suite = suite_create("bridge");
     TCase *cases = tcase_create("bridge");
 

@@ -175,14 +175,17 @@ START_TEST(governors_award_only_for_a_key_that_the_parent_cannot_use)
 
     if (_i == 1) {
         rotate(&gold, &(struct vt_address){{40, 7}});
+    } else if (_i == 2) { /* Each chain has its own Solidity contract there. */
+        rotate(&gold, &vt_address_black_hole);
+        rotate(&parent, &vt_address_black_hole);
     }
     close_gold();
     for (enum person governor = ALICE; governor <= BOB; governor++) {
         ck_assert_uint_eq(
             present(governor, gold.attested, &people[CAROL], award),
-            _i == 1 ? VT_TX_DONE : VT_TX_EXIT_OTHER_KEY);
+            _i > 0 ? VT_TX_DONE : VT_TX_EXIT_OTHER_KEY);
     }
-    ck_assert_uint_eq(tokens(BOB), _i == 1 ? 100 : 0);
+    ck_assert_uint_eq(tokens(BOB), _i > 0 ? 100 : 0);
 }
 END_TEST
 
