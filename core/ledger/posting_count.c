@@ -6,6 +6,7 @@
  */
 #include "ledger/posting_count.h"
 
+#include "base/bytes.h"
 #include "base/map.h"
 #include "ledger/internal.h"
 
@@ -14,6 +15,7 @@
 #define TALLIES_MAX (UINT32_C(1) << 23)
 #define MEMORY_MAX ((size_t)1 << 30)
 #define RECENT_MAX 256u
+#define READ_AHEAD_DEPTH 5 /* Fewer buckets stay in the processor's cache. */
 #define DIGIT_BITS 2
 #define DIGITS (1u << DIGIT_BITS)
 #define DEPTH_MAX (128 / DIGIT_BITS)
@@ -26,25 +28,52 @@ struct node {
     uint64_t high, low;
 };
 
-/* The two native balances differ only in the last bit, so that a transfer and
- * its fee change one bucket. */
-static struct vt_posting_counter counter_of(const struct vt_address *owner,
-                                            const struct vt_hash *asset)
+/* The two native balances share one, because a transfer pays a fee too. */
+struct counter {
+    uint64_t high, low;   /* its name */
+    uint64_t postings[2]; /* by is_gas() */
+};
+
+static int is_gas(const struct vt_hash *asset)
 {
-    const int is_gas = vt_hash_eq(asset, &vt_asset_gas);
+    return vt_hash_eq(asset, &vt_asset_gas);
+}
+
+static struct counter counter_of(const struct vt_address *owner,
+                                 const struct vt_hash *asset)
+{
     const struct vt_view parts[] = {
         vt_view_of(owner, sizeof *owner),
-        vt_view_of(is_gas ? &vt_asset_token : asset, sizeof *asset)};
+        vt_view_of(is_gas(asset) ? &vt_asset_token : asset, sizeof *asset)};
     struct vt_hash hash;
 
     vt_hash_tagged("VTC/countername/1", parts, 2, &hash);
-    return (struct vt_posting_counter){
-        .high = vt_get_u64(hash.b),
-        .low = (vt_get_u64(hash.b + 8) & ~UINT64_C(1)) | (uint64_t)is_gas};
+    return (struct counter){.high = vt_get_u64(hash.b),
+                            .low = vt_get_u64(hash.b + 8)};
 }
 
-static int compare_names(const struct vt_posting_counter *a,
-                         const struct vt_posting_counter *b)
+/* Returns 0 at the end of a bucket. */
+static int take_counter(struct vt_rd *rd, struct counter *out)
+{
+    if (rd->left == 0) {
+        return 0;
+    }
+    out->high = vt_rd_u64(rd);
+    out->low = vt_rd_u64(rd);
+    out->postings[0] = vt_posting_take_up_to(rd, UINT64_MAX);
+    out->postings[1] = vt_posting_take_up_to(rd, UINT64_MAX);
+    return !rd->failed;
+}
+
+static uint8_t *put_counter(uint8_t *at, const struct counter *counter)
+{
+    vt_put_u64(at, counter->high);
+    vt_put_u64(at + 8, counter->low);
+    at = vt_posting_put_number(at + 16, vt_amount_u64(counter->postings[0]));
+    return vt_posting_put_number(at, vt_amount_u64(counter->postings[1]));
+}
+
+static int compare_names(const struct counter *a, const struct counter *b)
 {
     return a->high != b->high ? (a->high < b->high ? -1 : 1)
                               : (a->low > b->low) - (a->low < b->low);
@@ -55,15 +84,14 @@ static uint64_t leading_bits(uint64_t word, int bits)
     return bits <= 0 ? 0 : bits >= 64 ? word : word & ~(UINT64_MAX >> bits);
 }
 
-static struct node node_above(const struct vt_posting_counter *counter,
-                              int depth)
+static struct node node_above(const struct counter *counter, int depth)
 {
     return (struct node){(uint8_t)depth,
                          leading_bits(counter->high, depth * DIGIT_BITS),
                          leading_bits(counter->low, depth * DIGIT_BITS - 64)};
 }
 
-static int is_below(const struct vt_posting_counter *counter, struct node node)
+static int is_below(const struct counter *counter, struct node node)
 {
     const struct node above = node_above(counter, node.depth);
 
@@ -81,8 +109,8 @@ static struct node child_of(struct node node, uint64_t digit)
 /* Buckets lie at about the same depth, so the search begins at that of the last
  * one. Only the root can be absent, before the first posting. */
 static struct node find_bucket(struct vt_ledger_store *store,
-                               const struct vt_posting_counter *counter,
-                               int depth, struct vt_counter_bucket *out)
+                               const struct counter *counter, int depth,
+                               struct vt_counter_bucket *out)
 {
     for (;;) {
         const struct node node = node_above(counter, depth);
@@ -97,11 +125,16 @@ static struct node find_bucket(struct vt_ledger_store *store,
 }
 
 static uint64_t count_in(const struct vt_counter_bucket *bucket,
-                         const struct vt_posting_counter *wanted)
+                         const struct counter *wanted,
+                         const struct vt_hash *asset)
 {
-    for (uint32_t i = 0; i < bucket->count; i++) {
-        if (compare_names(&bucket->counters[i], wanted) == 0) {
-            return bucket->counters[i].postings;
+    struct counter counter;
+    struct vt_rd rd;
+
+    vt_rd_init(&rd, bucket->counters);
+    while (take_counter(&rd, &counter)) {
+        if (compare_names(&counter, wanted) == 0) {
+            return counter.postings[is_gas(asset)];
         }
     }
     return 0;
@@ -110,14 +143,17 @@ static uint64_t count_in(const struct vt_counter_bucket *bucket,
 /* Saves sorted counters as one bucket, or splits the node if they are too many.
  */
 static void save_bucket(struct vt_ledger_store *store, struct node node,
-                        const struct vt_posting_counter *counters, size_t count)
+                        const struct counter *counters, size_t count)
 {
     struct vt_counter_bucket bucket = {.is_split = count > VT_BUCKET_MAX};
+    uint8_t bytes[VT_BUCKET_BYTES_MAX + 8]; /* Numbers are written as words. */
+    uint8_t *end = bytes;
     size_t next = 0;
 
-    while (!bucket.is_split && bucket.count < count) {
-        bucket.counters[bucket.count++] = counters[next++];
+    while (!bucket.is_split && next < count) {
+        end = put_counter(end, &counters[next++]);
     }
+    bucket.counters = vt_view_of(bytes, (size_t)(end - bytes));
     vt_counter_bucket_save(store, node.depth, node.high, node.low, &bucket);
     for (uint64_t digit = 0; bucket.is_split && digit < DIGITS; digit++) {
         const struct node child = child_of(node, digit);
@@ -136,11 +172,11 @@ uint64_t vt_balance_count_load(struct vt_ledger_store *store,
                                const struct vt_address *owner,
                                const struct vt_hash *asset)
 {
-    const struct vt_posting_counter counter = counter_of(owner, asset);
+    const struct counter counter = counter_of(owner, asset);
     struct vt_counter_bucket bucket;
 
     find_bucket(store, &counter, 0, &bucket);
-    return count_in(&bucket, &counter);
+    return count_in(&bucket, &counter, asset);
 }
 
 vt_status vt_balance_count_prove(const struct vt_state *state,
@@ -149,7 +185,7 @@ vt_status vt_balance_count_prove(const struct vt_state *state,
                                  struct vt_buf *proof)
 {
     static const uint8_t no_seed[16];
-    const struct vt_posting_counter counter = counter_of(owner, asset);
+    const struct counter counter = counter_of(owner, asset);
     struct vt_counter_bucket bucket;
     struct vt_ledger_store store;
     struct vt_hash key;
@@ -172,7 +208,7 @@ vt_status vt_balance_count_check(const struct vt_hash *root,
                                  const struct vt_hash *asset,
                                  struct vt_view proof, uint64_t *out)
 {
-    const struct vt_posting_counter counter = counter_of(owner, asset);
+    const struct counter counter = counter_of(owner, asset);
 
     for (int depth = 0; depth <= DEPTH_MAX; depth++) {
         const struct node node = node_above(&counter, depth);
@@ -187,7 +223,7 @@ vt_status vt_balance_count_check(const struct vt_hash *root,
             (exists ? vt_counter_bucket_decode(value, &bucket) == VT_OK &&
                           !bucket.is_split
                     : depth == 0)) {
-            *out = count_in(&bucket, &counter);
+            *out = count_in(&bucket, &counter, asset);
             return VT_OK;
         }
     }
@@ -201,25 +237,24 @@ vt_status vt_balance_count_check(const struct vt_hash *root,
 struct recent {
     struct vt_address owner;
     struct vt_hash asset;
-    struct vt_posting_counter *tally;
+    struct counter *tally;
 };
 
 struct numbering {
     struct vt_ledger_store *store;
     struct vt_map *by_name;
     struct vt_buf tallies; /* pointers, one for each name */
-    struct vt_buf sides;   /* pointers, two for each posting */
+    struct vt_buf sides;   /* pointers to numbers, two for each posting */
     struct vt_arena arena;
     struct recent recent[RECENT_MAX]; /* saves hashing the same name again */
 };
 
 /* Balances whose names collide share a tally, so that no two tallies sort as
  * equal. Returns NULL if memory runs out. */
-static struct vt_posting_counter *tally_of(struct numbering *n,
-                                           struct vt_posting_counter counter)
+static struct counter *tally_of(struct numbering *n, struct counter counter)
 {
     const uint64_t name[] = {counter.high, counter.low};
-    struct vt_posting_counter *tally = vt_map_get(n->by_name, name);
+    struct counter *tally = vt_map_get(n->by_name, name);
 
     if (tally != NULL) {
         return tally;
@@ -235,80 +270,117 @@ static struct vt_posting_counter *tally_of(struct numbering *n,
 }
 
 /* Returns NULL for an account of the ledger. */
-static struct vt_posting_counter *count_side(struct numbering *n,
-                                             const struct vt_party *party,
-                                             const struct vt_hash *asset)
+static uint64_t *count_side(struct numbering *n, const struct vt_party *party,
+                            const struct vt_hash *asset)
 {
     const struct vt_address *owner = &party->address;
-    struct recent *r = &n->recent[(owner->b[1] ^ asset->b[0]) % RECENT_MAX];
+    const struct vt_hash *named = is_gas(asset) ? &vt_asset_token : asset;
+    struct recent *r = &n->recent[(owner->b[1] ^ named->b[0]) % RECENT_MAX];
+    uint64_t *number;
 
     if (party->kind != VT_PARTY_ADDRESS) {
         return NULL;
     }
     if (r->tally == NULL || !vt_address_eq(&r->owner, owner) ||
-        !vt_hash_eq(&r->asset, asset)) {
-        *r = (struct recent){*owner, *asset,
+        !vt_hash_eq(&r->asset, named)) {
+        *r = (struct recent){*owner, *named,
                              tally_of(n, counter_of(owner, asset))};
     }
-    if (r->tally != NULL) {
-        r->tally->postings++;
+    if (r->tally == NULL) {
+        return NULL;
     }
-    return r->tally;
+    number = &r->tally->postings[is_gas(asset)];
+    ++*number;
+    return number;
 }
 
 static int compare_tallies(const void *a, const void *b)
 {
-    return compare_names(*(struct vt_posting_counter *const *)a,
-                         *(struct vt_posting_counter *const *)b);
+    return compare_names(*(struct counter *const *)a,
+                         *(struct counter *const *)b);
 }
 
 /* Merges a bucket with the first of the sorted tallies, those below its node.
  * Returns how many it took. */
 static size_t merge(const struct vt_counter_bucket *bucket, struct node node,
-                    struct vt_posting_counter **tallies, size_t count,
-                    struct vt_buf *out)
+                    struct counter **tallies, size_t count, struct vt_buf *out)
 {
-    const struct vt_posting_counter *old = bucket->counters;
-    const struct vt_posting_counter *end = old + bucket->count;
+    struct counter old;
+    struct vt_rd rd;
     size_t taken = 0;
+    int has_old;
 
+    vt_rd_init(&rd, bucket->counters);
+    has_old = take_counter(&rd, &old);
     for (; taken < count && is_below(tallies[taken], node); taken++) {
-        struct vt_posting_counter *tally = tallies[taken];
-        struct vt_posting_counter sum = *tally;
+        struct counter *tally = tallies[taken];
+        struct counter sum = *tally;
 
-        while (old < end && compare_names(old, tally) < 0) {
-            (void)vt_buf_put(out, old++, sizeof *old);
+        while (has_old && compare_names(&old, tally) < 0) {
+            (void)vt_buf_put(out, &old, sizeof old);
+            has_old = take_counter(&rd, &old);
         }
-        tally->postings =
-            old < end && compare_names(old, tally) == 0 ? old++->postings : 0;
-        sum.postings += tally->postings;
+        tally->postings[0] = tally->postings[1] = 0;
+        if (has_old && compare_names(&old, tally) == 0) {
+            *tally = old;
+            has_old = take_counter(&rd, &old);
+        }
+        sum.postings[0] += tally->postings[0];
+        sum.postings[1] += tally->postings[1];
         (void)vt_buf_put(out, &sum, sizeof sum);
     }
-    (void)vt_buf_put(out, old, (size_t)(end - old) * sizeof *old);
+    for (; has_old; has_old = take_counter(&rd, &old)) {
+        (void)vt_buf_put(out, &old, sizeof old);
+    }
     return taken;
 }
 
-static void add_tallies(struct vt_ledger_store *store,
-                        struct vt_posting_counter **tallies, size_t count)
+/* Lets the next buckets' waits for memory overlap, if they lie at this depth.
+ * Returns the number of tallies that it covers. */
+static size_t read_ahead(const struct vt_ledger_store *store,
+                         struct counter **tallies, size_t count, int depth)
+{
+    struct vt_hash keys[VT_READ_AHEAD_MAX];
+    size_t used = 0;
+    size_t i = 0;
+
+    while (i < count && used < VT_READ_AHEAD_MAX) {
+        const struct node node = node_above(tallies[i], depth);
+
+        vt_counter_bucket_key(node.depth, node.high, node.low, &keys[used++]);
+        while (i < count && is_below(tallies[i], node)) {
+            i++;
+        }
+    }
+    vt_state_read_ahead(store->parent, VT_LEDGER_LOG, keys, used);
+    return i;
+}
+
+static void add_tallies(struct vt_ledger_store *store, struct counter **tallies,
+                        size_t count)
 {
     struct vt_buf merged = VT_BUF_INIT(MEMORY_MAX);
     struct vt_counter_bucket bucket;
     struct node node = {0};
+    size_t read_end = 0;
 
     qsort(tallies, count, sizeof(void *), compare_tallies);
     for (size_t i = 0; i < count && store->failed == VT_OK; merged.len = 0) {
+        if (i >= read_end && node.depth >= READ_AHEAD_DEPTH) {
+            read_end =
+                i + read_ahead(store, tallies + i, count - i, node.depth);
+        }
         node = find_bucket(store, tallies[i], node.depth, &bucket);
         i += merge(&bucket, node, tallies + i, count - i, &merged);
         if (!vt_store_fail(store, merged.failed)) {
             save_bucket(store, node, (const void *)merged.data,
-                        merged.len / sizeof(struct vt_posting_counter));
+                        merged.len / sizeof(struct counter));
         }
     }
     vt_buf_fini(&merged);
 }
 
-static void number_sides(struct vt_ledger_store *store,
-                         struct vt_posting_counter **sides)
+static void number_sides(struct vt_ledger_store *store, uint64_t **sides)
 {
     struct vt_buf numbered = VT_BUF_INIT(VT_POSTINGS_MAX);
     struct vt_view rest = vt_buf_view(&store->postings);
@@ -316,8 +388,8 @@ static void number_sides(struct vt_ledger_store *store,
 
     (void)vt_buf_reserve(&numbered, rest.len + rest.len / 8);
     for (; vt_posting_take(&rest, &posting); sides += 2) {
-        posting.from.sequence = sides[0] == NULL ? 0 : ++sides[0]->postings;
-        posting.to.sequence = sides[1] == NULL ? 0 : ++sides[1]->postings;
+        posting.from.sequence = sides[0] == NULL ? 0 : ++*sides[0];
+        posting.to.sequence = sides[1] == NULL ? 0 : ++*sides[1];
         vt_posting_put(&numbered, &posting);
     }
     vt_store_fail(store, numbered.failed);
@@ -333,7 +405,7 @@ void vt_postings_number(struct vt_ledger_store *store)
         .tallies = VT_BUF_INIT(MEMORY_MAX),
         .sides = VT_BUF_INIT(MEMORY_MAX)};
     struct vt_view rest = vt_buf_view(&store->postings);
-    struct vt_posting_counter *sides[2];
+    uint64_t *sides[2];
     struct vt_posting posting;
 
     if (n.by_name == NULL) {

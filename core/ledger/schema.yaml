@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 help: The kernel keeps accounts, charges fees, and provides ordered collections and timers.
-limits: {VT_INDEX_PAGE_MAX: 32, VT_TIMER_PAYLOAD_MAX: 1024, VT_TIMERS_PER_BLOCK: 256, VT_BUCKET_MAX: 20,
+limits: {VT_INDEX_PAGE_MAX: 32, VT_TIMER_PAYLOAD_MAX: 1024, VT_TIMERS_PER_BLOCK: 256, VT_BUCKET_MAX: 16, VT_BUCKET_BYTES_MAX: 544,
   VT_TIMER_QUEUES_PER_OWNER: 8, VT_TIMERS_MIGRATED_PER_BLOCK: 1024}
 
 records:
@@ -22,12 +22,6 @@ records:
     help: The root of a perfect subtree.
     fields:
       hash: {type: hash, help: The hash.}
-  posting_counter:
-    help: How many debits and credits a balance has had under rule version 3.
-    fields:
-      high: {type: u64, help: The upper half of the balance's name.}
-      low: {type: u64, help: The lower half.}
-      postings: {type: u64, help: The last sequence number.}
   counter:
     help: The number of entries in a numbered series.
     fields:
@@ -174,10 +168,10 @@ state:
     tag: 113
     domain: VTC/counterbucket/1
     key: {depth: u8, high: u64, low: u64}
-    valid: '!p->is_split || p->count == 0'
+    valid: '!p->is_split || p->counters.len == 0'
     fields:
       is_split: {type: bool, help: Whether the counters are in the four nodes below.}
-      counters: {type: array, of: posting_counter, count: count, length: u8, max: VT_BUCKET_MAX, help: The counters in the order of their names.}
+      counters: {type: bytes, length: rest, max: VT_BUCKET_BYTES_MAX, help: "Up to VT_BUCKET_MAX counters in the order of their names, as in core/ledger/README.md."}
 
 queries:
   request: {entry: request_entry, help: Look up the transaction that ran under a sender's request id.}
