@@ -103,6 +103,7 @@ def context(schemas: list[Path]) -> Spec:
         "entries": entries,
         "keys": {e.name: {"ledger": LEDGERS.index(e.ledger), "domain": e.domain,
                           "ordered": e.ordered, "prefix": e.key_prefix,
+                          "skip": int(e.ignores_scheme),
                           "parts": [field_layout(part, limits) for part in e.parts]}
                  for e in entries},
         "lookups": [q for module in modules for q in module.queries if not q.is_scan],

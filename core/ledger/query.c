@@ -99,6 +99,9 @@ vt_status vt_query_key(const struct vt_query *query,
         }
         if (f->layout == VT_LAYOUT_INTEGER) {
             vt_entry_key_add_number(out, value.number, f->width);
+        } else if (query->entry->ignores_scheme && !query->is_scan &&
+                   f[1].name == NULL) {
+            value.bytes = vt_view_of(value.address.b + 1, VT_ADDRESS_LEN - 1);
         }
         vt_entry_key_add(out, value.bytes.ptr, value.bytes.len);
     }

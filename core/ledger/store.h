@@ -28,6 +28,7 @@ struct vt_entry_type {
     uint8_t is_ordered, defaults_to_zero;
     uint8_t is_in_index; /* see index.h */
     uint8_t key_prefix;  /* bytes of the key's last part that begin its hash */
+    uint8_t ignores_scheme; /* of the address that ends the key */
     enum vt_ledger_kind ledger;
     const char *domain; /* the hash tag; NULL if the key is a hash already */
     const struct vt_record_type *record;

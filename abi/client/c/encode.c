@@ -287,6 +287,12 @@ void sdk_entry_key(const struct sdk_record *entry, const struct vt_json *key,
                    f.width);
         }
     }
+    if (sdk_ok(error) && entry->ignores_scheme) {
+        uint8_t *address = bytes.data + bytes.len - VT_ADDRESS_LEN;
+
+        memmove(address, address + 1, VT_ADDRESS_LEN - 1);
+        bytes.len--;
+    }
     if (sdk_ok(error) && entry->domain != NULL) {
         vt_hash_bytes(entry->domain, bytes.data, bytes.len, out);
         if (entry->key_prefix > 0) {

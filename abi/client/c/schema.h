@@ -27,7 +27,7 @@ struct sdk_record {
     const struct sdk_field *key;
     enum vt_ledger_kind ledger;
     const char *domain;
-    int is_ordered;
+    int is_ordered, ignores_scheme;
     size_t key_prefix;
 };
 

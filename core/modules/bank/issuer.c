@@ -112,13 +112,31 @@ static void set_reason(char out[VT_CONTROL_REASON_MAX + 1], struct vt_view text)
     }
 }
 
-static void change_holder(struct vt_exec *x,
-                          const struct vt_tx_asset_control *p)
+/* Anybody can make up an address with the bytes of a stopped account, but only
+ * its owner can have signed for one. */
+static int may_free(struct vt_exec *x, const struct vt_asset_holder *holder,
+                    const struct vt_address *address)
 {
+    struct vt_account account;
+
+    vt_account_load(x->store, address, &account);
+    return vt_address_eq(&holder->address, address) || account.nonce > 0;
+}
+
+static uint32_t change_holder(struct vt_exec *x,
+                              const struct vt_tx_asset_control *p)
+{
+    const int stops =
+        p->act == VT_DECISION_FREEZE || p->act == VT_DECISION_DISALLOW;
     struct vt_asset_holder holder;
+    struct vt_address form = p->address;
 
     vt_asset_holder_load(x->store, &p->asset, &p->address, &holder);
-    holder.address = p->address;
+    if (!holder.is_frozen && holder.listing != VT_LISTING_REMOVED) {
+        holder.address = p->address;
+    } else if (!stops && !may_free(x, &holder, &p->address)) {
+        return VT_TX_STOPPED_AS_OTHER;
+    }
     if (control_of(p->act) == VT_CONTROL_FREEZE) {
         holder.is_frozen = p->act == VT_DECISION_FREEZE;
         set_reason(holder.freeze_reason, p->reason);
@@ -132,25 +150,11 @@ static void change_holder(struct vt_exec *x,
         set_reason(holder.listing_reason, p->reason);
     }
     vt_asset_holder_save(x->store, &p->asset, &p->address, &holder);
-    if (p->act == VT_DECISION_FREEZE || p->act == VT_DECISION_DISALLOW) {
-        vt_controls_end_holds(x, &p->address, &p->asset, NULL);
+    for (form.b[0] = 0; stops && form.b[0] <= VT_SCHEME_SECP256K1;
+         form.b[0]++) {
+        vt_controls_end_holds(x, &form, &p->asset, NULL);
     }
-}
-
-/* Nobody can tell whose an Ethereum address is before its owner has signed. So
- * a decision also goes to each account that has the same 20 bytes. */
-static void change_namesakes(struct vt_exec *x, struct vt_tx_asset_control p)
-{
-    struct vt_asset_holder holder;
-    struct vt_account account;
-
-    while (p.address.b[0]-- > 0) {
-        if (vt_account_load(x->store, &p.address, &account) ||
-            vt_asset_holder_load(x->store, &p.asset, &p.address, &holder) ||
-            !vt_amount_is_zero(vt_bank_balance(x, &p.address, &p.asset))) {
-            change_holder(x, &p);
-        }
-    }
+    return VT_TX_DONE;
 }
 
 uint32_t vt_controls_apply(struct vt_exec *x,
@@ -163,16 +167,12 @@ uint32_t vt_controls_apply(struct vt_exec *x,
     if ((c.controls & control) == 0) {
         return VT_TX_NO_CONTROL;
     }
-    if (control == VT_CONTROL_PAUSE) {
-        c.is_paused = change->act == VT_DECISION_PAUSE;
-        set_reason(c.pause_reason, change->reason);
-        vt_asset_controls_save(x->store, &change->asset, &c);
-    } else {
-        change_holder(x, change);
-        if (change->address.b[0] == VT_SCHEME_SECP256K1) {
-            change_namesakes(x, *change);
-        }
+    if (control != VT_CONTROL_PAUSE) {
+        return change_holder(x, change);
     }
+    c.is_paused = change->act == VT_DECISION_PAUSE;
+    set_reason(c.pause_reason, change->reason);
+    vt_asset_controls_save(x->store, &change->asset, &c);
     return VT_TX_DONE;
 }
 

@@ -69,7 +69,7 @@ transactions:
     since: 3
     kind: 141
     hooks: [admit]
-    flags: [action, names_accounts]
+    flags: [action]
     valid: p->reason.len > 0 || p->act == VT_DECISION_UNFREEZE || p->act == VT_DECISION_ALLOW || p->act == VT_DECISION_RESUME
     fields:
       act: {type: u8, enum: decision_kind, values: {freeze: 0, unfreeze: 1, allow: 2, disallow: 3, pause: 4, resume: 5}, help: What to do.}
@@ -193,14 +193,15 @@ state:
       is_paused: {type: bool, json: paused, help: Whether nobody can send the asset.}
       pause_reason: {type: string, length: u8, max: VT_CONTROL_REASON_MAX, help: The reason for the last pause or resumption.}
   asset_holder:
-    help: What was last decided about an account. A decision has no effect once its control has been given up.
+    help: What was last decided about an account or its Ethereum address. A decision has no effect once its control has been given up.
     since: 3
     tag: 211
     domain: VTC/assetholder/1
     key: {asset: hash, address: address}
+    ignores_scheme: true
     ordered: true
     fields:
-      address: {type: address, help: The account.}
+      address: {type: address, help: "The account, as the issuer has named it."}
       is_frozen: {type: bool, json: frozen, help: Whether it is frozen.}
       listing: {type: u8, enum: listing, values: {unlisted: 0, allowed: 1, removed: 2}, help: Its place on the allowlist.}
       freeze_reason: {type: string, length: u8, max: VT_CONTROL_REASON_MAX, help: The reason for the last freeze or its end.}
@@ -445,4 +446,5 @@ errors:
   no_asset_offer: {code: 328, text: "the asset has not been offered to the sender; its issuer must first run `vtchain asset transfer-ownership`"}
   not_issuing_chain: {code: 344, text: "an asset's controls, roles and issuer change only on the chain that issues it; name that one with --chain"}
   not_burnable: {code: 329, text: "only an asset that an account has registered on this chain can be burned or redeemed here; move it to its own chain first"}
+  stopped_as_other: {code: 332, text: "the account was stopped under another form of its address; name the one in `vtchain asset decisions`"}
   no_clawback_source: {code: 330, text: "a clawback cannot take from the issuer or from an escrow; name the holder's account or, for an undelivered payment, also the contract that paid"}

@@ -144,43 +144,6 @@ static uint32_t collect(struct vt_exec *x, const struct vt_evm_place *place,
                                VT_CAUSE(TRANSFER));
 }
 
-static void decide(struct vt_exec *x, const struct vt_evm_place *place,
-                   const struct vt_hash *asset, enum vt_decision_kind act,
-                   const char *reason)
-{
-    (void)vt_controls_apply(
-        x, &(struct vt_tx_asset_control){.act = act,
-                                         .asset = *asset,
-                                         .address = place->owner,
-                                         .reason = vt_view_str(reason)});
-}
-
-/* What the issuer has decided about the alias goes with its funds. It frees no
- * account that the issuer has stopped. Only `disallow` leaves a reason on an
- * account that is not allowed. */
-static uint32_t inherit(struct vt_exec *x, const struct vt_evm_place *place,
-                        const struct vt_hash *asset)
-{
-    struct vt_asset_holder alias;
-    struct vt_asset_holder own;
-
-    if (!vt_address_eq(&place->alias, &place->owner) &&
-        vt_asset_holder_load(x->store, asset, &place->alias, &alias)) {
-        vt_asset_holder_load(x->store, asset, &place->owner, &own);
-        if (alias.is_frozen) {
-            decide(x, place, asset, VT_DECISION_FREEZE, alias.freeze_reason);
-        }
-        if (alias.listing == VT_LISTING_ALLOWED &&
-            own.listing_reason[0] == '\0') {
-            decide(x, place, asset, VT_DECISION_ALLOW, alias.listing_reason);
-        } else if (alias.listing != VT_LISTING_ALLOWED &&
-                   alias.listing_reason[0] != '\0') {
-            decide(x, place, asset, VT_DECISION_DISALLOW, alias.listing_reason);
-        }
-    }
-    return collect(x, place, asset);
-}
-
 static void collect_receipts(struct vt_exec *x, struct vt_evm_place *place)
 {
     for (uint32_t i = 0; i < VT_EVM_CLAIMS_PER_TX; i++) {
@@ -195,7 +158,7 @@ static void collect_receipts(struct vt_exec *x, struct vt_evm_place *place)
             return;
         }
         vt_evm_receipt_delete(x->store, &place->alias, &asset);
-        (void)inherit(x, place, &asset);
+        (void)collect(x, place, &asset);
     }
 }
 
@@ -274,9 +237,7 @@ uint32_t vt_evm_token_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     vt_evm_add_token(x, p);
     vt_evm_find(x, vt_evm_shown(&tx->sender), &place);
-    return vt_amount_is_zero(vt_bank_balance(x, &place.alias, p))
-               ? VT_TX_DONE
-               : inherit(x, &place, p);
+    return collect(x, &place, p);
 }
 
 /* ---- screening ----------------------------------------------------------- */
@@ -320,19 +281,21 @@ static int is_anothers_alias(struct vt_exec *x,
 
 /* A right would stay unused at the alias, and a payment would avoid the checks
  * of its recipient. */
-static int names_alias(struct vt_exec *x, const struct vt_tx *tx)
+static int names_alias(struct vt_exec *x, const struct vt_tx *tx,
+                       const void *payload)
 {
     const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
-    union vt_any_record payload;
+    union vt_any_record decoded;
     int found = 0;
 
     if (type == NULL || (type->flags & VT_KIND_NAMES_ACCOUNTS) == 0 ||
-        vt_record_decode(type->record, tx->payload, &payload) != VT_OK) {
+        (payload == NULL &&
+         vt_record_decode(type->record, tx->payload, &decoded) != VT_OK)) {
         return 0;
     }
     for (uint32_t i = 0; i < type->record->field_count; i++) {
-        const struct vt_view list =
-            addresses_in(&type->record->fields[i], &payload);
+        const struct vt_view list = addresses_in(
+            &type->record->fields[i], payload != NULL ? payload : &decoded);
 
         for (size_t k = 0; k < list.len / VT_ADDRESS_LEN; k++) {
             found |= is_anothers_alias(x, &vt_address_list(list)[k]);
@@ -356,9 +319,9 @@ uint32_t vt_evm_screen_addresses(struct vt_exec *x, const struct vt_tx *tx,
     if (tx->kind == VT_TX_COMPOUND && payload != NULL) {
         actions = ((const struct vt_tx_compound *)payload)->actions;
     }
-    found = names_alias(x, tx);
+    found = names_alias(x, tx, payload);
     while (!found && vt_compound_take(tx, &actions, &action)) {
-        found = names_alias(x, &action);
+        found = names_alias(x, &action, NULL);
     }
     return found ? VT_TX_EVM_ALIAS : VT_TX_DONE;
 }

@@ -207,6 +207,7 @@ class Entry(Record):
     ordered: bool = False
     in_index: bool = False
     key_prefix: int = 0
+    ignores_scheme: bool = False
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -222,6 +223,8 @@ class Entry(Record):
                                 or [*self.key.values()][-1:] != ["hash"]):
             raise SchemaError("`key_prefix` is at most 4, and needs a `domain` and a "
                               "key that ends with a hash")
+        if self.ignores_scheme and [*self.key.values()][-1:] != ["address"]:
+            raise SchemaError("`ignores_scheme` needs a key that ends with an address")
         self.parameters = [part.parameter(part.name) for part in self.parts]
 
 

@@ -59,6 +59,9 @@ internal sealed class Writer
 
     public void Address(string value) => _output.Write(Addresses.Parse(value));
 
+    public void AddressWithoutScheme(string value) =>
+        _output.Write(Addresses.Parse(value).AsSpan(1));
+
     public void Fixed(ReadOnlySpan<byte> value, Layout layout)
     {
         if (value.Length != layout.Width)

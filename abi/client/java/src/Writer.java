@@ -77,6 +77,11 @@ final class Writer {
         raw(Addresses.parse(value));
     }
 
+    void addressWithoutScheme(String value) {
+        Bytes address = Addresses.parse(value);
+        raw(address.slice(1, address.size()));
+    }
+
     void fixed(Bytes value, int size) {
         if (value.size() != size) {
             throw new InputException("expected " + size + " bytes, not " + value.size());

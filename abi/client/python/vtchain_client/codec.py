@@ -39,6 +39,8 @@ def entry_key(cls: type[Entry], key: Mapping[str, Any]) -> bytes:
             field = replace(part, width=0) if part.has_length else part
             data = _write_field(field, key.get(part.name))
         parts.append(data[::-1] if cls.ORDERED and part.type[0] == "u" else data)
+    if cls.SKIP:
+        parts[-1] = parts[-1][cls.SKIP:]
     if cls.DOMAIN is None:
         return b"".join(parts)
     prefix = parts[-1][:cls.PREFIX] if cls.PREFIX else b""

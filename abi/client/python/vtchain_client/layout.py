@@ -47,4 +47,6 @@ class Entry(Record):
     DOMAIN: ClassVar[str | None]
     ORDERED: ClassVar[bool]
     PREFIX: ClassVar[int]
+    # So many first bytes of the last part are left out of the key.
+    SKIP: ClassVar[int] = 0
     KEY: ClassVar[Sequence[Field]]

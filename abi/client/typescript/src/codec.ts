@@ -35,13 +35,14 @@ export function decodeRecord<N extends keyof Records>(
 
 /** Returns the place of an entry in the tree of its ledger. */
 export function entryKey<N extends keyof Keys>(name: N, key: Keys[N]): Uint8Array {
-  const { domain, ordered, prefix, parts } = keyLayouts[name];
+  const { domain, ordered, prefix, skip, parts } = keyLayouts[name];
   const encoded = parts.map((part) => {
     const width = hasLength(part) ? 0 : part.width;
     const value = (key as Values)[part.name];
     const bytes = within(part.name, () => writeField({ ...part, width }, value));
     return ordered && /^u\d/.test(part.type) ? bytes.reverse() : bytes;
   });
+  if (skip) encoded.push(encoded.pop()!.subarray(skip));
   if (domain === null) return concat(...encoded);
   const place = taggedHash(domain, ...encoded);
   place.set(encoded.at(-1)?.subarray(0, prefix) ?? []);

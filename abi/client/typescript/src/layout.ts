@@ -31,5 +31,7 @@ export interface KeyLayout {
   ordered: boolean;
   /** So many bytes of the last part replace the first ones of the hash. */
   prefix: number;
+  /** So many first bytes of the last part are left out. */
+  skip?: number;
   parts: Field[];
 }

@@ -626,12 +626,30 @@ START_TEST(a_decision_about_the_ethereum_address_holds_for_the_account)
         ck_assert_uint_eq(
             vt_box_send(&f.box, 1 + i, VT_TX_TRANSFER, &back, NULL),
             ways[i].code);
-        ck_assert_uint_eq(decide(ways[i].undo, &p.asset, alias),
-                          VT_TX_EVM_ALIAS);
         ck_assert_uint_eq(decide(ways[i].undo, &p.asset, own), VT_TX_DONE);
         ck_assert_uint_eq(
             vt_box_send(&f.box, 1 + i, VT_TX_TRANSFER, &back, NULL), 0);
     }
+}
+END_TEST
+
+START_TEST(a_freeze_holds_for_an_account_that_has_nothing_yet)
+{
+    const struct vt_address own = f.box.people[1];
+    uint8_t token[20];
+    const struct vt_tx_asset_issue p = {
+        .to = own,
+        .asset = issue("EUR", VT_CONTROL_FREEZE, token),
+        .amount = {9, 0}};
+
+    control(VT_DECISION_FREEZE, &p.asset, vt_evm_shown(&own));
+    for (int has_signed = 0; has_signed < 2; has_signed++) {
+        ck_assert_uint_eq(vt_box_send(&f.box, 0, VT_TX_ASSET_ISSUE, &p, NULL),
+                          VT_TX_RECIPIENT_FROZEN);
+        sign_natively(1, &vt_asset_gas, VT_TX_DONE);
+    }
+    ck_assert_uint_eq(decide(VT_DECISION_UNFREEZE, &p.asset, own), VT_TX_DONE);
+    ck_assert_uint_eq(vt_box_send(&f.box, 0, VT_TX_ASSET_ISSUE, &p, NULL), 0);
 }
 END_TEST
 
@@ -644,7 +662,9 @@ START_TEST(a_decision_about_a_made_up_address_does_not_free_a_key)
 
     made_up.b[0] = VT_SCHEME_SCHNORR;
     control(VT_DECISION_FREEZE, &id, AT(ALICE));
-    ck_assert_uint_eq(decide(VT_DECISION_UNFREEZE, &id, made_up), VT_TX_DONE);
+    ck_assert_uint_eq(decide(VT_DECISION_FREEZE, &id, made_up), VT_TX_DONE);
+    ck_assert_uint_eq(decide(VT_DECISION_UNFREEZE, &id, made_up),
+                      VT_TX_STOPPED_AS_OTHER);
     ck_assert_uint_eq(call(ALICE, token, TRANSFER, AT(BOB), NULL, 1),
                       VT_TX_RUN_REVERTED);
 }
@@ -762,6 +782,7 @@ int main(void)
         a_native_account_gets_what_its_ethereum_address_received,
         the_ethereum_address_pays_the_first_fee,
         a_decision_about_the_ethereum_address_holds_for_the_account,
+        a_freeze_holds_for_an_account_that_has_nothing_yet,
         a_decision_about_a_made_up_address_does_not_free_a_key,
         no_right_goes_to_the_alias_of_a_native_account,
         no_way_of_deploying_avoids_the_permission,

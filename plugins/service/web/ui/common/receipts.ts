@@ -75,6 +75,7 @@ const chinese: Record<Code, string> = {
   no_asset_offer: '发行方尚未提议由发送方接任',
   not_issuing_chain: '资产的管控设置、角色和发行方只能在其发行链上更改；请用 --chain 指定该链',
   not_burnable: '只有账户在本链登记的资产才能在此销毁或赎回',
+  stopped_as_other: '该账户是以其地址的另一种形式被限制的；请使用 `vtchain asset decisions` 中列出的地址',
   no_clawback_source: '不能从发行方或托管账户追回资产；追回未送达的付款时，请指明付款的合约',
   controlled_orders_full: '一个账户在受管控的资产上最多有 128 个挂单，请先撤销一个',
   not_governor: '只有治理者可以作此决定',
