@@ -48,6 +48,7 @@ struct vt_word {
     struct vt_buf payload; /* empty: a free place */
     uint64_t number;       /* in the order they came */
     struct vt_hash chain;  /* whose state it attests */
+    int has_members;       /* It also names that chain's validators. */
     /* The last accepted state that the subchain has confirmed since. */
     struct vt_hash confirmed_root;
 };

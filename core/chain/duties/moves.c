@@ -232,7 +232,8 @@ static struct vt_word *older(struct vt_word *a, struct vt_word *b)
 }
 
 /* When many wait, one displaces the oldest of its own chain, because a newer
- * state shows as much. Another chain's goes only if there is no other way. */
+ * state shows as much, unless that names new validators. Another chain's goes
+ * only if there is no other way. */
 static struct vt_word *place_for(struct vt_moves *moves,
                                  const struct vt_hash *chain)
 {
@@ -246,7 +247,9 @@ static struct vt_word *place_for(struct vt_moves *moves,
         if (word->payload.len == 0) {
             return word;
         }
-        own = vt_hash_eq(&word->chain, chain) ? older(own, word) : own;
+        if (vt_hash_eq(&word->chain, chain) && !word->has_members) {
+            own = older(own, word);
+        }
         any = older(any, word);
     }
     if (own != NULL && moves->word_count >= VT_VOUCHED_MAX) {
@@ -266,10 +269,14 @@ void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload)
         (word = place_for(&duties->moves, &p.chain)) == NULL) {
         return;
     }
+    /* A chain that attests often must not lose its turn each time. */
+    if (word->payload.len == 0 || !vt_hash_eq(&word->chain, &p.chain)) {
+        word->number = duties->moves.count++;
+    }
     word->chain = p.chain;
+    word->has_members = p.members.len > 0;
     vt_buf_fini(&word->payload);
     vt_buf_init(&word->payload, VT_TX_MAX);
-    word->number = duties->moves.count++;
     word->confirmed_root = (struct vt_hash){{0}};
     if (vt_buf_put(&word->payload, payload.ptr, payload.len) != VT_OK) {
         vt_buf_fini(&word->payload);
