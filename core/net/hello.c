@@ -88,7 +88,7 @@ static void fill(const struct vt_conn *conn, struct vt_hello *hello)
     (void)pthread_rwlock_rdlock(&links->table);
     list_chains(conn, hello, VT_CHAINS_MAX, 0);
     if (hello->chain_count > short_max &&
-        !(vt_conn_is_up(conn) &&
+        !(takes_long && vt_conn_is_up(conn) &&
           vt_peer_has_mark(conn->peer, VT_CHAINS_MARK))) {
         hello->chain_count = 0;
         list_chains(conn, hello, short_max, vt_conn_is_up(conn));
