@@ -13,6 +13,8 @@
 
 #include <string.h>
 
+#define PUT_OFF_MAX_NS (30000 * VT_MS)
+
 /* Looking past calls that are held back visits all their senders. */
 #define SHUT_NS (20 * VT_MS)
 
@@ -112,7 +114,8 @@ static uint64_t gas_in_flight(const struct vt_pipeline *pipe)
 }
 
 /* What waits for a lane that makes progress is not lost. If it were sent to the
- * others, their lanes would spend their windows on the same calls. */
+ * others, their lanes would spend their windows on the same calls. Higher fees
+ * can keep one waiting for ever, though, and then others must have it too. */
 static void put_off_gossip(struct vt_pipeline *pipe)
 {
     const uint64_t now_ns = vt_ctx_now(pipe->ctx);
@@ -120,7 +123,7 @@ static void put_off_gossip(struct vt_pipeline *pipe)
     struct vt_pooled *p;
 
     while ((p = vt_mempool_next(pipe->intake->pool, &position)) != NULL) {
-        if (p->is_kept) {
+        if (p->is_kept && now_ns - p->received_ns < PUT_OFF_MAX_NS) {
             p->gossip_ns = now_ns;
         }
     }
