@@ -48,6 +48,7 @@ static void derive(const uint8_t seed[32], uint8_t purpose, uint8_t out[32])
     /* The hash leaves its state on the stack, and the seed follows from that.
      * Hashing the zeros overwrites it. */
     eth_keccak(input, sizeof input, input);
+    explicit_bzero(input, sizeof input); /* This keeps the call. */
 }
 
 int eth_key_open(struct eth_key *key, const uint8_t seed[32])
