@@ -258,6 +258,31 @@ vt_status vt_setup_new(const struct vt_setup_args *args, struct vt_setup **out,
     return VT_OK;
 }
 
+vt_status vt_setup_check_keys(const struct vt_setup *setup, struct vt_err *err)
+{
+    const struct vt_chain_config *config = setup->config;
+    const struct vt_signature *scheme = setup->schemes.scheme[0];
+
+    for (size_t i = 0; scheme != NULL && i < config->validator_count; i++) {
+        const struct vt_validator_entry *v = &config->validators[i];
+        struct vt_err why = VT_ERR_INIT;
+        uint32_t verdict = VT_BAD;
+
+        (void)vt_err_set(&why, VT_E_INVALID,
+                         "%s: [validators] '%s' has no public key of scheme "
+                         "%s: take it from `vtchain key show`",
+                         config->path, v->name, config->schemes[0]);
+        if (v->pk_len != scheme->pk_len) {
+            return vt_err_set(err, why.code, "%s", why.text);
+        }
+        if (scheme->pk_check(vt_view_of(v->pk, v->pk_len), &verdict) != VT_OK ||
+            verdict != VT_GOOD) {
+            vt_log("node", VT_LOG_WARN, "%s", why.text);
+        }
+    }
+    return VT_OK;
+}
+
 struct vt_chain_args vt_setup_chain_args(const struct vt_setup *s)
 {
     return (struct vt_chain_args){.config = s->config,

@@ -65,6 +65,9 @@ vt_status vt_setup_amend(const struct vt_parts_args *args,
                          const struct vt_rules *rules,
                          const struct vt_tx_switch *amendment,
                          struct vt_setup **out, struct vt_err *err);
+/* Returns VT_E_INVALID if a validator's key has the wrong length. One that is
+ * no point of the curve is only logged: the chain runs without its owner. */
+vt_status vt_setup_check_keys(const struct vt_setup *setup, struct vt_err *err);
 /* The arguments of a chain that come from its setup, which they borrow. */
 struct vt_chain_args vt_setup_chain_args(const struct vt_setup *setup);
 /* NULL is fine. */

@@ -415,34 +415,6 @@ static vt_status check_identity(const struct vt_unit *unit, struct vt_err *err)
     return VT_OK;
 }
 
-/* A chain runs with a key that is no point of the curve, less that validator.
- */
-static vt_status check_validator_keys(const struct vt_setup *setup,
-                                      struct vt_err *err)
-{
-    const struct vt_chain_config *config = setup->config;
-    const struct vt_signature *scheme = setup->schemes.scheme[0];
-
-    for (size_t i = 0; scheme != NULL && i < config->validator_count; i++) {
-        const struct vt_validator_entry *v = &config->validators[i];
-        struct vt_err why = VT_ERR_INIT;
-        uint32_t verdict = VT_BAD;
-
-        (void)vt_err_set(&why, VT_E_INVALID,
-                         "%s: [validators] '%s' has no public key of scheme "
-                         "%s: take it from `vtchain key show`",
-                         config->path, v->name, config->schemes[0]);
-        if (v->pk_len != scheme->pk_len) {
-            return vt_err_set(err, why.code, "%s", why.text);
-        }
-        if (scheme->pk_check(vt_view_of(v->pk, v->pk_len), &verdict) != VT_OK ||
-            verdict != VT_GOOD) {
-            vt_log("node", VT_LOG_WARN, "%s", why.text);
-        }
-    }
-    return VT_OK;
-}
-
 static vt_status load_setup(struct vt_unit *unit, struct vt_err *err)
 {
     struct vt_setup_args args = {.name = unit->args.name,
@@ -456,7 +428,7 @@ static vt_status load_setup(struct vt_unit *unit, struct vt_err *err)
                                  .wall_ms = vt_clock_host_wall_ms};
     const vt_status status = vt_setup_new(&args, &unit->setup, err);
 
-    return status == VT_OK ? check_validator_keys(unit->setup, err) : status;
+    return status == VT_OK ? vt_setup_check_keys(unit->setup, err) : status;
 }
 
 static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
