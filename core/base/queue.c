@@ -8,6 +8,7 @@
 #include "base/alloc.h"
 
 #include <pthread.h>
+#include <sched.h>
 #include <time.h>
 
 struct vt_queue {
@@ -16,6 +17,7 @@ struct vt_queue {
     void **ring;
     size_t head, count, cap, max;
     int closed;
+    _Atomic int signalling; /* producers that have yet to let go of `filled` */
 };
 
 void vt_cond_init(pthread_cond_t *cond)
@@ -44,6 +46,9 @@ struct vt_queue *vt_queue_new(size_t max)
 void vt_queue_free(struct vt_queue *queue)
 {
     if (queue != NULL) {
+        while (queue->signalling > 0) {
+            (void)sched_yield();
+        }
         (void)pthread_cond_destroy(&queue->filled);
         (void)pthread_mutex_destroy(&queue->lock);
         vt_free(queue->ring);
@@ -72,6 +77,7 @@ static vt_status grow(struct vt_queue *queue)
 vt_status vt_queue_push(struct vt_queue *queue, void *item)
 {
     vt_status status = VT_OK;
+    int wakes = 0;
 
     (void)pthread_mutex_lock(&queue->lock);
     if (queue->closed) {
@@ -83,12 +89,15 @@ vt_status vt_queue_push(struct vt_queue *queue, void *item)
     }
     if (status == VT_OK) {
         queue->ring[(queue->head + queue->count) % queue->cap] = item;
-        queue->count++;
-        if (queue->count == 1) {
-            (void)pthread_cond_signal(&queue->filled);
-        }
+        wakes = ++queue->count == 1;
+        queue->signalling += wakes;
     }
     (void)pthread_mutex_unlock(&queue->lock);
+    /* A consumer that was woken under the lock would at once wait for it. */
+    if (wakes) {
+        (void)pthread_cond_signal(&queue->filled);
+        queue->signalling--;
+    }
     return status;
 }
 

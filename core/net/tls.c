@@ -54,7 +54,8 @@ struct vt_stream {
     const struct vt_tls *tls;
     SSL *ssl;
     int fd;
-    int ended; /* the socket is at its end */
+    int ended;      /* the socket is at its end */
+    int is_drained; /* the last read got less than it had room for */
     struct vt_outbuf *out;
     char claimed[65];
     char refusal[VT_WHY_BYTES]; /* why we refuse the other's certificate */
@@ -85,9 +86,17 @@ static int bio_write(BIO *bio, const char *bytes, int len)
 static int bio_read(BIO *bio, char *bytes, int room)
 {
     struct vt_stream *s = BIO_get_data(bio);
-    ssize_t got = recv(s->fd, bytes, (size_t)room, 0);
+    ssize_t got;
 
     BIO_clear_retry_flags(bio);
+    /* The event loop tells of whatever has come since, without this call. */
+    if (s->is_drained) {
+        s->is_drained = 0;
+        BIO_set_retry_read(bio);
+        return -1;
+    }
+    got = recv(s->fd, bytes, (size_t)room, 0);
+    s->is_drained = got > 0 && got < room && SSL_is_init_finished(s->ssl);
     if (got < 0 && (errno == EAGAIN || errno == EINTR)) {
         BIO_set_retry_read(bio);
         return -1;
@@ -448,6 +457,15 @@ static struct vt_stream *tls_open(void *ctx, int fd, const char *expect,
     return s;
 }
 
+/* Clearing OpenSSL's queue takes long even if it is empty. */
+static void forget_errors(void)
+{
+    if (ERR_peek_error() != 0) {
+        ERR_clear_error();
+    }
+    errno = 0;
+}
+
 /* After a call that did not succeed. */
 static enum vt_io outcome(struct vt_stream *s, int result,
                           char why[VT_WHY_BYTES])
@@ -478,8 +496,7 @@ static enum vt_io tls_handshake(struct vt_stream *s, char why[VT_WHY_BYTES])
 {
     int result;
 
-    ERR_clear_error();
-    errno = 0;
+    forget_errors();
     result = SSL_do_handshake(s->ssl);
     return result == 1 ? VT_IO_OK : outcome(s, result, why);
 }
@@ -529,8 +546,7 @@ static enum vt_io tls_read(struct vt_stream *s, void *buf, size_t room,
 {
     int result;
 
-    ERR_clear_error();
-    errno = 0;
+    forget_errors();
     result = SSL_read_ex(s->ssl, buf, room, got);
     return result == 1 ? VT_IO_OK : outcome(s, result, why);
 }
@@ -541,8 +557,7 @@ static enum vt_io tls_write(struct vt_stream *s, const void *buf, size_t len,
     size_t done;
     int result;
 
-    ERR_clear_error();
-    errno = 0;
+    forget_errors();
     result = SSL_write_ex(s->ssl, buf, len, &done);
     return result == 1 && done == len ? VT_IO_OK : outcome(s, result, why);
 }

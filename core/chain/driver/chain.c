@@ -303,6 +303,8 @@ static uint64_t next_wake(const struct vt_chain *chain)
     at = other < at ? other : at;
     other = vt_submit_deadline(&chain->intake);
     at = other < at ? other : at;
+    other = vt_behind_deadline(chain->disk.behind);
+    at = other < at ? other : at;
     other = vt_prune_deadline(chain);
     at = other < at ? other : at;
     other = vt_dump_session_deadline(&chain->dump);

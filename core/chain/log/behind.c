@@ -24,6 +24,10 @@
 /* An account takes about 60 bytes of living pages. The more dead ones may stay,
  * the less often a store copies the living ones to free their files. */
 #define SLACK_PER_ENTRY 128u
+/* Small blocks that follow each other closely share a write. */
+#define GATHER_NS (100 * VT_MS)
+#define GATHER_BLOCKS 16u
+#define GATHER_TXS 256u
 #define SUSPECT_KEY "suspect"
 
 struct vt_behind *vt_behind_new(struct vt_ctx *ctx)
@@ -390,16 +394,39 @@ static void job_done(struct vt_job *job)
     behind->ctx->hooks->written(behind->ctx->chain);
 }
 
+static int may_write(const struct vt_behind *behind)
+{
+    return !behind->is_busy && !behind->failed && !behind->ctx->is_state_lent &&
+           !behind->is_paused;
+}
+
+uint64_t vt_behind_deadline(const struct vt_behind *behind)
+{
+    return may_write(behind) && behind->count > 1 &&
+                   vt_ctx_now(behind->ctx) < behind->gather_until_ns
+               ? behind->gather_until_ns
+               : UINT64_MAX;
+}
+
+static int gathers(const struct vt_behind *behind)
+{
+    return vt_behind_deadline(behind) != UINT64_MAX &&
+           vt_ctx_works(behind->ctx) && behind->count <= GATHER_BLOCKS &&
+           behind->ctx->tip.txs_total - behind->indexed.tip.txs_total <
+               GATHER_TXS;
+}
+
 void vt_behind_flush(struct vt_behind *behind)
 {
-    if (behind->is_busy || behind->failed || behind->ctx->is_state_lent ||
-        behind->is_paused) {
+    if (!may_write(behind)) {
         return;
     }
     vt_behind_check_reads(behind);
-    if (behind->failed || (behind->count <= 1 && !checkpoint_is_due(behind))) {
+    if (behind->failed || gathers(behind) ||
+        (behind->count <= 1 && !checkpoint_is_due(behind))) {
         return;
     }
+    behind->gather_until_ns = vt_ctx_now(behind->ctx) + GATHER_NS;
     gather(behind);
     behind->job.fn = job_run;
     behind->job.done = job_done;

@@ -48,6 +48,8 @@ void vt_behind_reset(struct vt_behind *behind,
                      const struct vt_checkpoint *point);
 /* Starts a write if one is due and none is under way. */
 void vt_behind_flush(struct vt_behind *behind);
+/* When the blocks that wait for others become due, or UINT64_MAX. */
+uint64_t vt_behind_deadline(const struct vt_behind *behind);
 /* Returns the height at which the state and the index rows are durable. A start
  * needs the log only from there on. It is 0 if a store is volatile. */
 uint64_t vt_behind_checkpoint(const struct vt_behind *behind);

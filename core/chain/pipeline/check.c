@@ -721,6 +721,10 @@ void vt_check_finish(struct vt_pipeline *pipe, struct vt_candidate *c)
     }
     f->pipe = pipe;
     f->c = c;
+    f->job.is_short =
+        vt_txs_are_short(c->block->txs, c->block->header.tx_count) &&
+        !pipe->ctx->is_timer_due &&
+        !vt_state_exceeds_cache(pipe->ctx->tip.state);
     c->jobs++;
     if (vt_ctx_run(pipe->ctx, VT_LANE_POOL, &f->job, VT_STAGE_EXECUTE,
                    finish_run, finish_done) != VT_OK) {
