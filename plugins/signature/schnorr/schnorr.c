@@ -5,10 +5,12 @@
 #include <vt/plugin.h>
 #include <vt/signature.h>
 
+#include "../../common/sha256.h"
 #include "ecvrf.h"
 #include "halfagg.h"
 #include "many.h"
 #include "musig.h"
+#include "scalar.h"
 #include "single.h"
 
 #include <secp256k1.h>
@@ -43,6 +45,41 @@ static vt_status schnorr_keypair(const uint8_t *seed, uint8_t *sk, uint8_t *pk)
     return ok ? VT_OK : VT_E_INVALID;
 }
 
+/* Deriving the pair is half the work of a signature, so a thread keeps its last
+ * one. Hashes of the secret key mask it: who wipes that key leaves no copy. */
+static int pair_of(const secp256k1_context *ctx, const uint8_t *sk,
+                   secp256k1_keypair *pair)
+{
+    static _Thread_local uint8_t last[sizeof pair->data + 32];
+    uint8_t mask[sizeof last];
+    uint8_t *const name = last + sizeof pair->data;
+    struct sha256 h;
+    int is_known;
+    int ok;
+
+    for (size_t at = 0; at < sizeof mask; at += 32) {
+        const uint8_t part = (uint8_t)at;
+
+        sha256_init(&h);
+        sha256_add(&h, "VTC/keypair/1", sizeof "VTC/keypair/1");
+        sha256_add(&h, &part, 1);
+        sha256_add(&h, sk, SK_LEN);
+        sha256_end(&h, mask + at);
+    }
+    is_known = memcmp(name, mask + sizeof pair->data, 32) == 0;
+    ok = is_known || secp256k1_keypair_create(ctx, pair, sk);
+    for (size_t i = 0; ok && i < sizeof pair->data; i++) {
+        pair->data[i] = is_known ? last[i] ^ mask[i] : pair->data[i];
+        last[i] = pair->data[i] ^ mask[i];
+    }
+    if (ok) {
+        memcpy(name, mask + sizeof pair->data, 32);
+    }
+    scalar_wipe(mask, sizeof mask);
+    scalar_wipe(&h, sizeof h);
+    return ok;
+}
+
 static vt_status schnorr_sign(const uint8_t *sk, const uint8_t msg[32],
                               uint8_t *sig, uint32_t *sig_len)
 {
@@ -54,9 +91,9 @@ static vt_status schnorr_sign(const uint8_t *sk, const uint8_t msg[32],
     if (ctx == NULL) {
         return VT_E_NOMEM;
     }
-    ok = secp256k1_keypair_create(ctx, &pair, sk) &&
+    ok = pair_of(ctx, sk, &pair) &&
          secp256k1_schnorrsig_sign32(ctx, sig, msg, &pair, no_aux);
-    memset(&pair, 0, sizeof pair);
+    scalar_wipe(&pair, sizeof pair);
     secp256k1_context_destroy(ctx);
     *sig_len = ok ? SIG_LEN : 0;
     return ok ? VT_OK : VT_E_INVALID;
