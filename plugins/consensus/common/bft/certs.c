@@ -173,12 +173,22 @@ void bft_send_cert(struct bft *core, uint32_t to, const struct bft_cert *cert)
     core->ops->send(core->ctx, to, BFT_CERT, cs_wr_view(&wr));
 }
 
-/* Who voted sees the same votes as this member, and the certificate at the next
+/* A quorum leaves out the slowest voters, who are about to have their own. */
+static int is_in_step(const struct bft *core, uint32_t member,
+                      const struct bft_cert *cert)
+{
+    const uint64_t view = core->peers[member].voted_view;
+
+    return cert->kind != BFT_NULLIFY && view != 0 && view + 1 >= cert->view;
+}
+
+/* Who votes sees the same votes as this member, and the certificate at the next
  * tick if not. */
 void bft_show_cert(struct bft *core, const struct bft_cert *cert)
 {
     for (uint32_t m = 0; m < core->set.n; m++) {
-        if (m != core->self && !cs_has(cert->signers, m)) {
+        if (m != core->self && !cs_has(cert->signers, m) &&
+            !is_in_step(core, m, cert)) {
             bft_send_cert(core, m, cert);
         }
     }

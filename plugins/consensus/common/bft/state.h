@@ -72,6 +72,7 @@ struct bft_peer {
     struct bft_conflict conflict;
     uint32_t convicted; /* bit per enum bft_evidence already told */
     uint32_t bad, reqs;
+    uint64_t voted_view; /* of its latest vote, which need not be checked */
 };
 
 /* Own words, the last one of each kind: signing never goes back. */

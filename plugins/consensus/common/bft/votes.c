@@ -173,6 +173,7 @@ void bft_on_vote(struct bft *core, uint32_t from, struct vt_view msg)
         bft_bad(core, from, "malformed vote");
         return;
     }
+    core->peers[from].voted_view = m.view;
     tally = bft_tally(core, m.view);
     if (tally == NULL || !is_useful(core, &m)) {
         return;
