@@ -76,6 +76,20 @@ checks_are 6 7 'rules = 2' 'nodes = 16'
 # Small blocks leave most of each batch for a later one.
 checks_are 4 4.4 'rules = 1' 'block_max = 16384'
 
+# stream SLOT: simulates 1,000 transactions a second with that batch_slot.
+stream()
+{
+    printf '%s\n' '[sim]' 'engine = universal' 'rules = 2' 'slowdown = 1' \
+        'txs = 2000' 'calm = 2s' '[options]' 'batch_delay = 20ms' \
+        "batch_slot = $1" >stream.ini
+    expect 0 vtchain sim --replay stream.ini --json
+}
+stream 0ms
+unslotted=$out
+stream 30ms
+same "$(json "$unslotted as \$before | .height_max < 0.8 * \$before.height_max and
+    .p50_us < \$before.p50_us + 15000")" true "slots: $out, without: $unslotted"
+
 # sparse SEED TXS FAULT...: transactions so far apart that the nodes rest.
 sparse()
 {

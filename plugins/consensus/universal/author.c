@@ -107,6 +107,9 @@ void uni_author_build(struct vt_cs *cs)
         cs_timer_want(&cs->timers[UNI_TIMER_PACE], due_ns);
         return;
     }
+    if (!uni_slots_admit_batch(cs)) {
+        return;
+    }
     memcpy(e.parent, parent_of_next(cs, tips), 32);
     e.height = cs->own_seq + 1;
     e.shard = cs->seats.shard_of[cs->self];

@@ -206,8 +206,10 @@ void uni_lane_reach(struct vt_cs *cs, const struct uni_batch *batch)
 {
     struct uni_lane *lane = &cs->lanes[batch->lane];
 
-    lane->valid_top =
-        batch->seq > lane->valid_top ? batch->seq : lane->valid_top;
+    if (batch->seq > lane->valid_top) {
+        lane->valid_top = batch->seq;
+        uni_slots_reached(cs, batch);
+    }
 }
 
 void uni_batch_be_valid(struct vt_cs *cs, struct uni_batch *batch)

@@ -88,6 +88,14 @@ static void put_batch(struct cs_folder *f, const struct uni_batch *b,
     put_cert(f, b->cert);
 }
 
+static void put_slots(struct cs_folder *f, const struct uni_slots *s)
+{
+    cs_fold_num(f, s->slot);
+    cs_fold_num(f, s->hits << 2 | s->is_steady << 1 | s->has_batch);
+    cs_fold_num(f, s->pause);
+    cs_fold_num(f, s->doublings);
+}
+
 static void put_lanes(struct cs_folder *f, const struct vt_cs *cs)
 {
     for (uint32_t i = 0; i < cs->batch_top; i++) {
@@ -104,6 +112,7 @@ static void put_lanes(struct cs_folder *f, const struct vt_cs *cs)
         cs_fold_num(f, l->is_closed | l->is_shut << 1);
         cs_fold_num(f, (uint64_t)l->budget);
         cs_fold_num(f, l->budget_ns);
+        cs_fold_num(f, l->next_slot);
         for (uint32_t i = 0; i < UNI_RING; i++) {
             cs_fold_num(f, l->said[i].seq);
             cs_fold_bytes(f, l->said[i].id, l->said[i].seq == 0 ? 0 : 32);
@@ -260,6 +269,7 @@ vt_status uni_digest(const struct vt_cs *cs, uint8_t out[32])
     put_cuts(&f, cs);
     put_final(&f, cs);
     cs_fold_pace(&f, &cs->pace);
+    put_slots(&f, &cs->slots);
     cs_fold_ask(&f, &cs->ask_batch);
     cs_fold_num(&f, cs->batch_seq);
     cs_fold_num(&f, cs->own_seq);

@@ -128,6 +128,15 @@ void uni_say(struct vt_cs *cs, struct uni_batch *batch);
 /* Has a batch that needs no words been in no cut for a while? */
 int uni_is_late(struct vt_cs *cs, const struct uni_batch *batch);
 
+/* ---- slots.c: S1 to S3 --------------------------------------------------- */
+/* The host reports what waits; cs->pace still has its previous report. */
+void uni_slots_arrival(struct vt_cs *cs, uint64_t waiting_bytes);
+/* A lane has a new batch that a cut may take. */
+void uni_slots_reached(struct vt_cs *cs, const struct uni_batch *batch);
+/* These two return 1 if it may be made now, and otherwise set a timer. */
+int uni_slots_admit_batch(struct vt_cs *cs);
+int uni_slots_admit_cut(struct vt_cs *cs);
+
 /* ---- vouch.c: V1 to V4 --------------------------------------------------- */
 /* Are its signatures good, by the host's check or by enough vouches? If that is
  * not known yet, it asks the host or waits for the witnesses. */

@@ -65,6 +65,7 @@ static void propose(struct vt_cs *cs, uint64_t view,
     size_t count;
     int is_first = uni_is_first(cs, e.height);
     int moves = !is_first && uni_has_tips(cs, parent, 1) &&
+                uni_slots_admit_cut(cs) &&
                 uni_choose_tips(cs, parent->tips, uni_gate_room(cs, parent),
                                 mine->tips);
 

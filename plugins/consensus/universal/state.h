@@ -66,12 +66,13 @@ enum uni_key {
     UNI_KEY_SHARDS,
     UNI_KEY_AUDIT,
     UNI_KEY_VOUCH_FROM,
+    UNI_KEY_SLOT,
     UNI_KEY_COUNT
 };
 
 struct uni_options {
     uint64_t timeout_ns, tick_ns, witness_ns, lane_wait_ns, cut_bytes;
-    uint64_t vouch_from;
+    uint64_t vouch_from, slot_ns;
 };
 
 enum uni_timer_id {
@@ -217,6 +218,17 @@ struct uni_lane {
     uint32_t is_shut;   /* it certified what is invalid: not cut here */
     int32_t budget;     /* escalated batches this member may witness now */
     uint64_t budget_ns;
+    uint64_t next_slot; /* at whose start its next batch is expected, or 0 */
+};
+
+/* How transactions arrive at the own lane. */
+struct uni_slots {
+    uint64_t slot;      /* the latest one seen */
+    uint32_t hits;      /* its parts in which a transaction came */
+    uint32_t is_steady; /* it allows only one batch that is not full */
+    uint32_t has_batch;
+    uint32_t pause;     /* slots until the next try */
+    uint32_t doublings; /* of the next pause */
 };
 
 /* Another member as a source of vouches. */
@@ -277,6 +289,7 @@ struct vt_cs {
     uint64_t sync_ns;
 
     struct cs_pace pace;
+    struct uni_slots slots;
     struct cs_ask ask_batch; /* BATCH */
     uint32_t batch_seq;      /* of it */
     uint32_t own_seq;        /* the last own batch */

@@ -54,6 +54,10 @@ static const struct vt_key keys[] = {
      "Transactions in a batch from which only f+1 validators check its "
      "signatures, with one shard and rule version 2; 0 is never.",
      "0.1"},
+    {"batch_slot", VT_T_DURATION_NS, 0, "30ms", "0ms..10s",
+     "Under a steady stream of transactions, all lanes make one batch in each "
+     "such period, which saves blocks and adds latency; 0 is never.",
+     "0.3"},
 };
 VT_STATIC_ASSERT(sizeof keys / sizeof keys[0] == UNI_KEY_COUNT,
                  "a row for each enum uni_key");
@@ -67,6 +71,7 @@ static void read_options(struct vt_cs *cs, const struct vt_cfg *cfg)
     cs->opt.lane_wait_ns = cfg->u64(cfg, UNI_KEY_LANE_WAIT);
     cs->opt.cut_bytes = cfg->u64(cfg, UNI_KEY_CUT_BYTES);
     cs->opt.vouch_from = cfg->u64(cfg, UNI_KEY_VOUCH_FROM);
+    cs->opt.slot_ns = cfg->u64(cfg, UNI_KEY_SLOT);
     cs->configured = cs->opt;
 }
 
@@ -455,6 +460,7 @@ static vt_status dispatch(struct vt_cs *cs, const struct vt_ev *ev)
         uni_on_applied(cs, CS_AS(struct vt_ev_applied, ev));
         break;
     case VT_EV_TXS:
+        uni_slots_arrival(cs, CS_AS(struct vt_ev_txs, ev)->size_bytes);
         cs_pace_txs(&cs->pace, &cs->ask_batch, CS_AS(struct vt_ev_txs, ev));
         break;
     case VT_EV_SEAL:
