@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Records a release's answers, or compares the current ones with the record.
 
-    answers.py record HOST:PORT COMMANDS RECORD
+    answers.py record HOST:PORT COMMANDS RECORD [--no-names]
     answers.py compare HOST:PORT RECORD [PATTERN]
 
 COMMANDS has the arguments of one vtchain command per line. RECORD has one JSON
 array per line: a question and its answer. PATTERN is a regular expression that
 selects questions by their JSON, for another node than the recorded one.
+--no-names leaves out the names of commands, flags, INI keys and metrics.
 """
 import hashlib
 import http.client
@@ -31,6 +32,7 @@ VOLATILE = re.compile(r"""
     (node\.status|status)/(version|ready|reason|uptime_ms|certificate/\w*warning)
   | (node\.status/peers|status/peers|peer\.list|peers)/\d+/(address|last_error)
   | chain.status[^/]*/(engine_values/\w+|mempool_\w+|head_height|syncing|voting_paused)
+  | contract.(ask|query)[^/]*/time_ms
   | exchange.(book|trades)[^/]*/rate
   | plugin\.list/\d+/(version|sha256)
   | (chain\.epochs|chain.requirements[^/]*)/\d+/version
@@ -68,6 +70,9 @@ def differences(old: Any, new: Any, path: str) -> Iterator[str]:
         # A corrected result: the releases left out some plugins that a node runs.
         new = [row for row in new if row["stem"] in {known["stem"] for known in old}]
     if same_type and isinstance(old, dict):
+        # The recorded node was alone, so it did not know the next nonce.
+        if old.get("caught_up") is False:
+            old = {key: old[key] for key in old.keys() - {"caught_up", "next_nonce"}}
         # A corrected result: the release gave a nonce that might be stale.
         if "next_nonce" in old and new.get("caught_up") is False:
             old = dict(old, next_nonce=None)
@@ -192,7 +197,7 @@ class Recorder:
         self.ask("metrics", "/metrics")
 
 
-def record(node: Node, commands: Path, output: Path) -> None:
+def record(node: Node, commands: Path, output: Path, has_names: bool) -> None:
     recorder = Recorder(node)
     for method in ("node.status", "peer.list", "plugin.list", "settlement.list"):
         recorder.ask("rpc", method, {})
@@ -201,7 +206,8 @@ def record(node: Node, commands: Path, output: Path) -> None:
         recorder.chain(chain["name"], chain["height"], [c["id"] for c in chains])
     for line in commands.read_text().splitlines():
         recorder.ask("command", line)
-    recorder.interface()
+    if has_names:
+        recorder.interface()
     output.write_text("".join(recorder.lines))
     print(f"{len(recorder.lines)} answers recorded")
 
@@ -225,7 +231,9 @@ def compare(node: Node, recorded: Path, pattern: str = "") -> None:
 if __name__ == "__main__":
     match sys.argv[1:]:
         case ["record", address, commands, output]:
-            record(Node(address), Path(commands), Path(output))
+            record(Node(address), Path(commands), Path(output), True)
+        case ["record", address, commands, output, "--no-names"]:
+            record(Node(address), Path(commands), Path(output), False)
         case ["compare", address, recorded, *pattern] if len(pattern) < 2:
             compare(Node(address), Path(recorded), *pattern)
         case _:

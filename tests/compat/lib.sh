@@ -93,13 +93,13 @@ draft_vm_source()
     done
 }
 
-# open_fixture COMMIT: unpacks the five nodes of a release's fixture. Their INI
-# files change only in their ports, to the range that this test holds.
+# open_fixture NAME: unpacks the nodes of a fixture. Their INI files change only
+# in their ports, to the range that this test holds.
 open_fixture()
 {
     require tar -xmf "$compat/$1.tar.xz"
-    compile_plugin "$current" forth
-    nodes=5
+    [ ! -d forth ] || compile_plugin "$current" forth
+    nodes=$(find "$net" -name node.ini | wc -l)
     for number in $(seq "$nodes"); do
         sed -Ei "s/(127\.0\.0\.1:)[0-9]{3}/\1$((first_port / 100))/" \
             "$net/node$number/node.ini"

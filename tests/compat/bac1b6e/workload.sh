@@ -13,6 +13,29 @@ fails()
     has "$err" 'its fee was charged'
 }
 
+# Gas and every fee have a price, so that they all show in the state roots.
+set_prices()
+{
+    while read -r section key value; do
+        set_option "$net/main.ini" "$section" "$key" "$value"
+    done <<END
+chain fee_min 10
+chain switch_freeze 32
+consensus.pbft window 4
+consensus.pbft view_timeout 2m
+contracts gas_price 1
+contracts block_gas 2000000000
+engine.wasm mode dynamic
+fees transfer 700
+fees asset 5000
+fees contract 100000
+fees application 200000
+fees rent 1000
+fees data_reward 10
+fees period 30s
+END
+}
+
 build_contracts()
 {
     mkdir sources
@@ -20,7 +43,8 @@ build_contracts()
         require vtchain contract new "sources/$language" --language "$language" \
             --template token
     done
-    for folder in "$sources"/abi/contract/javascript/tests/*/ "$here/trader/"; do
+    for folder in "$sources"/abi/contract/javascript/tests/everything/ \
+        "$sources"/abi/contract/javascript/tests/upgraded/ "$here/trader/"; do
         name=$(basename "$folder")
         cp -R "$folder" "sources/$name"
         chmod -R u+w "sources/$name"
@@ -122,13 +146,14 @@ send_trades()
     transact alice contract call "$deployed" buyLater 86400000 100000000
 }
 
+# send_compounds LANGUAGE: one action calls the token in that language.
 send_compounds()
 {
     transact alice notary add password --note 'Für Tests'
     transact alice sponsor set 100
     transact bob contract call "$(cat contracts/c)" transfer carol 0 --sponsor "$alice"
     transact alice tx send "$bob" 1 --add-to actions
-    transact alice contract call "$(cat contracts/rust)" transfer carol 1 --add-to actions
+    transact alice contract call "$(cat "contracts/$1")" transfer carol 1 --add-to actions
     transact alice tx compound actions
     transact alice tx send "$bob" 900000000 --add-to actions
     fails alice tx compound actions --gas 5000000

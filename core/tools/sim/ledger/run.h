@@ -49,6 +49,8 @@ struct vt_lsim_selection {
     } items[VT_LSIM_GENERATORS_MAX];
 };
 
+struct sim_cluster;
+
 struct vt_lsim_args {
     struct vt_registry *registry;
     /* Draws `sim.txs` steps from these and records them in the scenario. With
@@ -57,6 +59,8 @@ struct vt_lsim_args {
     void (*trace)(void *ctx, const char *line); /* may be NULL */
     int traces_nodes;            /* also every event of the clusters */
     void (*progress)(void *ctx); /* may be NULL */
+    /* Sees each chain at the end of a run that passes; may be NULL. */
+    void (*on_end)(void *ctx, const struct sim_cluster *cluster);
     void *ctx;
 };
 

@@ -197,6 +197,9 @@ static void end_chain(struct lsim_chain *c)
         vt_sim_check_end(&c->cluster);
         vt_lsim_take_verdict(c);
     }
+    if (!vt_lsim_is_over(c->world) && c->world->args->on_end != NULL) {
+        c->world->args->on_end(c->world->args->ctx, &c->cluster);
+    }
     memcpy(trace, result->trace_hash.b, VT_HASH_LEN);
     vt_put_u64(trace + VT_HASH_LEN, c->cluster.trace);
     vt_hash_plain(trace, sizeof trace, &result->trace_hash);
