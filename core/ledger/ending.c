@@ -52,7 +52,7 @@ int vt_schemes_have_other(const char *list)
  * even before they have. The code of another plugin is not in the chain's
  * parameters, so with such a plugin every code may be in use. Both
  * the stems and the highest code belong to the rule version. */
-static int may_have_key(const struct vt_rules *rules, uint8_t scheme)
+int vt_scheme_may_sign(const struct vt_rules *rules, uint8_t scheme)
 {
     return scheme != 0 &&
            scheme <= (rules->has_other_schemes ? SCHEME_CODE_MAX
@@ -88,7 +88,7 @@ uint32_t vt_exec_check_recipient(struct vt_exec *x, const struct vt_address *to)
     enum vt_standing standing;
 
     if (x->rules->version < VT_RULES_ENDINGS ||
-        may_have_key(x->rules, to->b[0]) ||
+        vt_scheme_may_sign(x->rules, to->b[0]) ||
         vt_address_eq(to, &vt_address_black_hole)) {
         return VT_TX_DONE;
     }

@@ -48,6 +48,9 @@ int vt_address_is_void(const struct vt_address *address);
  * release does not know. */
 int vt_schemes_have_other(const char *list);
 
+/* Whether addresses with this first byte can have a key under these rules. */
+int vt_scheme_may_sign(const struct vt_rules *rules, uint8_t scheme);
+
 /* Returns VT_TX_DEAD_RECIPIENT if nobody could spend a payment to this address,
  * and otherwise VT_TX_DONE. The burn address passes, and before
  * VT_RULES_ENDINGS every address does. */

@@ -113,14 +113,22 @@ static void set_reason(char out[VT_CONTROL_REASON_MAX + 1], struct vt_view text)
 }
 
 /* Anybody can make up an address with the bytes of a stopped account, but only
- * its owner can have signed for one. */
-static int may_free(struct vt_exec *x, const struct vt_asset_holder *holder,
-                    const struct vt_address *address)
+ * its owner can have signed for one. Stops under two forms leave the Ethereum
+ * form as the one that frees. Returns 0 if the decision must fail. */
+static int name_holder(struct vt_exec *x, struct vt_asset_holder *holder,
+                       const struct vt_address *address, int stops)
 {
     struct vt_account account;
 
+    if (!holder->is_frozen && (holder->listing == VT_LISTING_ALLOWED ||
+                               holder->listing_reason[0] == '\0')) {
+        holder->address = *address;
+    } else if (stops && !vt_address_eq(&holder->address, address)) {
+        holder->address.b[0] = VT_SCHEME_SECP256K1;
+    }
     vt_account_load(x->store, address, &account);
-    return vt_address_eq(&holder->address, address) || account.nonce > 0;
+    return stops || vt_address_eq(&holder->address, address) ||
+           account.nonce > 0;
 }
 
 static uint32_t change_holder(struct vt_exec *x,
@@ -132,9 +140,7 @@ static uint32_t change_holder(struct vt_exec *x,
     struct vt_address form = p->address;
 
     vt_asset_holder_load(x->store, &p->asset, &p->address, &holder);
-    if (!holder.is_frozen && holder.listing != VT_LISTING_REMOVED) {
-        holder.address = p->address;
-    } else if (!stops && !may_free(x, &holder, &p->address)) {
+    if (!name_holder(x, &holder, &p->address, stops)) {
         return VT_TX_STOPPED_AS_OTHER;
     }
     if (control_of(p->act) == VT_CONTROL_FREEZE) {
@@ -150,7 +156,8 @@ static uint32_t change_holder(struct vt_exec *x,
         set_reason(holder.listing_reason, p->reason);
     }
     vt_asset_holder_save(x->store, &p->asset, &p->address, &holder);
-    for (form.b[0] = 0; stops && form.b[0] <= VT_SCHEME_SECP256K1;
+    for (form.b[0] = 0;
+         stops && (form.b[0] == 0 || vt_scheme_may_sign(x->rules, form.b[0]));
          form.b[0]++) {
         vt_controls_end_holds(x, &form, &p->asset, NULL);
     }

@@ -661,8 +661,8 @@ START_TEST(a_decision_about_a_made_up_address_does_not_free_a_key)
     const struct vt_hash id = issue("EUR", VT_CONTROL_FREEZE, token);
 
     made_up.b[0] = VT_SCHEME_SCHNORR;
-    control(VT_DECISION_FREEZE, &id, AT(ALICE));
     ck_assert_uint_eq(decide(VT_DECISION_FREEZE, &id, made_up), VT_TX_DONE);
+    control(VT_DECISION_FREEZE, &id, AT(ALICE));
     ck_assert_uint_eq(decide(VT_DECISION_UNFREEZE, &id, made_up),
                       VT_TX_STOPPED_AS_OTHER);
     ck_assert_uint_eq(call(ALICE, token, TRANSFER, AT(BOB), NULL, 1),
