@@ -190,7 +190,11 @@ uint32_t vt_key_check_officer(struct vt_exec *x, const struct vt_hash *root,
     if (finding == UNPROVEN) {
         return VT_TX_BAD_PROOF;
     }
-    return finding == NEVER_REPLACED || rules_here(x, account, &key)
+    /* A contract cannot use a role, so one that is parked there does no harm.
+     */
+    return finding == NEVER_REPLACED ||
+                   vt_address_eq(&key, &vt_address_black_hole) ||
+                   rules_here(x, account, &key)
                ? VT_TX_DONE
                : VT_TX_OFFICER_KEY;
 }

@@ -278,6 +278,11 @@ int vt_cli_owner_key(struct vt_cli *cli, const char *chain,
         vt_cli_forget_error(cli);
         return vt_cli_ruling_key(cli, chain, account, &is_replaced, out);
     }
+    /* A Solidity contract has no keys, and shows that to other chains. */
+    if (keys == NULL && account->b[0] == VT_SCHEME_SECP256K1 &&
+        vt_json_u64_or(status, "rules", 1) >= ROTATIONS_SINCE) {
+        return vt_cli_ruling_key(cli, chain, account, &is_replaced, out);
+    }
     return keys == NULL
                ? 0
                : vt_cli_address(cli, vt_json_text_or(keys, "key", ""), out);

@@ -114,7 +114,8 @@ static int check_officers(struct vt_cli *cli, const char *from, const char *to,
             vt_cli_owner_key(cli, to, &officer, &there) != 0) {
             return cli->exit_code;
         }
-        if (is_replaced && !vt_address_eq(&here, &there)) {
+        if (is_replaced && !vt_address_eq(&here, &there) &&
+            !vt_address_eq(&here, &vt_address_black_hole)) {
             char advice[VT_KEY_ADVICE_SIZE];
 
             vt_cli_key_advice(cli, from, to, &officer, &there, advice);

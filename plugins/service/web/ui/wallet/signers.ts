@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which key may sign for an account. Each chain has its own record of that.
 import {
-  AccessError, GAS, Key, kinds, parseAmount, type ApiAccountKeys, type DecodedTransaction,
-  type ReceiptCode, type Scheme, type Signer,
+  AccessError, GAS, Key, kinds, parseAddress, parseAmount, type ApiAccountKeys,
+  SECP256K1_SCHEME, type DecodedTransaction, type ReceiptCode, type Scheme, type Signer,
 } from '@vtchain/client';
 import { assetInfo, client, type AnyAction } from '../common/index.js';
 import { canonical, keyAccounts, keysOf, signerOf } from './accounts.js';
@@ -30,12 +30,15 @@ export async function loadKeys(chain: Chain, account: string): Promise<ApiAccoun
 
 /** The address of the key that owns the account, in its canonical form. */
 export async function ownerKey(chain: Chain, account: string): Promise<string> {
-  const keys = await loadKeys(chain, account).catch(async (error: unknown) => {
+  const published = async () => (await client(chain.name).call('moves.key', { account })).value;
+  const keys = await loadKeys(chain, account).catch((error: unknown) => {
     if (!(error instanceof AccessError)) throw error;
     // Of another's keys, a signed-in account learns only which one has replaced the first.
-    return (await client(chain.name).call('moves.key', { account })).value;
+    return published();
   });
-  return canonical(keys?.key ?? account);
+  // A Solidity contract has no keys, and publishes the burn address.
+  const mayBeContract = keys?.key === account && parseAddress(account)[0] === SECP256K1_SCHEME;
+  return canonical((mayBeContract ? await published() : keys)?.key ?? account);
 }
 
 /** Whether the chain has the scheme of this entry's key, and the key owns `address` there. */
