@@ -402,15 +402,14 @@ static int may_write(const struct vt_behind *behind)
 
 uint64_t vt_behind_deadline(const struct vt_behind *behind)
 {
-    return may_write(behind) && behind->count > 1 &&
-                   vt_ctx_now(behind->ctx) < behind->gather_until_ns
-               ? behind->gather_until_ns
-               : UINT64_MAX;
+    return behind->is_gathering && may_write(behind) ? behind->gather_until_ns
+                                                     : UINT64_MAX;
 }
 
 static int gathers(const struct vt_behind *behind)
 {
-    return vt_behind_deadline(behind) != UINT64_MAX &&
+    return behind->count > 1 &&
+           vt_ctx_now(behind->ctx) < behind->gather_until_ns &&
            vt_ctx_works(behind->ctx) && behind->count <= GATHER_BLOCKS &&
            behind->ctx->tip.txs_total - behind->indexed.tip.txs_total <
                GATHER_TXS;
@@ -422,7 +421,8 @@ void vt_behind_flush(struct vt_behind *behind)
         return;
     }
     vt_behind_check_reads(behind);
-    if (behind->failed || gathers(behind) ||
+    behind->is_gathering = gathers(behind);
+    if (behind->failed || behind->is_gathering ||
         (behind->count <= 1 && !checkpoint_is_due(behind))) {
         return;
     }

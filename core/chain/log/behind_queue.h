@@ -35,6 +35,7 @@ struct vt_behind {
     /* When a block above the checkpoint was first indexed, or UINT64_MAX. */
     uint64_t waiting_since_ns;
     uint64_t gather_until_ns; /* before which small blocks wait for more */
+    int is_gathering;
     /* The write that is under way. */
     int is_busy;
     struct vt_checkpoint next; /* borrows its state */
