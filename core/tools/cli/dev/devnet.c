@@ -167,7 +167,13 @@ static vt_status make_node_keys(const struct vt_devnet_args *args,
     (void)snprintf(path, sizeof path, "%s/%s/tls.key", net->dir, node->name);
     (void)snprintf(cert, sizeof cert, "%s/%s/node.crt", net->dir, node->name);
     if (status == VT_OK && !exists(cert)) {
+        struct vt_cert_info info;
+
         status = vt_ca_issue(ca, &subject, &years, cert, path, err);
+        if (status == VT_OK && vt_cert_info_load(cert, &info, err) == VT_OK) {
+            (void)snprintf(node->serial, sizeof node->serial, "%s",
+                           info.serial);
+        }
     }
     return status;
 }

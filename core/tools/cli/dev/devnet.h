@@ -28,6 +28,7 @@ struct vt_devnet_node {
     char api[VT_ENDPOINT_MAX];
     uint16_t port, api_port;
     char scheme_pk[130]; /* hexadecimal */
+    char serial[41];     /* of its certificate, if this run has issued that */
     pid_t pid;           /* 0 = not running */
     int exit_status;     /* of waitpid, when it ended by itself */
 };

@@ -120,6 +120,7 @@ static void last_line(const struct vt_devnet *net,
     }
 }
 
+/* Another network may have taken the port since it was found free. */
 static int is_ready(const struct vt_devnet_node *node)
 {
     struct vt_client_args args = {.endpoint = node->api,
@@ -134,7 +135,10 @@ static int is_ready(const struct vt_devnet_node *node)
         return 0;
     }
     (void)vt_client_call(client, "node.status", NULL, 0, &status, &err);
-    ready = vt_json_bool_or(status, "ready", 0);
+    ready = vt_json_bool_or(status, "ready", 0) &&
+            (node->serial[0] == '\0' ||
+             strcmp(vt_json_text_or(status, "certificate.serial", node->serial),
+                    node->serial) == 0);
     vt_client_free(client);
     return ready;
 }
