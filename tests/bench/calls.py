@@ -12,6 +12,7 @@ import http.client
 import json
 import statistics
 import sys
+import time
 from pathlib import Path
 from typing import Any
 
@@ -87,9 +88,9 @@ class House:
                          "--gas", str(BID_GAS), "--nonce", str(self.nonce), "--dry-run")
 
     def cpu_us(self) -> float:
-        return sum(int(path.read_text().split()[0]) / 1000
-                   for node in self.network.nodes
-                   for path in Path(f"/proc/{node['pid']}/task").glob("*/schedstat"))
+        """Linux's id for a process's CPU clock, which counts ended threads too."""
+        return sum(time.clock_gettime(~node["pid"] << 3 | 2) * 1e6
+                   for node in self.network.nodes)
 
     def await_final(self, count: int) -> None:
         """Polling would add to the CPU time that is measured."""

@@ -14,7 +14,12 @@ export const CHAIN = 31337;
 function cpuNs(pid) {
   return readdirSync(`/proc/${pid}/task`).reduce((sum, thread) => {
     const read = name => readFileSync(`/proc/${pid}/task/${thread}/${name}`, 'utf8').split(' ').filter(Boolean);
-    return read('children').reduce((all, child) => all + cpuNs(child), sum + Number(read('schedstat')[0]));
+    try {
+      return read('children').reduce((all, child) => all + cpuNs(child), sum + Number(read('schedstat')[0]));
+    } catch (error) {
+      if (error.code === 'ENOENT' || error.code === 'ESRCH') return sum; // A borrowed thread has ended.
+      throw error;
+    }
   }, 0);
 }
 

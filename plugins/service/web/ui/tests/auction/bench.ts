@@ -2,7 +2,7 @@
 // Compares the cost of a bid among few and among many open auctions. Each load has a chain of its
 // own on one node, and the loads take turns.
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { Client, Contract, type Key } from '@vtchain/client';
 import { until, type Network, type Session } from '../support/index.js';
 import {
@@ -24,8 +24,8 @@ interface Load {
 }
 
 function cpuMicroseconds(pid: number): number {
-  return readdirSync(`/proc/${pid}/task`).reduce((sum, task) =>
-    sum + parseInt(readFileSync(`/proc/${pid}/task/${task}/schedstat`, 'utf8')) / 1000, 0);
+  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]!.split(' ');
+  return (Number(fields[11]) + Number(fields[12])) * 10_000;
 }
 
 async function prepare(network: Network, open: number): Promise<Load> {
