@@ -8,8 +8,8 @@ from typing import NamedTuple
 TABLE = Path(__file__).with_name("durations.txt")
 HEADER = """\
 # Seconds that each test takes: elapsed, and of processor time. They decide the
-# order of a run and what fits into `make check-changed`; no test is judged by
-# them. `make record-durations` rewrites this file from the last run.
+# order of a run, and what fits into `quickstart check` and `make check-changed`;
+# no test is judged by them. `make record-durations` rewrites this file.
 """
 
 

@@ -32,6 +32,8 @@ NOT_QUICK = re.compile(
     r"tests/lint/(shellcheck|python|javascript|solidity|clang-format)|/tests/lint\.sh$"
     r"|tests/scenario/sim_|tests/soak/|campaign|check_(fuzz|mutants)$"
 )
+# With any longer test, a fresh machine of two cores would need over 25 minutes.
+QUICK_CPU_SECONDS = 8
 
 
 def duration_of(test: str) -> Duration:
@@ -62,8 +64,10 @@ def run(tests: list[str]) -> int:
 
 
 def quick_part(tests: list[str]) -> list[str]:
-    kept = [test for test in tests if not NOT_QUICK.search(test)]
-    print(f"== leaving out {len(tests) - len(kept)} linters and seeded campaigns;",
+    kept = [test for test in tests if not NOT_QUICK.search(test)
+            and (test not in RECORDED or RECORDED[test].cpu <= QUICK_CPU_SECONDS)]
+    print(f"== leaving out {len(tests) - len(kept)} of {len(tests)} test programs:",
+          "linters, seeded campaigns and long tests;",
           "`make check` and `quickstart check --no-skips` run them", flush=True)
     return kept
 

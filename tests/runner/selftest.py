@@ -90,9 +90,10 @@ class RunnerTest(unittest.TestCase):
             self.assertEqual(said, result)
             self.assertEqual(durations.measured("t") is not None, program == "true")
 
-    def test_the_quick_suite_keeps_all_but_linters_and_campaigns(self):
-        kept = ["tests/scenario/scenarios.sh", "tests/lint/include-walls.sh"]
-        others = ["tests/scenario/sim_pbft.sh", "abi/contract/go/tests/lint.sh"]
+    def test_the_quick_suite_keeps_all_but_linters_campaigns_and_long_tests(self):
+        kept = ["tests/unit/check_wire", "tests/system/not_recorded_yet.sh"]
+        others = ["tests/scenario/sim_pbft.sh", "abi/contract/go/tests/lint.sh",
+                  "plugins/service/web/tests/browser.sh"]
         self.assertEqual(run.quick_part(kept + others), kept)
 
     def test_check_all_goes_on_after_a_failure_and_fails(self):
