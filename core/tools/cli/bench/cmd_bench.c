@@ -379,6 +379,9 @@ static vt_status alternate(struct vt_cli *cli, struct vt_bench *native,
             status = measure(cli, calls, seconds, NULL, &totals, err);
         }
     }
+    if (status == VT_OK && vt_interrupted) { /* The turns are unequal. */
+        return vt_err_set(err, VT_E_STATE, "interrupted");
+    }
     /* The monitor replays the token's blocks late, also in the other's turn. */
     native_totals.cpu_ns -= native_totals.monitor_ns;
     totals.cpu_ns += native_totals.monitor_ns;
