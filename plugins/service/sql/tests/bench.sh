@@ -38,11 +38,14 @@ server_cpu_ms()
         END { print int(ticks * 1000 / hertz) }'
 }
 
-# record NAME SERVER_CPU_MS: adds the last load and its lag to runs.json.
+# record NAME SERVER_CPU_MS MISSING: adds the last load and its lag to runs.json.
+# MISSING transactions were not yet indexed at its end.
 record()
 {
-    jq -s --arg name "$1" --argjson server "$2" '{$name, figures: (.[1] + (.[0] |
-        {final_tps, cpu_us: (.cpu_ms_per_1000 + $server * 1000 / .final)}))}' \
+    jq -s --arg name "$1" --argjson server "$2" --argjson missing "$3" \
+        '{$name, figures: (.[1] + (.[0] | {final_tps,
+            indexed_tps: (.final_tps * (1 - $missing / .final)),
+            cpu_us: (.cpu_ms_per_1000 + $server * 1000 / .final)}))}' \
         bench.json lag.json >>runs.json
 }
 
@@ -53,7 +56,7 @@ measure_plain()
     start_bench
     python3 "$sampler" "$api_1" >lag.json
     wait "$bench_pid" || exit 1
-    record none 0
+    record none 0 0
 }
 
 # measure NAME DATABASE OPTION SHELL...
@@ -71,7 +74,7 @@ measure()
     server_before=$(server_cpu_ms)
     python3 "$sampler" "$api_1" "$@" "$database" >lag.json || exit 1
     wait "$bench_pid" || exit 1
-    record "$name" $(($(server_cpu_ms) - server_before))
+    server_ms=$(($(server_cpu_ms) - server_before))
     stored=$(query "$database" 'SELECT count(*) FROM transactions')
 
     start_node 1
@@ -81,8 +84,7 @@ measure()
     same "$(query "$database" 'SELECT count(*) FROM transactions')" "$all" \
         "transactions in $name"
     stop_node TERM 1
-    [ $((stored * 100)) -ge $((all * 95)) ] ||
-        fail "$name had only $stored of $all transactions when the node stopped"
+    record "$name" "$server_ms" $((all - stored))
 }
 
 # A ratio compares two loads of the same round.
@@ -92,6 +94,7 @@ summarize()
         group_by(.name) | map({(.[0].name): map(.figures)}) | add | .none as $none |
         {none, sqlite, postgresql} | map_values([., $none] | transpose |
             map(.[0] + {ratio: (.[0].final_tps / .[1].final_tps),
+                        indexed_ratio: (.[0].indexed_tps / .[1].final_tps),
                         cpu_ratio: (.[1].cpu_us / .[0].cpu_us)}) |
             [.[] | to_entries[]] | group_by(.key) |
             map({(.[0].key): (map(.value) | median)}) | add)' runs.json
@@ -101,6 +104,7 @@ print_text()
 {
     jq -r 'def cut: . * 100 | round / 100; to_entries[] | .key as $name | .value |
         "\($name): \(.final_tps | round) tx/s final, ratio \(.ratio | cut); " +
+        "\(.indexed_tps | round) indexed, ratio \(.indexed_ratio | cut); " +
         "\(.cpu_us | round) µs of CPU each, which allows \(.cpu_ratio | cut)",
         (select(.lag_median_s) | "  lag: median \(.lag_median_s | cut) s, " +
             "largest \(.lag_max_s | cut) s")'
