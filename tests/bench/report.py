@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from networks import measured, say
-from report_measure import FULL, QUICK, Lab, vector_paths
+from report_measure import FULL, OUTPUTS, QUICK, Lab, vector_paths
 from report_rows import ROWS, TABLES, Row
 from report_svg import plot
 
@@ -90,8 +90,8 @@ def write(page: Path, out: Path, kept: Kept) -> None:
     (out.parent / PLOT).parent.mkdir(exist_ok=True)
     if "latency" in kept:
         (out.parent / PLOT).write_text(plot(kept["latency"]["result"]))
-    if "scale" in kept:
-        (out.parent / "images/scale.svg").write_text(kept["scale"]["result"]["plot"])
+    for name in kept.keys() & {"scale", "retention"}:
+        (out.parent / f"images/{name}.svg").write_text(kept[name]["result"]["plot"])
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -119,6 +119,8 @@ def main() -> None:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     args.results.mkdir(parents=True, exist_ok=True)
     out = args.results / args.page.name if args.quick else args.page
+    if args.quick:
+        args.parts -= OUTPUTS.keys()
     kept, failed, start = load(args.results), [], time.monotonic()
     names = [name for name in PARTS if name in args.parts]
     write(args.page, out, kept)
@@ -127,7 +129,7 @@ def main() -> None:
             say(f"[{time.monotonic() - start:3.0f} s] part {number} of {len(names)}: "
                 f"{name}")
             lab.four_result = kept.get("four", {}).get("result")
-            result = measured(name, getattr(lab, name))
+            result = measured(name, lab.part, name)
             if result is None:
                 failed.append(name)
                 continue

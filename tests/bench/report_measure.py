@@ -27,6 +27,18 @@ DELAY = "50ms"
 # What is in flight must cover the latency at that delay, or it limits the rate.
 DELAY_WINDOW = 32_768
 MIXED_RATE = 1000
+# The parts whose output goes into the page as it is: their targets and BENCH_ARGS.
+OUTPUTS = {"retention": ("bench-retention", ""), "archive": ("bench-archive", "12"),
+           "exchange": ("bench-exchange", ""), "auction": ("bench-auction", ""),
+           "explorer": ("bench-explorer", "--seconds 10"),
+           "viewers": ("bench-viewers", ""), "shards": ("bench-shards", ""),
+           "schnorr": ("bench-signatures", ""), "proofs": ("bench-proofs", ""),
+           "engines": ("bench-engines", ""), "liar": ("bench-liar", ""),
+           "partition": ("bench-partition", ""), "isolation": ("bench-isolation", ""),
+           "links": ("bench-links", "")}
+# What make and the test harness print beside a benchmark's results.
+NOISE = re.compile(r"  (CC|CCLD|GEN|AR) |\S+: \d+ checks, ")
+SIMULATED = ("universal_light", "universal", "pbft", "raft", "dpos", "pos", "pow")
 
 Result = dict[str, Any]
 
@@ -143,6 +155,23 @@ class Lab:
             raise Failed(f"make {target} has failed")
         return {"command": command_of(target, effort), "table": table}
 
+    def output_of(self, target: str, options: str) -> Result:
+        done = self.make(target, f"BENCH_ARGS={options}")
+        lines = [line.rstrip() for line in done.stdout.splitlines()
+                 if not NOISE.match(line)]
+        if done.returncode != 0 or not lines:
+            raise Failed(f"make {target} has failed")
+        return {"command": command_of(target, options),
+                "table": ["```text", *lines, "```"]}
+
+    def part(self, name: str) -> Result:
+        result: Result = (self.output_of(*OUTPUTS[name]) if name in OUTPUTS
+                          else getattr(self, name)())
+        if name in ("scale", "retention"):
+            svg = "bench-scale.svg" if name == "scale" else "retention.svg"
+            result["plot"] = (self.build / svg).read_text()
+        return result
+
     def turns(self, rounds: int = 0, **sides: Callable[[], Result]) -> Result:
         """Those that are compared take turns, because a machine's speed drifts."""
         results: Result = {name: [] for name in sides}
@@ -235,8 +264,18 @@ class Lab:
         return self.json_of("bench-subchains")
 
     def scale(self) -> Result:
-        return self.table_of("bench-scale") | {
-            "plot": (self.build / "bench-scale.svg").read_text()}
+        return self.table_of("bench-scale")
+
+    def simulated(self) -> Result:
+        table = ["| NAME | final tx/s | p50 | p99 |", "|---|---|---|---|"]
+        for name in SIMULATED:
+            run = self.tool("sim", "--replay",
+                            str(HERE.parent / f"scenario/overload_{name}.ini"),
+                            timeout=PATIENCE_SECONDS)
+            table.append(f"| `{name}` | {run['txs_per_second']:,} | "
+                         f"{run['p50_us'] / 1e6:.1f} s | {run['p99_us'] / 1e6:.1f} s |")
+        return {"command": "vtchain sim --replay tests/scenario/overload_NAME.ini",
+                "table": table}
 
     def journal(self) -> Result:
         return self.table_of("bench-journal", self.baseline())

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from statistics import fmean
 from typing import NamedTuple
 
-from report_measure import DELAY_WINDOW, MIXED_RATE, Result
+from report_measure import DELAY_WINDOW, MIXED_RATE, OUTPUTS, Result
 
 NAMES = {"ifma": "IFMA", "avx2": "AVX2", "portable": "portable",
          "universal": "Universal", "pbft": "PBFT", "raft": "Raft",
@@ -146,8 +146,11 @@ def sql(result: Result) -> Section:
     rates = "; ".join(f"{NAMES[name]} {run['final_tps']:,.0f}, with a median lag of "
                       f"{run['lag_median_s']:.1f} s" for name, run in runs.items())
     return Section(
-        [Row(f"peak rate with the index in {NAMES[name]} over that without",
-             run["ratio"], least=0.85) for name, run in runs.items()],
+        [row for name, run in runs.items() for row in (
+            Row(f"peak rate with the index in {NAMES[name]} over that without",
+                run["ratio"], least=0.85),
+            Row("the same, counting only what is indexed when the load ends",
+                run["indexed_ratio"], least=0.85))],
         f"`{result['command']}`. One node writes the index with its postings. The "
         f"rates were: no index {result['figures']['none']['final_tps']:,.0f} tx/s; "
         f"{rates}.")
@@ -295,5 +298,5 @@ ROWS: dict[str, Callable[[Result], Section]] = {
     **{part.__name__: part
        for part in (distance, single, four, avx2, senders, sixteen, signatures, latency,
                     etcd, parallel, overload, tokens, bids, sql, start, subchains)}}
-# The parts that fill a block of their own with their command's table.
-TABLES = ("scale", "journal", "restore")
+# The parts that fill a block of their own with their command's table or output.
+TABLES = ("scale", "journal", "restore", "simulated", *OUTPUTS)
