@@ -253,7 +253,8 @@ static int has_same_balance(const struct vt_operator *op,
            is_near(noted, one->units, NOTICED_PART);
 }
 
-/* Operators may know different transactions of an uncollected balance. */
+/* Operators may know different transactions of an uncollected balance, or have
+ * read the balance before any. Only that case is worth a new note. */
 static int is_told(const struct vt_operator *op, const struct vt_json *note,
                    const struct vt_sighting *one)
 {
@@ -273,7 +274,9 @@ static int is_told(const struct vt_operator *op, const struct vt_json *note,
         return 0;
     }
     return one->reason == VT_NOTE_UNCOLLECTED
-               ? has_same_balance(op, noted, one)
+               ? has_same_balance(op, noted, one) &&
+                     (one->reference[0] == '\0' ||
+                      vt_json_text_or(note, "note.reference", "")[0] != '\0')
                : (one->reason == VT_NOTE_FEE_TOO_LOW
                       ? is_near(noted, one->units, NOTICED_FEE_PART)
                       : vt_amount_cmp(noted, one->units) == 0) &&
