@@ -73,10 +73,6 @@ uint32_t vt_controls_authorise(struct vt_exec *x, const struct vt_hash *asset,
  * later call replaces them, but ignores controls that the asset lacks. */
 void vt_controls_register(struct vt_exec *x, const struct vt_hash *asset,
                           const struct vt_asset_controls *controls);
-/* Freezes, allows or pauses, or undoes that. It ends the open orders of an
- * account that it stops. Fails if the asset lacks the control. */
-uint32_t vt_controls_apply(struct vt_exec *x,
-                           const struct vt_tx_asset_control *change);
 /* Moves funds whatever the controls say, or destroys them if `to` is NULL. If
  * the asset has a control other than pause, it first ends as many of the
  * holder's open orders as it needs. */

@@ -164,25 +164,6 @@ static uint32_t change_holder(struct vt_exec *x,
     return VT_TX_DONE;
 }
 
-uint32_t vt_controls_apply(struct vt_exec *x,
-                           const struct vt_tx_asset_control *change)
-{
-    const uint32_t control = control_of(change->act);
-    struct vt_asset_controls c;
-
-    vt_controls_load(x, &change->asset, &c);
-    if ((c.controls & control) == 0) {
-        return VT_TX_NO_CONTROL;
-    }
-    if (control != VT_CONTROL_PAUSE) {
-        return change_holder(x, change);
-    }
-    c.is_paused = change->act == VT_DECISION_PAUSE;
-    set_reason(c.pause_reason, change->reason);
-    vt_asset_controls_save(x->store, &change->asset, &c);
-    return VT_TX_DONE;
-}
-
 /* Admission is free, so it must not cancel orders as a rehearsal would. */
 uint32_t vt_asset_control_admit(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_tx_asset_control *p)
@@ -194,8 +175,16 @@ uint32_t vt_asset_control_execute(struct vt_exec *x, const struct vt_tx *tx,
                                   const struct vt_tx_asset_control *p)
 {
     const uint32_t code = vt_asset_control_admit(x, tx, p);
+    struct vt_asset_controls c;
 
-    return code != VT_TX_DONE ? code : vt_controls_apply(x, p);
+    if (code != VT_TX_DONE || control_of(p->act) != VT_CONTROL_PAUSE) {
+        return code != VT_TX_DONE ? code : change_holder(x, p);
+    }
+    vt_controls_load(x, &p->asset, &c);
+    c.is_paused = p->act == VT_DECISION_PAUSE;
+    set_reason(c.pause_reason, p->reason);
+    vt_asset_controls_save(x->store, &p->asset, &c);
+    return VT_TX_DONE;
 }
 
 static struct vt_undelivered payment_of(const struct vt_tx_asset_clawback *p)
