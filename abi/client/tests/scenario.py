@@ -1036,6 +1036,19 @@ class Scenario:
         same(self.sdk.ok("verify_request", address=tx["sender"], id=tx["request_id"],
                          proof=found["proof"], root=found["state_root"]), tx["id"])
 
+    def a_freeze_is_proven(self) -> None:
+        """Its key leaves out the first byte of the address."""
+        lead = f"{self.alice}/LEAD"
+        self.cli("asset", "register", "LEAD", "--name", "Lead", "--controls", "freeze")
+        self.cli("asset", "freeze", self.carol, lead, "--reason", "case 7")
+        asset = vtchain("asset", "show", lead, "--chain", "trade",
+                        "--node", self.nodes[WITNESS])["id"]
+        name = {"asset": asset, "address": self.carol, "proof": True}
+        wait_until("a proof", lambda: self.rpc("bank.holder", **name)["value"])
+        found = self.rpc("bank.holder", **name)
+        same(self.sdk.ok("verify_holder", address=self.carol, id=asset,
+                         proof=found["proof"], root=found["state_root"]), "case 7")
+
     def attempts_at_one_moment_differ(self) -> None:
         """The clock stands still, so only the salt can give the attempts their ids."""
         ahead_ms = int(time.time() * 1000) + 120_000
@@ -1836,7 +1849,7 @@ class Scenario:
              a_callback_gets_one_transaction, a_deployment_is_signed_again_too,
              an_undecided_nonce_is_not_replaced, a_cancelled_payment_is_not_made,
              rivals_in_the_mempools_cost_no_second_payment, a_request_is_paid_once,
-             a_random_id_begins_with_its_expiry_and_is_proven,
+             a_random_id_begins_with_its_expiry_and_is_proven, a_freeze_is_proven,
              attempts_at_one_moment_differ, a_repeat_reports_the_first_attempt,
              requests_expire_by_the_time_of_the_chain,
              a_node_far_ahead_gets_no_expiry, an_overlong_expiry_is_named,

@@ -181,6 +181,16 @@ static json_t *op_verify_account(json_t *r, vtc_error *e)
     return found ? json_sprintf("%sn", vtc_value_text(found, "token")) : NULL;
 }
 
+static json_t *op_verify_holder(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_value) found = NULL;
+
+    found = vtc_verify_entry("asset_holder", text(r, "proof"), text(r, "root"),
+                             e, "{\"asset\":\"%s\",\"address\":\"%s\"}",
+                             text(r, "id"), text(r, "address"));
+    return found ? json_string(vtc_value_text(found, "freeze_reason")) : NULL;
+}
+
 static json_t *op_verify_request(json_t *r, vtc_error *e)
 {
     VTC_AUTO(vtc_value) found = NULL;
@@ -676,6 +686,7 @@ static const struct {
                   {"sign", op_sign},
                   {"verify_transaction", op_verify_transaction},
                   {"verify_account", op_verify_account},
+                  {"verify_holder", op_verify_holder},
                   {"verify_request", op_verify_request},
                   {"connect", op_connect},
                   {"rpc", op_rpc},

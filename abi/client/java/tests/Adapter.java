@@ -221,6 +221,7 @@ public final class Adapter {
             case "collect" -> joined(collected);
             case "verify_transaction" -> verifyTransaction(args);
             case "verify_account" -> verifyAccount(args);
+            case "verify_holder" -> verifyHolder(args);
             case "verify_request" -> verifyRequest(args);
             default -> throw new IllegalArgumentException(args.text("op"));
         };
@@ -469,6 +470,12 @@ public final class Adapter {
         var key = Ledger.Account.entryKey(args.text("address"));
         return Proofs.verifyEntry(key, args.text("proof"), args.text("root"))
                 .map(Ledger.Account::token).orElse(null);
+    }
+
+    private static Object verifyHolder(Args args) {
+        var key = Ledger.AssetHolder.entryKey(args.text("id"), args.text("address"));
+        return Proofs.verifyEntry(key, args.text("proof"), args.text("root"))
+                .map(Ledger.AssetHolder::freezeReason).orElse(null);
     }
 
     private static Object verifyRequest(Args args) {

@@ -246,6 +246,10 @@ class Operations:
         account = vt.verify_entry(Account, {"address": address}, proof, root)
         return account and account.token
 
+    def verify_holder(self, address, id, proof, root):
+        key = {"asset": id, "address": address}
+        return vt.verify_entry(RECORDS["asset_holder"], key, proof, root).freeze_reason
+
     def verify_request(self, address, id, proof, root):
         key = {"sender": address, "id": id}
         return vt.verify_entry(RECORDS["request_entry"], key, proof, root).tx

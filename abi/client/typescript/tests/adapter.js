@@ -188,6 +188,8 @@ const operations = {
   },
   verify_account: ({ address, proof, root }) =>
     vt.verifyEntry('account', { address }, proof, root)?.token,
+  verify_holder: ({ address, id, proof, root }) =>
+    vt.verifyEntry('asset_holder', { asset: id, address }, proof, root)?.freeze_reason,
   verify_request: ({ address, id, proof, root }) =>
     vt.verifyEntry('request_entry', { sender: address, id }, proof, root)?.tx,
 };

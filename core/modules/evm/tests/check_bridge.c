@@ -535,6 +535,28 @@ START_TEST(other_chains_can_see_that_a_contract_has_no_key)
 }
 END_TEST
 
+START_TEST(a_refusal_to_list_is_not_undone_under_another_form)
+{
+    const struct vt_tx_asset_register_controlled asset = {
+        .symbol = vt_view_str("EUR"),
+        .name = vt_view_str("A deposit"),
+        .controls = VT_CONTROL_ALLOWLIST};
+    struct vt_tx_asset_control p = {.act = VT_DECISION_DISALLOW,
+                                    .address = f.box.people[1],
+                                    .reason = vt_view_str("sanctions")};
+
+    vt_asset_id(&f.box.people[0], asset.symbol, &p.asset);
+    ck_assert_uint_eq(
+        vt_box_send(&f.box, 0, VT_TX_ASSET_REGISTER_CONTROLLED, &asset, NULL),
+        0);
+    ck_assert_uint_eq(vt_box_send(&f.box, 0, VT_TX_ASSET_CONTROL, &p, NULL), 0);
+    p.act = VT_DECISION_ALLOW;
+    p.address.b[0] = VT_SCHEME_SM2;
+    ck_assert_uint_eq(vt_box_send(&f.box, 0, VT_TX_ASSET_CONTROL, &p, NULL),
+                      VT_TX_STOPPED_AS_OTHER);
+}
+END_TEST
+
 START_TEST(a_contract_may_pay_the_reserve)
 {
     ck_assert_uint_eq(
@@ -677,6 +699,7 @@ int main(void)
         a_compound_transaction_calls_solidity,
         payments_of_webassembly_have_postings,
         other_chains_can_see_that_a_contract_has_no_key,
+        a_refusal_to_list_is_not_undone_under_another_form,
         a_contract_may_pay_the_reserve,
         parallel_execution_gives_the_same_roots};
     Suite *suite = suite_create("bridge");

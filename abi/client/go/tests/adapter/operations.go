@@ -232,6 +232,10 @@ var operations = map[string]func(request) any{
 		}
 		return account.Token
 	},
+	"verify_holder": func(r request) any {
+		key := records.KeyOfAssetHolder(r.ID, r.Address)
+		return client.Must(client.VerifyEntry(key, unmarshal[api.Hex](r.Proof), r.Root)).FreezeReason
+	},
 	"verify_request": func(r request) any {
 		key := records.KeyOfRequestEntry(r.Address, r.ID)
 		return client.Must(client.VerifyEntry(key, unmarshal[api.Hex](r.Proof), r.Root)).Tx
