@@ -340,13 +340,20 @@ static int goes_on(const struct vt_runner *runner)
            !(runner->stopped && runner->jobs_out == 0);
 }
 
+/* The report of a crash tells the chain by this name. */
+static void name_thread(const char *chain)
+{
+    char name[THREAD_NAME_BYTES];
+
+    (void)snprintf(name, sizeof name, "vt-%.12s", chain);
+    (void)pthread_setname_np(pthread_self(), name);
+}
+
 static void *chain_thread(void *arg)
 {
     struct vt_runner *runner = arg;
-    char name[THREAD_NAME_BYTES];
 
-    (void)snprintf(name, sizeof name, "vt-%s", runner->name);
-    (void)pthread_setname_np(pthread_self(), name);
+    name_thread(runner->name);
     vt_validate_set_domain("chain");
     runner->booked_cpu_ns = vt_clock_cpu_ns();
     begin(runner);
@@ -359,10 +366,8 @@ static void *chain_thread(void *arg)
 }
 
 /* The same, but it gives its thread back instead of waiting. */
-static uint64_t chain_task(void *arg)
+static uint64_t run_borrowed(struct vt_runner *runner)
 {
-    struct vt_runner *runner = arg;
-
     if (runner->has_ended) {
         return UINT64_MAX;
     }
@@ -387,6 +392,17 @@ static uint64_t chain_task(void *arg)
     runner->has_ended = 1;
     (void)sem_post(&runner->start_done);
     return UINT64_MAX;
+}
+
+static uint64_t chain_task(void *arg)
+{
+    struct vt_runner *runner = arg;
+    uint64_t wake_ns;
+
+    name_thread(runner->name);
+    wake_ns = run_borrowed(runner);
+    name_thread("task");
+    return wake_ns;
 }
 
 static vt_status start_thread(struct vt_runner *runner)
