@@ -89,6 +89,11 @@ stop_node()
     kill -"$1" "$pid" 2>/dev/null
     wait "$pid" 2>/dev/null
     node_code=$?
+    # `wait` returns at once for a node that another shell has started.
+    while [ "$node_code" = 127 ] &&
+        grep -qs '^State:.[^Z]' /proc/"$pid"/task/*/status; do
+        sleep 0.1
+    done
     eval "pid_$2="
 }
 
