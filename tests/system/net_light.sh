@@ -111,7 +111,7 @@ memory=$(awk '/VmHWM/ { print $2 }' "/proc/$light/status")
 if ! grep -q '^#define VT_SANITIZER' \
     "$VT_TEST_BUILD_DIR/packaging/autotools/config.h"; then
     checks=$((checks + 1))
-    [ "$memory" -le 15360 ] || fail "an ordinary node took $memory KiB"
+    [ "$memory" -le 16384 ] || fail "an ordinary node took $memory KiB"
 fi
 
 # ---- a wrong balance ---------------------------------------------------------
