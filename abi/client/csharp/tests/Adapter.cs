@@ -79,7 +79,8 @@ sealed class Adapter
             "verify_account" =>
                 Proofs.VerifyEntry(AccountEntry.KeyOf(Text("address")), Text("proof"), Text("root"))?.Token,
             "verify_holder" =>
-                Proofs.VerifyEntry(AssetHolderEntry.KeyOf(Text("id"), Text("address")), Text("proof"), Text("root"))?.FreezeReason,
+                Proofs.VerifyEntry(AssetHolderEntry.KeyOf(Text("id"), Text("address")), Text("proof"), Text("root"))
+                    ?.FreezeReason.ToString(),
             "verify_request" =>
                 Proofs.VerifyEntry(RequestEntry.KeyOf(Text("address"), Text("id")), Text("proof"), Text("root"))?.Tx,
             var other => throw new NotSupportedException(other),

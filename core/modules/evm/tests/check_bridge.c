@@ -7,6 +7,7 @@
 #include "base/rng.h"
 #include "base/status.h"
 #include "ledger/speculate.h"
+#include "modules/bank/controls.h"
 #include "modules/compound/schema.h"
 #include "modules/contracts/sim/part.h"
 #include "modules/evm/abi.h"
