@@ -275,7 +275,8 @@ struct numbered {
 };
 
 static struct numbered jobs[2 * JOBS];
-static pthread_t chain_thread;
+/* Its name, because a chain that borrows threads may get another one. */
+static char chain_thread[16];
 static _Atomic uint32_t fn_next, running, wrong, done_count;
 
 static void store_fn(struct vt_job *job)
@@ -297,9 +298,12 @@ static void pool_fn(struct vt_job *job)
 
 static void job_done(struct vt_job *job)
 {
+    char thread[sizeof chain_thread] = "";
+
     (void)job;
     vt_domain_check("test", "done", "chain");
-    if (!pthread_equal(pthread_self(), chain_thread)) {
+    (void)pthread_getname_np(pthread_self(), thread, sizeof thread);
+    if (thread[0] == '\0' || strcmp(thread, chain_thread) != 0) {
         atomic_fetch_add(&wrong, 1);
     }
     atomic_fetch_add(&done_count, 1);
@@ -309,7 +313,7 @@ static void give_jobs(void *arg)
 {
     struct vt_world *world = arg;
 
-    chain_thread = pthread_self();
+    (void)pthread_getname_np(pthread_self(), chain_thread, sizeof chain_thread);
     for (uint32_t i = 0; i < JOBS; i++) {
         jobs[i].number = i;
         jobs[i].job = (struct vt_job){
@@ -347,7 +351,7 @@ static void give_short(void *arg)
 {
     struct vt_world *world = arg;
 
-    chain_thread = pthread_self();
+    (void)pthread_getname_np(pthread_self(), chain_thread, sizeof chain_thread);
     jobs[0].job = (struct vt_job){.fn = short_fn,
                                   .done = job_done,
                                   .stage = VT_STAGE_EXECUTE,
@@ -384,7 +388,7 @@ static void fill_store_lane(void *arg)
     struct vt_world *world = arg;
     vt_status status = VT_OK;
 
-    chain_thread = pthread_self();
+    (void)pthread_getname_np(pthread_self(), chain_thread, sizeof chain_thread);
     while (status == VT_OK && accepted < 2 * VT_STORE_JOBS_MAX) {
         many[accepted] = (struct vt_job){
             .fn = blocking_fn, .done = job_done, .stage = VT_STAGE_STORE};
@@ -518,7 +522,7 @@ END_TEST
 
 static vt_status cannot_start(struct vt_chain *c, struct vt_err *err)
 {
-    chain_thread = pthread_self();
+    (void)pthread_getname_np(pthread_self(), chain_thread, sizeof chain_thread);
     ck_assert_int_eq(c->world->ops->run(c->world, VT_LANE_STORE, &jobs[0].job),
                      VT_OK);
     return vt_err_set(err, VT_E_CORRUPT, "height 7 is broken");
