@@ -177,8 +177,11 @@ uint32_t vt_asset_control_execute(struct vt_exec *x, const struct vt_tx *tx,
     const uint32_t code = vt_asset_control_admit(x, tx, p);
     struct vt_asset_controls c;
 
-    if (code != VT_TX_DONE || control_of(p->act) != VT_CONTROL_PAUSE) {
-        return code != VT_TX_DONE ? code : change_holder(x, p);
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    if (control_of(p->act) != VT_CONTROL_PAUSE) {
+        return change_holder(x, p);
     }
     vt_controls_load(x, &p->asset, &c);
     c.is_paused = p->act == VT_DECISION_PAUSE;
