@@ -33,7 +33,7 @@ OUTPUTS = {"retention": ("bench-retention", ""), "archive": ("bench-archive", "1
            "explorer": ("bench-explorer", "--seconds 10"),
            "viewers": ("bench-viewers", ""), "shards": ("bench-shards", ""),
            "schnorr": ("bench-signatures", ""), "proofs": ("bench-proofs", ""),
-           "engines": ("bench-engines", ""), "liar": ("bench-liar", ""),
+           "engines": ("bench-engines", ""), "byzantine": ("bench-liar", ""),
            "partition": ("bench-partition", ""), "isolation": ("bench-isolation", ""),
            "links": ("bench-links", "")}
 # What make and the test harness print beside a benchmark's results.
