@@ -23,10 +23,11 @@
 #define MIXED_RULES 3u
 #define ROWS_MAX 4096u
 #define VOTE_SCHEME "schnorr"
-/* Single payments are so far apart that the chain comes to rest in between. */
+/* Single payments are so far apart that the chain comes to rest in between,
+ * which includes the empty block that follows the default `settle`. */
 #define SINGLES 8u
 #define SINGLE_DELAYS 12u
-#define SINGLE_REST_NS UINT64_C(100000000)
+#define SINGLE_REST_NS UINT64_C(700000000)
 #define SINGLES_SECONDS 600u
 
 static const char *const stage_names[6] = {
