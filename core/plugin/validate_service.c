@@ -65,16 +65,28 @@ static void f_report(const struct vt_sv_feed *feed, const char *failure)
     }
 }
 
-static void f_seek(const struct vt_sv_feed *feed, uint64_t height)
+/* Returns the host's feed if an index may call this now, and else NULL. */
+static const struct vt_sv_feed *feed_of_index(const struct vt_sv_feed *feed,
+                                              const char *function)
 {
     const struct vt_sv *sv = (const struct vt_sv *)(const void *)feed;
 
     if (atomic_load(&sv->is_over)) {
-        vt_violation(sv->w->stem, 0, "R32: seek: called after destroy");
+        vt_violation(sv->w->stem, 0, "R32: %s: called after destroy", function);
     } else if ((own(sv->w)->flags & VT_SV_INDEX) == 0) {
-        vt_violation(sv->w->stem, 0, "R46: seek: it is not an index");
+        vt_violation(sv->w->stem, 0, "R46: %s: it is not an index", function);
     } else {
-        sv->real->seek(sv->real, height);
+        return sv->real;
+    }
+    return NULL;
+}
+
+static void f_seek(const struct vt_sv_feed *feed, uint64_t height)
+{
+    const struct vt_sv_feed *real = feed_of_index(feed, "seek");
+
+    if (real != NULL) {
+        real->seek(real, height);
     }
 }
 
@@ -82,14 +94,19 @@ static void f_forked(const struct vt_sv_feed *feed, uint64_t height,
                      const uint8_t chain_block[32],
                      const uint8_t index_block[32])
 {
-    const struct vt_sv *sv = (const struct vt_sv *)(const void *)feed;
+    const struct vt_sv_feed *real = feed_of_index(feed, "forked");
 
-    if (atomic_load(&sv->is_over)) {
-        vt_violation(sv->w->stem, 0, "R32: forked: called after destroy");
-    } else if ((own(sv->w)->flags & VT_SV_INDEX) == 0) {
-        vt_violation(sv->w->stem, 0, "R46: forked: it is not an index");
-    } else {
-        sv->real->forked(sv->real, height, chain_block, index_block);
+    if (real != NULL) {
+        real->forked(real, height, chain_block, index_block);
+    }
+}
+
+static void f_stored(const struct vt_sv_feed *feed, uint64_t height)
+{
+    const struct vt_sv_feed *real = feed_of_index(feed, "stored");
+
+    if (real != NULL) {
+        real->stored(real, height);
     }
 }
 
@@ -113,9 +130,10 @@ static vt_status v_create(const struct vt_host *host, const struct vt_cfg *cfg,
         sv->feed.seek = f_seek;
         sv->feed.path = feed->path;
     }
-    if (VT_HAS(struct vt_sv_feed, feed, forked)) {
-        sv->feed.size = VT_UPTO(struct vt_sv_feed, forked);
+    if (VT_HAS(struct vt_sv_feed, feed, stored)) {
+        sv->feed.size = VT_UPTO(struct vt_sv_feed, stored);
         sv->feed.forked = f_forked;
+        sv->feed.stored = f_stored;
     }
     sv->real = feed;
     sv->w = w;

@@ -625,7 +625,8 @@ MEMBER(vt_sv_feed, report, 16, 8, 12, 4, 12, 4, void (*)(const struct vt_sv_feed
 MEMBER(vt_sv_feed, seek, 24, 8, 16, 4, 16, 4, void (*)(const struct vt_sv_feed *feed, uint64_t height));
 MEMBER(vt_sv_feed, path, 32, 8, 20, 4, 20, 4, const char *);
 MEMBER(vt_sv_feed, forked, 40, 8, 24, 4, 24, 4, void (*)(const struct vt_sv_feed *feed, uint64_t height, const uint8_t chain_block[32], const uint8_t index_block[32]));
-STRUCT(vt_sv_feed, forked, 48, 48, 28, 28, 28, 28);
+MEMBER(vt_sv_feed, stored, 48, 8, 28, 4, 28, 4, void (*)(const struct vt_sv_feed *feed, uint64_t height));
+STRUCT(vt_sv_feed, stored, 56, 56, 32, 32, 32, 32);
 
 MEMBER(vt_service, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_service, flags, 4, 4, 4, 4, 4, 4, uint32_t);

@@ -2113,7 +2113,7 @@
         <var-decl name='data' type-id='type-id-44' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sv_feed' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-234'>
+    <class-decl name='vt_sv_feed' size-in-bits='448' is-struct='yes' visibility='default' id='type-id-234'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-35' visibility='default'/>
       </data-member>
@@ -2134,6 +2134,9 @@
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
         <var-decl name='forked' type-id='type-id-237' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='384'>
+        <var-decl name='stored' type-id='type-id-235' visibility='default'/>
       </data-member>
     </class-decl>
     <class-decl name='vt_sv_request' size-in-bits='576' is-struct='yes' visibility='default' id='type-id-238'>

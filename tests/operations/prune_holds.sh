@@ -43,6 +43,15 @@ mkdir late
 eventually 120 chain_is 2 '.first_height > 1'
 eventually 120 chain_is 1 '.retention.held.by == "subchains" and .first_height == 0'
 
+echo "== an index that reads blocks, but fails to store them"
+require in_index "CREATE TRIGGER refuse BEFORE INSERT ON blocks
+    BEGIN SELECT RAISE(ABORT, 'the test refuses it'); END"
+stored=$(in_index 'SELECT next_height FROM indexed_chain')
+eventually 120 chain_is 2 ".executed_height > $stored + 800"
+require chain_is 2 ".first_height <= $stored"
+require in_index 'DROP TRIGGER refuse'
+eventually 120 chain_is 2 ".first_height > $stored"
+
 echo "== a subchain keeps its last anchored block while its parent stands still"
 eventually 120 gold_is '.first_height > 10'
 stop_node TERM 2

@@ -28,6 +28,7 @@
 #define FAILURE_SIZE 256u
 #define PROGRESS_TICKS 10u
 #define NO_SEEK UINT64_MAX
+#define NOT_TOLD UINT64_MAX
 /* An index gets this much more than a client before it must take some, so that
  * it has work while the loop is busy. */
 #define INDEX_AHEAD_BYTES 1048576u
@@ -51,7 +52,8 @@ struct outlet {
     struct vt_hash id;
     struct vt_list given; /* oldest first */
     size_t bytes;
-    uint64_t safe_height; /* the plugin has stored all blocks below it */
+    uint64_t taken_height; /* an index has taken all blocks below it */
+    uint64_t last_ignored; /* the last event that was given before a seek */
     /* Evictions without an event in between, and the reason for the last. */
     uint32_t evictions;
     char eviction[FAILURE_SIZE];
@@ -72,6 +74,7 @@ struct vt_feed {
     _Atomic uint64_t taken;
     _Atomic int is_told;   /* the loop will look at it */
     _Atomic uint64_t seek; /* the height that an index asked for, or NO_SEEK */
+    _Atomic uint64_t stored; /* the height that an index told, or NOT_TOLD */
     char name[VT_FEED_NAME_SIZE];
     char path[4096 + 1 + VT_FEED_NAME_SIZE];
     int is_of_group;
@@ -115,8 +118,10 @@ static void settle(struct outlet *outlet, uint64_t taken)
         last = *g;
         drop_first(outlet);
     }
-    if (last.behind.height > outlet->safe_height) {
-        outlet->safe_height = last.behind.height;
+    if (last.behind.height > outlet->taken_height &&
+        last.number > outlet->last_ignored &&
+        atomic_load(&outlet->feed->seek) == NO_SEEK) {
+        outlet->taken_height = last.behind.height;
     }
     cursor = last.behind.height == 0 || is_index(outlet->feed)
                  ? NULL
@@ -179,6 +184,11 @@ static void seek(const struct vt_sv_feed *door, uint64_t height)
         atomic_store(&feed->seek, height);
         wake_loop(feed);
     }
+}
+
+static void stored(const struct vt_sv_feed *door, uint64_t height)
+{
+    atomic_store(&feed_of(door)->stored, height);
 }
 
 /* ---- failures ------------------------------------------------------------ */
@@ -509,7 +519,8 @@ static void apply_seek(struct vt_feed *feed)
             return;
         }
         feed->wish.from.height = atomic_exchange(&feed->seek, NO_SEEK);
-        outlet->safe_height = feed->wish.from.height;
+        outlet->taken_height = feed->wish.from.height;
+        outlet->last_ignored = feed->count;
         if (chain != NULL) {
             vt_sub_free(outlet->sub);
             end(outlet);
@@ -520,15 +531,23 @@ static void apply_seek(struct vt_feed *feed)
 
 /* An index keeps its place in its own database, not in a cursor. Until it has
  * told that place, it may need every block. One of another history has no use
- * for the blocks after its place. */
+ * for the blocks after its place. One of ABI 1.1 cannot tell what it has
+ * stored, so what it has taken must do. */
 static uint64_t needed_by_index(const struct vt_feed *feed,
                                 const struct vt_api_chain *chain)
 {
+    const uint64_t told = atomic_load(&feed->stored);
+
     for (uint32_t k = 0; k < feed->outlet_count; k++) {
-        if (vt_hash_eq(&feed->outlets[k]->id, &chain->id)) {
-            return feed->outlets[k]->is_forked ? VT_HOLD_NONE
-                                               : feed->outlets[k]->safe_height;
+        const struct outlet *outlet = feed->outlets[k];
+
+        if (!vt_hash_eq(&outlet->id, &chain->id)) {
+            continue;
         }
+        if (outlet->is_forked) {
+            return VT_HOLD_NONE;
+        }
+        return told != NOT_TOLD ? told : outlet->taken_height;
     }
     return is_listed(feed->chains, chain->name) ? 0 : VT_HOLD_NONE;
 }
@@ -638,13 +657,15 @@ static void make_door(struct vt_feed *feed)
         (void)snprintf(feed->path, sizeof feed->path, "%.4096s/%s", dir,
                        feed->name);
     }
-    feed->door = (struct vt_sv_feed){.size = VT_UPTO(struct vt_sv_feed, forked),
+    feed->door = (struct vt_sv_feed){.size = VT_UPTO(struct vt_sv_feed, stored),
                                      .taken = take,
                                      .report = report,
                                      .seek = seek,
                                      .path = feed->path,
-                                     .forked = forked};
+                                     .forked = forked,
+                                     .stored = stored};
     atomic_init(&feed->seek, NO_SEEK);
+    atomic_init(&feed->stored, NOT_TOLD);
     (void)pthread_mutex_init(&feed->lock, NULL);
 }
 

@@ -64,11 +64,16 @@ static void resubscribe(struct sql_indexer *x, uint64_t height)
     x->worker.feed->seek(x->worker.feed, height);
 }
 
-static void update_gauges(const struct sql_indexer *x)
+/* The position must be a committed one, because the node may prune below it. */
+static void publish_position(const struct sql_indexer *x)
 {
+    const struct vt_sv_feed *feed = x->worker.feed;
     const uint64_t next = x->position.next_height;
     const uint64_t written = x->position.written_height;
 
+    if (VT_HAS(struct vt_sv_feed, feed, stored)) {
+        feed->stored(feed, next);
+    }
     sv_worker_set(&x->worker, x->metric_height, written > 0 ? written - 1 : 0);
     sv_worker_set(&x->worker, x->metric_lag,
                   x->tip_height >= next ? x->tip_height + 1 - next : 0);
@@ -162,7 +167,7 @@ static int commit(struct sql_indexer *x)
     x->is_in_transaction = 0;
     x->uncommitted_txs = 0;
     x->may_prune = 1;
-    update_gauges(x);
+    publish_position(x);
     if (!prune(x)) {
         return 0;
     }
@@ -286,7 +291,7 @@ static int on_start(struct sql_indexer *x, struct sql_json data)
     }
     x->tip_height = number_at(data, "tip_height");
     x->may_prune = 1;
-    update_gauges(x);
+    publish_position(x);
     if (!check_node_catches_up(x)) {
         return 0;
     }
