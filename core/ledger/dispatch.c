@@ -352,11 +352,18 @@ void vt_dispatch_release(struct vt_exec *x)
 static uint32_t check_envelope(struct vt_exec *x, const struct vt_dispatch *d)
 {
     struct vt_account sender;
+    uint32_t code;
 
     /* Most admissions read nothing else, so this read bypasses the cache. */
     vt_store_fail(x->store,
                   vt_account_get(x->store->parent, &d->tx->sender, &sender));
-    return vt_dispatch_check_envelope(x, d, &sender);
+    code = vt_dispatch_check_envelope(x, d, &sender);
+    if (code == VT_TX_DONE && x->rules->version >= 3 && d->type != NULL &&
+        (d->type->flags & VT_KIND_METERED) != 0 &&
+        d->tx->gas_limit > x->rules->block_gas) {
+        return VT_TX_GAS_LIMIT;
+    }
+    return code;
 }
 
 static uint32_t admit(struct vt_exec *x, const struct vt_dispatch *d)
@@ -369,10 +376,6 @@ static uint32_t admit(struct vt_exec *x, const struct vt_dispatch *d)
     if (d->type == NULL) {
         return vt_tx_type_find(d->tx->kind) == NULL ? VT_TX_DONE
                                                     : VT_TX_NEEDS_UPGRADE;
-    }
-    if (x->rules->version >= 3 && (d->type->flags & VT_KIND_METERED) != 0 &&
-        d->tx->gas_limit > x->rules->block_gas) {
-        return VT_TX_GAS_LIMIT;
     }
     if ((d->type->flags & VT_KIND_REHEARSED) != 0) {
         return run_hook(x, d, d->type->execute);

@@ -125,9 +125,9 @@ struct vt_amount vt_tx_charge(const struct vt_rules *rules,
  * not used comes back. */
 struct vt_amount vt_tx_gas_price(const struct vt_rules *rules,
                                  const struct vt_tx *tx, uint64_t gas);
-/* Checks the chain id, the nonce's lower bound, the expiry, the signer, and
- * that the fee is enough and can be paid. Of `next`, it needs the chain id, the
- * height, the times and the electorate. Returns the code. */
+/* Checks the chain id, the nonce's lower bound, the expiry, the signer, the
+ * gas limit, and that the fee is enough and can be paid. Of `next`, it needs
+ * the chain id, the height, the times and the electorate. Returns the code. */
 struct vt_exec_block;
 uint32_t vt_ledger_check_envelope(const struct vt_rules *rules,
                                   const struct vt_state *state,

@@ -25,6 +25,7 @@
 #define OF_OTHER_CHAIN 'o'
 #define BY_STRANGER 'k' /* a good signature by another key */
 #define SPONSORED 's'   /* by the second person */
+#define FAILING 'x'     /* It pays its fee, but its admission refuses it. */
 
 #define ROLE_ENDS_MS 2000000
 
@@ -196,6 +197,9 @@ static struct vt_buf make_transfer(uint64_t nonce, char letter)
     if (letter == SPONSORED) {
         tx.kind = VT_TX_COMPOUND;
         add_sponsor(&payload);
+    }
+    if (letter == FAILING) {
+        tx.kind = VT_TX_REGISTRARS; /* The payload is not one of that kind. */
     }
     tx.payload = vt_buf_view(&payload);
     ck_assert_int_eq(vt_tx_encode_unsigned(&tx, &raw), VT_OK);
@@ -498,6 +502,34 @@ static uint32_t answer_to(uint64_t nonce, char letter)
     return reply.code;
 }
 
+static void relay(uint64_t nonce, char letter)
+{
+    struct vt_buf raw = make_transfer(nonce, letter);
+    struct vt_buf frame = VT_BUF_INIT(VT_TX_MAX);
+
+    (void)vt_buf_put_u32(&frame, 1);
+    (void)vt_buf_put_var(&frame, vt_buf_view(&raw));
+    vt_submit_frame(&node.intake, 1, vt_buf_view(&frame));
+    run_jobs();
+    vt_buf_fini(&frame);
+    vt_buf_fini(&raw);
+}
+
+START_TEST(a_peer_may_relay_what_a_sweep_would_keep)
+{
+    const uint64_t nonce = begin_sponsored();
+
+    set_budget(0);
+    relay(nonce, SPONSORED);
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 0);
+    ck_assert_uint_eq(answer_to(nonce, FAILING), VT_TX_BAD_PAYLOAD);
+    relay(nonce, FAILING);
+    vt_unpayable_sweep(&node.intake);
+    ck_assert_uint_eq(next_nonce(), nonce + 1);
+    end();
+}
+END_TEST
+
 START_TEST(a_sweep_drops_what_a_sponsor_no_longer_pays)
 {
     const uint64_t nonce = begin_sponsored();
@@ -593,6 +625,7 @@ int main(void)
         accepted_transactions_are_answered_once_and_together,
         duties_of_one_moment_get_different_nonces,
         a_duty_that_was_lost_or_fits_no_block_is_signed_again,
+        a_peer_may_relay_what_a_sweep_would_keep,
         a_sweep_drops_what_a_sponsor_no_longer_pays,
         an_unpayable_transaction_gives_way_to_an_equal_bid,
         an_expired_role_is_neither_admitted_nor_kept,

@@ -232,17 +232,26 @@ static int is_closed(const struct vt_ctx *ctx)
             vt_ctx_is_past_exit(ctx, world->ops->wall_ms(world)));
 }
 
-static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx)
+/* The node that has accepted a transaction keeps it, and its nonce, for as long
+ * as a block can take it. So other nodes accept it even if it would now fail:
+ * it then gets a receipt. */
+static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx,
+                      int is_client)
 {
+    const struct vt_rules *rules = vt_epochs_rules(in->epochs);
     const struct vt_exec_block next = vt_intake_next_block(in);
-    const uint32_t code =
+    uint32_t code =
         is_closed(in->ctx) ? VT_TX_CHAIN_CLOSING : admit_request(in, tx);
 
     if (code != VT_TX_DONE) {
         return code;
     }
-    return vt_ledger_admit_to(vt_epochs_rules(in->epochs), in->ctx->tip.state,
-                              &next, tx);
+    code = vt_ledger_admit_to(rules, in->ctx->tip.state, &next, tx);
+    if (is_client || code == VT_TX_DONE || code == VT_TX_GAS_LIMIT ||
+        vt_tx_code_is_void(code)) {
+        return code;
+    }
+    return vt_ledger_check_envelope(rules, in->ctx->tip.state, &next, tx);
 }
 
 /* A peer often repeats what is already in a block, so its transactions are
@@ -281,7 +290,7 @@ static uint32_t first_look(struct vt_intake *in, const struct vt_tx *tx,
     } else if (code == VT_TX_DONE && must_wait_for_disk(in, tx, is_client)) {
         return code; /* it is judged after its signature */
     } else if (code == VT_TX_DONE) {
-        code = admit(in, tx);
+        code = admit(in, tx, is_client);
     }
     if (code == VT_TX_DONE) {
         return is_client ? check_funds(in, tx, text) : code;
@@ -393,7 +402,7 @@ static void settle(const struct batch *b, struct arrival *a, uint8_t verdict)
                         "sent a transaction whose signature does not fit");
     }
     if (verdict == VT_GOOD) {
-        code = admit(in, &a->tx);
+        code = admit(in, &a->tx, a->peer == VT_PEER_NONE);
     }
     if (code == VT_TX_DONE && a->peer == VT_PEER_NONE && b->large != NULL) {
         code = check_funds(in, &a->tx, text);
