@@ -11,6 +11,7 @@
 #include "modules/bank/bank.h"
 #include "modules/certificates/certificates.h"
 #include "modules/compound/compound.h"
+#include "modules/governance/governance.h"
 #include "modules/sponsor/sponsor.h"
 #include "support/ledger_box.h"
 #include "unit/suite.h"
@@ -25,6 +26,7 @@
 #define OF_OTHER_CHAIN 'o'
 #define BY_STRANGER 'k' /* a good signature by another key */
 #define SPONSORED 's'   /* by the second person */
+#define VOTE 'g'        /* as a governor, which the sender is not */
 #define FAILING 'x'     /* It pays its fee, but its admission refuses it. */
 
 #define ROLE_ENDS_MS 2000000
@@ -200,6 +202,15 @@ static struct vt_buf make_transfer(uint64_t nonce, char letter)
     }
     if (letter == FAILING) {
         tx.kind = VT_TX_REGISTRARS; /* The payload is not one of that kind. */
+    }
+    if (letter == VOTE) {
+        tx.kind = VT_TX_PROPOSAL_VOTE;
+        vt_buf_clear(&payload);
+        ck_assert_int_eq(vt_tx_proposal_vote_encode(
+                             &(struct vt_tx_proposal_vote){
+                                 .proposal = 1, .choice = VT_VOTE_APPROVE},
+                             &payload),
+                         VT_OK);
     }
     tx.payload = vt_buf_view(&payload);
     ck_assert_int_eq(vt_tx_encode_unsigned(&tx, &raw), VT_OK);
@@ -530,6 +541,29 @@ START_TEST(a_peer_may_relay_what_a_sweep_would_keep)
 }
 END_TEST
 
+START_TEST(a_peer_cannot_relay_a_strangers_free_vote)
+{
+    begin();
+    node.box.rules->version = 3;
+    ck_assert_uint_eq(answer_to(0, VOTE), VT_TX_NOT_GOVERNOR);
+    relay(0, VOTE);
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 0);
+    end();
+}
+END_TEST
+
+START_TEST(a_sweep_drops_what_has_become_too_large)
+{
+    begin();
+    ck_assert_uint_eq(answer_to(0, VALID), VT_TX_DONE);
+    node.box.config->tx_max_bytes = 16;
+    node.now_ns += MINUTE_NS;
+    vt_unpayable_sweep(&node.intake);
+    ck_assert_uint_eq(node.dropped_for, VT_TX_TOO_LARGE);
+    end();
+}
+END_TEST
+
 START_TEST(a_sweep_drops_what_a_sponsor_no_longer_pays)
 {
     const uint64_t nonce = begin_sponsored();
@@ -626,6 +660,8 @@ int main(void)
         duties_of_one_moment_get_different_nonces,
         a_duty_that_was_lost_or_fits_no_block_is_signed_again,
         a_peer_may_relay_what_a_sweep_would_keep,
+        a_peer_cannot_relay_a_strangers_free_vote,
+        a_sweep_drops_what_has_become_too_large,
         a_sweep_drops_what_a_sponsor_no_longer_pays,
         an_unpayable_transaction_gives_way_to_an_equal_bid,
         an_expired_role_is_neither_admitted_nor_kept,

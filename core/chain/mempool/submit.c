@@ -234,7 +234,8 @@ static int is_closed(const struct vt_ctx *ctx)
 
 /* The node that has accepted a transaction keeps it, and its nonce, for as long
  * as a block can take it. So other nodes accept it even if it would now fail:
- * it then gets a receipt. */
+ * it then gets a receipt. An early claim of an exit waits until it is sent
+ * again, because only then does it show whether this build can execute it. */
 static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx,
                       int is_client)
 {
@@ -247,7 +248,7 @@ static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx,
         return code;
     }
     code = vt_ledger_admit_to(rules, in->ctx->tip.state, &next, tx);
-    if (is_client || code == VT_TX_DONE || code == VT_TX_GAS_LIMIT ||
+    if (is_client || code == VT_TX_DONE || code == VT_TX_EXIT_EARLY ||
         vt_tx_code_is_void(code)) {
         return code;
     }

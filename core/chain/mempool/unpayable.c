@@ -25,6 +25,9 @@ static uint32_t check_envelope(const struct vt_intake *in,
 {
     const struct vt_exec_block next = vt_intake_next_block(in);
 
+    if (tx->raw.len > vt_epoch_tx_max(in->epochs->current, tx)) {
+        return VT_TX_TOO_LARGE;
+    }
     return vt_ledger_check_envelope(vt_epochs_rules(in->epochs),
                                     in->ctx->tip.state, &next, tx);
 }

@@ -7,7 +7,7 @@ help: >-
   the governors can replace or withdraw it. Without named governors, the validators govern.
 ledger: log
 uses: [bank]
-hooks: [end_block, check_rules, invariants]
+hooks: [screen, end_block, check_rules, invariants]
 limits:
   VT_SWITCH_ENGINE_MAX: 32
   VT_SWITCH_OPTIONS_MAX: 16384

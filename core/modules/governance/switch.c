@@ -310,8 +310,7 @@ uint32_t vt_switch_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
     if (x->rules->version < VT_RULES_GOVERNED) {
         return VT_TX_FEE_TOO_LOW;
     }
-    /* The admit hook tells anyone else the real reason. */
-    return x->is_admission ? VT_TX_DONE : vt_require_governor(x, tx);
+    return vt_require_governor(x, tx);
 }
 
 static void approve_rival(struct vt_exec *x, const struct vt_tx *tx,

@@ -10,6 +10,7 @@
 #include "modules/governance/voting.h"
 
 #include "base/bytes.h"
+#include "modules/governance/amendment.h"
 #include "modules/governance/internal.h"
 
 #define DAY_MS 86400000
@@ -343,8 +344,20 @@ uint32_t vt_proposal_vote_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
                                     const struct vt_tx_proposal_vote *p)
 {
     (void)p;
-    /* The admit hook tells anyone else the real reason. */
-    return x->is_admission ? VT_TX_DONE : vt_require_governor(x, tx);
+    return vt_require_governor(x, tx);
+}
+
+/* Anyone else is told the real reason, and not that the fee is too low. In a
+ * block it must stay fee_too_low, which makes the transaction void. */
+uint32_t vt_governance_screen(struct vt_exec *x, const struct vt_tx *tx,
+                              const void *payload)
+{
+    const int is_free_for_governors =
+        (tx->kind == VT_TX_SWITCH || tx->kind == VT_TX_PROPOSAL_VOTE) &&
+        payload != NULL && x->rules->version >= VT_RULES_GOVERNED;
+
+    return x->is_admission && is_free_for_governors ? vt_require_governor(x, tx)
+                                                    : VT_TX_DONE;
 }
 
 /* Runs the proposal's own transaction, with all its checks, for the voter. */
