@@ -176,10 +176,15 @@ static void take(const struct vt_sv_feed *door, uint64_t number)
     wake_loop(feed);
 }
 
+/* An index needs the blocks that it seeks, even before it has stored that. */
 static void seek(const struct vt_sv_feed *door, uint64_t height)
 {
     struct vt_feed *feed = feed_of(door);
+    uint64_t told = atomic_load(&feed->stored);
 
+    while (told != NOT_TOLD && height < told &&
+           !atomic_compare_exchange_weak(&feed->stored, &told, height)) {
+    }
     if (is_index(feed)) {
         atomic_store(&feed->seek, height);
         wake_loop(feed);

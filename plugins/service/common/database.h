@@ -71,8 +71,9 @@ struct sql_database {
     char *location;                 /* a path or a URL; may hold a password */
     uint64_t timeout_ms;
     uint64_t cache_bytes; /* of a writer of SQLite */
-    int is_reader; /* it creates no file, and leaves its settings alone */
-    int is_stale;  /* the error is that it holds another history */
+    int is_reader;  /* it creates no file, and leaves its settings alone */
+    int is_durable; /* the next transaction's commit waits for the disk */
+    int is_stale;   /* the error is that it holds another history */
     struct sql_fork fork; /* if that is known to be the error */
     size_t host;      /* the place in the URL of the last one that answered */
     void *connection; /* the driver's; NULL while closed */

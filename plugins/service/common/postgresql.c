@@ -256,17 +256,18 @@ static void free_batch(struct batch *batch)
 
 /* ---- the connection ------------------------------------------------------ */
 
-/* A crash may undo the last commits, but it undoes their position with them.
+/* A crash may undo commits that are not durable, but their position goes too.
  * The idle limit frees the lock of a node that vanished in a transaction. */
 static int configure_transaction(struct sql_database *db)
 {
     const struct connection *c = db->connection;
+    const char *const mode = db->is_durable ? "local" : "off";
 
     return PQsendQueryParams(
                c->server.handle,
-               "SELECT set_config('synchronous_commit', 'off', true), "
+               "SELECT set_config('synchronous_commit', $1, true), "
                "set_config('idle_in_transaction_session_timeout', '60s', true)",
-               0, NULL, NULL, NULL, NULL, 0) ||
+               1, NULL, &mode, NULL, NULL, 0) ||
            fail(db);
 }
 

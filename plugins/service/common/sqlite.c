@@ -17,7 +17,7 @@
 #define STEPS_BETWEEN_STOP_CHECKS 100000
 
 /* With a write-ahead log readers never wait for the plugin. A power failure may
- * undo the last commits, but it undoes their position with them. */
+ * undo commits that are not durable, but their position goes too. */
 static const char settings[] = "PRAGMA journal_mode = WAL;"
                                "PRAGMA synchronous = NORMAL;"
                                "PRAGMA wal_autocheckpoint = 16384;"
@@ -26,6 +26,7 @@ static const char settings[] = "PRAGMA journal_mode = WAL;"
 struct connection {
     sqlite3 *handle;
     sqlite3_stmt *statements[SQL_STATEMENTS_MAX];
+    int is_durable;
 };
 
 static int fail(struct sql_database *db)
@@ -132,12 +133,26 @@ static int bind_param(sqlite3_stmt *statement, const struct sql_call *call,
     return sqlite3_bind_text(statement, index + 1, text, -1, SQLITE_STATIC);
 }
 
+/* SQLite allows this only between transactions. */
+static int set_durability(struct connection *c, int is_durable)
+{
+    c->is_durable = is_durable;
+    return sqlite3_exec(c->handle,
+                        is_durable ? "PRAGMA synchronous = FULL"
+                                   : "PRAGMA synchronous = NORMAL",
+                        NULL, NULL, NULL);
+}
+
 static int execute(struct sql_database *db, const struct sql_call *call)
 {
     struct connection *c = db->connection;
     sqlite3_stmt **statement = &c->statements[call->slot];
     int code = call->is_new ? prepare(c->handle, call, statement) : SQLITE_OK;
 
+    if (code == SQLITE_OK && call->statement == db->driver->begin &&
+        c->is_durable != db->is_durable) {
+        code = set_durability(c, db->is_durable);
+    }
     for (int i = 0; i < call->param_count && code == SQLITE_OK; i++) {
         code = bind_param(*statement, call, i);
     }

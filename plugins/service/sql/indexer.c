@@ -25,6 +25,7 @@
 #define TELL_BYTES 262144u /* of events, before the node is asked for more */
 #define AHEAD_MS 10000u    /* for which the node may lack a stored block */
 #define PRUNE_MS 1000u     /* of pruning at most, and of the pause after it */
+#define DURABLE_MS 1000u   /* between commits that wait for the disk */
 #define RETRY_MIN_MS 100u
 #define RETRY_MAX_MS 5000u
 
@@ -64,16 +65,18 @@ static void resubscribe(struct sql_indexer *x, uint64_t height)
     x->worker.feed->seek(x->worker.feed, height);
 }
 
-/* The position must be a committed one, because the node may prune below it. */
-static void publish_position(const struct sql_indexer *x)
+/* Follows each commit. The node may prune below a position that it is told. */
+static void publish_position(struct sql_indexer *x)
 {
     const struct vt_sv_feed *feed = x->worker.feed;
     const uint64_t next = x->position.next_height;
     const uint64_t written = x->position.written_height;
 
-    if (VT_HAS(struct vt_sv_feed, feed, stored)) {
+    if (x->db.is_durable && VT_HAS(struct vt_sv_feed, feed, stored)) {
         feed->stored(feed, next);
+        x->durable_ms = sv_now_ms();
     }
+    x->db.is_durable = 0;
     sv_worker_set(&x->worker, x->metric_height, written > 0 ? written - 1 : 0);
     sv_worker_set(&x->worker, x->metric_lag,
                   x->tip_height >= next ? x->tip_height + 1 - next : 0);
@@ -102,6 +105,8 @@ static int begin(struct sql_indexer *x)
     x->is_in_transaction = 1;
     x->began_ms = sv_now_ms();
     x->tip_at_begin = x->tip_height;
+    x->db.is_durable = x->position.next_height < x->tip_height ||
+                       x->began_ms - x->durable_ms >= DURABLE_MS;
     if (!sql_position_begin(&x->db, &stored)) {
         return 0;
     }
@@ -285,6 +290,7 @@ static int on_start(struct sql_indexer *x, struct sql_json data)
     x->is_volatile = flag_at(data, "volatile");
     x->is_alone = flag_at(data, "alone");
     stop_following(x);
+    x->db.is_durable = 1;
     if ((x->db.connection == NULL && !x->db.driver->open(&x->db)) ||
         !load_position(x, data) || !check_node_can_continue(x, data)) {
         return 0;

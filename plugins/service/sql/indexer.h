@@ -23,6 +23,7 @@ struct sql_indexer {
     int is_in_transaction, is_in_block;
     struct sql_rows rows;
     uint64_t began_ms;
+    uint64_t durable_ms; /* the time of the last durable commit */
     uint64_t tip_height, tip_at_begin;
     uint64_t awaited_height, awaited_since_ms; /* a block that the node lacks */
     uint64_t prune_at_ms;
