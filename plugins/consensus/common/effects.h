@@ -331,7 +331,8 @@ static inline void cs_emit_halt(struct cs_outbox *box, uint32_t *is_halted,
     }
 }
 
-/* Gauges that changed since they were told last. */
+/* Tells the gauges that have changed. `told` starts as zeros and holds the
+ * values' complements, so that an epoch also resets the gauges of the last. */
 static inline void cs_emit_gauges(struct cs_outbox *box, const int64_t *now,
                                   int64_t *told, const uint32_t *handles,
                                   uint32_t count)
@@ -342,8 +343,8 @@ static inline void cs_emit_gauges(struct cs_outbox *box, const int64_t *now,
             .handle = handles[i],
             .value = now[i]};
 
-        if (now[i] != told[i] && handles[i] != 0 && !cs_is_short(box)) {
-            told[i] = now[i];
+        if (~now[i] != told[i] && handles[i] != 0 && !cs_is_short(box)) {
+            told[i] = ~now[i];
             cs_outbox_put(box, &e.h);
         }
     }
