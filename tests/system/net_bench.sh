@@ -48,6 +48,18 @@ same "$(json '.final == .offered and .final > 0')" true "with a delay: $out"
 same "$(json '.delay_ms == 20 and .single_delays >= 2 and .latency_p50_ms >= 40')" \
     true "the delay: $out"
 has "$(cat far/chains/main.ini)" 'rules = 2'
+
+# An interruption during the set-up leaves no folder behind.
+mkdir interrupted
+TMPDIR=$PWD/interrupted vtchain bench --nodes 2 --delay 1s 2>interrupted.log &
+bench=$!
+until ls interrupted/*/node2/node.ini >/dev/null 2>&1; do sleep 0.1; done
+kill "$bench"
+wait "$bench"
+same "$?" 1 "the exit code after an interruption"
+has "$(cat interrupted.log)" 'interrupted before the load began'
+same "$(ls interrupted)" '' "what an interruption leaves"
+
 expect 4 vtchain bench --program "$PWD/none"
 has "$err" "no such program"
 

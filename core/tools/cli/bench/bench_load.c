@@ -308,7 +308,8 @@ static void *sign_part(void *arg)
 {
     struct part *p = arg;
 
-    for (size_t i = p->first; i < p->bench->count && p->status == VT_OK;
+    for (size_t i = p->first;
+         i < p->bench->count && p->status == VT_OK && !vt_interrupted;
          i += p->step) {
         p->status = p->bench->mix != NULL ? vt_bench_mix_sign(p->bench, i)
                                           : vt_bench_sign_one(p->bench, i);

@@ -12,7 +12,6 @@
 #include "base/status.h"
 #include "net/loop.h"
 
-#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -436,8 +435,6 @@ vt_status vt_bench_run(struct vt_bench *bench, uint32_t seconds,
     struct side submitters[VT_DEVNET_NODES_MAX] = {{0}};
     uint64_t end;
 
-    /* Ctrl-C ends the load early; what was offered is still waited for. */
-    vt_catch_interrupts((int)SA_RESETHAND);
     (void)pthread_mutex_init(&bench->lock, NULL);
     bench->failure.size = sizeof bench->failure;
     bench->sent_before = atomic_load(&bench->sent);

@@ -243,7 +243,8 @@ vt_status vt_bench_token_deploy(struct vt_cli *cli,
     if (code == 0 && token->is_precompiled) {
         vt_cli_note(cli,
                     "waiting for the token's native code; compiling a runtime "
-                    "that is not installed takes many minutes");
+                    "that is not installed takes many minutes, and --mode "
+                    "dynamic needs none");
         code = await_native_code(token, bench);
     }
     return code == 0 ? VT_OK

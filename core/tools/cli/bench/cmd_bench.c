@@ -11,6 +11,7 @@
 #include "modules/contracts/cli/sdk.h"
 
 #include <inttypes.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -185,7 +186,7 @@ static void report_delay(const struct vt_bench *bench, const struct report *r,
 
 static void print_report(const struct vt_bench *bench, const struct report *r)
 {
-    (void)printf("%u nodes, chain %s, %u s of load\n\n"
+    (void)printf("%u nodes, chain %s, %u s of load%s\n\n"
                  "offered        %10.0f tx/s  (%" PRIu64 ")\n"
                  "final on all   %10.0f tx/s  (%" PRIu64 ")\n"
                  "offered again  %10" PRIu64 "       lost %" PRIu64 "\n"
@@ -193,8 +194,9 @@ static void print_report(const struct vt_bench *bench, const struct report *r)
                  "submission to final on %s\n\n"
                  "CPU of all nodes per 1,000 transactions  %.1f ms\n",
                  bench->net->node_count, bench->chain, bench->seconds,
-                 r->offered_tps, r->offered, r->final_tps, r->final_all,
-                 r->refused, r->lost, r->p50_ms, r->p99_ms, r->max_ms,
+                 vt_interrupted ? ", interrupted" : "", r->offered_tps,
+                 r->offered, r->final_tps, r->final_all, r->refused, r->lost,
+                 r->p50_ms, r->p99_ms, r->max_ms,
                  bench->is_own_enough ? "its node" : "all nodes",
                  r->cpu_ms_per_1000);
     for (size_t i = 0; i < 6; i++) {
@@ -272,6 +274,7 @@ static int emit_report(struct vt_cli *cli, const struct vt_bench *bench,
     vt_json_put_u64(&m, "nodes", bench->net->node_count);
     vt_json_put_text(&m, "chain", bench->chain);
     vt_json_put_u64(&m, "seconds", bench->seconds);
+    vt_json_put_bool(&m, "interrupted", vt_interrupted);
     vt_json_put_u64(&m, "accounts", bench->accounts);
     vt_json_put_u64(&m, "senders", r->senders);
     vt_json_put_u64(&m, "offered", r->offered);
@@ -341,6 +344,9 @@ static vt_status measure(struct vt_cli *cli, struct vt_bench *bench,
     }
     if (status == VT_OK) {
         add_run(bench, &before, &after, t);
+    }
+    if (vt_interrupted) {
+        bench->seconds = (uint32_t)(t->offering_s + 0.5);
     }
     return status;
 }
@@ -546,11 +552,18 @@ static int run_loads(struct vt_cli *cli, struct vt_bench *bench,
     struct vt_bench_flood *flood = NULL;
     struct vt_err err = VT_ERR_INIT;
     struct vt_bench_relay *relay = NULL;
+    vt_status status =
+        bench->delay_ns == 0
+            ? VT_OK
+            : vt_bench_relay_new(bench->net, bench->delay_ns, &relay, &err);
     int code;
 
-    if ((bench->delay_ns != 0 && vt_bench_relay_new(bench->net, bench->delay_ns,
-                                                    &relay, &err) != VT_OK) ||
-        prepare(cli, bench, token, registry, &flood, &err) != VT_OK) {
+    if (status == VT_OK) {
+        status = prepare(cli, bench, token, registry, &flood, &err);
+    }
+    if (vt_interrupted) {
+        code = vt_cli_failed(cli, "interrupted before the load began");
+    } else if (status != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     } else if (bench->signer != NULL) {
         code = vt_bench_overload(cli, bench);
@@ -707,6 +720,8 @@ static int vt_cmd_bench(struct vt_cli *cli)
             program);
     }
     list_chains(cli, more);
+    /* Ctrl-C ends the set-up or the load, and a second one the clean-up. */
+    vt_catch_interrupts((int)SA_RESETHAND);
     return code != 0 ? code
                      : vt_cli_devnet_run(cli, "vtchain-bench", args, run);
 }
