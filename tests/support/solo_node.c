@@ -12,6 +12,7 @@
 #include "monitor/monitor.h"
 #include "sim/cheap_sig.h"
 #include "sim/disk.h"
+#include "support/locked_disk.h"
 #include "support/solo_engine.h"
 #include "support/test_certs.h"
 
@@ -191,13 +192,13 @@ static void make_chain(struct solo_node *n)
         .parts = &n->parts,
         .schemes = &n->schemes,
         .signer = &n->signer,
-        .log = {&vt_sim_disk_table, vt_sim_disk_db(n->log)},
+        .log = {locked_disk_table(), vt_sim_disk_db(n->log)},
         .canonical = vt_buf_view(&n->canonical),
         .seed = {7}};
     struct vt_err err = VT_ERR_INIT;
 
     for (int i = 0; i < VT_LEDGER_COUNT; i++) {
-        args.ledger[i].table = &vt_sim_disk_table;
+        args.ledger[i].table = locked_disk_table();
         args.ledger[i].db = vt_sim_disk_db(n->state);
     }
     n->replayed = 0;
