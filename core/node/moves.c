@@ -102,10 +102,24 @@ static void confirm_root(const struct vt_unit *parent,
 
 /* A demand on its way to a subchain's thread. */
 struct demand_note {
-    const struct vt_unit *parent; /* It is freed after its subchains stop. */
+    struct vt_units *units;
     struct vt_chain *to;
     struct vt_exit_demand demand;
 };
+
+/* The parent may have been closed since it sent the note, so it is looked up.
+ */
+static void confirm_to_parent(struct vt_units *units,
+                              const struct vt_chain *chain)
+{
+    (void)pthread_rwlock_rdlock(&units->lock);
+    for (size_t i = 0; i < units->count; i++) {
+        if (is_parent_of(units->list[i], chain)) {
+            confirm_root(units->list[i], chain);
+        }
+    }
+    (void)pthread_rwlock_unlock(&units->lock);
+}
 
 static void deliver_demand(void *arg)
 {
@@ -115,15 +129,15 @@ static void deliver_demand(void *arg)
 
     vt_attest_on_demand(note->to, &note->demand);
     if (is_new_root) {
-        confirm_root(note->parent, note->to);
+        confirm_to_parent(note->units, note->to);
     }
     vt_free(note);
 }
 
-void vt_moves_pass_demand(const struct vt_unit *parent,
+void vt_moves_pass_demand(struct vt_units *units, const struct vt_unit *parent,
                           const struct vt_unit *child)
 {
-    struct demand_note note = {.parent = parent, .to = vt_unit_chain(child)};
+    struct demand_note note = {.units = units, .to = vt_unit_chain(child)};
     struct demand_note *copy;
 
     if (strcmp(vt_unit_name(parent), vt_unit_parent(child)) != 0) {
@@ -165,14 +179,15 @@ static int may_change_demands(const struct vt_chain_event *event)
 }
 
 /* Other blocks repeat a few demands in turn, in case a note was lost. */
-static void pass_demands(struct vt_unit *const *units, size_t count,
+static void pass_demands(struct vt_units *units,
                          const struct vt_chain_event *event)
 {
+    const size_t count = units->count;
     size_t first = 0;
     size_t end = count;
     size_t own = 0;
 
-    while (own < count && vt_unit_chain(units[own]) != event->chain) {
+    while (own < count && vt_unit_chain(units->list[own]) != event->chain) {
         own++;
     }
     if (own == count) {
@@ -183,7 +198,7 @@ static void pass_demands(struct vt_unit *const *units, size_t count,
         end = first + DEMANDS_REPEATED;
     }
     for (size_t i = first; i < end; i++) {
-        vt_moves_pass_demand(units[own], units[i % count]);
+        vt_moves_pass_demand(units, units->list[own], units->list[i % count]);
     }
 }
 
@@ -206,7 +221,6 @@ static void on_final(struct vt_unit *const *units, size_t count,
     const int is_checkpoint = vt_attest_is_checkpoint(event->chain);
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
-    pass_demands(units, count, event);
     for (size_t i = 0; i < count && (asks || is_checkpoint); i++) {
         const struct vt_chain *other = vt_unit_chain(units[i]);
 
@@ -240,14 +254,15 @@ static void on_epoch(struct vt_unit *const *units, size_t count,
     }
 }
 
-void vt_moves_event(struct vt_unit *const *units, size_t count,
-                    const struct vt_chain_event *event)
+void vt_moves_event(struct vt_units *units, const struct vt_chain_event *event)
 {
     if (event->type == VT_CHAIN_FINAL) {
-        on_final(units, count, event);
+        pass_demands(units, event);
+        on_final(units->list, units->count, event);
     } else if (event->type == VT_CHAIN_EPOCH) {
-        on_epoch(units, count, event->chain);
-    } else if (event->type == VT_CHAIN_LANDED && count > DEMANDS_REPEATED) {
-        pass_demands(units, count, event);
+        on_epoch(units->list, units->count, event->chain);
+    } else if (event->type == VT_CHAIN_LANDED &&
+               units->count > DEMANDS_REPEATED) {
+        pass_demands(units, event);
     }
 }

@@ -7,14 +7,14 @@
 #ifndef VT_NODE_MOVES_H
 #define VT_NODE_MOVES_H
 
-#include "node/unit.h"
+#include "node/units.h"
 
-/* An event of one of the units. Thread: that unit's chain. */
-void vt_moves_event(struct vt_unit *const *units, size_t count,
-                    const struct vt_chain_event *event);
+/* An event of one of the units, whose lock is held. Thread: that unit's chain.
+ */
+void vt_moves_event(struct vt_units *units, const struct vt_chain_event *event);
 /* Tells a running unit which states its parent wants attested, unless `parent`
  * is another chain. Thread: the parent's, or any before it starts. */
-void vt_moves_pass_demand(const struct vt_unit *parent,
+void vt_moves_pass_demand(struct vt_units *units, const struct vt_unit *parent,
                           const struct vt_unit *child);
 
 /* Tells a subchain's parent, if it is among the units, about the subchain's

@@ -153,7 +153,7 @@ static vt_status pass_demand(struct vt_units *units, struct vt_unit *unit)
         index_of(units->list, units->count, vt_unit_parent(unit));
 
     if (parent < units->count) {
-        vt_moves_pass_demand(units->list[parent], unit);
+        vt_moves_pass_demand(units, units->list[parent], unit);
     }
     return VT_OK;
 }
@@ -190,7 +190,7 @@ void vt_units_event(struct vt_units *units, const struct vt_chain_event *event)
 {
     (void)pthread_rwlock_rdlock(&units->lock);
     vt_anchors_event(units->list, units->count, event);
-    vt_moves_event(units->list, units->count, event);
+    vt_moves_event(units, event);
     (void)pthread_rwlock_unlock(&units->lock);
 }
 
