@@ -80,9 +80,10 @@ struct vt_sv_event {
  * forked (an index) says that the failure which it has just reported is a fork:
  *        at this height the chain has one block, and the index another. The
  *        next report ends that. Returns nothing. Thread: any.
- * stored (an index) says that it has stored all blocks below this height, which
- *        may be lower than before. The node prunes none of the others. Until
- * the first call it goes by what was taken. Returns nothing. Thread: any.
+ * stored (an index) says that it has durably stored all blocks below this
+ *        height, which may be lower than before. The node prunes none of the
+ *        others. Until the first call it goes by what was taken. Returns
+ *        nothing. Thread: any.
  */
 struct vt_sv_feed {
     uint32_t size;
