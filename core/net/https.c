@@ -340,7 +340,7 @@ static int verify_client(struct judged_session *session, X509 *certificate)
 vt_status vt_https_client(struct vt_https_session *tls,
                           struct vt_cert_info *out, struct vt_err *err)
 {
-    struct judged_session *session = (struct judged_session *)tls;
+    struct judged_session *session = (void *)tls;
     X509 *certificate = SSL_get0_peer_certificate(tls->ssl);
 
     if (certificate == NULL) {

@@ -194,7 +194,8 @@ static void pass_demands(struct vt_units *units,
         return;
     }
     if (count > DEMANDS_REPEATED && !may_change_demands(event)) {
-        first = event->block->header.height % count * DEMANDS_REPEATED;
+        first =
+            (size_t)(event->block->header.height % count) * DEMANDS_REPEATED;
         end = first + DEMANDS_REPEATED;
     }
     for (size_t i = first; i < end; i++) {

@@ -212,7 +212,7 @@ void evm_code_release(struct evm_cache *cache, struct evm_code *code)
 {
     if (code != NULL) {
         (void)pthread_mutex_lock(&cache->mutex);
-        entry_release((struct entry *)code);
+        entry_release((void *)code);
         (void)pthread_mutex_unlock(&cache->mutex);
     }
 }

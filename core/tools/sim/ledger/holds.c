@@ -52,7 +52,7 @@ static void check_account(struct lsim_chain *c,
 
     search.owner = account->address;
     do {
-        search.reads_left = 1 + (c->shown.height + pages) % READS_MAX;
+        search.reads_left = 1 + (size_t)((c->shown.height + pages) % READS_MAX);
     } while (vt_holds_list(&search) && ++pages < PAGES_MAX);
     for (uint32_t i = 0; i < c->shown.asset_count; i++) {
         if (account->funds[i].listed != 0) {
