@@ -37,10 +37,23 @@ copy_everything()
     esac
 }
 
+# The release had MicroPython, which lacks this subclass of RuntimeError. The
+# scenario passes unchanged with it, and is then adapted to CPython.
+test_micropython()
+{
+    cp -R python micropython
+    for name in everything upgraded; do
+        printf '[python]\ninterpreter = micropython\n' >>"micropython/$name/contract.ini"
+    done
+    expect 0 vtchain contract test micropython/everything
+    sed -i '/recurse/s/RuntimeError/RecursionError/' python/everything/errors.test
+}
+
 [ $# -gt 0 ] || set -- c rust go java csharp javascript typescript python
 for language; do
     echo "== $language"
     copy_everything "$language"
+    [ "$language" != python ] || test_micropython
     expect 0 vtchain contract test "$language/everything"
     for sdk in "$old" "$VT_TEST_SRC_DIR/abi/contract"; do
         require "$release/vtchain" contract new token --language "$language" \
