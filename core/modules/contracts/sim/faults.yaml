@@ -18,7 +18,7 @@ kept-timer-never-released:
   workload: +keep-timer
 reverted-call-keeps-effects:
   file: run.c
-  old: go_back(run, &mark);
+  old: vt_run_go_back(run, &mark);
   new: ""
   workload: +call-relay
 upgrade-changes-storage:

@@ -59,7 +59,7 @@ bootstrap:
 postgresql:
   listen: 127.0.0.1:$((port + $1))
   connect_address: 127.0.0.1:$((port + $1))
-  bin_dir: $pg_bin
+  bin_dir: $pg_dir/bin
   data_dir: $pg_dir/member$1
   pgpass: $pg_dir/member$1.pgpass
   basebackup: {checkpoint: fast}
@@ -156,6 +156,10 @@ fail_over()
 
 [ -d "$tools" ] || (unpack) || exit 99
 cp -R "$tools/usr" "$pg_dir/tools"
+# Patroni needs one folder, but an unpacked server lacks the client's programs.
+mkdir "$pg_dir/bin"
+ln -sf /usr/lib/postgresql/"${pg_bin##*/postgresql/}"/* "$pg_dir/bin"
+ln -sf "$pg_bin"/* "$pg_dir/bin"
 port=$(reserve_ports)
 port=$((port + 200)) # The node takes the first ones.
 hosts=127.0.0.1:$((port + 1)),127.0.0.1:$((port + 2)),127.0.0.1:$((port + 3))
