@@ -15,6 +15,7 @@ share-beyond-limit:
   file: batches.c
   old: "const uint64_t part = room < step ? room : step;"
   new: const uint64_t part = step + 0 * room;
+  seeds: 300
   workload: +report-batch
 merge-fee-locked-twice:
   file: planner.c
