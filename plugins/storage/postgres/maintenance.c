@@ -9,7 +9,7 @@
 
 #include <inttypes.h>
 
-static void connect_patiently(const struct vt_db *db, struct pg_connection *c)
+static void connect_patiently(struct vt_db *db, struct pg_connection *c)
 {
     (void)pg_store_connect(db, c);
     c->timeout_ms = -1;
@@ -23,8 +23,8 @@ static vt_status finish(const struct vt_db *db, struct pg_connection *c,
                         : pg_fail_connection(err, db->dir, c);
 }
 
-static vt_status copy_snapshot(const struct vt_db *db,
-                               const struct pg_marker *copy, struct vt_err *err)
+static vt_status copy_snapshot(struct vt_db *db, const struct pg_marker *copy,
+                               struct vt_err *err)
 {
     const uint64_t snapshot = copy->position.number;
     struct pg_connection c = {0};

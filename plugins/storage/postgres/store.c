@@ -21,16 +21,25 @@ void pg_log(const struct vt_db *db, uint32_t level, const char *text)
     }
 }
 
-int pg_store_connect(const struct vt_db *db, struct pg_connection *c)
+/* Readers try the writer's host first. A primary that has hung and been
+ * replaced accepts connections for a moment when it wakes, and lacks the last
+ * commits. */
+int pg_store_connect(struct vt_db *db, struct pg_connection *c)
 {
     char name[48] = "vtchain reader";
     const struct pg_session session = {db->url, db->marker.schema, name,
                                        db->timeout_ms, db->is_dry_run};
 
-    if (c == &db->writer) {
-        (void)snprintf(name, sizeof name, "vtchain writer %" PRIu64, db->token);
+    if (c != &db->writer) {
+        c->host = db->writer_host;
+        return pg_open(c, &session);
     }
-    return pg_open(c, &session);
+    (void)snprintf(name, sizeof name, "vtchain writer %" PRIu64, db->token);
+    if (!pg_open(c, &session)) {
+        return 0;
+    }
+    db->writer_host = c->host;
+    return 1;
 }
 
 static uint64_t now_ms(void)

@@ -34,6 +34,7 @@ struct vt_db {
 
     _Atomic uint64_t number; /* of the last commit that was acknowledged */
     _Atomic uint64_t reads, retries, resolved;
+    _Atomic size_t writer_host; /* its place in the URL */
 
     /* Only the owner of the write transaction changes these. */
     struct pg_connection writer;
@@ -61,7 +62,7 @@ struct pg_retry {
 void pg_log(const struct vt_db *db, uint32_t level, const char *text);
 
 /* Opens the writer's connection, or any other. Returns 1 or 0. */
-int pg_store_connect(const struct vt_db *db, struct pg_connection *c);
+int pg_store_connect(struct vt_db *db, struct pg_connection *c);
 
 /* After a failure of c: pauses and returns 1, or returns 0 to give up. */
 int pg_store_retry(struct vt_db *db, const struct pg_connection *c,

@@ -373,6 +373,13 @@ class Connecting(Case):
         self.relay.fault = lose_answer
         self.put(store, "a", "by a user without other rights")
 
+    def test_readers_follow_the_writer_past_a_primary_that_wakes(self) -> None:
+        self.relay.is_down = True
+        store = self.started(url=url_of(self.relay.port, PORT))
+        self.relay.is_down = False
+        self.assertEqual(store.ask("get a"), "first")
+        self.assertEqual(self.relay.last_request, b"")
+
     def test_a_silent_host_is_skipped(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as silent:
             keys = "sslmode=disable&connect_timeout=4"
