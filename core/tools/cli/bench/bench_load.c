@@ -308,9 +308,12 @@ static void *sign_part(void *arg)
 {
     struct part *p = arg;
 
-    for (size_t i = p->first;
-         i < p->bench->count && p->status == VT_OK && !vt_interrupted;
+    for (size_t i = p->first; i < p->bench->count && p->status == VT_OK;
          i += p->step) {
+        if (vt_interrupted) {
+            p->status = VT_E_STATE;
+            break;
+        }
         p->status = p->bench->mix != NULL ? vt_bench_mix_sign(p->bench, i)
                                           : vt_bench_sign_one(p->bench, i);
         if (p->progress != NULL) {
