@@ -72,9 +72,11 @@ static void publish_position(struct sql_indexer *x)
     const uint64_t next = x->position.next_height;
     const uint64_t written = x->position.written_height;
 
-    if (x->db.is_durable && VT_HAS(struct vt_sv_feed, feed, stored)) {
-        feed->stored(feed, next);
+    if (x->db.is_durable) {
         x->durable_ms = sv_now_ms();
+        if (VT_HAS(struct vt_sv_feed, feed, stored)) {
+            feed->stored(feed, next);
+        }
     }
     x->db.is_durable = 0;
     sv_worker_set(&x->worker, x->metric_height, written > 0 ? written - 1 : 0);
