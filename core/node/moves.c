@@ -107,8 +107,7 @@ struct demand_note {
     struct vt_exit_demand demand;
 };
 
-/* The parent may have been closed since it sent the note, so it is looked up.
- */
+/* The parent may have been closed since it sent the note. */
 static void confirm_to_parent(struct vt_units *units,
                               const struct vt_chain *chain)
 {

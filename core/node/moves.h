@@ -9,8 +9,7 @@
 
 #include "node/units.h"
 
-/* An event of one of the units, whose lock is held. Thread: that unit's chain.
- */
+/* An event of one unit. The caller holds the lock. Thread: its chain's. */
 void vt_moves_event(struct vt_units *units, const struct vt_chain_event *event);
 /* Tells a running unit which states its parent wants attested, unless `parent`
  * is another chain. Thread: the parent's, or any before it starts. */
