@@ -26,7 +26,8 @@ public class Abroad {
         try {
             Currency.getInstance("ABC");
         } catch (IllegalArgumentException e) {
-            System.out.println(e.getMessage());
+            // Its message differs between updates of the JDK.
+            System.out.println(e.getClass().getSimpleName());
         }
         List<String> names = new ArrayList<>(List.of("Zoe", "élan", "Eve", "côte", "coté"));
         names.sort(Collator.getInstance(Locale.FRANCE));
