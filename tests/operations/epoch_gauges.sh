@@ -15,8 +15,12 @@ has_one_leader()
 make_chain raft 3
 start_all
 eventually 60 pay_bob 1 1
+# All three must report that they are ready, within the empty blocks up to the count.
+for n in 2 3; do
+    eventually 60 bob_owns "$n" 1
+done
 for epoch in 1 2 3 4; do
-    require on_node 1 chain switch main --to raft --at +100 --key alice
+    require on_node 1 chain switch main --to raft --at +500 --key alice
     for n in 1 2 3; do
         eventually 60 chain_is "$n" ".epoch == $epoch"
     done
