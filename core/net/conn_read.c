@@ -52,9 +52,10 @@ static void take_link_frame(struct vt_conn *conn, const struct vt_frame *frame)
 {
     struct vt_peer *peer = conn->peer;
 
-    if (++peer->link_frames > VT_LINK_FRAMES_MAX &&
-        vt_peer_fault(peer, VT_FAULT_FLOOD,
-                      "it sends too many control frames")) {
+    if (peer->link_frames < VT_LINK_FRAMES_BURST) {
+        peer->link_frames++;
+    } else if (vt_peer_fault(peer, VT_FAULT_FLOOD,
+                             "it sends too many control frames")) {
         return;
     }
     switch (frame->kind) {

@@ -51,6 +51,8 @@ struct evdns_getaddrinfo_request;
 #define VT_FAULT_UNKNOWN 5 /* a frame of a chain we do not share */
 #define VT_FAULT_FLOOD 1   /* more link frames than anybody needs */
 #define VT_LINK_FRAMES_MAX 32u /* per second, before they cost */
+/* At once, because a node that has stalled reads those of many seconds. */
+#define VT_LINK_FRAMES_BURST (10 * VT_LINK_FRAMES_MAX)
 
 /* Times and limits that tests shorten. */
 struct vt_links_tune {
@@ -144,8 +146,8 @@ struct vt_peer {
     uint64_t up_since_ns, used_ns;
     uint64_t banned_until_ns;
     uint32_t bans;
-    uint32_t link_frames;                /* in this second */
-    uint32_t notices;                    /* whose signature was checked in it */
+    uint32_t link_frames;                /* each tick forgives some */
+    uint32_t notices;                    /* checked since the last tick */
     struct vt_hello_chain *their_chains; /* ordered by id */
     uint32_t their_count;
     struct vt_plugin_note *plugins; /* it says that it runs */

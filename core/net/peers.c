@@ -471,7 +471,9 @@ void vt_peer_tick(struct vt_peer *peer)
     const uint64_t now_ns = vt_clock_mono_ns();
     uint64_t waiting = 0;
 
-    peer->link_frames = 0;
+    peer->link_frames -= peer->link_frames < VT_LINK_FRAMES_MAX
+                             ? peer->link_frames
+                             : VT_LINK_FRAMES_MAX;
     peer->notices = 0;
     (void)pthread_mutex_lock(&peer->queue);
     if (peer->score < VT_SCORE_MAX) {

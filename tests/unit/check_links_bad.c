@@ -385,6 +385,7 @@ START_TEST(frames_of_unknown_chains_and_ping_floods_cost)
 {
     struct raw_peer raw;
     uint8_t foreign[VT_FRAME_HEAD] = {41, 0, 0, 0, VT_FRAME_STATUS, 9, 9};
+    uint64_t unknown;
 
     prepare_one();
     nodes[0].links->tune.tick_ms = 1000;
@@ -404,6 +405,15 @@ START_TEST(frames_of_unknown_chains_and_ping_floods_cost)
     raw_end(&raw);
     (void)usleep(320000);
     ck_assert_int_eq(raw_link(&raw, port, "n3", NULL), 1);
+    /* What a node that has stalled reads at once costs nothing. The frame of
+     * an unknown chain shows that they have all been read. */
+    unknown = metric_value("net_unknown_chain_total");
+    for (int i = 0; i < 300; i++) {
+        ck_assert(raw_frame(&raw, VT_FRAME_PING, vt_view_of("12345678", 8)));
+    }
+    (void)raw_send(&raw, foreign, sizeof foreign);
+    WAIT_FOR(metric_value("net_unknown_chain_total") == unknown + 1);
+    ck_assert_int_ge(score_of("n3"), VT_SCORE_MAX - VT_FAULT_UNKNOWN);
     for (int i = 0; i < 5000; i++) {
         if (!raw_frame(&raw, VT_FRAME_PING, vt_view_of("12345678", 8))) {
             break;
