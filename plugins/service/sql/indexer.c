@@ -78,7 +78,6 @@ static void publish_position(struct sql_indexer *x)
             feed->stored(feed, next);
         }
     }
-    x->db.is_durable = 0;
     sv_worker_set(&x->worker, x->metric_height, written > 0 ? written - 1 : 0);
     sv_worker_set(&x->worker, x->metric_lag,
                   x->tip_height >= next ? x->tip_height + 1 - next : 0);
@@ -102,14 +101,15 @@ static int lacks_only_postings(const struct sql_position *at)
 /* Stops following if an operator or another node has moved the position. */
 static int begin(struct sql_indexer *x)
 {
+    const uint64_t now_ms = sv_now_ms();
+    const int is_durable = x->position.next_height < x->tip_height ||
+                           now_ms - x->durable_ms >= DURABLE_MS;
     struct sql_position stored = {0};
 
     x->is_in_transaction = 1;
-    x->began_ms = sv_now_ms();
+    x->began_ms = now_ms;
     x->tip_at_begin = x->tip_height;
-    x->db.is_durable = x->position.next_height < x->tip_height ||
-                       x->began_ms - x->durable_ms >= DURABLE_MS;
-    if (!sql_position_begin(&x->db, &stored)) {
+    if (!sql_position_begin(&x->db, is_durable, &stored)) {
         return 0;
     }
     if (!is_position(x, &stored)) {
@@ -138,7 +138,7 @@ static int prune_step(struct sql_indexer *x)
     char unused[SQL_VALUE_SIZE];
 
     x->may_prune = 0;
-    return sql_position_begin(&x->db, &stored) &&
+    return sql_position_begin(&x->db, 0, &stored) &&
            (!is_position(x, &stored) ||
             sql_retention_step(&x->db, &x->retention, &stored,
                                &x->may_prune)) &&

@@ -58,8 +58,10 @@ static int lock(struct sql_database *db, struct sql_position *out)
                            &out->written_height);
 }
 
-int sql_position_begin(struct sql_database *db, struct sql_position *out)
+int sql_position_begin(struct sql_database *db, int is_durable,
+                       struct sql_position *out)
 {
+    db->is_durable = is_durable;
     return sql_run(db, db->driver->begin, NULL, 0) && lock(db, out) &&
            read_postings_position(db, out);
 }

@@ -43,8 +43,9 @@ int sql_position_load(struct sql_database *db, const struct sql_source *source,
 /* Reads the position without a lock. */
 int sql_position_peek(struct sql_database *db, struct sql_position *out);
 /* Opens a transaction that excludes all other writers, and reads the position.
- */
-int sql_position_begin(struct sql_database *db, struct sql_position *out);
+ * The commit of a durable one waits for the disk. */
+int sql_position_begin(struct sql_database *db, int is_durable,
+                       struct sql_position *out);
 /* Commits that transaction together with the new position. */
 int sql_position_commit(struct sql_database *db,
                         const struct sql_position *position);
