@@ -110,7 +110,7 @@ expect 1 vtchain tx send "$alice" 1 --key bob --fee 1000
 has "$err" "refused" "no_fee_funds"
 expect 1 vtchain tx send "$alice" 500 --key bob --json
 same "$(json .error.code)" no_funds "receipt without effect"
-has "$(json .error.message)" "without effect"
+same "$(json '.error.message | split("without effect")[1]')" "" "a fee of nothing"
 has "$(json .error.receipt.code)" no_funds
 expect 1 vtchain tx send "$bob" 1 --key alice --chain poor
 has "$err" "not enough funds (no_funds): have 1 BVC, need 5.5 BVC"

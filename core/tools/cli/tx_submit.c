@@ -108,6 +108,8 @@ static int without_effect(struct vt_cli *cli, struct vt_json *result)
     const char *code = vt_json_text_or(result, "receipt.code", "");
     const char *text = vt_json_text_or(result, "receipt.text", "");
     const char *output = vt_json_text_or(result, "run.output", "");
+    const int is_free =
+        strcmp(vt_json_text_or(result, "receipt.fee", ""), "0") == 0;
     struct vt_buf said = VT_BUF_INIT(65536);
 
     if (vt_json_at(result, "run.error") != NULL) {
@@ -121,9 +123,10 @@ static int without_effect(struct vt_cli *cli, struct vt_json *result)
     (void)vt_cli_fail(
         cli, VT_EXIT_FAILED, code,
         "refused: %s (%s)%.600s; transaction %s is in block %" PRIu64
-        " without effect, and its fee was charged",
+        " without effect%s",
         text, code, vt_buf_text(&said), vt_json_text_or(result, "id", "?"),
-        vt_json_u64_or(result, "height", 0));
+        vt_json_u64_or(result, "height", 0),
+        is_free ? "" : ", and its fee was charged");
     vt_buf_fini(&said);
     return VT_EXIT_FAILED;
 }
