@@ -82,8 +82,10 @@ def replace_block(text: str, begin: str, block: str) -> str:
 
 
 def write(page: Path, out: Path, kept: Kept) -> None:
-    """A table that has no result keeps its figures, with their machine."""
-    text = replace_block(page.read_text(), BEGIN.format(""), render(kept))
+    """A table that lacks a result keeps its figures, with their machine."""
+    text = page.read_text()
+    if out != page or ROWS.keys() <= kept.keys():
+        text = replace_block(text, BEGIN.format(""), render(kept))
     for name in kept.keys() & TABLES:
         text = replace_block(text, BEGIN.format(f"{name} "), render_table(kept[name]))
     out.write_text(text)
@@ -139,6 +141,9 @@ def main() -> None:
     print(render(kept))
     say(f"[{time.monotonic() - start:3.0f} s] wrote {out}; {args.results} has the raw "
         "results")
+    if out == args.page and (lacking := [name for name in ROWS if name not in kept]):
+        say(f"The page's table of targets is unchanged until {', '.join(lacking)} "
+            "have a result too.")
     if failed:
         sys.exit("Some parts failed, and keep their earlier result if they have one. "
                  f"Repeat them with --parts {','.join(failed)}")
