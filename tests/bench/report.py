@@ -24,6 +24,9 @@ BEGIN = "<!-- make bench-report writes {}from here -->\n"
 END = "<!-- make bench-report writes up to here -->\n"
 PLOT = "images/latency.svg"
 PARTS = (*ROWS, *TABLES)
+# What make and the test harnesses print beside a benchmark's results.
+NOISE = re.compile(r"  (CC|CCLD|GEN|AR) |\S+: \d+ checks, |Running suite|100%: Checks"
+                   r"|ok: |\d+ tests, ")
 
 Kept = dict[str, dict[str, Any]]
 
@@ -72,8 +75,9 @@ def render(kept: Kept) -> str:
 
 
 def render_table(part: dict[str, Any]) -> str:
+    lines = [line for line in part["result"]["table"] if not NOISE.match(line)]
     return "\n".join([f"`{part['result']['command']}`, measured on {part['machine']}.",
-                      "", *part["result"]["table"], "", ""])
+                      "", *lines, "", ""])
 
 
 def replace_block(text: str, begin: str, block: str) -> str:

@@ -36,8 +36,6 @@ OUTPUTS = {"retention": ("bench-retention", ""), "archive": ("bench-archive", "1
            "engines": ("bench-engines", ""), "byzantine": ("bench-liar", ""),
            "partition": ("bench-partition", ""), "isolation": ("bench-isolation", ""),
            "links": ("bench-links", "")}
-# What make and the test harness print beside a benchmark's results.
-NOISE = re.compile(r"  (CC|CCLD|GEN|AR) |\S+: \d+ checks, ")
 SIMULATED = ("universal_light", "universal", "pbft", "raft", "dpos", "pos", "pow")
 
 Result = dict[str, Any]
@@ -157,8 +155,7 @@ class Lab:
 
     def output_of(self, target: str, options: str) -> Result:
         done = self.make(target, f"BENCH_ARGS={options}")
-        lines = [line.rstrip() for line in done.stdout.splitlines()
-                 if not NOISE.match(line)]
+        lines = [line.rstrip() for line in done.stdout.splitlines()]
         if done.returncode != 0 or not lines:
             raise Failed(f"make {target} has failed")
         return {"command": command_of(target, options),

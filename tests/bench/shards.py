@@ -17,7 +17,7 @@ system calls of links.
 
 Beside it stands how likely an epoch has a shard with so many liars that they
 could certify what nobody honest has checked, when a third of all lie (union
-bound). 0 is certain: no draw can give that.
+bound). 0 means that no draw can give that.
 """
 import argparse
 import concurrent.futures
@@ -117,7 +117,7 @@ def print_table(rows, cost_us):
         if r["tps"] is None:
             print(f"{r['seats']:5}  {r['shards']:6}  {r['cores']:5}        -")
             continue
-        odds = "certain" if r["unsafe"] == 0 else f"{r['unsafe']:.1e}"
+        odds = "0" if r["unsafe"] == 0 else f"{r['unsafe']:.1e}"
         print(f"{r['seats']:5}  {r['shards']:6}  {r['cores']:5}  "
               f"{r['tps']:7,}  {r['p50_ms']:6.0f}  {r['checks']:14.2f}  "
               f"{odds:>11}")
