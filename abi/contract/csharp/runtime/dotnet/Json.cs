@@ -50,10 +50,14 @@ static unsafe class Json
             if (converter.CanConvert(typeof(T)))
                 return Services.CreateValueInfo<T>(options, Expanded(converter, typeof(T), options));
         }
-        return Of<T>(options);
+        JsonTypeInfo info = Of<T>(options);
+        // Services gives collections and objects strict numbers, which would override the options.
+        if (info.Kind is JsonTypeInfoKind.Enumerable or JsonTypeInfoKind.Dictionary)
+            info.NumberHandling = null;
+        return info;
     }
 
-    static Exception Unknown(Type type) => new PlatformNotSupportedException(
+    public static Exception Unknown(Type type) => new PlatformNotSupportedException(
         "In a contract, JsonSerializer cannot convert " + type.ToString() + ", or not as the value of an object.");
 
     static extern JsonTypeInfo Of<T>(JsonSerializerOptions options);
@@ -124,6 +128,7 @@ static unsafe class Json
             ConstructorParameterMetadataInitializer = hasParameters ? () => [.. builder.Parameters] : null,
             PropertyMetadataInitializer = _ => [.. builder.Members.ConvertAll(make => make())],
         });
+        info.NumberHandling = null;
         foreach (object attribute in builder.Attributes)
         {
             if (attribute is JsonNumberHandlingAttribute numbers)
@@ -230,6 +235,14 @@ static class ResolverMethods
 {
     public static JsonTypeInfo GetTypeInfo(object self, Type type, JsonSerializerOptions options) =>
         Json.InfoOf(type, options);
+}
+
+[Replaces("System.Text.Json.Serialization.Metadata.PolymorphicTypeResolver")]
+static class PolymorphismMethods
+{
+    /// <summary>For the value of an object. A class's ancestors could change its JSON, but are unknown.</summary>
+    public static JsonTypeInfo FindNearestPolymorphicBaseType(JsonTypeInfo info) =>
+        info.Kind == JsonTypeInfoKind.Object ? throw Json.Unknown(info.Type) : null;
 }
 
 [Replaces(typeof(JsonStringEnumConverter))]

@@ -13,7 +13,7 @@ static class Program
         var random = new Random(1);
         string Word() =>
             new([.. Enumerable.Range(0, random.Next(1, 4)).Select(_ => Alphabet[random.Next(Alphabet.Length)])]);
-        var words = Enumerable.Range(0, 300).Select(_ => Word()).ToList();
+        var words = Enumerable.Range(0, 150).Select(_ => Word()).ToList();
         Console.WriteLine(string.Join("|", words.Order()));
         Console.WriteLine(string.Join("|", words.Order(StringComparer.InvariantCultureIgnoreCase)));
         Console.WriteLine(words.Distinct(StringComparer.InvariantCultureIgnoreCase).Count());

@@ -30,6 +30,9 @@ static class Program
             """{"no":"7","stage":"Sent","lines":[{"item":"é"}],"extra":{"a":[1]}}""", web)!;
         invoice.Extra["b"] = 2.5;
         Console.WriteLine(JsonSerializer.Serialize(new { invoice, Ok = true }));
+        var quoted = new JsonSerializerOptions { NumberHandling = JsonNumberHandling.WriteAsString };
+        Console.WriteLine(JsonSerializer.Serialize(JsonSerializer.Deserialize<List<int>>("""["1",2]""", web), quoted));
+        Console.WriteLine(JsonSerializer.Serialize(new Dictionary<string, Line> { ["a"] = new("b") }, quoted));
         try
         {
             JsonSerializer.Deserialize<Invoice>("{}");
