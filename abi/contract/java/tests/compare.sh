@@ -29,8 +29,9 @@ programs_contract "$work/source" "$@"
 "$jdk/bin/javac" -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -cp "$classes/sdk" \
     -d "$work/jvm" "$work"/source/*.java
 # shellcheck disable=SC2086
-"$jdk/bin/java" -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -Duser.language=en \
-    -Duser.country=US -cp "$work/jvm:$classes/sdk" Programs $names >"$work/expected"
+"$jdk/bin/java" -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 \
+    -Duser.language=en -Duser.country=US -cp "$work/jvm:$classes/sdk" \
+    Programs $names >"$work/expected"
 
 if [ "$mode" = engine ]; then
     node "$sdk/tests/run.js" --scenario "$work/expected" >"$work/programs.test"

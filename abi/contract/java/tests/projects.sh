@@ -38,7 +38,9 @@ cp -R "$sdk/tests/libraries/pom.xml" libraries
 mkdir libraries/src
 cp -R "$sdk/tests/libraries/src/test" libraries/src
 jars=/usr/share/java/guava.jar:/usr/share/java/commons-lang3.jar
-{ echo "== Libraries" && "$jdk/bin/java" -cp "$jars" libraries/Libraries.java; } >expected
+echo "== Libraries" >expected
+"$jdk/bin/java" -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -cp "$jars" \
+    libraries/Libraries.java >>expected
 "$sdk/build" libraries out
 node "$sdk/tests/run.js" out/code Libraries | diff -u expected -
 grep -q '^com.google.guava:guava debian+sha256\.[0-9a-f]\{16\}$' out/tools || fail "$(cat out/tools)"
