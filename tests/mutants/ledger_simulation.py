@@ -58,6 +58,19 @@ COVERAGE_RUNS = [
     "+migrate-in-steps --seeds 2 --txs 5",
     "+move-in,+appoint-known,+appoint-stale,+recover,+forge-succession --seeds 3 "
     "--txs 20 --consensus raft",
+    "+evm,+register-controlled --seeds 6 --txs 120",
+    "+accounts,+revoke-account,+bind,+enroll --seeds 6",
+    "+register-controlled,+issue,+control-asset,+claw-back,+assign-role,+order,+pay "
+    "--seeds 6",
+    "+register-controlled,+move-controlled,+control-copy,+claw-back-copy,"
+    "+sync-controls,+close-subchain,+claim-exit --seeds 6 --txs 40",
+    "+rotate-key,+move-in,+move-out,+move-to-any-key,+move-across --seeds 4 --txs 40",
+    "+move-in,+choose-destination,+pay-coin,+close-subchain,+request-exit,+claim-exit,"
+    "+release-exit --seeds 8 --txs 40",
+    "+subchains,+permissions,+channels,+compound --seeds 6",
+    "+contracts,-retire,-make-immutable --seeds 6 --txs 200",
+    "+checkout,+rates --seeds 6 --txs 200",
+    "+governance,+staking,-recover --seeds 6",
 ]
 # These answer queries or write metrics, so no block depends on them.
 NOT_RULES = {"rpc.c", "monitor.c"}
