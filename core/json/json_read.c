@@ -106,6 +106,12 @@ vt_status vt_json_parse(struct vt_view text, size_t max_bytes,
         return vt_err_set(err, VT_E_INVALID, "not JSON: line %d column %d: %s",
                           why.line, why.column, why.text);
     }
+    /* jansson skips a NUL byte that follows a number or a literal. */
+    if (memchr(text.ptr, '\0', text.len) != NULL) {
+        json_decref(node);
+        return vt_err_set(err, VT_E_INVALID, "not JSON: byte %zu is NUL",
+                          strlen((const char *)text.ptr) + 1);
+    }
     *out = vt_json_wrap(node);
     return VT_OK;
 }

@@ -197,6 +197,7 @@ START_TEST(reading_is_strict)
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         refuse(vt_view_str(texts[i]), "not JSON: line");
     }
+    refuse(vt_view_of("[1\0]", 4), "byte 3 is NUL");
     refuse(vt_view_str("{\"a\":1,\"a\":2}"), "duplicate");
     refuse(vt_view_of("[1]\0", 4), "not JSON");
 }
