@@ -113,8 +113,10 @@ static bool save_memory(struct wasm_snapshot *s,
     }
     next = s->own_cards = wasm_snapshot_allocate(s, count, WASM_CARD_BYTES);
     for (size_t i = 0; next != NULL && i < s->card_count; i++) {
+        const uint8_t *card = instance->memory->bytes + i * WASM_CARD_BYTES;
+
         if (is_own(s, i)) {
-            s->cards[i] = memcpy(next, s->cards[i], WASM_CARD_BYTES);
+            s->cards[i] = memcpy(next, card, WASM_CARD_BYTES);
             next += WASM_CARD_BYTES;
         }
     }

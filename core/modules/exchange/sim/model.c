@@ -193,12 +193,13 @@ void vt_lsim_predict_payment(struct vt_lsim_chain *c,
 static void add_order(struct vt_lsim_chain *c, const struct vt_address *owner,
                       const struct vt_tx_order *p)
 {
+    const struct order order = {.owner = *owner, .terms = *p};
     struct model *m = model_of(c);
 
     forget(vt_order_model_find(c, owner, p->id));
     m->taker = vt_order_model_find(c, NULL, 0);
     if (m->taker != NULL) {
-        *m->taker = (struct order){.owner = *owner, .terms = *p};
+        *m->taker = order;
     }
 }
 

@@ -124,10 +124,14 @@ static uint64_t take_hosts(struct parser *p, const char *section,
                            const char *key, uint64_t fallback)
 {
     const struct vt_doc_row *row = take(p, section, key);
-    const char *list = row == NULL ? "" : row->value;
+    const char *list;
     char name[VT_NET_HOST_TEXT];
-    uint64_t set = row == NULL ? fallback : 0;
+    uint64_t set = 0;
 
+    if (row == NULL) {
+        return fallback;
+    }
+    list = row->value;
     while (vt_item_copy(&list, name, sizeof name) > 0) {
         if (host_named(p, name) != 0) {
             set |= host_named(p, name);
