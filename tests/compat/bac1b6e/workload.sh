@@ -10,7 +10,7 @@ fails()
     signer=$1
     shift
     expect 1 on_node 1 "$@" --key "$signer" --timeout 60s
-    has "$err" 'without effect'
+    has "$err" 'its fee was charged'
 }
 
 # Gas and every fee have a price, so that they all show in the state roots.
