@@ -7,7 +7,7 @@
 
 lint_need ctags
 # the frozen ABI is a table that a script wrote
-lint_c | grep -v '^tests/abi/abi-[a-z]*-[0-9.]*\.c$' >"$lint_tmp/list"
+lint_c | sed '\|^tests/abi/abi-[a-z]*-[0-9.]*\.c$|d' >"$lint_tmp/list"
 : >"$lint_tmp/found"
 while read -r file; do
     lines=$(wc -l <"$file")
