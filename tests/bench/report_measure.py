@@ -33,7 +33,7 @@ OUTPUTS = {"retention": ("bench-retention", ""), "archive": ("bench-archive", "1
            "explorer": ("bench-explorer", "--seconds 10"),
            "viewers": ("bench-viewers", ""), "shards": ("bench-shards", ""),
            "schnorr": ("bench-signatures", ""), "proofs": ("bench-proofs", ""),
-           "engines": ("bench-engines", ""), "byzantine": ("bench-liar", ""),
+           "engines": ("bench-engines", ""), "byzantine": ("bench-byzantine", ""),
            "partition": ("bench-partition", ""), "isolation": ("bench-isolation", ""),
            "links": ("bench-links", "")}
 SIMULATED = ("universal_light", "universal", "pbft", "raft", "dpos", "pos", "pow")
