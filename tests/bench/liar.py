@@ -72,12 +72,13 @@ def main():
         for _ in range(args.turns):
             for lies, row in rows.items():
                 row.append(run(args.vtchain, folder, lies, args.seconds))
-    print("| the fourth member | final tx/s | p50 ms |\n|---|---|---|")
+    print("| the fourth validator | final tx/s | p50 ms |\n|---|---|---|")
     medians = {lies: [statistics.median(column) for column in zip(*row)]
                for lies, row in rows.items()}
-    for lies, what in (("", "is honest"), ("ew", "lies")):
+    for lies, what in (("", "is honest"), ("ew", "equivocates")):
         print(f"| {what} | {medians[lies][0]:,.0f} | {medians[lies][1]:.0f} |")
-    print(f"the others keep {medians['ew'][0] / medians[''][0]:.0%}")
+    share = medians["ew"][0] / medians[""][0]
+    print(f"The other validators keep {share:.0%} of their throughput.")
 
 
 main()

@@ -161,10 +161,10 @@ int main(void)
     static const uint32_t sizes[3] = {4, 16, 64};
 
     load();
-    (void)printf("members signers  listed  short   check listed  check short  "
-                 "shorten\n"
-                 "                 bytes   bytes   us            us           "
-                 "us\n");
+    (void)printf("                     size in bytes       verification in us"
+                 "  aggregation\n"
+                 "validators signers  listed aggregated    listed  aggregated"
+                 "        in us\n");
     for (size_t i = 0; i < 3; i++) {
         const uint32_t n = sizes[i];
         const uint32_t q = 2 * n / 3 + 1;
@@ -187,7 +187,7 @@ int main(void)
             die("it cannot be shortened");
         }
         claim.proof = vt_buf_view(&out);
-        (void)printf("%7u %7u %7zu %6zu %14.1f %12.1f %8.1f\n", n, q, wr.len,
+        (void)printf("%10u %7u %7zu %10zu %9.1f %11.1f %12.1f\n", n, q, wr.len,
                      out.len, listed, time_us(SHORT, &claim), shorten);
         vt_buf_fini(&out);
     }

@@ -112,7 +112,7 @@ def plan(args, cost_us):
 
 def print_table(rows, cost_us):
     print(f"a signature costs {cost_us} us")
-    print("SEATS  SHARDS  CORES     TX/S  P50 MS  CHECKS/TX/NODE  UNSAFE DRAW")
+    print("NODES  SHARDS  CORES     TX/S  P50 MS  CHECKS/TX/NODE  UNSAFE DRAW")
     for r in rows:
         if r["tps"] is None:
             print(f"{r['seats']:5}  {r['shards']:6}  {r['cores']:5}        -")
