@@ -17,6 +17,7 @@
 #include "base/status.h"
 #include "chain/import.h"
 #include "chain/setup.h"
+#include "modules/contracts/sim/checker.h"
 #include "modules/contracts/sim/relay.h"
 #include "net/runner.h"
 #include "sim/cluster.h"
@@ -250,7 +251,7 @@ int main(int argc, char **argv)
     const struct vt_registry_policy policy = {
         .path = getenv("VT_TEST_PLUGIN_DIR"), .trust_any_owner = 1};
     const int records = argc == 5 && strcmp(argv[1], "record") == 0;
-    const struct vt_module *relay;
+    const struct vt_module *module;
     struct vt_registry *registry;
 
     if (!records && (argc < 3 || strcmp(argv[1], "replay") != 0)) {
@@ -260,7 +261,8 @@ int main(int argc, char **argv)
         return 2;
     }
     require(vt_registry_new(&policy, &registry, &err));
-    require(vt_registry_add(registry, &vt_relay_plugin, &relay, &err));
+    require(vt_registry_add(registry, &vt_relay_plugin, &module, &err));
+    require(vt_registry_add(registry, &vt_checker_plugin, &module, &err));
     if (records) {
         record(registry, argv[2], argv[3], argv[4]);
     }

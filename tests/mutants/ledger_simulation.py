@@ -56,6 +56,8 @@ COVERAGE_RUNS = [
     "+pause-with-orders --seeds 2 --txs 3",
     "+keep-calling-timers --seeds 2 --txs 6",
     "+migrate-in-steps --seeds 2 --txs 5",
+    "+use-host-functions,+loop-over-index,+upgrade-with-timer --seeds 1 --txs 3",
+    "+defend-while-excluded --seeds 1 --txs 1",
     "+move-in,+appoint-known,+appoint-stale,+recover,+forge-succession --seeds 3 "
     "--txs 20 --consensus raft",
     "+evm,+register-controlled --seeds 6 --txs 120",

@@ -6,3 +6,8 @@ key-budget-not-reduced:
   old: vt_limited_key_save(x->store, &tx->sender, &tx->signer, &terms);
   new: ""
   workload: +limit-key
+excluded-account-offers-a-key:
+  file: needs.c
+  old: "vt_key_is_none(p) && !vt_key_is_none(&keys.offered)"
+  new: "1"
+  workload: +defend-while-excluded --txs 5

@@ -7,9 +7,11 @@
 #include "modules/accounts/accounts.h"
 
 #include "modules/moves/sim/part.h"
+#include "modules/permissions/sim/part.h"
 #include "sim/parts.h"
 
 #define DELAY_MS 2000u
+#define HOUR_MS 3600000u
 #define FEE_BUDGET 100000u
 
 struct allowance {
@@ -132,6 +134,50 @@ static void revoke_key(struct vt_lsim_chain *c)
     pay_by_key(c);
 }
 
+/* Each defence works once. Its repetition is refused, as are the transactions
+ * that would set up another. */
+static void defend(struct vt_lsim_chain *c, uint16_t kind, const void *payload,
+                   uint32_t code_of_setup)
+{
+    if (code_of_setup == VT_TX_DONE &&
+        vt_lsim_send_excused(c, kind, payload) == VT_TX_DONE) {
+        (void)vt_lsim_send(c, VT_DAVE, kind, payload);
+    }
+}
+
+static void defend_while_excluded(struct vt_lsim_chain *c)
+{
+    const struct vt_address *erin = &c->actors[VT_ERIN];
+    const struct vt_address *none = &vt_address_black_hole;
+    const struct vt_tx_guardians_set set = guardians(c), removal = {0};
+    const struct vt_tx_recovery_approve approval = {c->actors[VT_DAVE], *erin};
+    const struct vt_tx_key_limit limit = {
+        .key = c->actors[VT_FRANK],
+        .expires_ms = vt_lsim_now_ms(c) + HOUR_MS,
+        .budgets = {{vt_asset_gas, vt_amount_u64(FEE_BUDGET)}},
+        .count = 1};
+    const uint32_t limited = vt_lsim_send(c, VT_DAVE, VT_TX_KEY_LIMIT, &limit);
+    const uint32_t offered = vt_lsim_send(c, VT_DAVE, VT_TX_KEY_OFFER, erin);
+    const uint32_t guarded =
+        vt_lsim_send(c, VT_DAVE, VT_TX_GUARDIANS_SET, &set);
+
+    if (vt_lsim_exclude_dave(c)) {
+        /* A defence may cost only the least fee. */
+        (void)vt_lsim_send(c, VT_DAVE, VT_TX_KEY_REVOKE, &limit.key);
+        c->pays_fee_min = 1;
+        defend(c, VT_TX_KEY_REVOKE, &limit.key, limited);
+        defend(c, VT_TX_KEY_OFFER, none, offered);
+        defend(c, VT_TX_RECOVERY_CANCEL, none,
+               vt_lsim_send(c, VT_BOB, VT_TX_RECOVERY_APPROVE, &approval));
+        defend(c, VT_TX_GUARDIANS_SET, &removal, guarded);
+        (void)vt_lsim_send(c, VT_DAVE, VT_TX_KEY_OFFER, erin);
+        (void)vt_lsim_send(c, VT_DAVE, VT_TX_GUARDIANS_SET, &set);
+        accept_as(c, VT_DAVE, VT_ERIN);
+        c->pays_fee_min = 0;
+    }
+    vt_lsim_reopen(c);
+}
+
 /* The sole governor of a subchain keeps her key, for its recovery. */
 #define WHO "by:carol|dave|dave key:user"
 
@@ -147,6 +193,7 @@ const struct vt_lsim_generator vt_recovery_approve_generators[] = {
     {0}};
 const struct vt_lsim_generator vt_recovery_cancel_generators[] = {
     {"object-to-recovery", "by:dave key:user", .run = object, .rarity = 1},
+    {"defend-while-excluded", "", defend_while_excluded, VT_ON_PARENT, 6},
     {0}};
 const struct vt_lsim_generator vt_key_limit_generators[] = {
     {"limit-key", WHO " ms:600000|600000|300", .run = limit_key}, {0}};

@@ -91,7 +91,29 @@ int vt_book_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
            (o->kind == VT_TX_MANAGE && vt_address_eq(&manage->contract, book));
 }
 
-/* Returns the id of the package. */
+struct vt_hash vt_book_store(struct vt_lsim_chain *c, const char *bytecode,
+                             struct vt_buf *text, struct vt_view code)
+{
+    struct vt_buf package = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_upload p = {0};
+
+    for (size_t i = 0; i < text->len; i++) {
+        text->data[i] = text->data[i] == '\'' ? '"' : text->data[i];
+    }
+    (void)vt_package_encode(
+        &(struct vt_package){.magic = VT_PACKAGE_MAGIC,
+                             .bytecode = vt_view_str(bytecode),
+                             .interface = vt_buf_view(text),
+                             .code = code},
+        &package);
+    p.data = vt_buf_view(&package);
+    p.size = (uint32_t)package.len;
+    vt_hash_plain(package.data, package.len, &p.file);
+    (void)vt_lsim_send(c, VT_GRACE, VT_TX_UPLOAD, &p);
+    vt_buf_fini(&package);
+    return p.file;
+}
+
 static struct vt_hash store(struct vt_lsim_chain *c, uint32_t version,
                             enum code code)
 {
@@ -99,27 +121,13 @@ static struct vt_hash store(struct vt_lsim_chain *c, uint32_t version,
                                     {prefixing, sizeof prefixing},
                                     {appending, sizeof appending}};
     struct vt_buf text = VT_BUF_INIT(VT_INTERFACE_MAX);
-    struct vt_buf package = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx_upload p = {0};
+    struct vt_hash id;
 
     (void)vt_buf_printf(&text, interface, version, version == 1 ? "old" : "new",
                         code == TILL ? "" : converter);
-    for (size_t i = 0; i < text.len; i++) {
-        text.data[i] = text.data[i] == '\'' ? '"' : text.data[i];
-    }
-    (void)vt_package_encode(
-        &(struct vt_package){.magic = VT_PACKAGE_MAGIC,
-                             .bytecode = vt_view_str("wasm"),
-                             .interface = vt_buf_view(&text),
-                             .code = codes[code]},
-        &package);
-    p.data = vt_buf_view(&package);
-    p.size = (uint32_t)package.len;
-    vt_hash_plain(package.data, package.len, &p.file);
-    (void)vt_lsim_send(c, VT_GRACE, VT_TX_UPLOAD, &p);
-    vt_buf_fini(&package);
+    id = vt_book_store(c, "wasm", &text, codes[code]);
     vt_buf_fini(&text);
-    return p.file;
+    return id;
 }
 
 static uint32_t upgrade(struct book *b, uint32_t version, enum code code)

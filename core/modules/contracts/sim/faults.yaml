@@ -46,3 +46,13 @@ index-keeps-old-entry:
   old: '!store(r, &before[i], "")'
   new: '!store(r, &before[i], "1")'
   workload: +migrate-in-steps
+upgrade-strands-a-timer:
+  file: migration_plan.c
+  old: "!vt_interface_keeps_inputs(old, next)"
+  new: "vt_interface_keeps_inputs(old, next)"
+  workload: +upgrade-with-timer
+failed-call-hides-a-row:
+  file: loops.c
+  old: loops->last->is_undone = 1;
+  new: ""
+  workload: +loop-over-index

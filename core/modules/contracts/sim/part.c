@@ -4,6 +4,7 @@
  */
 #include "modules/contracts/sim/part.h"
 
+#include "modules/contracts/sim/checker.h"
 #include "modules/contracts/sim/model.h"
 #include "modules/ownership/sim/part.h"
 
@@ -271,6 +272,9 @@ const struct vt_lsim_generator vt_invoke_generators[] = {
      "lost-value|new-field|bad-interface|bad-code|bad-hash|no-package|"
      "no-machine|no-runtime|image|bad-image|large-file",
      .run = vt_probe_upgrade, .rarity = 1},
+    {"use-host-functions", "", .run = vt_checker_use_host, .rarity = 5},
+    {"loop-over-index", "", .run = vt_checker_loop, .rarity = 5},
+    {"upgrade-with-timer", "", .run = vt_checker_upgrade, .rarity = 5},
     {0}};
 const struct vt_lsim_generator vt_manage_generators[] = {
     {"manage-as-owner", TILL ACT, .run = manage, .rarity = 1},
@@ -359,9 +363,9 @@ static void drain(struct vt_lsim_chain *c)
 
 const struct vt_lsim_part vt_contracts_sim = {
     .data_size = sizeof(struct vt_tills),
-    .ini = "[chain]\nengines = wasm, relay\n[contracts]\ngas_price = 1\n"
-           "[fees]\ncontract = 7\n",
-    .plugin = &vt_relay_plugin,
+    .ini = "[chain]\nengines = " VT_LSIM_ENGINES "\n"
+           "[contracts]\ngas_price = 1\n[fees]\ncontract = 7\n",
+    .plugins = {&vt_relay_plugin, &vt_checker_plugin},
     .predict = vt_tills_predict,
     .check = vt_tills_check,
     .drain = drain};

@@ -12,6 +12,9 @@
 #include "modules/contracts/contracts.h"
 #include "sim/parts.h"
 
+/* The VMs that every chain begins with. */
+#define VT_LSIM_ENGINES "wasm, relay, checker"
+
 /* An operation is the letter 'a' plus its number. */
 #define VT_TILL_PUT "e"
 #define VT_TILL_TRANSFER "j"
@@ -54,10 +57,16 @@ uint64_t vt_till_pay_nobody(struct vt_lsim_chain *c, const struct vt_hash *id);
 /* probe.c: generators that check requests and upgrades. */
 void vt_probe_requests(struct vt_lsim_chain *c);
 void vt_probe_upgrade(struct vt_lsim_chain *c);
+/* Whether a receipt's code blames the contract or its package. */
+int vt_till_has_failed(uint32_t code);
 
 /* book.c: a generator that checks a migration in steps. Grace owns its
  * contracts, which hold no funds and are no tills. */
 void vt_book_migrate(struct vt_lsim_chain *c);
+/* Waits, uploads a package, and returns its id. It turns the apostrophes in
+ * `text`, the interface, into quotation marks. */
+struct vt_hash vt_book_store(struct vt_lsim_chain *c, const char *bytecode,
+                             struct vt_buf *text, struct vt_view code);
 /* Returns 0 if the transaction is not about a book. */
 int vt_book_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o);
 

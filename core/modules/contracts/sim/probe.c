@@ -151,17 +151,19 @@ static int find_probe(struct vt_lsim_chain *c, struct vt_address *out)
     return 1;
 }
 
+int vt_till_has_failed(uint32_t code)
+{
+    return code == VT_TX_RUN_REVERTED || code == VT_TX_RUN_FAILED ||
+           code == VT_TX_INCOMPATIBLE || code == VT_TX_BAD_MIGRATION ||
+           code == VT_TX_BAD_CODE || code == VT_TX_BAD_PAYLOAD;
+}
+
 /* Other codes mean that the chain has closed, or refuses the fee or the size.
  */
 static void judge(struct vt_lsim_chain *c, uint32_t code, int is_allowed,
                   const char *what)
 {
-    const int has_failed =
-        code == VT_TX_RUN_REVERTED || code == VT_TX_RUN_FAILED ||
-        code == VT_TX_INCOMPATIBLE || code == VT_TX_BAD_MIGRATION ||
-        code == VT_TX_BAD_CODE || code == VT_TX_BAD_PAYLOAD;
-
-    if (is_allowed ? has_failed : code == VT_TX_DONE) {
+    if (is_allowed ? vt_till_has_failed(code) : code == VT_TX_DONE) {
         vt_lsim_violation(c, "wrong verdict: %s %s %.100s", c->name,
                           is_allowed ? "refuses" : "accepts", what);
     }

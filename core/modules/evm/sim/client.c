@@ -4,7 +4,7 @@
  */
 #include "modules/bank/bank.h"
 
-#include "modules/contracts/contracts.h"
+#include "modules/contracts/sim/part.h"
 #include "modules/evm/sim/model.h"
 #include "modules/governance/sim/votes.h"
 #include "plugin/registry.h"
@@ -55,8 +55,8 @@ int vt_evm_sim_turn_on(struct vt_lsim_chain *c)
             c->actors[0].b[0] == VT_SCHEME_SCHNORR ? "schnorr"
                                                    : vt_sim_cheap_sig.scheme);
         (void)vt_lsim_amend(
-            c, (const char *const[]){"chain.engines=wasm, relay, evm", schemes,
-                                     NULL});
+            c, (const char *const[]){"chain.engines=" VT_LSIM_ENGINES ", evm",
+                                     schemes, NULL});
     }
     return m->is_on;
 }

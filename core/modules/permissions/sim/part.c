@@ -18,6 +18,7 @@
 struct model {
     int may_be_closed;
     int is_revoked;       /* Dave, while the chain is certainly closed */
+    int is_excused;       /* for the transaction that he is sending */
     struct vt_address to; /* of the governors' last decision */
 };
 
@@ -35,7 +36,7 @@ int vt_lsim_was_excluded(struct vt_lsim_chain *c,
 
 /* ---- generators ---------------------------------------------------------- */
 
-static void reopen(struct vt_lsim_chain *c)
+void vt_lsim_reopen(struct vt_lsim_chain *c)
 {
     static const char *const open[] = {"permissions.transact=anybody", NULL};
     struct model *m = model_of(c);
@@ -53,9 +54,9 @@ static void reopen(struct vt_lsim_chain *c)
     }
 }
 
-/* Returns 1 if Dave may no longer transact. Grace sends the transactions that
- * bring about a new epoch, so she needs the role. */
-static int exclude_dave(struct vt_lsim_chain *c)
+/* Grace sends the transactions that bring about a new epoch, so she needs the
+ * role. */
+int vt_lsim_exclude_dave(struct vt_lsim_chain *c)
 {
     static const char *const closed[] = {"permissions.transact=member", NULL};
     struct model *m = model_of(c);
@@ -70,6 +71,21 @@ static int exclude_dave(struct vt_lsim_chain *c)
     m->is_revoked =
         vt_lsim_amend(c, closed) && vt_lsim_revoke(c, VT_DAVE) == VT_TX_DONE;
     return m->is_revoked;
+}
+
+uint32_t vt_lsim_send_excused(struct vt_lsim_chain *c, uint16_t kind,
+                              const void *payload)
+{
+    uint32_t code;
+
+    model_of(c)->is_excused = 1;
+    code = vt_lsim_send(c, VT_DAVE, kind, payload);
+    model_of(c)->is_excused = 0;
+    if (code == VT_TX_MAY_NOT_TRANSACT) {
+        vt_lsim_violation(c, "locked out: dave cannot defend his account on %s",
+                          c->name);
+    }
+    return code;
 }
 
 struct release {
@@ -130,7 +146,7 @@ static void return_funds(struct vt_lsim_chain *c)
                                                 .to = vt_lsim_address(c, "to")};
     const struct vt_tx_return_step step = payment(c);
 
-    if (exclude_dave(c)) {
+    if (vt_lsim_exclude_dave(c)) {
         (void)vt_lsim_send(c, VT_ALICE, VT_TX_RETURN_STEP, &step);
         (void)vt_lsim_decide(c, VT_TX_FUNDS_RETURN, &decision);
         (void)vt_lsim_send(c, VT_DAVE, VT_TX_TRANSFER, &own);
@@ -138,7 +154,7 @@ static void return_funds(struct vt_lsim_chain *c)
         (void)vt_lsim_send(c, VT_GRACE, VT_TX_RETURN_STEP, &step);
         (void)vt_lsim_send(c, VT_ALICE, VT_TX_RETURN_STEP, &step);
     }
-    reopen(c);
+    vt_lsim_reopen(c);
 }
 
 /* An earlier decision may still be in force. */
@@ -192,7 +208,8 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     struct model *m = model_of(c);
     const struct vt_tx_funds_return *p = o->payload;
 
-    if (m->is_revoked && vt_address_eq(&o->tx->sender, &c->actors[VT_DAVE])) {
+    if (m->is_revoked && !m->is_excused &&
+        vt_address_eq(&o->tx->sender, &c->actors[VT_DAVE])) {
         vt_lsim_violation(c,
                           "without permission: a block of %s has a "
                           "transaction of dave, who is revoked",

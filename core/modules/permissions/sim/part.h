@@ -13,4 +13,13 @@
 int vt_lsim_was_excluded(struct vt_lsim_chain *c,
                          const struct vt_address *account);
 
+/* These wait, and are for the parent. The first returns 1 if Dave may no longer
+ * transact; any transaction of his in a block is then a violation. The step
+ * must call the second afterwards, whatever the first has returned. */
+int vt_lsim_exclude_dave(struct vt_lsim_chain *c);
+void vt_lsim_reopen(struct vt_lsim_chain *c);
+/* Sends a transaction that Dave must be permitted even then. */
+uint32_t vt_lsim_send_excused(struct vt_lsim_chain *c, uint16_t kind,
+                              const void *payload);
+
 #endif

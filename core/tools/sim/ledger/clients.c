@@ -228,6 +228,9 @@ static uint32_t transmit(struct lsim_chain *c, enum vt_lsim_actor sender,
     tx.gas_limit = vt_tx_has_flag(&tx, VT_KIND_METERED) ? GAS_LIMIT : 0;
     tx.fee = vt_amount_add_or_max(vt_tx_fee_min(c->shown.rules, &tx),
                                   vt_amount_u64(tx.gas_limit + FEE_MARGIN));
+    if (c->shown.pays_fee_min) {
+        tx.fee = vt_amount_u64(c->shown.fee_min);
+    }
     set_guard(c, !waits && tx.raw.len == 0, &tx);
     signer = signer == CURRENT_KEY ? key_of(c, sender) : signer;
     if (signer != sender) {

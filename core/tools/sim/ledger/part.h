@@ -33,6 +33,7 @@ enum vt_lsim_actor {
 };
 #define VT_LSIM_USERS 4u
 #define VT_LSIM_STEPS_MAX 200u
+#define VT_LSIM_PLUGINS_MAX 2u /* of one part */
 #define VT_LSIM_ASSETS_MAX 64u /* on one chain */
 
 struct vt_lsim_chain;
@@ -60,7 +61,8 @@ struct vt_lsim_chain {
     const struct vt_rules *new_rules; /* valid only in `begin_epoch` */
     struct vt_lsim_asset assets[VT_LSIM_ASSETS_MAX];
     uint32_t asset_count;
-    /* Parts set these three. */
+    /* Parts set these four. */
+    int pays_fee_min;   /* clients pay exactly that, with no margin */
     uint64_t burn_rate; /* as [economy] burn_rate */
     int is_closed;      /* its nodes have stopped for good */
     const char *fate;   /* for messages, such as "an archived subchain" */
@@ -91,9 +93,10 @@ struct vt_lsim_generator {
 
 /* Every member is optional, and each hook is called for each chain. */
 struct vt_lsim_part {
-    size_t data_size;               /* for vt_lsim_data() */
-    const char *ini;                /* sections of every chain's genesis file */
-    const struct vt_plugin *plugin; /* a VM of its own, for `ini` to name */
+    size_t data_size; /* for vt_lsim_data() */
+    const char *ini;  /* sections of every chain's genesis file */
+    /* VMs of its own, for `ini` to name. */
+    const struct vt_plugin *plugins[VT_LSIM_PLUGINS_MAX];
     void (*start)(struct vt_lsim_chain *c);
     /* Updates the model for every transaction, of whatever module. The store
      * may be some blocks ahead of it. Must not wait. */

@@ -156,19 +156,26 @@ static vt_status start_chain(struct lsim_world *w, struct vt_err *err)
 }
 
 /* The registry outlives a run, and keeps what an earlier one has added. */
+static vt_status add_plugin(struct vt_registry *registry,
+                            const struct vt_plugin *plugin, struct vt_err *err)
+{
+    const struct vt_module *module;
+
+    return plugin == NULL ||
+                   (vt_registry_load(registry, plugin->name, VT_KIND_ENGINE,
+                                     &module, NULL) == VT_OK &&
+                    strcmp(module->desc.id, plugin->id) == 0)
+               ? VT_OK
+               : vt_registry_add(registry, plugin, &module, err);
+}
+
 static vt_status add_plugins(struct vt_registry *registry, struct vt_err *err)
 {
     vt_status status = VT_OK;
 
-    for (size_t i = 0; vt_lsim_parts[i] != NULL && status == VT_OK; i++) {
-        const struct vt_plugin *plugin = vt_lsim_parts[i]->plugin;
-        const struct vt_module *module;
-
-        if (plugin != NULL &&
-            (vt_registry_load(registry, plugin->name, VT_KIND_ENGINE, &module,
-                              NULL) != VT_OK ||
-             strcmp(module->desc.id, plugin->id) != 0)) {
-            status = vt_registry_add(registry, plugin, &module, err);
+    for (size_t i = 0; vt_lsim_parts[i] != NULL; i++) {
+        for (size_t k = 0; k < VT_LSIM_PLUGINS_MAX && status == VT_OK; k++) {
+            status = add_plugin(registry, vt_lsim_parts[i]->plugins[k], err);
         }
     }
     return status;
