@@ -2,7 +2,8 @@
  *
  * posting_count.c - see posting_count.h. The counters cannot lie in the entries
  * of the balances, because released client SDKs refuse a longer value. An entry
- * for each would double what a transfer writes, so they share buckets.
+ * for each would double what a transfer writes, so they share buckets. A bucket
+ * lies among its balances in the state tree, so that both change on one path.
  */
 #include "ledger/posting_count.h"
 
@@ -39,17 +40,22 @@ static int is_gas(const struct vt_hash *asset)
     return vt_hash_eq(asset, &vt_asset_gas);
 }
 
+/* A counter is named after the key of its balance's entry. The kernel cannot
+ * ask the bank for that of a holding, so a test compares the two. */
 static struct counter counter_of(const struct vt_address *owner,
                                  const struct vt_hash *asset)
 {
-    const struct vt_view parts[] = {
-        vt_view_of(owner, sizeof *owner),
-        vt_view_of(is_gas(asset) ? &vt_asset_token : asset, sizeof *asset)};
-    struct vt_hash hash;
+    const struct vt_view parts[] = {vt_view_of(owner, sizeof *owner),
+                                    vt_view_of(asset, sizeof *asset)};
+    struct vt_hash key;
 
-    vt_hash_tagged("VTC/countername/1", parts, 2, &hash);
-    return (struct counter){.high = vt_get_u64(hash.b),
-                            .low = vt_get_u64(hash.b + 8)};
+    if (is_gas(asset) || vt_hash_eq(asset, &vt_asset_token)) {
+        vt_account_key(owner, &key);
+    } else {
+        vt_hash_tagged("VTC/balance/1", parts, 2, &key);
+    }
+    return (struct counter){.high = vt_get_u64be(key.b),
+                            .low = vt_get_u64be(key.b + 8)};
 }
 
 /* Returns 0 at the end of a bucket. */
@@ -106,6 +112,30 @@ static struct node child_of(struct node node, uint64_t digit)
     return node;
 }
 
+/* Its first four bytes begin the key of the node's entry. They point to the
+ * middle of the node's names: at their start, a node and its first child would
+ * share all 32 bits, and each would be a level of the state tree. */
+static struct vt_hash id_of(struct node node)
+{
+    const int bits = node.depth * DIGIT_BITS;
+    const uint64_t middle = bits < 64 ? UINT64_C(1) << (63 - bits) : 0;
+    struct vt_hash id = {{0}};
+
+    vt_put_u64be(id.b, node.high | middle);
+    vt_put_u64be(id.b + 8, node.low);
+    id.b[16] = node.depth;
+    return id;
+}
+
+static struct vt_hash key_of(struct node node)
+{
+    const struct vt_hash id = id_of(node);
+    struct vt_hash key;
+
+    vt_counter_bucket_key(&id, &key);
+    return key;
+}
+
 /* Buckets lie at about the same depth, so the search begins at that of the last
  * one. Only the root can be absent, before the first posting. */
 static struct node find_bucket(struct vt_ledger_store *store,
@@ -114,8 +144,8 @@ static struct node find_bucket(struct vt_ledger_store *store,
 {
     for (;;) {
         const struct node node = node_above(counter, depth);
-        const int exists =
-            vt_counter_bucket_load(store, node.depth, node.high, node.low, out);
+        const struct vt_hash id = id_of(node);
+        const int exists = vt_counter_bucket_load(store, &id, out);
 
         if (exists ? !out->is_split : depth == 0) {
             return node;
@@ -145,6 +175,7 @@ static uint64_t count_in(const struct vt_counter_bucket *bucket,
 static void save_bucket(struct vt_ledger_store *store, struct node node,
                         const struct counter *counters, size_t count)
 {
+    const struct vt_hash id = id_of(node);
     struct vt_counter_bucket bucket = {.is_split = count > VT_BUCKET_MAX};
     uint8_t bytes[VT_BUCKET_BYTES_MAX + 8]; /* Numbers are written as words. */
     uint8_t *end = bytes;
@@ -154,7 +185,7 @@ static void save_bucket(struct vt_ledger_store *store, struct node node,
         end = put_counter(end, &counters[next++]);
     }
     bucket.counters = vt_view_of(bytes, (size_t)(end - bytes));
-    vt_counter_bucket_save(store, node.depth, node.high, node.low, &bucket);
+    vt_counter_bucket_save(store, &id, &bucket);
     for (uint64_t digit = 0; bucket.is_split && digit < DIGITS; digit++) {
         const struct node child = child_of(node, digit);
         const size_t first = next;
@@ -189,15 +220,13 @@ vt_status vt_balance_count_prove(const struct vt_state *state,
     struct vt_counter_bucket bucket;
     struct vt_ledger_store store;
     struct vt_hash key;
-    struct node node;
     vt_status status;
 
     vt_store_init(&store, state, no_seed);
-    node = find_bucket(&store, &counter, 0, &bucket);
+    key = key_of(find_bucket(&store, &counter, 0, &bucket));
     status = store.failed;
     vt_store_fini(&store);
-    vt_counter_bucket_key(node.depth, node.high, node.low, &key);
-    return status == VT_OK ? vt_state_prove(state, VT_LEDGER_LOG, &key, proof)
+    return status == VT_OK ? vt_state_prove(state, VT_LEDGER_ASSET, &key, proof)
                            : status;
 }
 
@@ -211,14 +240,12 @@ vt_status vt_balance_count_check(const struct vt_hash *root,
     const struct counter counter = counter_of(owner, asset);
 
     for (int depth = 0; depth <= DEPTH_MAX; depth++) {
-        const struct node node = node_above(&counter, depth);
+        const struct vt_hash key = key_of(node_above(&counter, depth));
         struct vt_counter_bucket bucket = {0};
         struct vt_view value;
-        struct vt_hash key;
         int exists;
 
-        vt_counter_bucket_key(node.depth, node.high, node.low, &key);
-        if (vt_state_check_proof(root, VT_LEDGER_LOG, &key, proof, &exists,
+        if (vt_state_check_proof(root, VT_LEDGER_ASSET, &key, proof, &exists,
                                  &value) == VT_OK &&
             (exists ? vt_counter_bucket_decode(value, &bucket) == VT_OK &&
                           !bucket.is_split
@@ -347,12 +374,12 @@ static size_t read_ahead(const struct vt_ledger_store *store,
     while (i < count && used < VT_READ_AHEAD_MAX) {
         const struct node node = node_above(tallies[i], depth);
 
-        vt_counter_bucket_key(node.depth, node.high, node.low, &keys[used++]);
+        keys[used++] = key_of(node);
         while (i < count && is_below(tallies[i], node)) {
             i++;
         }
     }
-    vt_state_read_ahead(store->parent, VT_LEDGER_LOG, keys, used);
+    vt_state_read_ahead(store->parent, VT_LEDGER_ASSET, keys, used);
     return i;
 }
 

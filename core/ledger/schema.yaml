@@ -163,11 +163,13 @@ state:
       blocks: {type: u64, help: How many leaves it has.}
       peaks: {type: array, of: tree_peak, count: peak_count, length: u8, max: 64, help: "One for each set bit of `blocks`, the largest subtree first."}
   counter_bucket:
-    help: A node of the trie of posting counters. Its key is the first `depth` pairs of bits of their names.
+    help: A node of the trie of posting counters. It lies among the balances whose postings it counts; core/ledger/README.md defines its `id`.
     since: 3
+    ledger: asset
     tag: 113
     domain: VTC/counterbucket/1
-    key: {depth: u8, high: u64, low: u64}
+    key: {id: hash}
+    key_prefix: 4
     valid: '!p->is_split || p->counters.len == 0'
     fields:
       is_split: {type: bool, help: Whether the counters are in the four nodes below.}

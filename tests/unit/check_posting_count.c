@@ -3,7 +3,9 @@
  * check_posting_count.c - sequence numbers and their proofs, with enough
  * balances to split the buckets several times.
  */
+#include "base/bytes.h"
 #include "ledger/posting_count.h"
+#include "modules/bank/schema.h"
 #include "unit/suite.h"
 
 #define OWNERS 400u
@@ -71,10 +73,11 @@ static void run_block(uint32_t first, uint32_t count)
         check_side(&posting.to, &posting.asset);
     }
     ck_assert_uint_eq(count, 0);
-    changed = vt_store_changes(&store, VT_LEDGER_LOG, &changes);
+    changed = vt_store_changes(&store, VT_LEDGER_ASSET, &changes);
     ck_assert_int_eq(store.failed, VT_OK);
     ck_assert_int_eq(
-        vt_state_update(state, VT_LEDGER_LOG, changes, changed, &next), VT_OK);
+        vt_state_update(state, VT_LEDGER_ASSET, changes, changed, &next),
+        VT_OK);
     vt_store_fini(&store);
     vt_state_unref(state);
     state = next;
@@ -157,6 +160,42 @@ START_TEST(another_bucket_cannot_show_a_count_of_zero)
 }
 END_TEST
 
+/* Skips the roots, the depth and the bits of a proof. */
+static const uint8_t *first_siblings(const struct vt_buf *proof)
+{
+    const uint8_t *depth = proof->data + 4 * VT_HASH_LEN;
+
+    return depth + 2 + (vt_get_u16(depth) + 7) / 8;
+}
+
+/* With 800 counters, a bucket's depth is at least 2, which is four levels. */
+START_TEST(a_bucket_lies_among_its_balances)
+{
+    run_block(0, 1200);
+    for (uint32_t i = 0; i < OWNERS * ASSETS; i++) {
+        const struct vt_address owner = owner_at(i / ASSETS);
+        const struct vt_hash asset = asset_at(i % ASSETS);
+        struct vt_buf own = VT_BUF_INIT(SIZE_MAX);
+        struct vt_buf counted = VT_BUF_INIT(SIZE_MAX);
+        struct vt_hash key;
+
+        if (i % ASSETS < 2) {
+            vt_account_key(&owner, &key);
+        } else {
+            vt_holding_key(&owner, &asset, &key);
+        }
+        ck_assert_int_eq(vt_state_prove(state, VT_LEDGER_ASSET, &key, &own),
+                         VT_OK);
+        ck_assert_int_eq(
+            vt_balance_count_prove(state, &owner, &asset, &counted), VT_OK);
+        ck_assert_mem_eq(first_siblings(&own), first_siblings(&counted),
+                         4 * VT_HASH_LEN);
+        vt_buf_fini(&own);
+        vt_buf_fini(&counted);
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("core/ledger posting counters");
@@ -166,6 +205,7 @@ int main(void)
     tcase_add_test(tcase, every_count_is_proven_also_if_it_is_zero);
     tcase_add_test(tcase, the_buckets_do_not_depend_on_where_blocks_end);
     tcase_add_test(tcase, another_bucket_cannot_show_a_count_of_zero);
+    tcase_add_test(tcase, a_bucket_lies_among_its_balances);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }
