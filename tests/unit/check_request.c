@@ -246,7 +246,7 @@ START_TEST(the_state_stays_flat_under_load)
 {
     const uint64_t per_block = 2 * (uint64_t)VT_REQUESTS_FORGOTTEN_PER_BLOCK;
     const uint64_t before = vt_state_count(box.state, VT_LEDGER_LOG);
-    uint64_t count;
+    uint64_t count = 0;
     uint64_t id = 0;
 
     for (int block = 0; block < 20; block++) {
@@ -259,11 +259,11 @@ START_TEST(the_state_stays_flat_under_load)
         }
         vt_box_close(&box);
         count = vt_state_count(box.state, VT_LEDGER_LOG);
-        ck_assert_uint_le(count, before + 3 + 3 * per_block);
+        ck_assert_uint_le(count, before + 2 + 3 * per_block);
     }
     pass(DAY_MS);
-    /* The queue, the posting tree and the bucket of its counters stay. */
-    while (count > before + 3) {
+    /* The queue and the posting tree stay. */
+    while (count > before + 2) {
         const uint64_t last = vt_state_count(box.state, VT_LEDGER_LOG);
 
         pass(1);

@@ -15,7 +15,7 @@
  * command may choose them anew. */
 static struct vt_hash digest_of(const struct vt_tx_checkout_refund *p)
 {
-    uint8_t numbers[18] = {p->portion, p->deducts_fee != 0};
+    uint8_t numbers[18] = {(uint8_t)p->portion, p->deducts_fee != 0};
     const struct vt_view parts[] = {{p->asset.b, VT_HASH_LEN},
                                     {numbers, sizeof numbers},
                                     vt_view_str(p->destination)};

@@ -60,7 +60,7 @@ void vt_timer_keep(struct vt_exec *x, const struct vt_address *contract,
                    const struct vt_obstacle *obstacle)
 {
     const struct vt_timer_wait wait = {.subject = obstacle->subject,
-                                       .reason = obstacle->reason,
+                                       .reason = (uint8_t)obstacle->reason,
                                        .contract = *contract,
                                        .asset = obstacle->asset,
                                        .due_ms = timer->due_ms,

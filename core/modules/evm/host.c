@@ -37,7 +37,7 @@ static struct vt_hash hash_of(const uint8_t word[32])
 static struct vt_hash stored_code(const struct vt_evm_place *place,
                                   const struct vt_account *account)
 {
-    const uint8_t role = place->entry.role;
+    const uint8_t role = (uint8_t)place->entry.role;
 
     return role == VT_EVM_ROLE_CONTRACT ||
                    (role == VT_EVM_ROLE_DELEGATE && !account->is_rotated)

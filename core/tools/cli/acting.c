@@ -126,7 +126,7 @@ static int read_memory(const char *path, const struct vt_address *key,
                        struct vt_address *out)
 {
     char text[200];
-    struct vt_address account;
+    struct vt_address account = {{0}};
     struct vt_address signer;
     const int is_whole = vt_file_head(path, text, sizeof text) > 0 &&
                          read_labelled(text, "key ", &signer) &&

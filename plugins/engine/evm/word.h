@@ -298,7 +298,7 @@ EVM_INLINE struct word word_sar(const struct word *shift, const struct word *a)
 
 EVM_INLINE struct word word_add(const struct word *a, const struct word *b)
 {
-    struct word sum;
+    struct word sum = {{0}};
     uint64_t carry = 0;
 
     EVM_UNROLLED
@@ -310,7 +310,7 @@ EVM_INLINE struct word word_add(const struct word *a, const struct word *b)
 
 EVM_INLINE struct word word_sub(const struct word *a, const struct word *b)
 {
-    struct word difference;
+    struct word difference = {{0}};
     uint64_t borrow = 0;
 
     EVM_UNROLLED

@@ -167,7 +167,8 @@ static const char *feed(const struct vt_hash *id, const char *price)
 static struct vt_tx_checkout_create order(void)
 {
     return (struct vt_tx_checkout_create){
-        .terms = {"order", vt_power_of_ten(VT_PRICE_DECIMALS + 2), "CNY"},
+        .terms = {"order", vt_power_of_ten(VT_PRICE_DECIMALS + 2), "CNY",
+                  .tolerance = 0},
         .lifetime_ms = LIFE_MS,
         .offer_count = 2,
         .offers = {{.asset = assets[COIN]}, {.asset = assets[GEM]}}};

@@ -56,7 +56,6 @@ static const struct request {
 
 static int act(struct server *s, const struct vt_step *step)
 {
-    SCOPED_BUF text = VT_BUF_INIT(VT_TEST_TEXT_MAX);
     const struct vt_json *outcome;
 
     if (vt_tester_step(s->tester, step) != 0) {

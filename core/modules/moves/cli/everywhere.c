@@ -246,6 +246,7 @@ static int ask_funds(struct vt_cli *cli, const struct place *p,
     for (const char *after = NULL; code == 0;) {
         SCOPED_JSON previous = page;
 
+        (void)previous; /* It owns `after` until the query has run. */
         code =
             vt_cli_query(cli, "account.holds", &page, AS_TEXT("chain", p->name),
                          AS_ADDRESS("address", owner), IF_TEXT("after", after));

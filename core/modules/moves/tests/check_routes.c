@@ -43,14 +43,14 @@ static uint64_t now_ms;
 
 static uint32_t run_block(struct chain *c, struct vt_tx *tx)
 {
-    static const uint64_t weight = 1;
+    const int64_t time_ms = (int64_t)++now_ms;
     const struct vt_exec_block block = {.chain_id = c->id,
                                         .height = ++c->height,
-                                        .time_ms = (int64_t)++now_ms,
-                                        .parent_time_ms = (int64_t)now_ms - 1,
+                                        .time_ms = time_ms,
+                                        .parent_time_ms = time_ms - 1,
                                         .proposer = people[VALIDATOR],
                                         .now = {.members = people,
-                                                .weights = &weight,
+                                                .weights = &(uint64_t){1},
                                                 .count = 1,
                                                 .scheme = VT_SCHEME_SCHNORR}};
     const struct vt_receipt *receipts;

@@ -61,8 +61,8 @@ static void make_batch(struct vt_ad_payout *payout, uint32_t count,
 {
     static const char *const addresses[] = {
         /* The longest script: 40 bytes in witness version 1. */
-        "bc1pw508d6qejxtdg4y5r3zarvary0c5xw7kw508d6qejxtdg4y5r3zarvary0c5xw7kt5"
-        "nd6y",
+        ("bc1pw508d6qejxtdg4y5r3zarvary0c5xw7kw508d6qejxtdg4y5r3zarvary0c5xw7k"
+         "t5nd6y"),
         "1A1zP1eP5QGefi2DMPTfTL5SLmv7DivfNa", "BC1SW50QGDZ25J"};
     static struct vt_ad_output outputs[VT_AD_OUTPUTS_MAX];
 
