@@ -5,7 +5,7 @@
  */
 #include "modules/contracts/sim/checker.h"
 
-#include <vt/vm.h>
+#include "modules/contracts/sim/stateless_vm.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -276,32 +276,12 @@ static vt_status execute(struct vt_vm *vm, struct vt_code *code,
     return VT_OK;
 }
 
-static vt_status create(const struct vt_host *host, const struct vt_cfg *cfg,
-                        struct vt_vm **out, struct vt_err *err)
-{
-    static max_align_t stateless;
-
-    (void)host, (void)cfg, (void)err;
-    *out = (struct vt_vm *)(void *)&stateless;
-    return VT_OK;
-}
-
-static void destroy(struct vt_vm *vm)
-{
-    (void)vm;
-}
-
 static vt_status load(struct vt_vm *vm, const struct vt_vm_program *program,
                       struct vt_vm_loaded *loaded, struct vt_err *err)
 {
     (void)program, (void)err;
     loaded->code = (struct vt_code *)(void *)vm;
     return VT_OK;
-}
-
-static void release(struct vt_vm *vm, struct vt_code *code)
-{
-    (void)vm, (void)code;
 }
 
 static vt_status gas_table(struct vt_vm *vm, uint64_t revision,
@@ -318,26 +298,15 @@ static const struct vt_vm_table table = {
     .bytecode = VT_CHECKER,
     .revision_min = 1,
     .revision_max = 1,
-    .create = create,
-    .destroy = destroy,
+    .create = vt_stateless_create,
+    .destroy = vt_stateless_destroy,
     .load = load,
-    .release = release,
+    .release = vt_stateless_release,
     .execute = execute,
     .gas_table = gas_table,
     .sample = {(const uint8_t *)VT_CHECKER, sizeof VT_CHECKER - 1},
     .endless = {(const uint8_t *)VT_CHECKER, sizeof VT_CHECKER - 1}};
 static const struct vt_iface interfaces[] = {{VT_IF_VM, &table}};
 
-const struct vt_plugin vt_checker_plugin = {.magic = VT_PLUGIN_MAGIC,
-                                            .size = sizeof(struct vt_plugin),
-                                            .abi_major = VT_ABI_MAJOR,
-                                            .flags = VT_PF_DETERMINISTIC,
-                                            .protocol = 1,
-                                            .id = "org.vtchain." VT_CHECKER,
-                                            .name = VT_CHECKER,
-                                            .version = "1",
-                                            .vendor = "",
-                                            .license = "Apache-2.0",
-                                            .url = "",
-                                            .build = "",
-                                            .ifaces = VT_TAB(interfaces)};
+const struct vt_plugin vt_checker_plugin =
+    VT_STATELESS_PLUGIN(VT_CHECKER, interfaces);

@@ -7,6 +7,8 @@
 
 #include <vt/engine.h>
 
+#include "modules/contracts/sim/stateless_vm.h"
+
 #define GAS_PER_CALL 1000
 
 struct frame {
@@ -103,23 +105,6 @@ static vt_status execute(struct vt_vm *vm, const struct vt_code *code,
     return status != VT_OK ? status : relay(&f, input, result);
 }
 
-static vt_status create(const struct vt_host *host, const struct vt_cfg *cfg,
-                        struct vt_vm **out, struct vt_err *err)
-{
-    static max_align_t stateless;
-
-    (void)host;
-    (void)cfg;
-    (void)err;
-    *out = (struct vt_vm *)(void *)&stateless;
-    return VT_OK;
-}
-
-static void destroy(struct vt_vm *vm)
-{
-    (void)vm;
-}
-
 static vt_status validate(struct vt_vm *vm, uint64_t revision,
                           struct vt_view code, uint32_t *verdict,
                           struct vt_err *err)
@@ -142,12 +127,6 @@ static vt_status prepare(struct vt_vm *vm, uint64_t revision,
     return VT_OK;
 }
 
-static void release(struct vt_vm *vm, struct vt_code *code)
-{
-    (void)vm;
-    (void)code;
-}
-
 static vt_status gas_table(struct vt_vm *vm, uint64_t revision,
                            struct vt_sink *out)
 {
@@ -163,27 +142,16 @@ static const struct vt_vm_engine table = {
     .bytecode = VT_RELAY,
     .revision_min = 1,
     .revision_max = 1,
-    .create = create,
-    .destroy = destroy,
+    .create = vt_stateless_create,
+    .destroy = vt_stateless_destroy,
     .validate = validate,
     .prepare = prepare,
-    .release = release,
+    .release = vt_stateless_release,
     .execute = execute,
     .gas_table = gas_table,
     .sample = VT_RELAY,
     .sample_len = sizeof VT_RELAY - 1};
 static const struct vt_iface interfaces[] = {{VT_IF_ENGINE, &table}};
 
-const struct vt_plugin vt_relay_plugin = {.magic = VT_PLUGIN_MAGIC,
-                                          .size = sizeof(struct vt_plugin),
-                                          .abi_major = VT_ABI_MAJOR,
-                                          .flags = VT_PF_DETERMINISTIC,
-                                          .protocol = 1,
-                                          .id = "org.vtchain." VT_RELAY,
-                                          .name = VT_RELAY,
-                                          .version = "1",
-                                          .vendor = "",
-                                          .license = "Apache-2.0",
-                                          .url = "",
-                                          .build = "",
-                                          .ifaces = VT_TAB(interfaces)};
+const struct vt_plugin vt_relay_plugin =
+    VT_STATELESS_PLUGIN(VT_RELAY, interfaces);
