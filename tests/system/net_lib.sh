@@ -10,6 +10,7 @@ net_vms=    # the chains' virtual machines
 # Loops that offer load end with the test, however it ends.
 end_all()
 {
+    set +e # A step that fails here must not replace the test's exit status.
     touch "$work/load.stop"
     jobs -p >"$work/jobs" # not by $(jobs -p): dash's subshells have none
     # shellcheck disable=SC2046
