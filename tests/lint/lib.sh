@@ -54,7 +54,7 @@ lint_sources()
     find . \( -name .git -o -name .libs -o -name .deps -o -name _build \
         -o -name 'build*' -type d -o -name _inst -o -name autom4te.cache \
         -o -name manual-built -o -path ./docs/prebuilt \
-        -o -path ./plugins/engine/evm/fetched \
+        -o -path ./plugins/engine/evm/fetched -o -path ./plugins/service/web/pages \
         -o -name plugins-built -o -path ./packaging/autotools/aux \) -prune \
         -o -type f ! -name Makefile ! -name Makefile.in ! -name '*.o' \
         ! -name '*.lo' ! -name '*.la' ! -name '*.log' ! -name '*.trs' \

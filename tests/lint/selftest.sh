@@ -118,6 +118,7 @@ missed=$(grep -vx -e configure -e 'plugins/plugins\..*' "$lint_tmp/all" | sort |
     comm -23 - "$lint_tmp/in-copy")
 [ -z "$missed" ] || say "in a tarball the lints do not see $missed"
 
+touch .gitignore # A tarball has none.
 export VT_LINT_FILES="abi/vt/host.h abi/vt/signature.h abi/vt/storage.h
 autogen.sh core/base/buf.c core/base/buf.h core/config/value.c core/wire/tx.c
 docs/README.md packaging/quickstart plugins/signature/schnorr/schnorr.c
