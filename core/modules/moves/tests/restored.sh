@@ -57,8 +57,8 @@ restore()
 outgrow()
 {
     limit=$(attested_height "$1")
-    for amount in 1 2 3 4 5 6 7 8 9 10 11 12; do
-        require vtchain tx send "$bob" "$amount" --chain "$1" --key alice --json
+    for _ in $(seq 0 "$limit"); do
+        require vtchain tx send "$bob" 1 --chain "$1" --key alice --json
         [ "$(json .height)" -le "$limit" ] || return 0
     done
     fail "$1 does not pass height $limit"
