@@ -134,7 +134,7 @@ class Coins(Node):
         script = self.call("decodescript", f"08{number:016x}")["segwit"]
         return str(script.get("address") or script["addresses"][0])
 
-    def holdings(self, *descriptors: str) -> Any:
+    def holdings(self, *descriptors: str | dict[str, Any]) -> Any:
         """What these hold in the newest block. An operator may be scanning, too."""
         def scan() -> Any:
             with contextlib.suppress(Refused):

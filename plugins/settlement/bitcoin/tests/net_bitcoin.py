@@ -90,10 +90,10 @@ def complete(withdrawal):
 
 def held_outside():
     """What the node finds in each vault, from its descriptor alone."""
-    return [node.call("scantxoutset", "start", [{
+    return [node.holdings({
         "desc": descriptor(vault),
         "range": [vault["first_slot"], vault["first_slot"] + vault["slot_count"] - 1],
-    }])["total_amount"] for vault in of_network("custody.vaults")]
+    }) for vault in of_network("custody.vaults")]
 
 
 def check_reserves():
