@@ -375,6 +375,15 @@ static int load_postings(struct sql_database *db,
            begin_postings(db, at->written_height, at);
 }
 
+/* SQLite syncs nothing for a transaction that changes no page, so earlier
+ * commits would not become durable. The commit sets this value again. */
+static int force_write(struct sql_database *db)
+{
+    return sql_run(db,
+                   "UPDATE indexed_chain SET stored_height = stored_height + 1",
+                   NULL, 0);
+}
+
 int sql_position_load(struct sql_database *db, const struct sql_source *source,
                       struct sql_position *out)
 {
@@ -389,5 +398,5 @@ int sql_position_load(struct sql_database *db, const struct sql_source *source,
            load_storage(db) && load_postings(db, source, out) &&
            (out->next_height == 0 ||
             find_block_id(db, out, out->next_height - 1, out->parent)) &&
-           sql_position_commit(db, out);
+           force_write(db) && sql_position_commit(db, out);
 }
