@@ -59,6 +59,7 @@ struct vt_moves {
     struct vt_word *words;
     size_t word_count, word_cap;
     uint64_t count;
+    uint64_t sending;  /* the number of the one that is being sent, or 0 */
     int has_caught_up; /* with its peers, since this chain started */
     /* Facts wait apart from the states, so that they displace none. */
     struct vt_told_fact parent; /* all zero until it is told */

@@ -14,6 +14,9 @@
 
 #include <string.h>
 
+/* Each chain may have one attestation that was sent, and one that waits. */
+#define QUEUE_MAX (VT_VOUCHED_MAX + 2 * VT_SUBCHAINS_MAX)
+
 /* ---- states that are shown ----------------------------------------------- */
 
 /* Only repeats in a row are left out, which needs no search. */
@@ -96,6 +99,12 @@ static int may_send(const struct vt_duties *duties, const struct vt_word *word)
            vt_hash_eq(&demand.root.state, &word->confirmed_root);
 }
 
+static int is_wanted(const struct vt_duties *duties, const struct vt_word *word)
+{
+    return vt_say_rehearse(duties->intake, VT_TX_MOVE,
+                           vt_buf_view(&word->payload)) == VT_TX_DONE;
+}
+
 static uint32_t say(struct vt_duties *duties, struct vt_view payload)
 {
     return vt_say(duties->intake, VT_TX_MOVE, payload,
@@ -115,14 +124,13 @@ static int attest_state(struct vt_duties *duties)
         if (word->payload.len == 0) {
             continue;
         }
-        if (may_send(duties, word) &&
-            vt_say_rehearse(duties->intake, VT_TX_MOVE,
-                            vt_buf_view(&word->payload)) == VT_TX_DONE) {
+        if (may_send(duties, word) && is_wanted(duties, word)) {
             next = next == NULL || word->number < next->number ? word : next;
         } else if (is_attested(duties, word)) {
             vt_buf_clear(&word->payload);
         }
     }
+    duties->moves.sending = next != NULL ? next->number : 0;
     if (next != NULL &&
         say(duties, vt_buf_view(&next->payload)) != VT_TX_DONE) {
         vt_buf_clear(&next->payload);
@@ -214,7 +222,7 @@ void vt_moves_learn(struct vt_duties *duties, struct vt_view list)
 /* Returns a free place, or NULL. */
 static struct vt_word *add_word(struct vt_moves *moves)
 {
-    struct vt_word *all = moves->word_count == VT_VOUCHED_MAX + VT_SUBCHAINS_MAX
+    struct vt_word *all = moves->word_count == QUEUE_MAX
                               ? NULL
                               : vt_grow(moves->words, sizeof *all,
                                         moves->word_count, &moves->word_cap, 4);
@@ -232,31 +240,35 @@ static struct vt_word *older(struct vt_word *a, struct vt_word *b)
 }
 
 /* When many wait, one displaces the oldest of its own chain, because a newer
- * state shows as much, unless that names new validators. Another chain's goes
- * only if there is no other way. */
+ * state shows as much, unless that names new validators or is being sent.
+ * Another chain's goes only if there is no other way. */
 static struct vt_word *place_for(struct vt_moves *moves,
                                  const struct vt_hash *chain)
 {
     struct vt_word *own = NULL;
     struct vt_word *any = NULL;
-    struct vt_word *added;
+    struct vt_word *unused = NULL;
+    size_t used = 0;
 
     for (size_t i = 0; i < moves->word_count; i++) {
         struct vt_word *word = &moves->words[i];
 
         if (word->payload.len == 0) {
-            return word;
+            unused = word;
+            continue;
         }
-        if (vt_hash_eq(&word->chain, chain) && !word->has_members) {
+        used++;
+        if (vt_hash_eq(&word->chain, chain) && !word->has_members &&
+            word->number != moves->sending) {
             own = older(own, word);
         }
         any = older(any, word);
     }
-    if (own != NULL && moves->word_count >= VT_VOUCHED_MAX) {
+    if (own != NULL && used >= VT_VOUCHED_MAX) {
         return own;
     }
-    added = add_word(moves);
-    return added != NULL ? added : any;
+    unused = unused != NULL ? unused : add_word(moves);
+    return unused != NULL ? unused : any;
 }
 
 void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload)
@@ -269,9 +281,11 @@ void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload)
         (word = place_for(&duties->moves, &p.chain)) == NULL) {
         return;
     }
-    /* A chain that attests often must not lose its turn each time. */
-    if (word->payload.len == 0 || !vt_hash_eq(&word->chain, &p.chain)) {
-        word->number = duties->moves.count++;
+    /* A chain that attests often keeps its turn, but only until it has used it.
+     * Otherwise it would starve, or starve the others. */
+    if (word->payload.len == 0 || !vt_hash_eq(&word->chain, &p.chain) ||
+        !is_wanted(duties, word)) {
+        word->number = ++duties->moves.count;
     }
     word->chain = p.chain;
     word->has_members = p.members.len > 0;

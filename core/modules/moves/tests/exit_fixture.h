@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * exit_fixture.h - the ledgers and the steps of the tests of exits, copies and
- * keys.
+ * exit_fixture.h - the ledgers and the steps of the tests of exits, copies,
+ * keys and attestations.
  */
 #ifndef VT_MODULES_MOVES_TESTS_EXIT_FIXTURE_H
 #define VT_MODULES_MOVES_TESTS_EXIT_FIXTURE_H
@@ -151,19 +151,24 @@ static inline void set_rules(struct ledger *l, uint32_t version, unsigned fee)
                   "%s", err.text);
 }
 
-static inline void register_gold(void)
+/* Its validators are the first people. */
+static inline void register_subchain(const char *name, const struct vt_hash *id,
+                                     uint16_t validator_count)
 {
-    const struct vt_switch_member member = {vt_view_str("n1"),
-                                            vt_view_of(keys[VALIDATOR], 32), 1};
     struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
     struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx_subchain p = {.act = VT_SUBCHAIN_REGISTER,
-                               .name = vt_view_str("gold"),
-                               .chain = gold.id};
+    struct vt_tx_subchain p = {
+        .act = VT_SUBCHAIN_REGISTER, .name = vt_view_str(name), .chain = *id};
 
-    (void)vt_switch_member_encode(&member, &list);
+    for (uint16_t i = 0; i < validator_count; i++) {
+        const char node[] = {'n', (char)('1' + i), '\0'};
+        const struct vt_switch_member member = {vt_view_str(node),
+                                                vt_view_of(keys[i], 32), 1};
+
+        (void)vt_switch_member_encode(&member, &list);
+    }
     (void)vt_tx_switch_encode(
-        &(struct vt_tx_switch){.member_count = 1,
+        &(struct vt_tx_switch){.member_count = validator_count,
                                .members = vt_buf_view(&list)},
         &members);
     p.members = vt_buf_view(&members);
@@ -190,7 +195,7 @@ static inline void begin(void)
     ck_assert_int_eq(vt_rules_genesis(parent.rules, &parent.state, &err), 0);
     ck_assert_int_eq(vt_rules_genesis(gold.rules, &gold.state, &err), 0);
     vt_moved_asset(&parent.id, &vt_asset_token, &voucher);
-    register_gold();
+    register_subchain("gold", &gold.id, 1);
 }
 
 static inline void end_ledger(struct ledger *l)
