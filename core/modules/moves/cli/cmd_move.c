@@ -24,13 +24,43 @@
 
 /* ---- move finish --------------------------------------------------------- */
 
+/* A node that is older, or does not run that parent, cannot tell. */
+static int note_if_closed(struct vt_cli *cli, const char *parent,
+                          const char *subchain, const char **closed)
+{
+    SCOPED_JSON exit = NULL;
+
+    if (vt_cli_query(cli, "exit.get", &exit, AS_TEXT("chain", parent),
+                     AS_TEXT("name", subchain)) == VT_EXIT_UNREACHABLE) {
+        return cli->exit_code;
+    }
+    vt_cli_forget_error(cli);
+    if (vt_json_text_is(exit, "phase", "closed")) {
+        *closed = subchain;
+    }
+    return 0;
+}
+
 static int vt_cmd_move_finish(struct vt_cli *cli)
 {
     const char *text = vt_cli_arg(cli, 0);
+    const char *from = vt_cli_text(cli, "chain");
+    const char *to = vt_cli_text(cli, "to_chain");
+    const char *closed = NULL;
     struct vt_journey j;
+    int code;
 
-    if (vt_journey_open(cli, &j) != 0) {
+    if (note_if_closed(cli, from, to, &closed) != 0 ||
+        note_if_closed(cli, to, from, &closed) != 0) {
         return cli->exit_code;
+    }
+    code = vt_journey_open(cli, &j);
+    j.closed = closed;
+    if (code != 0) {
+        if (closed != NULL) {
+            vt_journey_advise_exit(cli, &j);
+        }
+        return code;
     }
     return vt_typed_u64(text, &j.number, NULL) == VT_OK
                ? vt_journey_finish(cli, &j, 0)

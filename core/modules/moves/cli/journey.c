@@ -427,6 +427,19 @@ void vt_journey_advise_finishing(struct vt_cli *cli, const struct vt_journey *j,
     vt_journey_advise(cli, text);
 }
 
+void vt_journey_advise_exit(struct vt_cli *cli, const struct vt_journey *j)
+{
+    const char *parent = strcmp(j->closed, j->to) == 0 ? j->from : j->to;
+    char text[512];
+
+    (void)snprintf(text, sizeof text,
+                   "The subchain is closed; `vtchain exit claim %s ACCOUNT "
+                   "--chain %s` pays out what its parent has locked for a "
+                   "pending transfer",
+                   j->closed, parent);
+    vt_journey_advise(cli, text);
+}
+
 /* The advice of a step that timed out is about that step, and would mislead. */
 static int fail_unfinished(struct vt_cli *cli, const struct vt_journey *j)
 {
@@ -448,7 +461,11 @@ static int fail_unfinished(struct vt_cli *cli, const struct vt_journey *j)
                           "transfer %s was not completed: %.600s", number,
                           cause);
     }
-    vt_journey_advise_finishing(cli, j, number);
+    if (j->closed != NULL) {
+        vt_journey_advise_exit(cli, j);
+    } else {
+        vt_journey_advise_finishing(cli, j, number);
+    }
     return vt_journey_add_details(cli, j, 1);
 }
 

@@ -26,7 +26,8 @@ struct vt_journey {
     int is_sent;                      /* The amount has left `from`. */
     struct vt_hash asset;             /* its id on `from`, if it has controls */
     int needs_controls;               /* They may differ on `to`. */
-    int is_taken_over; /* A third key rules the recipient on `to`. */
+    int is_taken_over;  /* A third key rules the recipient on `to`. */
+    const char *closed; /* `from` or `to`, if that is known to be closed */
     /* For a route of several legs: */
     const char *start; /* the first chain, once this leg begins elsewhere */
     const struct vt_address *sender;
@@ -59,8 +60,9 @@ int vt_journey_check_key(struct vt_cli *cli, struct vt_journey *j);
 int vt_journey_finish(struct vt_cli *cli, struct vt_journey *j,
                       int must_arrive);
 
-/* These three add to the error that `cli` already has. */
+/* These four add to the error that `cli` already has. */
 void vt_journey_advise(struct vt_cli *cli, const char *text);
+void vt_journey_advise_exit(struct vt_cli *cli, const struct vt_journey *j);
 void vt_journey_advise_finishing(struct vt_cli *cli, const struct vt_journey *j,
                                  const char *number);
 int vt_journey_add_details(struct vt_cli *cli, const struct vt_journey *j,

@@ -98,6 +98,14 @@ expect 0 vtchain exit request gold --key dave
 eventually 60 exit_is '.phase == "closed"' || finish
 expect 0 wait "$follower"
 
+# Carol's deposit is pending. Node 3 runs gold a little longer, node 1 never did.
+for n in 3 1; do
+    expect 1 on_node "$n" move finish 1 --to-chain gold --key carol --timeout 1s
+    has "$err" 'vtchain exit claim gold ACCOUNT --chain main'
+done
+expect 1 vtchain move finish 0 --chain gold --to-chain main --key carol
+has "$err" 'vtchain exit claim gold ACCOUNT --chain main'
+
 expect 1 vtchain exit claim gold bob --proofs early.exit --key bob --json
 same "$(json .error.code)" outdated_proofs 'proofs for an earlier state'
 expect 0 vtchain exit claim gold bob --proofs bob.exit --key bob
