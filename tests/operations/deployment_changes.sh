@@ -148,6 +148,7 @@ same "$(json 'map(.name) | join(" ")')" main "the chains that a stranger sees"
 sed '/^rules/d; /^access/d; /^certificates/d; /^.channel/d; s/^name = club/name = old/' \
     club-*.ini >old.ini
 expect 0 vtchain chain create old --private --genesis old.ini --key governor --json
+has "$err" 'does not show it as running' 'vtchain chain join old'
 has "$err" "WARNING: despite --private, old is open" "rules = 3"
 expect 0 admin 1 rpc subchain.join \
     "$(jq -n --rawfile ini old.ini '{chain: "main", name: "old", ini: $ini}')"

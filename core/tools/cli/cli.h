@@ -238,6 +238,9 @@ int vt_cli_report(struct vt_cli *cli, int code, struct vt_json_maker *m);
 /* A line for people on stderr, not with --quiet or --json. */
 void vt_cli_note(const struct vt_cli *cli, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
+/* The same, but also with --json, for what the JSON answer cannot tell. */
+void vt_cli_notice(const struct vt_cli *cli, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
 /* Asks on stderr and reads the answer from stdin. Returns 0 for yes, or the
  * exit code of the error that nothing was sent. */
 int vt_cli_confirm(struct vt_cli *cli, const char *question);

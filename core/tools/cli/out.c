@@ -175,30 +175,41 @@ int vt_cli_confirm(struct vt_cli *cli, const char *question)
                                 "nothing was sent");
 }
 
+__attribute__((format(printf, 2, 0))) static void print_if(int is_shown,
+                                                           const char *fmt,
+                                                           va_list args)
+{
+    if (is_shown) {
+        (void)vfprintf(stderr, fmt, args);
+        (void)fputc('\n', stderr);
+    }
+}
+
 void vt_cli_note(const struct vt_cli *cli, const char *fmt, ...)
 {
     va_list args;
 
-    if (cli->quiet || cli->json) {
-        return;
-    }
     va_start(args, fmt);
-    (void)vfprintf(stderr, fmt, args);
+    print_if(!cli->quiet && !cli->json, fmt, args);
     va_end(args);
-    (void)fputc('\n', stderr);
+}
+
+void vt_cli_notice(const struct vt_cli *cli, const char *fmt, ...)
+{
+    va_list args;
+
+    va_start(args, fmt);
+    print_if(!cli->quiet, fmt, args);
+    va_end(args);
 }
 
 void vt_cli_trace(const struct vt_cli *cli, const char *fmt, ...)
 {
     va_list args;
 
-    if (!cli->verbose) {
-        return;
-    }
     va_start(args, fmt);
-    (void)vfprintf(stderr, fmt, args);
+    print_if(cli->verbose, fmt, args);
     va_end(args);
-    (void)fputc('\n', stderr);
 }
 
 static void print_error_json(struct vt_cli *cli)

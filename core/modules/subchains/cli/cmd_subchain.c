@@ -221,16 +221,17 @@ static void note_what_is_left(struct vt_cli *cli, const struct vt_json *entry,
                   ? "it is not one of the chain's nodes"
                   : "it has not decided yet; see `vtchain chain registry`";
     }
-    vt_cli_note(
+    vt_cli_notice(
         cli, "%s is registered, but this node does not show it as running%s%s",
         name, genesis == NULL ? ": " : "",
         genesis == NULL ? vt_text_clean(why, clean, sizeof clean) : "");
     if (genesis != NULL) {
-        vt_cli_note(cli,
-                    "still to do: run `vtchain chain join %s --genesis %s%s%s` "
-                    "for each of its nodes, also your own",
-                    name, genesis, has_parent ? " --chain " : "",
-                    has_parent ? vt_cli_chain(cli) : "");
+        vt_cli_notice(
+            cli,
+            "still to do: run `vtchain chain join %s --genesis %s%s%s` "
+            "for each of its nodes, also your own",
+            name, genesis, has_parent ? " --chain " : "",
+            has_parent ? vt_cli_chain(cli) : "");
     }
 }
 

@@ -241,10 +241,10 @@ vt_status vt_bench_token_deploy(struct vt_cli *cli,
             give(token, bench, i, GRANT, i == 0 || i + 1 == VT_BENCH_SENDERS);
     }
     if (code == 0 && token->is_precompiled) {
-        vt_cli_note(cli,
-                    "waiting for the token's native code; compiling a runtime "
-                    "that is not installed takes many minutes, and --mode "
-                    "dynamic needs none");
+        vt_cli_notice(
+            cli, "waiting for the token's native code; compiling a runtime "
+                 "that is not installed takes many minutes, and --mode "
+                 "dynamic needs none");
         code = await_native_code(token, bench);
     }
     return code == 0 ? VT_OK
