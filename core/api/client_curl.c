@@ -201,7 +201,8 @@ static vt_status unreachable(struct vt_client *c, CURLcode code,
         c->certificate_failed = 1;
         return tls_failed(c, certificate_cure(c, code), err);
     case CURLE_SSL_CONNECT_ERROR:
-        return tls_failed(c, "check that the node has [api] certificate", err);
+        return tls_failed(
+            c, "check that the node runs and has [api] certificate", err);
     case CURLE_OUT_OF_MEMORY:
         return vt_err_set(err, VT_E_NOMEM, "no memory for a connection");
     case CURLE_GOT_NOTHING:

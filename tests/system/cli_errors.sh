@@ -61,6 +61,7 @@ done <<'END'
 2|unknown command 'nwe'/vtchain key new|key nwe
 2|unknown command 'zzzzzzz'/vtchain help key|key zzzzzzz
 2|no command 'plugn'/did you mean 'plugin'|help plugn
+2|'node' has no subcommands|help node run
 2|no such command|help qqqqqqqq
 2|unknown option '--jsno'/'--json'|--jsno status
 2|unknown option '--qwertyuiop'/vtchain help|--qwertyuiop status

@@ -90,6 +90,9 @@ vtchain bench --engine raft --nodes 3 --seconds 60 --rate 50 --json \
     --keep "$PWD/early" >early.json 2>early.err &
 bench_pid=$!
 until_true 60 loaded || fail "no load: $(cat early.err)"
+busy=$(sed -n '/^\[api\]/,/^\[/s/^listen *=.*://p' early/node1/node.ini)
+expect 1 vtchain bench --seconds 1 --port "$busy"
+has "$err" "port $busy on 127.0.0.1 is in use"
 kill -TERM "$bench_pid"
 checks=$((checks + 1))
 wait "$bench_pid" || fail "not ended in order: $(cat early.err)"

@@ -198,34 +198,44 @@ int vt_devnet_is_free(uint16_t port)
     return ok;
 }
 
-static int all_free(uint32_t port, const struct vt_devnet *net)
+/* Returns the first of these ports that is in use, or 0. */
+static uint32_t busy_among(uint32_t first, uint32_t count)
 {
-    for (uint32_t i = 0; i < net->node_count; i++) {
-        if (!vt_devnet_is_free((uint16_t)(port + i)) ||
-            !vt_devnet_is_free((uint16_t)(port + API_OFFSET + i))) {
-            return 0;
+    for (uint32_t port = first; port < first + count; port++) {
+        if (!vt_devnet_is_free((uint16_t)port)) {
+            return port;
         }
     }
-    return !net->web.is_on ||
-           (vt_devnet_is_free((uint16_t)(port + WEB_OFFSET)) &&
-            vt_devnet_is_free((uint16_t)(port + WEB_OFFSET + 1)));
+    return 0;
+}
+
+static uint32_t busy_port(uint32_t port, const struct vt_devnet *net)
+{
+    uint32_t busy = busy_among(port, net->node_count);
+
+    if (busy == 0) {
+        busy = busy_among(port + API_OFFSET, net->node_count);
+    }
+    return busy == 0 && net->web.is_on ? busy_among(port + WEB_OFFSET, 2)
+                                       : busy;
 }
 
 static vt_status choose_ports(const struct vt_devnet_args *args,
                               struct vt_devnet *net, struct vt_err *err)
 {
     uint32_t port = args->port == 0 ? PORT_FIRST : args->port;
+    uint32_t busy = busy_port(port, net);
 
-    for (uint32_t i = 0;
-         args->port == 0 && i < PORT_TRIES && !all_free(port, net); i++) {
+    for (uint32_t i = 0; args->port == 0 && i < PORT_TRIES && busy != 0; i++) {
         port += PORT_STEP;
         port += port % API_OFFSET < PORT_STEP ? API_OFFSET : 0;
+        busy = busy_port(port, net);
     }
-    if (!all_free(port, net)) {
+    if (busy != 0) {
         return vt_err_set(err, VT_E_IO,
-                          "ports %u.. and %u.. on 127.0.0.1 are in use: stop "
-                          "what uses them or choose others with --port",
-                          port, port + API_OFFSET);
+                          "port %u on 127.0.0.1 is in use: stop what uses it, "
+                          "or choose another first port with --port",
+                          busy);
     }
     for (uint32_t i = 0; i < net->node_count; i++) {
         struct vt_devnet_node *node = &net->nodes[i];

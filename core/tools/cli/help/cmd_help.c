@@ -30,6 +30,11 @@ static int no_such_help(struct vt_cli *cli)
     }
     nearest = known < cli->arg_count ? vt_cli_nearest(cli->args[known], &among)
                                      : NULL;
+    if (nearest != NULL && strcmp(nearest, cli->args[known]) == 0) {
+        return vt_cli_usage(
+            cli, "'%s' has no subcommands; leave out the words after it",
+            nearest);
+    }
     if (nearest != NULL) {
         return vt_cli_usage(cli, "no command '%.60s', did you mean '%s'?",
                             cli->args[known], nearest);
