@@ -241,9 +241,10 @@ static struct vt_word *older(struct vt_word *a, struct vt_word *b)
 
 /* When many wait, one displaces the oldest of its own chain, because a newer
  * state shows as much, unless that names new validators or is being sent.
+ * One that names them displaces none, because the ledger may refuse it.
  * Another chain's goes only if there is no other way. */
 static struct vt_word *place_for(struct vt_moves *moves,
-                                 const struct vt_hash *chain)
+                                 const struct vt_tx_move *p)
 {
     struct vt_word *own = NULL;
     struct vt_word *any = NULL;
@@ -258,13 +259,13 @@ static struct vt_word *place_for(struct vt_moves *moves,
             continue;
         }
         used++;
-        if (vt_hash_eq(&word->chain, chain) && !word->has_members &&
+        if (vt_hash_eq(&word->chain, &p->chain) && !word->has_members &&
             word->number != moves->sending) {
             own = older(own, word);
         }
         any = older(any, word);
     }
-    if (own != NULL && used >= VT_VOUCHED_MAX) {
+    if (own != NULL && used >= VT_VOUCHED_MAX && p->members.len == 0) {
         return own;
     }
     unused = unused != NULL ? unused : add_word(moves);
@@ -278,7 +279,7 @@ void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload)
 
     if (duties->ctx->args.signer == NULL || !vt_ctx_is_open(duties->ctx) ||
         vt_tx_move_decode(payload, &p) != VT_OK ||
-        (word = place_for(&duties->moves, &p.chain)) == NULL) {
+        (word = place_for(&duties->moves, &p)) == NULL) {
         return;
     }
     /* A chain that attests often keeps its turn, but only until it has used it.

@@ -89,20 +89,26 @@ static void confirm_root(const struct subchain *s)
     vt_moves_confirm(&duties, vt_view_of(ids, sizeof ids));
 }
 
-static void queue_state(struct subchain *s)
+static void queue(const struct subchain *s, uint64_t height,
+                  struct vt_view members)
 {
-    const uint64_t height = ++s->height;
     const struct vt_tx_move p = {.act = VT_MOVE_VOUCH,
                                  .chain = s->id,
                                  .height = height,
                                  .time_ms = now_ms,
-                                 .state.b = {1, (uint8_t)height}};
+                                 .state.b = {1, (uint8_t)height},
+                                 .members = members};
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
     ck_assert_int_eq(vt_tx_move_encode(&p, &payload), VT_OK);
     vt_moves_vouch(&duties, vt_buf_view(&payload));
     vt_buf_fini(&payload);
     confirm_root(s);
+}
+
+static void queue_state(struct subchain *s)
+{
+    queue(s, ++s->height, (struct vt_view){0});
 }
 
 static void make_block(void)
@@ -142,6 +148,17 @@ static void run_load(size_t busy_count, size_t count)
     }
 }
 
+static void expect_last_states(size_t count)
+{
+    for (size_t i = 0; i < QUEUE_MAX(count) && pooled.act != 0; i++) {
+        make_block();
+    }
+    for (size_t i = 0; i < count; i++) {
+        ck_assert_uint_eq(subchains[i].attested_height, subchains[i].height);
+    }
+    vt_moves_fini(&duties);
+}
+
 /* With a second validator, who is silent, no attestation reaches a quorum. */
 START_TEST(every_subchain_gets_its_turn_and_its_last_state_attested)
 {
@@ -152,13 +169,23 @@ START_TEST(every_subchain_gets_its_turn_and_its_last_state_attested)
 
     start_duty(_i % 2 == 0 ? 2 : 3, _i % 4 < 2 ? 1 : 2);
     run_load(loads[_i / 4].busy_count, count);
-    for (size_t i = 0; i < QUEUE_MAX(count) && pooled.act != 0; i++) {
-        make_block();
+    expect_last_states(count);
+}
+END_TEST
+
+/* Rule version 3 refuses an attestation that names validators. */
+START_TEST(a_new_epoch_displaces_no_state)
+{
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+
+    start_duty(3, 1);
+    for (size_t i = 0; i < CHAINS; i++) {
+        queue_state(&subchains[i]);
     }
-    for (size_t i = 0; i < count; i++) {
-        ck_assert_uint_eq(subchains[i].attested_height, subchains[i].height);
-    }
-    vt_moves_fini(&duties);
+    encode_validators(1, &members);
+    queue(&subchains[1], 2, vt_buf_view(&members));
+    vt_buf_fini(&members);
+    expect_last_states(CHAINS);
 }
 END_TEST
 
@@ -171,6 +198,7 @@ int main(void)
     tcase_set_timeout(tcase, 120);
     tcase_add_loop_test(
         tcase, every_subchain_gets_its_turn_and_its_last_state_attested, 0, 12);
+    tcase_add_test(tcase, a_new_epoch_displaces_no_state);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }

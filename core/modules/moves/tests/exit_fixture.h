@@ -151,16 +151,12 @@ static inline void set_rules(struct ledger *l, uint32_t version, unsigned fee)
                   "%s", err.text);
 }
 
-/* Its validators are the first people. */
-static inline void register_subchain(const char *name, const struct vt_hash *id,
-                                     uint16_t validator_count)
+/* They are the first people. */
+static inline void encode_validators(uint16_t count, struct vt_buf *out)
 {
     struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx_subchain p = {
-        .act = VT_SUBCHAIN_REGISTER, .name = vt_view_str(name), .chain = *id};
 
-    for (uint16_t i = 0; i < validator_count; i++) {
+    for (uint16_t i = 0; i < count; i++) {
         const char node[] = {'n', (char)('1' + i), '\0'};
         const struct vt_switch_member member = {vt_view_str(node),
                                                 vt_view_of(keys[i], 32), 1};
@@ -168,13 +164,23 @@ static inline void register_subchain(const char *name, const struct vt_hash *id,
         (void)vt_switch_member_encode(&member, &list);
     }
     (void)vt_tx_switch_encode(
-        &(struct vt_tx_switch){.member_count = validator_count,
+        &(struct vt_tx_switch){.member_count = count,
                                .members = vt_buf_view(&list)},
-        &members);
+        out);
+    vt_buf_fini(&list);
+}
+
+static inline void register_subchain(const char *name, const struct vt_hash *id,
+                                     uint16_t validator_count)
+{
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_subchain p = {
+        .act = VT_SUBCHAIN_REGISTER, .name = vt_view_str(name), .chain = *id};
+
+    encode_validators(validator_count, &members);
     p.members = vt_buf_view(&members);
     ck_done(send(&parent, ALICE, VT_TX_SUBCHAIN, &p));
     vt_buf_fini(&members);
-    vt_buf_fini(&list);
 }
 
 /* The subchain keeps version 2, because an exit needs nothing of its rules. */
