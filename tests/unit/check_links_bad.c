@@ -259,6 +259,8 @@ START_TEST(a_small_limit_of_our_own_is_kept)
 
     prepare_one();
     nodes[0].links->frame_max_bytes = 100000;
+    /* The node must not reset the link while the frame is still being sent. */
+    nodes[0].links->tune.linger_ms = 60000;
     node_start(&nodes[0]);
     chain = main_chain();
     ck_assert_int_eq(raw_link(&raw, port, "n2", &chain), 1);
