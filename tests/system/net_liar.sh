@@ -251,9 +251,11 @@ for n in 1 2 3; do
         "what was said in one epoch convicts in the next, on node$n: $out"
 done
 
+# The first node can pause the liar for its garbage while the others restart.
+stop_node TERM 1
+before=$(blamed)
 echo gw >lies
 forget_scores
-before=$(blamed)
 all_go_on "under garbage"
 checks=$((checks + 1))
 until_true 20 noticed || fail "nobody noticed the garbage"
