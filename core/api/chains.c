@@ -233,6 +233,25 @@ int vt_api_is_halted(struct vt_api_chain *chain)
     return halted;
 }
 
+struct vt_state *vt_api_state_of(struct vt_api_node *node,
+                                 const struct vt_hash *id)
+{
+    struct vt_snap snap = {0};
+    struct vt_state *state;
+
+    (void)pthread_mutex_lock(&node->lock);
+    for (uint32_t i = 0; i < node->chain_count; i++) {
+        if (vt_hash_eq(&node->chains[i]->id, id)) {
+            vt_api_snap(node->chains[i], &snap);
+            break;
+        }
+    }
+    (void)pthread_mutex_unlock(&node->lock);
+    state = snap.state == NULL ? NULL : vt_state_reader(snap.state);
+    vt_api_snap_fini(&snap);
+    return state;
+}
+
 void vt_api_snap_fini(struct vt_snap *snap)
 {
     vt_state_unref(snap->state);

@@ -112,6 +112,10 @@ struct vt_api_chain *vt_api_chain_find(struct vt_api_node *node,
                                        const char *name);
 /* A copy with its own references. */
 void vt_api_snap(struct vt_api_chain *chain, struct vt_snap *out);
+/* Returns a reader of the last seen state of the chain with this id, or NULL if
+ * the node does not run it. Thread: any. */
+struct vt_state *vt_api_state_of(struct vt_api_node *node,
+                                 const struct vt_hash *id);
 void vt_api_snap_fini(struct vt_snap *snap);
 struct vt_schemes;
 /* Adds the signature schemes that the chain lists now and `schemes` lacks. */

@@ -54,7 +54,8 @@ int vt_attest_is_checkpoint(const struct vt_chain *chain);
  * was attested recently, or else NULL. */
 struct vt_state *vt_attest_kept(const struct vt_chain *chain, uint64_t height);
 /* Works as vt_chain_shown, but prefers the newest state that is attested on the
- * chain `other`, because that chain accepts no proof against a later one. */
+ * chain `other`, because that chain accepts no proof against a later one. With
+ * NULL it prefers none. */
 struct vt_state *vt_attest_shown_to(const struct vt_chain *chain,
                                     const struct vt_hash *other,
                                     uint64_t *out_height);

@@ -426,11 +426,9 @@ uint32_t vt_ledger_admit_to(const struct vt_rules *rules,
 }
 
 uint32_t vt_ledger_waives_fee(const struct vt_rules *rules,
-                              const struct vt_electorate *now,
                               const struct vt_state *state,
+                              const struct vt_exec_block *next,
                               const struct vt_tx *tx)
 {
-    const struct vt_exec_block next = {.chain_id = tx->chain_id, .now = *now};
-
-    return inspect(rules, state, &next, tx, waive_fee);
+    return inspect(rules, state, next, tx, waive_fee);
 }

@@ -139,10 +139,10 @@ uint32_t vt_ledger_admit_to(const struct vt_rules *rules,
                             const struct vt_state *state,
                             const struct vt_exec_block *next,
                             const struct vt_tx *tx);
-/* Returns VT_TX_DONE if the transaction would need no fee now. */
+/* Returns VT_TX_DONE if the transaction would need no fee, or else why not. */
 uint32_t vt_ledger_waives_fee(const struct vt_rules *rules,
-                              const struct vt_electorate *now,
                               const struct vt_state *state,
+                              const struct vt_exec_block *next,
                               const struct vt_tx *tx);
 
 /* One block being executed on a parent version. */

@@ -183,6 +183,24 @@ int vt_attest_is_checkpoint(const struct vt_chain *chain)
     return chain->duties.checkpoints.height == chain->ctx.tip.height;
 }
 
+struct vt_state *vt_attest_shown_to(const struct vt_chain *chain,
+                                    const struct vt_hash *other,
+                                    uint64_t *out_height)
+{
+    const struct vt_kept_states *kept = &chain->duties.moves.kept;
+    const struct vt_kept_state *item = vt_kept_states_newest(kept, other);
+    struct vt_shown newest = chain->duties.checkpoints.attested;
+
+    if (item == NULL && newest.state == NULL) {
+        item = vt_kept_states_newest(kept, NULL);
+    }
+    if (item != NULL && item->height > newest.height) {
+        newest = (struct vt_shown){item->height, item->state};
+    }
+    *out_height = newest.height;
+    return newest.state == NULL ? NULL : vt_state_reader(newest.state);
+}
+
 struct vt_state *vt_attest_kept(const struct vt_chain *chain, uint64_t height)
 {
     struct vt_state *state = vt_checkpoints_find(&chain->duties, height);

@@ -90,7 +90,7 @@ static void on_arrived(struct vt_chain *chain, const struct vt_candidate *c)
 
 static void on_final(struct vt_chain *chain, struct vt_block *block)
 {
-    vt_moves_note(&chain->duties, block);
+    vt_kept_states_note(&chain->duties.moves.kept, block, chain->ctx.tip.state);
     vt_checkpoints_note(&chain->duties, block);
     vt_snapshot_note(&chain->sync);
 }

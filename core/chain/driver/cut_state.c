@@ -12,25 +12,18 @@
 struct vt_vouched vt_cut_highest_attested(const struct vt_state *state,
                                           const struct vt_hash *other)
 {
-    struct vt_vouched highest = {0};
+    const struct vt_vouched highest = vt_vouched_highest(state, other);
     struct vt_attesters known;
     struct vt_exit_root root;
-    struct vt_vouched vouched;
 
     if (vt_attesters_get(state, other, &known) == VT_OK &&
         known.diverged_at != 0) {
-        return highest;
+        return (struct vt_vouched){0};
     }
-    if (vt_exit_root_get(state, other, &root) == VT_OK) {
-        highest = (struct vt_vouched){root.height, root.time_ms, root.state};
-    }
-    for (uint64_t i = 0; i < VT_VOUCHED_MAX; i++) {
-        if (vt_vouched_get(state, other, i, &vouched) == VT_OK &&
-            vouched.height > highest.height) {
-            highest = vouched;
-        }
-    }
-    return highest;
+    return vt_exit_root_get(state, other, &root) == VT_OK &&
+                   root.height >= highest.height
+               ? (struct vt_vouched){root.height, root.time_ms, root.state}
+               : highest;
 }
 
 void vt_cut_validators_fini(struct vt_cut_validators *v)

@@ -552,43 +552,7 @@ vt_status vt_chain_evidence(const struct vt_chain *chain, size_t index,
 struct vt_state *vt_chain_shown(const struct vt_chain *chain,
                                 uint64_t *out_height)
 {
-    const struct vt_shown *newest = &chain->duties.checkpoints.attested;
-
-    for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
-        if (chain->duties.moves.shown[i].height > newest->height) {
-            newest = &chain->duties.moves.shown[i];
-        }
-    }
-    *out_height = newest->height;
-    return newest->state == NULL ? NULL : vt_state_reader(newest->state);
-}
-
-static int lists_chain(const struct vt_buf *ids, const struct vt_hash *id)
-{
-    for (size_t at = 0; at < ids->len; at += sizeof *id) {
-        if (memcmp(ids->data + at, id, sizeof *id) == 0) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
-struct vt_state *vt_attest_shown_to(const struct vt_chain *chain,
-                                    const struct vt_hash *other,
-                                    uint64_t *out_height)
-{
-    const struct vt_shown *newest = &chain->duties.checkpoints.attested;
-    const struct vt_moves *moves = &chain->duties.moves;
-
-    for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
-        if (moves->shown[i].height > newest->height &&
-            lists_chain(&moves->shown_to[i], other)) {
-            newest = &moves->shown[i];
-        }
-    }
-    *out_height = newest->height;
-    return newest->state == NULL ? vt_chain_shown(chain, out_height)
-                                 : vt_state_reader(newest->state);
+    return vt_attest_shown_to(chain, NULL, out_height);
 }
 
 const struct vt_skewed_proposal *vt_timestamp_skew(const struct vt_chain *chain)

@@ -29,8 +29,6 @@ struct vt_state *vt_checkpoints_find(const struct vt_duties *duties,
                                      uint64_t height)
 {
     const struct vt_checkpoints *c = &duties->checkpoints;
-    const struct vt_shown *shown =
-        &duties->moves.shown[height % VT_VOUCHED_MAX];
 
     if (height == duties->ctx->tip.height) {
         return duties->ctx->tip.state;
@@ -40,9 +38,9 @@ struct vt_state *vt_checkpoints_find(const struct vt_duties *duties,
             return c->pending[i].state;
         }
     }
-    return c->attested.height == height ? c->attested.state
-           : shown->height == height    ? shown->state
-                                        : NULL;
+    return c->attested.height == height
+               ? c->attested.state
+               : vt_kept_states_find(&duties->moves.kept, height);
 }
 
 /* A kept state holds back the reuse of its pages, so older ones are dropped. */

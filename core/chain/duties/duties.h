@@ -6,6 +6,7 @@
 #ifndef VT_CHAIN_DUTIES_DUTIES_H
 #define VT_CHAIN_DUTIES_DUTIES_H
 
+#include "chain/duties/attestations.h"
 #include "chain/facts.h"
 #include "chain/pipeline/pipeline.h"
 #include "modules/moves/exit.h"
@@ -44,22 +45,9 @@ struct vt_shown {
     uint64_t height;
     struct vt_state *state; /* after it; NULL: a free place */
 };
-struct vt_word {
-    struct vt_buf payload; /* empty: a free place */
-    uint64_t number;       /* in the order they came */
-    struct vt_hash chain;  /* whose state it attests */
-    int has_members;       /* It also names that chain's validators. */
-    /* The last accepted state that the subchain has confirmed since. */
-    struct vt_hash confirmed_root;
-};
 struct vt_moves {
-    struct vt_shown shown[VT_VOUCHED_MAX]; /* by height */
-    /* For each, the ids of the chains on which it is attested. */
-    struct vt_buf shown_to[VT_VOUCHED_MAX];
-    struct vt_word *words;
-    size_t word_count, word_cap;
-    uint64_t count;
-    uint64_t sending;  /* the number of the one that is being sent, or 0 */
+    struct vt_kept_states kept;
+    struct vt_attestations attestations;
     int has_caught_up; /* with its peers, since this chain started */
     /* Facts wait apart from the states, so that they displace none. */
     struct vt_told_fact parent; /* all zero until it is told */
@@ -139,8 +127,6 @@ void vt_readiness_reset(struct vt_duties *duties);
 void vt_offences_follow(struct vt_duties *duties);
 
 /* ---- moves.c ------------------------------------------------------------- */
-/* The block is the tip: keeps the state below it when it is to be shown. */
-void vt_moves_note(struct vt_duties *duties, struct vt_block *block);
 /* Says what this node has to say about other chains. */
 void vt_moves_follow(struct vt_duties *duties);
 void vt_moves_fini(struct vt_duties *duties);

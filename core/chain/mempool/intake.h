@@ -91,6 +91,9 @@ uint32_t vt_custody_pause_check(const struct vt_intake *in,
                                 const struct vt_tx *tx, char text[200]);
 
 /* ---- unpayable.c --------------------------------------------------------- */
+/* Returns the code with which to tell a client of the refusal `code`. */
+uint32_t vt_refusal_cause(const struct vt_intake *in, const struct vt_tx *tx,
+                          uint32_t code);
 /* Removes a transaction that no block can take for the reason `code`, and tells
  * those who wait for it. */
 void vt_intake_drop(struct vt_intake *in, const struct vt_hash *id,

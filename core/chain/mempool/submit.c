@@ -248,7 +248,10 @@ static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx,
         return code;
     }
     code = vt_ledger_admit_to(rules, in->ctx->tip.state, &next, tx);
-    if (is_client || code == VT_TX_DONE || code == VT_TX_EXIT_EARLY ||
+    if (is_client) {
+        return vt_refusal_cause(in, tx, code);
+    }
+    if (code == VT_TX_DONE || code == VT_TX_EXIT_EARLY ||
         vt_tx_code_is_void(code)) {
         return code;
     }

@@ -41,6 +41,21 @@ int vt_moved_arrived(const struct vt_state *state, const struct vt_hash *chain,
     return status == VT_OK;
 }
 
+struct vt_vouched vt_vouched_highest(const struct vt_state *state,
+                                     const struct vt_hash *chain)
+{
+    struct vt_vouched highest = {0};
+    struct vt_vouched vouched;
+
+    for (uint64_t i = 0; i < VT_VOUCHED_MAX; i++) {
+        if (vt_vouched_get(state, chain, i, &vouched) == VT_OK &&
+            vouched.height > highest.height) {
+            highest = vouched;
+        }
+    }
+    return highest;
+}
+
 int vt_tx_asks_vouch(const struct vt_tx *tx, struct vt_hash *out)
 {
     struct vt_tx_move p;

@@ -34,6 +34,10 @@ void vt_moved_escrow(const struct vt_hash *chain, struct vt_address *out);
  * its id here. */
 int vt_moved_arrived(const struct vt_state *state, const struct vt_hash *chain,
                      uint64_t number, struct vt_hash *asset);
+/* The highest state of that chain against which this one takes proofs. It is
+ * all zero if there is none. */
+struct vt_vouched vt_vouched_highest(const struct vt_state *state,
+                                     const struct vt_hash *chain);
 /* Reads the transfer to the chain `own` that a claim proves under a root; *out
  * borrows from the proof. Returns VT_OK or VT_E_CORRUPT. */
 vt_status vt_moved_claimed(const struct vt_hash *root,
@@ -47,6 +51,12 @@ void vt_moved_claim_key(const struct vt_state *state,
 /* Call it whenever a key takes over an account. */
 void vt_moves_note_key(struct vt_exec *x, const struct vt_address *account,
                        const struct vt_address *key);
+/* Writes the issuer of an asset with controls and the accounts that have its
+ * roles, each once. Returns their number. */
+#define VT_OFFICERS_MAX 5u /* the issuer, and one for each control */
+uint32_t vt_list_officers(const struct vt_state *state,
+                          const struct vt_hash *asset,
+                          struct vt_address out[VT_OFFICERS_MAX]);
 /* These append the `key_proof` of an exit and the `key_proofs` of a
  * controls_sync. They return the errors of vt_state_prove. */
 vt_status vt_ruling_key_prove(const struct vt_state *state,

@@ -466,7 +466,7 @@ api:
       params: id number [arrived]
       compute: chain
       result:
-        height: number The latest height that this chain's validators attest on other chains.
+        height: number The height of the proven state. It is the highest that the other chain has accepted if that suffices, or else the newest.
         proof: hex The state proof.
     move.prove_controls:
       help: >-

@@ -361,7 +361,8 @@ static int compare(struct vt_cli *cli, const struct vt_journey *j,
     return check_officers(cli, j->from, j->to, source, copy);
 }
 
-/* It is no failure if somebody else was faster. */
+/* It is no failure if somebody else was faster, or if a later state has taken
+ * the place of the proven one. */
 static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
                  int *is_done)
 {
@@ -398,12 +399,13 @@ static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
     p.controls_proof = vt_buf_view(&controls);
     p.key_proofs = vt_buf_view(&keys);
     p.destination_proof = vt_buf_view(&approval);
-    if (vt_journey_send(cli, send, &p) != 0 &&
-        (strcmp(cli->code, "controls_outdated") == 0 ||
-         (is_free && strcmp(cli->code, "fee_too_low") == 0))) {
-        vt_cli_forget_error(cli);
+    if (vt_journey_send(cli, send, &p) != 0) {
+        *is_done = strcmp(cli->code, "controls_outdated") == 0 ||
+                   (is_free && strcmp(cli->code, "fee_too_low") == 0);
+        if (*is_done || strcmp(cli->code, "not_vouched") == 0) {
+            vt_cli_forget_error(cli);
+        }
     }
-    *is_done = cli->exit_code == 0;
     return cli->exit_code;
 }
 

@@ -330,6 +330,7 @@ static int step(struct vt_cli *cli, struct vt_journey *j)
                    strcmp(cli->code, "move_late") == 0 ||
                    strcmp(cli->code, "move_early") == 0 ||
                    strcmp(cli->code, "bad_proof") == 0 ||
+                   strcmp(cli->code, "not_vouched") == 0 ||
                    strcmp(cli->code, "chain_not_approved") == 0 ||
                    strcmp(cli->code, "not_found") == 0
                ? 0

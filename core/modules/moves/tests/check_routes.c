@@ -8,8 +8,8 @@
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "base/status.h"
-#include "chain/duties/duties.h"
 #include "chain/log/logstore.h"
+#include "duty_fixture.h"
 #include "ledger/module.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/origin.h"
@@ -399,79 +399,26 @@ END_TEST
 
 /* ---- the validator's duties ---------------------------------------------- */
 
-/* Its mempool has room for one attestation, as vt_say() has it. */
-static struct vt_tx_move pooled;
-static struct vt_duties duties;
-static struct vt_ctx ctx;
-static const struct chain *duty_chain;
-
-uint32_t say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
-             uint64_t valid_until) __asm__("__wrap_vt_say");
-uint32_t rehearse(const struct vt_intake *in, uint16_t kind,
-                  struct vt_view payload) __asm__("__wrap_vt_say_rehearse");
-
-uint32_t say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
-             uint64_t valid_until)
-{
-    (void)in, (void)kind, (void)valid_until;
-    if (pooled.act == 0) {
-        ck_assert_int_eq(vt_tx_move_decode(payload, &pooled), VT_OK);
-    }
-    return VT_TX_DONE;
-}
-
-uint32_t rehearse(const struct vt_intake *in, uint16_t kind,
-                  struct vt_view payload)
-{
-    static const uint64_t weight = 1;
-    const struct vt_electorate now = {.members = people,
-                                      .weights = &weight,
-                                      .count = 1,
-                                      .scheme = VT_SCHEME_SCHNORR};
-    const struct vt_tx tx = {.chain_id = duty_chain->id,
-                             .sender = people[VALIDATOR],
-                             .kind = kind,
-                             .payload = payload};
-
-    (void)in;
-    return vt_ledger_waives_fee(duty_chain->rules, &now, duty_chain->state,
-                                &tx);
-}
-
-static void leave(struct vt_chain *chain)
-{
-    (void)chain;
-}
+static struct duty duty;
 
 static void start_duty(int on)
 {
-    static const struct vt_hooks hooks = {.leave = leave};
-    static const struct vt_signer signer;
-    static struct vt_epoch epoch;
-    static const struct vt_epochs epochs = {.current = &epoch};
-
-    duty_chain = &chains[on];
-    epoch.rules = chains[on].rules;
-    ctx = (struct vt_ctx){.hooks = &hooks,
-                          .args.signer = &signer,
-                          .tip.state = chains[on].state,
-                          .is_running = 1};
-    duties = (struct vt_duties){.ctx = &ctx, .epochs = &epochs};
-    pooled.act = 0;
+    begin_duty(&duty, &chains[on].id, chains[on].rules, chains[on].state,
+               &people[VALIDATOR]);
 }
 
 /* Returns the height that this block of silver attests, or 0. */
 static uint64_t next_attestation(void)
 {
-    const struct vt_tx_move p = pooled;
+    const struct vt_tx_move p = duty.pooled;
 
     if (p.act == 0) {
         return 0;
     }
     ck_assert_uint_eq(submit(SILVER, VALIDATOR, 0, VT_TX_MOVE, &p), VT_TX_DONE);
-    pooled.act = 0;
-    ctx.tip.state = chains[SILVER].state;
-    vt_moves_follow(&duties);
+    duty.pooled.act = 0;
+    duty.ctx.tip.state = chains[SILVER].state;
+    vt_moves_follow(&duty.duties);
     return p.height;
 }
 
@@ -480,22 +427,18 @@ static void bring_block(uint64_t move_count, uint64_t sample)
 {
     struct vt_told_fact parent = {.value = chains[MAIN].id};
     struct vt_buf facts = VT_BUF_INIT(VT_FACTS_BYTES_MAX);
-    struct vt_buf state = VT_BUF_INIT(VT_TX_MAX);
 
     vt_facts_of_transfers(chains[MAIN].state, &chains[SILVER].id, move_count,
                           sample, &facts);
     vt_fact_key(VT_FACT_PARENT, NULL, &parent.key);
     vt_facts_add(&facts, &parent);
-    vt_moves_learn(&duties, vt_buf_view(&facts));
-    (void)vt_tx_move_encode(
-        &(struct vt_tx_move){.act = VT_MOVE_VOUCH,
-                             .chain = chains[MAIN].id,
-                             .height = ++chains[MAIN].height,
-                             .time_ms = now_ms},
-        &state);
-    vt_moves_vouch(&duties, vt_buf_view(&state));
+    vt_moves_learn(&duty.duties, vt_buf_view(&facts));
+    queue_attestation(&duty,
+                      &(struct vt_tx_move){.act = VT_MOVE_VOUCH,
+                                           .chain = chains[MAIN].id,
+                                           .height = ++chains[MAIN].height,
+                                           .time_ms = now_ms});
     vt_buf_fini(&facts);
-    vt_buf_fini(&state);
 }
 
 static void pass_on_fresh_assets(size_t first, size_t count,
@@ -551,17 +494,17 @@ START_TEST(an_idle_chain_attests_what_its_parent_has_forgotten)
 
     begin(3, "silver");
     start_duty(SILVER);
-    ctx.tip.height = 10;
-    vt_checkpoints_demand(&duties, &demand);
-    ck_assert_int_eq(vt_checkpoints_plan(&duties, 0), 0);
+    duty.ctx.tip.height = 10;
+    vt_checkpoints_demand(&duty.duties, &demand);
+    ck_assert_int_eq(vt_checkpoints_plan(&duty.duties, 0), 0);
     demand.attested_height = LAST_CHANGE;
-    vt_checkpoints_demand(&duties, &demand);
-    ck_assert_int_eq(vt_checkpoints_plan(&duties, 0), 0);
+    vt_checkpoints_demand(&duty.duties, &demand);
+    ck_assert_int_eq(vt_checkpoints_plan(&duty.duties, 0), 0);
     demand.attested_height = LAST_CHANGE - 1;
-    vt_checkpoints_demand(&duties, &demand);
-    ck_assert_int_eq(vt_checkpoints_plan(&duties, 0),
+    vt_checkpoints_demand(&duty.duties, &demand);
+    ck_assert_int_eq(vt_checkpoints_plan(&duty.duties, 0),
                      chains[SILVER].rules->exits.attest_every_ms);
-    vt_checkpoints_fini(&duties);
+    vt_checkpoints_fini(&duty.duties);
 }
 END_TEST
 
@@ -589,7 +532,7 @@ START_TEST(facts_wait_for_states_except_for_the_parent)
     /* Each was attested once, as were the parent and the name of gold. */
     ck_assert_uint_eq(BLOCKS + facts, COUNT + 2);
     ck_assert_uint_eq(known_issuers(ids, COUNT), COUNT);
-    vt_moves_fini(&duties);
+    vt_moves_fini(&duty.duties);
 }
 END_TEST
 
@@ -609,7 +552,7 @@ START_TEST(facts_that_a_restart_has_lost_are_told_again)
         ck_assert_uint_eq(known_issuers(ids, COUNT),
                           (i + 2) * VT_FACTS_REVIEWED);
     }
-    vt_moves_fini(&duties);
+    vt_moves_fini(&duty.duties);
 }
 END_TEST
 
@@ -696,29 +639,24 @@ static void queue_state(uint64_t height)
                                  .height = height,
                                  .time_ms = now_ms,
                                  .state = {{(uint8_t)height}}};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
-    ck_assert_int_eq(vt_tx_move_encode(&p, &payload), VT_OK);
-    vt_moves_vouch(&duties, vt_buf_view(&payload));
-    vt_buf_fini(&payload);
+    queue_attestation(&duty, &p);
 }
 
 static void confirm(int chain, uint8_t height)
 {
-    const struct vt_hash ids[] = {chains[chain].id, {{height}}};
-
-    vt_moves_confirm(&duties, vt_view_of(ids, sizeof ids));
+    confirm_root(&duty, &chains[chain].id, &(struct vt_hash){{height}});
 }
 
 /* The main chain accepts what waits in the mempool as its root. */
 static void accept_pooled(uint64_t height)
 {
-    ck_assert(pooled.act == VT_MOVE_VOUCH && pooled.height == height);
-    ck_assert_uint_eq(submit(MAIN, VALIDATOR, 0, VT_TX_MOVE, &pooled),
+    ck_assert(duty.pooled.act == VT_MOVE_VOUCH && duty.pooled.height == height);
+    ck_assert_uint_eq(submit(MAIN, VALIDATOR, 0, VT_TX_MOVE, &duty.pooled),
                       VT_TX_DONE);
-    pooled.act = 0;
-    ctx.tip.state = chains[MAIN].state;
-    vt_moves_follow(&duties);
+    duty.pooled.act = 0;
+    duty.ctx.tip.state = chains[MAIN].state;
+    vt_moves_follow(&duty.duties);
 }
 
 START_TEST(an_attestation_waits_for_the_current_root)
@@ -728,17 +666,17 @@ START_TEST(an_attestation_waits_for_the_current_root)
     queue_state(5);
     queue_state(6);
     queue_state(7);
-    ck_assert_uint_eq(pooled.act, 0);
-    duties.moves.has_caught_up = 1;
-    vt_moves_follow(&duties);
-    accept_pooled(5);
-    confirm(SILVER, 5);
+    ck_assert_uint_eq(duty.pooled.act, 0);
+    duty.duties.moves.has_caught_up = 1;
+    vt_moves_follow(&duty.duties);
+    accept_pooled(6); /* Their ranks give the order 6, 7, 5. */
+    confirm(SILVER, 6);
     confirm(GOLD, 4);
-    ck_assert_uint_eq(pooled.act, 0);
-    confirm(GOLD, 5);
-    accept_pooled(6);
-    ck_assert_uint_eq(pooled.act, 0);
-    vt_moves_fini(&duties);
+    ck_assert_uint_eq(duty.pooled.act, 0);
+    confirm(GOLD, 6);
+    accept_pooled(7);
+    ck_assert_uint_eq(duty.pooled.act, 0);
+    vt_moves_fini(&duty.duties);
 }
 END_TEST
 

@@ -1,0 +1,102 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# busy.sh - transfers, refunds and an asset's controls reach another chain while
+# their source makes blocks with transfers faster than that chain makes blocks.
+# The subchain `fast` outruns the main chain, which outruns the subchain `slow`.
+# shellcheck source=tests/operations/lib.sh
+. "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
+
+needs python3
+export PYTHONPATH="$VT_TEST_BUILD_DIR/client-built/python"
+
+# shellcheck disable=SC2317
+traffic()
+{
+    "$VT_TEST_PYTHON" -B "$VT_TEST_SRC_DIR/core/modules/moves/tests/traffic.py" \
+        "$VTCHAIN_NODE" "$XDG_DATA_HOME/vtchain/keys" "$@"
+}
+
+# create NAME CONSENSUS [LINE...]: it needs all three validators for a quorum.
+create()
+{
+    name=$1
+    consensus=$2
+    shift 2
+    printf '%s\n' '[chain]' "name = $name" "consensus = $consensus" 'rules = 3' \
+        "genesis_time = $(($(date +%s) - 60))000" '[governors]' "alice = $alice" \
+        '[economy]' 'token = GLD' 'gas = GLG' 'token_supply = 2000' \
+        '[genesis]' "$alice = 1000 GLD" "$carol = 1000 GLD" "$@" >"$name.ini"
+    require vtchain chain create "$name" --genesis "$name.ini" --key alice \
+        --validators 'node1; node2; node3'
+    for n in 1 2 3; do
+        eventually 60 on_node "$n" chain status "$name" || finish
+    done
+}
+
+# ends_as STATE ARGUMENT...: a `move` command of Alice.
+ends_as()
+{
+    state=$1
+    shift
+    expect 0 vtchain move "$@" --key alice --timeout 60s --json
+    same "$(json .state)" "$state" "move $*"
+}
+
+# shellcheck disable=SC2317
+has_sent()
+{
+    vtchain move list --chain "$1" --to-chain "$2" --json | satisfies 'length > 32'
+}
+
+make_chain dpos 3
+set_option "$net/main.ini" chain rules 3
+set_option "$net/main.ini" chain fee_min 1
+set_option "$net/main.ini" economy gas_supply 2000
+set_option "$net/main.ini" consensus.dpos slot 200ms
+sed -i 's/^\(.* = \)1000000 BVC$/&\n\11000 BVG/' "$net/main.ini"
+require vtchain config check "$net/main.ini"
+for n in 1 2 3; do
+    set_option "$net/node$n/node.ini" subchains accept auto
+done
+VTCHAIN_NODE=$(api_of 1)
+export VTCHAIN_NODE
+start_all
+ready 1 2 3
+create fast pbft
+create slow dpos '[consensus.dpos]' 'slot = 1s'
+
+traffic send fast main 2>fast.err &
+senders=$!
+traffic send main slow 2>main.err &
+senders="$senders $!"
+eventually 60 has_sent fast main
+eventually 60 has_sent main slow
+
+ends_as arrived send "$bob" 5 --chain fast --to-chain main --asset GLD
+ends_as arrived send "$bob" 7 --to-chain slow
+
+# A refund needs a state of the busy destination.
+require traffic miss main fast
+ends_as returned finish "$out" --to-chain fast
+
+require vtchain asset register PTS --controls freeze --chain fast --key alice
+require vtchain asset issue "$alice" 50 "$alice/PTS" --chain fast --key alice
+require vtchain asset approve-chain main "$alice/PTS" --chain fast --key alice
+ends_as arrived send "$bob" 20 --chain fast --to-chain main --asset "$alice/PTS"
+# The state that the main chain has accepted so far names the earlier officer.
+expect 0 vtchain asset assign freeze "$bob" "$alice/PTS" --chain fast --key alice \
+    --timeout 60s --json
+copy=$(json '.chains[] | select(.chain == "main").asset')
+expect 0 vtchain asset show "$copy" --json
+same "$(json .freeze_role)" "$bob" "the officer on the main chain"
+
+# A claim that is not free is refused for its cause, and not for its fee.
+expect 0 traffic claim fast main
+same "$out" "not_vouched move_over" "the refusals of a claim"
+
+touch load.stop
+for sender in $senders; do
+    wait "$sender" || fail "the traffic ended early: $(cat fast.err main.err)"
+done
+finish
