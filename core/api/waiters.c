@@ -5,6 +5,7 @@
 #include "api/waiters.h"
 
 #include "base/bytes.h"
+#include "modules/moves/schema.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -276,16 +277,34 @@ static void on_landed(struct vt_api_chain *chain)
     }
 }
 
-/* Another node may still put it into a block, so the wait goes on. */
+/* Whether a later state or another proof has ended this proof on all nodes. */
+static int is_superseded(uint32_t code)
+{
+    return code == VT_TX_NOT_VOUCHED || code == VT_TX_MOVE_OVER ||
+           code == VT_TX_CONTROLS_OUTDATED;
+}
+
+/* Unless it is superseded, another node may still put it into a block, so the
+ * wait goes on. */
 static void on_dropped(struct vt_api_chain *chain,
                        const struct vt_chain_event *event)
 {
     uint8_t place[VT_API_PLACE_LEN];
+    struct vt_submission *next;
 
     vt_waiters_place(event->tx, place);
-    for (struct vt_submission *s = vt_map_get(chain->waiters, place); s != NULL;
-         s = s->next) {
-        if (vt_hash_eq(&s->id, &event->tx->id)) {
+    next = vt_map_get(chain->waiters, place);
+    while (next != NULL) {
+        struct vt_submission *s = next;
+
+        next = s->next;
+        if (!vt_hash_eq(&s->id, &event->tx->id)) {
+            continue;
+        }
+        if (is_superseded(event->code)) {
+            s->text[0] = '\0';
+            refuse(chain, s, event->code);
+        } else {
             atomic_store(&s->dropped_for, event->code);
         }
     }

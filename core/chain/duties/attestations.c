@@ -80,6 +80,27 @@ static int find_root_to_confirm(const struct vt_duties *duties,
     return demand.root.height > 0;
 }
 
+/* Whether the entry would overwrite this node's attestation of new validators
+ * in the ledger, where a slower validator may still need it. */
+static int overwrites_validators(const struct vt_attestation_source *source,
+                                 const struct entry *e)
+{
+    for (const struct entry *older = source->entries; older < e; older++) {
+        if (older->names_validators &&
+            (e->height - older->height) % VT_VOUCHED_MAX == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static uint64_t urgency(const struct vt_attestation_source *source,
+                        const struct entry *e)
+{
+    return overwrites_validators(source, e) ? 0
+                                            : vt_attestation_rank(e->height);
+}
+
 /* No state passes one that names validators, in either direction, because they
  * decide whose attestations count. Returns NULL if none can be sent. */
 static struct entry *choose_entry(const struct vt_duties *duties,
@@ -99,8 +120,7 @@ static struct entry *choose_entry(const struct vt_duties *duties,
         if (e->names_validators) {
             return best != NULL ? best : e;
         }
-        if (best == NULL || vt_attestation_rank(e->height) >
-                                vt_attestation_rank(best->height)) {
+        if (best == NULL || urgency(source, e) > urgency(source, best)) {
             best = e;
         }
     }

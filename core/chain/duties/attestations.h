@@ -19,12 +19,14 @@
 
 struct vt_duties;
 
-/* Multiples of the golden ratio spread the high ranks evenly over the heights,
- * and over the remainders by which the ledger stores attested states. Nodes of
- * all releases must agree on this, or they attest less under load. */
+/* The factor is (6 + g) / 16 of the range, where g is the golden ratio's
+ * fraction. High ranks so spread evenly over the heights, and also over those
+ * that share a place in the ledger, which stores attested states by their
+ * height modulo 16. Nodes of all releases must agree, or they attest less under
+ * load. */
 static inline uint64_t vt_attestation_rank(uint64_t height)
 {
-    return height * UINT64_C(0x9e3779b97f4a7c15);
+    return height * UINT64_C(0x69e3779b97f4a7c1);
 }
 
 /* ---- kept_states.c, on the source ---------------------------------------- */

@@ -10,17 +10,13 @@
 #include "base/alloc.h"
 #include "chain/duties/duties.h"
 
+#include <string.h>
+
 #define OUTRANKED_MAX 4u
 #define KEPT_MAX ((size_t)2 * VT_SUBCHAINS_MAX)
 /* A kept state holds back the reuse of its pages, so few may grow old. */
 #define AGE_MAX_MS 600000
-#define OLD_MAX VT_VOUCHED_MAX
-
-static void release(struct vt_kept_state *item)
-{
-    vt_state_unref(item->state);
-    item->state = NULL;
-}
+#define ALWAYS_KEPT VT_VOUCHED_MAX /* the newest */
 
 /* Looks only at the items from `first` on. */
 static int is_kept_for(const struct vt_kept_states *kept, size_t first,
@@ -46,11 +42,8 @@ static void add(struct vt_kept_states *kept, const struct vt_header *header,
     }
     kept->items = items;
     for (size_t i = 0; i < kept->count; i++) {
-        if (vt_hash_eq(&items[i].destination, destination) &&
-            vt_attestation_rank(items[i].height) < rank &&
-            ++items[i].outranked == OUTRANKED_MAX) {
-            release(&items[i]);
-        }
+        items[i].outranked += vt_hash_eq(&items[i].destination, destination) &&
+                              vt_attestation_rank(items[i].height) < rank;
     }
     items[kept->count++] = (struct vt_kept_state){.state = vt_state_ref(state),
                                                   .height = header->height,
@@ -58,29 +51,26 @@ static void add(struct vt_kept_states *kept, const struct vt_header *header,
                                                   .destination = *destination};
 }
 
-static void remove_released(struct vt_kept_states *kept)
+static void remove_needless(struct vt_kept_states *kept, int64_t now_ms)
 {
-    size_t count = 0;
+    size_t first = kept->count; /* of those that stay */
 
-    for (size_t i = 0; i < kept->count; i++) {
-        if (kept->items[i].state != NULL) {
-            kept->items[count++] = kept->items[i];
+    for (size_t i = kept->count; i-- > 0;) {
+        const struct vt_kept_state item = kept->items[i];
+        const size_t later = kept->count - first;
+
+        if (later < ALWAYS_KEPT ||
+            (later < KEPT_MAX && item.outranked < OUTRANKED_MAX &&
+             now_ms - item.time_ms <= AGE_MAX_MS)) {
+            kept->items[--first] = item;
+        } else {
+            vt_state_unref(item.state);
         }
     }
-    kept->count = count;
-}
-
-static void remove_oldest(struct vt_kept_states *kept, int64_t now_ms)
-{
-    size_t count = 0;
-
-    while (kept->count - count > KEPT_MAX ||
-           (kept->count - count > OLD_MAX &&
-            now_ms - kept->items[count].time_ms > AGE_MAX_MS)) {
-        release(&kept->items[count++]);
-    }
-    if (count > 0) {
-        remove_released(kept);
+    if (first > 0) {
+        kept->count -= first;
+        memmove(kept->items, kept->items + first,
+                kept->count * sizeof *kept->items);
     }
 }
 
@@ -100,10 +90,7 @@ void vt_kept_states_note(struct vt_kept_states *kept,
             add(kept, &block->header, state, &destination);
         }
     }
-    if (kept->count > first) {
-        remove_released(kept);
-    }
-    remove_oldest(kept, block->header.time_ms);
+    remove_needless(kept, block->header.time_ms);
 }
 
 const struct vt_kept_state *vt_kept_states_newest(
@@ -132,7 +119,7 @@ struct vt_state *vt_kept_states_find(const struct vt_kept_states *kept,
 void vt_kept_states_fini(struct vt_kept_states *kept)
 {
     for (size_t i = 0; i < kept->count; i++) {
-        release(&kept->items[i]);
+        vt_state_unref(kept->items[i].state);
     }
     vt_free(kept->items);
     *kept = (struct vt_kept_states){0};

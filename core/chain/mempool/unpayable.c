@@ -54,40 +54,46 @@ static uint32_t check(const struct vt_intake *in, const struct vt_pooled *p)
 
 /* A proof from another chain is free only if it succeeds, so the ledger refuses
  * any other for its fee. Its sender needs the cause, which no fee would cure.
- */
-uint32_t vt_refusal_cause(const struct vt_intake *in, const struct vt_tx *tx,
-                          uint32_t code)
+ * Returns VT_TX_DONE if there is none in the final state. */
+static uint32_t find_cause(const struct vt_intake *in, const struct vt_tx *tx,
+                           uint32_t code)
 {
     struct vt_exec_block next;
-    uint32_t cause;
 
     if (code != VT_TX_FEE_TOO_LOW || !vt_amount_is_zero(tx->fee) ||
         (tx->kind != VT_TX_MOVE && tx->kind != VT_TX_CONTROLS_SYNC)) {
         return code;
     }
     next = vt_intake_next_block(in);
-    cause = vt_ledger_waives_fee(vt_epochs_rules(in->epochs),
-                                 in->ctx->tip.state, &next, tx);
+    return vt_ledger_waives_fee(vt_epochs_rules(in->epochs), in->ctx->tip.state,
+                                &next, tx);
+}
+
+uint32_t vt_refusal_cause(const struct vt_intake *in, const struct vt_tx *tx,
+                          uint32_t code)
+{
+    const uint32_t cause = find_cause(in, tx, code);
+
     return cause == VT_TX_DONE ? code : cause;
 }
 
 static void tell_dropped(const struct vt_intake *in, const struct vt_pooled *p,
                          uint32_t code)
 {
-    struct vt_chain_event event = {.type = VT_CHAIN_DROPPED,
-                                   .tx = &p->tx,
-                                   .code = vt_refusal_cause(in, &p->tx, code)};
+    struct vt_chain_event event = {
+        .type = VT_CHAIN_DROPPED, .tx = &p->tx, .code = code};
 
     vt_ctx_publish(in->ctx, &event);
     vt_ctx_dirty(in->ctx);
 }
 
+/* A proof that fails only after a tentative block is left to the sweep. */
 void vt_intake_drop(struct vt_intake *in, const struct vt_hash *id,
                     uint32_t code)
 {
     const struct vt_pooled *p = vt_mempool_get(in->pool, id);
 
-    if (p != NULL) {
+    if (p != NULL && (code = find_cause(in, &p->tx, code)) != VT_TX_DONE) {
         tell_dropped(in, p, code);
         vt_mempool_remove(in->pool, id);
     }

@@ -11,6 +11,8 @@
 #include "base/bytes.h"
 #include "modules/bank/controls.h"
 
+#define OFFICERS_MAX 5u /* the issuer, and one for each control */
+
 void vt_moves_note_key(struct vt_exec *x, const struct vt_address *account,
                        const struct vt_address *key)
 {
@@ -146,31 +148,22 @@ vt_status vt_ruling_key_prove(const struct vt_state *state,
     return vt_state_prove(state, VT_LEDGER_LOG, &key, out);
 }
 
-uint32_t vt_list_officers(const struct vt_state *state,
-                          const struct vt_hash *asset,
-                          struct vt_address out[VT_OFFICERS_MAX])
-{
-    struct vt_asset_controls c = {0};
-    uint32_t count = 0;
-
-    (void)vt_asset_controls_get(state, asset, &c);
-    out[count++] = c.issuer;
-    for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
-        out[count] = vt_controls_role(&c, control);
-        if (vt_address_find(out, count, &out[count]) == UINT32_MAX) {
-            count++;
-        }
-    }
-    return count;
-}
-
 vt_status vt_officer_keys_prove(const struct vt_state *state,
                                 const struct vt_hash *asset, struct vt_buf *out)
 {
-    struct vt_address officers[VT_OFFICERS_MAX];
-    const uint32_t count = vt_list_officers(state, asset, officers);
+    struct vt_address officers[OFFICERS_MAX];
+    struct vt_asset_controls c = {0};
     vt_status status = VT_OK;
+    uint32_t count = 0;
 
+    (void)vt_asset_controls_get(state, asset, &c);
+    officers[count++] = c.issuer;
+    for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
+        officers[count] = vt_controls_role(&c, control);
+        if (vt_address_find(officers, count, &officers[count]) == UINT32_MAX) {
+            count++;
+        }
+    }
     for (uint32_t i = 0; i < count && status == VT_OK; i++) {
         struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
 
@@ -190,7 +183,7 @@ uint32_t vt_key_check_officer(struct vt_exec *x, const struct vt_hash *root,
     struct vt_rd rd;
 
     vt_rd_init(&rd, proofs);
-    for (uint32_t i = 0; i < VT_OFFICERS_MAX && finding == UNPROVEN; i++) {
+    for (uint32_t i = 0; i < OFFICERS_MAX && finding == UNPROVEN; i++) {
         finding =
             read_key(root, account, vt_rd_var(&rd, VT_MOVE_PROOF_MAX), &key);
     }

@@ -51,12 +51,6 @@ void vt_moved_claim_key(const struct vt_state *state,
 /* Call it whenever a key takes over an account. */
 void vt_moves_note_key(struct vt_exec *x, const struct vt_address *account,
                        const struct vt_address *key);
-/* Writes the issuer of an asset with controls and the accounts that have its
- * roles, each once. Returns their number. */
-#define VT_OFFICERS_MAX 5u /* the issuer, and one for each control */
-uint32_t vt_list_officers(const struct vt_state *state,
-                          const struct vt_hash *asset,
-                          struct vt_address out[VT_OFFICERS_MAX]);
 /* These append the `key_proof` of an exit and the `key_proofs` of a
  * controls_sync. They return the errors of vt_state_prove. */
 vt_status vt_ruling_key_prove(const struct vt_state *state,

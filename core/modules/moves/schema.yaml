@@ -471,11 +471,12 @@ api:
     move.prove_controls:
       help: >-
         Proves the asset `id`, its controls and its officers' keys, for a `controls_sync` on the chain `destination`.
-        Without that, the state may be one that is attested only on another chain.
-      params: id [destination]
+        Without that, the state may be one that is attested only on another chain. It is the newest one,
+        unless `destination` has accepted a state of at least `height`.
+      params: id [destination] [height]
       compute: chain
       result:
-        height: number As in `move.proof`.
+        height: number The height of the proven state.
         asset_proof controls_proof key_proofs: hex The state proofs.
         destination_proof?: hex With `destination`, the proof of whether the issuer has ever approved that chain.
 

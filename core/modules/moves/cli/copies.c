@@ -363,7 +363,7 @@ static int compare(struct vt_cli *cli, const struct vt_journey *j,
 
 /* It is no failure if somebody else was faster, or if a later state has taken
  * the place of the proven one. */
-static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
+static int prove(struct vt_cli *cli, struct vt_journey *j, int is_free,
                  int *is_done)
 {
     const struct vt_cli_send send = {.chain = j->to,
@@ -381,7 +381,9 @@ static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
 
     if (vt_cli_query(cli, "move.prove_controls", &proofs,
                      AS_TEXT("chain", j->from), AS_HASH("id", &j->asset),
-                     AS_HASH("destination", &j->to_id)) != 0) {
+                     AS_HASH("destination", &j->to_id),
+                     AS_NUMBER(j->controls_height > 0 ? "height" : NULL,
+                               j->controls_height)) != 0) {
         return cli->exit_code;
     }
     if (vt_json_get_u64(proofs, "height", &p.height, &err) != VT_OK ||
@@ -391,6 +393,9 @@ static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
         vt_json_get_hex(proofs, "destination_proof", &approval, &err) !=
             VT_OK) {
         return vt_cli_bad_answer(cli, "move.prove_controls", &err);
+    }
+    if (j->controls_height == 0) {
+        j->controls_height = p.height;
     }
     if (vt_journey_is_attested(cli, j, p.height, is_done) != 0 || !*is_done) {
         return cli->exit_code;
@@ -409,7 +414,7 @@ static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
     return cli->exit_code;
 }
 
-int vt_cli_controls_carry(struct vt_cli *cli, const struct vt_journey *j,
+int vt_cli_controls_carry(struct vt_cli *cli, struct vt_journey *j,
                           int *is_done)
 {
     int is_different = 0;
@@ -419,7 +424,7 @@ int vt_cli_controls_carry(struct vt_cli *cli, const struct vt_journey *j,
     return is_different ? prove(cli, j, 1, is_done) : code;
 }
 
-int vt_cli_controls_sync(struct vt_cli *cli, const struct vt_journey *j,
+int vt_cli_controls_sync(struct vt_cli *cli, struct vt_journey *j,
                          int is_forced)
 {
     const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");

@@ -22,12 +22,13 @@ int vt_cli_move_check_controls(struct vt_cli *cli,
                                const struct vt_move_legs *legs,
                                const struct vt_address *to);
 /* Proves the controls of j->asset on j->to if they differ there. *is_done stays
- * 0 while the newest state that j->from can prove is not attested. */
-int vt_cli_controls_carry(struct vt_cli *cli, const struct vt_journey *j,
+ * 0 until a state is attested that is as new as the newest of the first call.
+ */
+int vt_cli_controls_carry(struct vt_cli *cli, struct vt_journey *j,
                           int *is_done);
 /* Asks for an attestation too, and waits for up to --timeout. With `is_forced`
  * it also proves equal controls, so that older states cannot change them. */
-int vt_cli_controls_sync(struct vt_cli *cli, const struct vt_journey *j,
+int vt_cli_controls_sync(struct vt_cli *cli, struct vt_journey *j,
                          int is_forced);
 
 #endif

@@ -26,6 +26,7 @@ struct vt_journey {
     int is_sent;                      /* The amount has left `from`. */
     struct vt_hash asset;             /* its id on `from`, if it has controls */
     int needs_controls;               /* They may differ on `to`. */
+    uint64_t controls_height;         /* No lower state may prove them. */
     int is_taken_over;  /* A third key rules the recipient on `to`. */
     const char *closed; /* `from` or `to`, if that is known to be closed */
     /* For a route of several legs: */

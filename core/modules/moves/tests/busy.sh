@@ -91,9 +91,13 @@ copy=$(json '.chains[] | select(.chain == "main").asset')
 expect 0 vtchain asset show "$copy" --json
 same "$(json .freeze_role)" "$bob" "the officer on the main chain"
 
-# A claim that is not free is refused for its cause, and not for its fee.
+# A claim that cannot succeed is refused at once for its cause, not for its fee.
 expect 0 traffic claim fast main
-same "$out" "not_vouched move_over" "the refusals of a claim"
+same "$out" not_vouched "a claim against a false height"
+vtchain move finish 0 --chain fast --to-chain main --key bob --timeout 60s >rival 2>&1 &
+rival=$!
+ends_as arrived finish 0 --chain fast --to-chain main
+wait "$rival" || fail "the rival's claim: $(cat rival)"
 
 touch load.stop
 for sender in $senders; do

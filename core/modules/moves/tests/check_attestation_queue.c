@@ -244,6 +244,23 @@ START_TEST(new_validators_keep_their_place_among_the_states)
 }
 END_TEST
 
+/* The second validator has not attested them yet, and 18 has the place of 2. */
+START_TEST(new_validators_are_overwritten_last)
+{
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+
+    start(2, 2, 1);
+    encode_validators(1, &members);
+    queue(&duties[0], &subchains[0], 2, vt_buf_view(&members));
+    vt_buf_fini(&members);
+    queue(&duties[0], &subchains[0], 17, (struct vt_view){0});
+    queue(&duties[0], &subchains[0], 18, (struct vt_view){0});
+    ck_assert(vt_attestation_rank(18) > vt_attestation_rank(17));
+    ck_assert(make_block(0) && duties[0].pooled.height == 17);
+    ck_assert(make_block(0) && duties[0].pooled.height == 18);
+}
+END_TEST
+
 /* ---- a quorum ------------------------------------------------------------ */
 
 #define LOAD_BLOCKS 120u
@@ -315,6 +332,9 @@ START_TEST(a_busy_destination_displaces_no_other_and_keeps_few_states)
     }
     ck_assert_uint_eq(vt_kept_states_newest(&s->kept, &quiet)->height, 1);
     ck_assert_uint_eq(vt_kept_states_newest(&s->kept, &busy)->height, 60000);
+    for (uint64_t i = 0; i < VT_VOUCHED_MAX; i++) {
+        ck_assert_ptr_nonnull(vt_kept_states_find(&s->kept, s->height - i));
+    }
     ck_assert_uint_le(s->kept.count, 64);
     make_state(s, &busy, 3600000);
     ck_assert_uint_eq(s->kept.count, VT_VOUCHED_MAX);
@@ -338,6 +358,7 @@ int main(void)
     tcase_add_test(tcase, no_state_of_a_short_burst_is_skipped);
     tcase_add_test(tcase, new_epochs_displace_no_state);
     tcase_add_test(tcase, new_validators_keep_their_place_among_the_states);
+    tcase_add_test(tcase, new_validators_are_overwritten_last);
     tcase_add_loop_test(tcase, a_quorum_keeps_up_with_any_load, 0, 5);
     tcase_add_test(tcase,
                    a_busy_destination_displaces_no_other_and_keeps_few_states);

@@ -663,18 +663,18 @@ START_TEST(an_attestation_waits_for_the_current_root)
 {
     begin(3, "silver");
     start_duty(MAIN);
-    queue_state(5);
-    queue_state(6);
-    queue_state(7);
+    queue_state(7); /* These three have falling ranks. */
+    queue_state(9);
+    queue_state(11);
     ck_assert_uint_eq(duty.pooled.act, 0);
     duty.duties.moves.has_caught_up = 1;
     vt_moves_follow(&duty.duties);
-    accept_pooled(6); /* Their ranks give the order 6, 7, 5. */
-    confirm(SILVER, 6);
+    accept_pooled(7);
+    confirm(SILVER, 7);
     confirm(GOLD, 4);
     ck_assert_uint_eq(duty.pooled.act, 0);
-    confirm(GOLD, 6);
-    accept_pooled(7);
+    confirm(GOLD, 7);
+    accept_pooled(9);
     ck_assert_uint_eq(duty.pooled.act, 0);
     vt_moves_fini(&duty.duties);
 }

@@ -3,7 +3,6 @@
 that the command line would complete by itself."""
 import sys
 import time
-from dataclasses import replace
 from pathlib import Path
 
 from vtchain_client import TOKEN, Client, Key, RejectedError, SendOptions
@@ -36,25 +35,15 @@ def miss():
     print(row["number"])
 
 
-def refusal(payload):
+def claim():
+    """Prints why a free claim against a false height is refused."""
+    proof = source.call("move.proof", {"id": destination_id, "number": 0})["proof"]
+    payload = TxMove(act="claim", chain=source_id, number=0, height=1 << 40,
+                     proof=bytes.fromhex(proof))
     try:
         destination.send(Key.load(f"{KEYS}/bob.key"), payload, SendOptions(fee="0"))
     except RejectedError as error:
-        return error.code
-    return None
-
-
-def claim():
-    """Prints why a claim is refused at another height, and after it has been paid."""
-    for _ in range(100):
-        proven = source.call("move.proof", {"id": destination_id, "number": 0})
-        payload = TxMove(act="claim", chain=source_id, number=0, height=proven["height"],
-                         proof=bytes.fromhex(proven["proof"]))
-        # A later state may take the place of this one at any time.
-        if (code := refusal(payload)) not in (None, "not_vouched"):
-            print(refusal(replace(payload, height=1 << 40)), code)
-            return
-        time.sleep(0.1)
+        print(error.code)
 
 
 {"send": send, "miss": miss, "claim": claim}[ACTION]()

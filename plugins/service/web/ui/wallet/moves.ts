@@ -4,6 +4,7 @@ import {
   ExecutionError,
   fromHex,
   InputError,
+  OutcomeUnknownError,
   RejectedError,
   type Action,
   type ApiMoveListResult1Item,
@@ -17,6 +18,8 @@ import { t } from './strings.js';
 
 export const MOVE_DEADLINE_MS = 3_600_000;
 const FINISH_TIMEOUT_MS = 120_000;
+/** A proof cannot pay twice, so after this time a fresh one is sent. */
+const PROOF_TIMEOUT_MS = 15_000;
 const POLL_MS = 300;
 const MOVES_SEARCHED = 1000;
 const MOVES_SHOWN = 10;
@@ -110,7 +113,8 @@ async function carryProof(move: Move, address: string): Promise<void> {
     proof: fromHex(proof),
   } as const;
   const signer = await courierFor(target, address);
-  await client(target.name).send(signer, { kind: 'move', payload }, { fee: '0' });
+  const options = { fee: '0', timeoutMs: PROOF_TIMEOUT_MS };
+  await client(target.name).send(signer, { kind: 'move', payload }, options);
 }
 
 /**
@@ -131,7 +135,10 @@ export async function finishMove(start: Move, address: string): Promise<MoveStat
       await carryProof(move, address);
     } catch (error) {
       const isRefusal = error instanceof RejectedError || error instanceof ExecutionError;
-      if (!isNotFound(error) && !(isRefusal && PASSING.includes(error.code))) throw error;
+      const isPassing = isRefusal
+        ? PASSING.includes(error.code)
+        : error instanceof OutcomeUnknownError;
+      if (!isNotFound(error) && !isPassing) throw error;
     }
     await sleep(POLL_MS);
   }
