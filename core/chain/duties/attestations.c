@@ -4,6 +4,8 @@
  * states. The sources take turns. See attestations.h for the order of a
  * source's states.
  */
+#include "chain/duties/attestations.h"
+
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "chain/duties/duties.h"

@@ -9,15 +9,17 @@ from vtchain_client import TOKEN, Client, Key, RejectedError, SendOptions
 from vtchain_client.records import TxMove
 
 NODE, KEYS, ACTION, SOURCE, DESTINATION = sys.argv[1:]
-source, destination = (Client([f"http://{NODE}"], name) for name in (SOURCE, DESTINATION))
+source, destination = (Client([f"http://{NODE}"], name)
+                       for name in (SOURCE, DESTINATION))
 source_id, destination_id = (client.call("chain.status", {})["chain_id"]
                              for client in (source, destination))
 
 
 def send_one(key_name, seconds):
     key = Key.load(f"{KEYS}/{key_name}.key")
-    source.send(key, TxMove(act="send", chain=destination_id, to=key.address, asset=TOKEN,
-                            amount=1, until_ms=int((time.time() + seconds) * 1000)))
+    until_ms = int((time.time() + seconds) * 1000)
+    source.send(key, TxMove(act="send", chain=destination_id, to=key.address,
+                            asset=TOKEN, amount=1, until_ms=until_ms))
 
 
 def send():

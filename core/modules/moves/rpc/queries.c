@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc.c - move.* and exit.*: assets between a chain and
+ * queries.c - move.* and exit.*: assets between a chain and
  * another one, which is named by its id.
  */
 #include "api/methods.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_proofs.c - the proofs that a client carries to another chain.
+ * proofs.c - the proofs that a client carries to another chain.
  *
  * Under load the newest state is never attested yet, and may be skipped. A
  * proof therefore uses the highest state that the other chain has accepted,
