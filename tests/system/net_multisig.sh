@@ -15,7 +15,7 @@ TMPDIR=$work/tmp
 export TMPDIR
 mkdir "$TMPDIR"
 : >dev.txt
-vtchain dev >dev.txt 2>dev.err &
+vtchain dev --port "$(reserve_ports)" >dev.txt 2>dev.err &
 dev_pid=$!
 tries=600
 until grep -q 'Ctrl-C stops all' dev.txt; do
