@@ -12,8 +12,8 @@ from signal import SIGCONT, SIGKILL, SIGSTOP
 from typing import Any
 
 from hosts import Host
-from network import (ARCHIVE, CHAINS, COORDINATOR, CREDENTIALS, ENGINES, Network,
-                     limit_joined_subchains, set_newer_limits)
+from network import (ARCHIVE, CHAINS, COORDINATOR, CREDENTIALS, ENGINES, SUBCHAINS,
+                     VALIDATORS, Network, limit_joined_subchains, set_newer_limits)
 from readers import Receiver
 from sender import insist
 from watch import Failure, now, say, sleep, wait_for
@@ -23,6 +23,12 @@ HOLD = (1.0, 8.0)
 CALM = (1.0, 4.0)
 # The blocks from a proposal to its change. A change that lapses gets more.
 NOTICES = (80, 160, 320)
+
+
+def needs_all(status: dict[str, Any]) -> bool:
+    """Whether the chain with this status finalises nothing without each validator."""
+    _, validators = SUBCHAINS.get(status["name"], (None, VALIDATORS))
+    return len(validators) < 4 and status["engine"] != "org.vtchain.raft"
 
 
 @dataclass(frozen=True)
@@ -176,20 +182,24 @@ class Operator:
                            *options[source])
         limit_joined_subchains(host)
         host.start()
-        self._begin_awaited_epochs(host)
+        self._end_lasting_pauses(host)
         self.network.wait_until_healthy()
         for replaced in list(host.disk.rglob("replaced-*")):
             shutil.rmtree(replaced)
 
-    def _begin_awaited_epochs(self, host: Host) -> None:
-        """The manual asks for this under Universal, if the validator has not voted
-        since its backup: it might have run on another machine."""
+    def _end_lasting_pauses(self, host: Host) -> None:
+        """The manual asks for this if the validator has not voted since its backup:
+        it might have run on another machine. This operator knows that it has not."""
         for chain in CHAINS:
             ask = partial(self.network.ask, host.name, chain, "chain.status")
             status = partial(insist, f"the status of {chain}", ask)
             wait_for(f"node {host.name} to catch up with {chain}",
                      lambda: None if status()["caught_up"] else "it is behind")
-            if status().get("awaits_epoch"):
+            found = status()
+            if "or repaired" in (found["voting_paused"] or "") and needs_all(found):
+                say(f"let {host.name} resume its voting on {chain}")
+                self.network.command(host.name, "chain", "resume-voting", chain)
+            elif found.get("awaits_epoch"):
                 self._switch(chain)
 
     def refuse_webhooks(self) -> None:
