@@ -23,12 +23,8 @@ const PROOF_TIMEOUT_MS = 15_000;
 const POLL_MS = 300;
 const MOVES_SEARCHED = 1000;
 const MOVES_SHOWN = 10;
-/**
- * Somebody else was faster, or the proof is not the attested one yet, or no
- * longer.
- */
-const PASSING =
-    [ 'move_over', 'move_late', 'move_early', 'bad_proof', 'not_vouched' ];
+/** Somebody else was faster, or the proof is not the attested one yet, or no longer. */
+const PASSING = ['move_over', 'move_late', 'move_early', 'bad_proof', 'not_vouched'];
 
 export type MoveState = 'pending' | 'overdue' | 'arrived' | 'returned';
 
