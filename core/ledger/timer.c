@@ -176,22 +176,43 @@ void vt_timers_run(struct vt_exec *x)
     }
 }
 
-int64_t vt_timers_next(const struct vt_state *state)
+/* Returns UINT64_MAX if no timer waits and no block is requested. */
+static uint64_t next_due_ms(struct vt_ledger_store *store)
 {
-    static const uint8_t seed[16]; /* A few entries need no secret. */
-    struct vt_ledger_store store;
     struct vt_timer timer;
     uint64_t due_ms = UINT64_MAX;
     uint64_t requested_ms;
 
-    vt_store_init(&store, state, seed);
-    (void)vt_timer_queues_next(&store, &due_ms);
-    if (first_of_all(&store, &timer) && timer.due_ms < due_ms) {
+    (void)vt_timer_queues_next(store, &due_ms);
+    if (first_of_all(store, &timer) && timer.due_ms < due_ms) {
         due_ms = timer.due_ms;
     }
-    if (vt_block_request_load(&store, &requested_ms) && requested_ms < due_ms) {
+    if (vt_block_request_load(store, &requested_ms) && requested_ms < due_ms) {
         due_ms = requested_ms;
     }
+    return due_ms;
+}
+
+int vt_timers_are_due(const struct vt_exec *x)
+{
+    struct vt_ledger_store fork;
+    uint64_t due_ms;
+
+    /* A replay does not ask, so the block's store must not see these reads. */
+    vt_store_fork(&fork, x->store);
+    due_ms = next_due_ms(&fork);
+    vt_store_fini(&fork);
+    return due_ms <= (uint64_t)x->block.time_ms;
+}
+
+int64_t vt_timers_next(const struct vt_state *state)
+{
+    static const uint8_t seed[16]; /* A few entries need no secret. */
+    struct vt_ledger_store store;
+    uint64_t due_ms;
+
+    vt_store_init(&store, state, seed);
+    due_ms = next_due_ms(&store);
     vt_store_fini(&store);
     if (due_ms > INT64_MAX) {
         return 0;

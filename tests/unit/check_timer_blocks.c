@@ -1,20 +1,34 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * check_timer_blocks.c - an idle chain makes a block for a due timer.
+ * check_timer_blocks.c - an idle chain makes a block for a due timer, and a
+ * worker thread runs it.
  *
- * No module sets timers yet, so the linker puts a hook that does in place of
- * the notary's.
+ * The linker replaces the notary's hook with one that sets a timer, and the
+ * transfer's hook with one that checks its thread.
  */
 #include "base/bytes.h"
 #include "ledger/timer.h"
 #include "modules/bank/bank.h"
 #include "modules/notary/schema.h"
+#include "plugin/validate.h"
 #include "support/rpc_probe.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
 
-#define DELAY_MS 300u
+static uint64_t delay_ms;
+
+vt_payload_hook transfer_unchecked __asm__("__real_vt_transfer_execute");
+vt_payload_hook transfer_on_worker __asm__("__wrap_vt_transfer_execute");
+
+/* A timer may call a virtual machine, whose calls are checked in this way. */
+uint32_t transfer_on_worker(struct vt_exec *x, const struct vt_tx *tx,
+                            const void *payload)
+{
+    vt_domain_check("test", "a timer", "pool");
+    return transfer_unchecked(x, tx, payload);
+}
 
 uint32_t pay_later(struct vt_exec *x, const struct vt_tx *tx,
                    const void *payload) __asm__("__wrap_vt_notarize_execute");
@@ -25,7 +39,7 @@ uint32_t pay_later(struct vt_exec *x, const struct vt_tx *tx,
     const struct vt_tx_transfer transfer = {.to = vt_address_black_hole,
                                             .amount = {100000000, 0}};
     struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_timer timer = {.due_ms = (uint64_t)x->block.time_ms + DELAY_MS,
+    struct vt_timer timer = {.due_ms = (uint64_t)x->block.time_ms + delay_ms,
                              .sender = tx->sender,
                              .kind = VT_TX_TRANSFER};
     uint32_t code;
@@ -44,20 +58,26 @@ static long burned(void)
     return strtol(rpc_field("burned"), NULL, 10);
 }
 
+static void set_timer(uint64_t nonce)
+{
+    const struct vt_tx_notarize document = {.hash = {{1}}};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+
+    ck_assert_int_eq(vt_tx_notarize_encode(&document, &payload), VT_OK);
+    rpc_submit_final(
+        solo_make_tx(rpc_node, 0, nonce, VT_TX_NOTARIZE, &payload));
+}
+
 START_TEST(a_due_timer_gets_a_block_also_after_a_restart)
 {
     const struct solo_args args = {.chain = "rules = 2\n"};
     const struct timespec pause = {.tv_nsec = 20000000};
 
+    delay_ms = 300;
     rpc_node = solo_start(&args);
     rpc_connect();
     for (long round = 1; round <= 2; round++) {
-        const struct vt_tx_notarize document = {.hash = {{1}}};
-        struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-
-        ck_assert_int_eq(vt_tx_notarize_encode(&document, &payload), VT_OK);
-        rpc_submit_final(solo_make_tx(rpc_node, 0, (uint64_t)round - 1,
-                                      VT_TX_NOTARIZE, &payload));
+        set_timer((uint64_t)round - 1);
         if (round == 2) {
             vt_client_free(rpc_client);
             solo_restart(rpc_node);
@@ -72,6 +92,23 @@ START_TEST(a_due_timer_gets_a_block_also_after_a_restart)
 }
 END_TEST
 
+/* The node's clock has not announced this timer, because no final state has it.
+ * The same holds on a node that catches up, or whose clock is behind. */
+START_TEST(an_unannounced_timer_in_a_small_block_runs_on_a_worker)
+{
+    char rules[16];
+
+    (void)snprintf(rules, sizeof rules, "rules = %d\n", _i);
+    delay_ms = 0;
+    rpc_node = solo_start(&(struct solo_args){.chain = rules});
+    rpc_connect();
+    set_timer(0);
+    ck_assert_int_eq(burned(), 1);
+    ck_assert_uint_eq(vt_validate_violations(), 0);
+    rpc_tear_down();
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("core/chain/timers");
@@ -79,6 +116,8 @@ int main(void)
 
     tcase_set_timeout(timers, 60);
     tcase_add_test(timers, a_due_timer_gets_a_block_also_after_a_restart);
+    tcase_add_loop_test(
+        timers, an_unannounced_timer_in_a_small_block_runs_on_a_worker, 2, 4);
     suite_add_tcase(suite, timers);
     return vt_suite_run(suite);
 }

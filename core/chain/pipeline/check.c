@@ -10,6 +10,7 @@
 #include "chain/pipeline/pipeline.h"
 #include "ledger/missing.h"
 #include "ledger/speculate.h"
+#include "ledger/timer.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -723,8 +724,8 @@ void vt_check_finish(struct vt_pipeline *pipe, struct vt_candidate *c)
     f->c = c;
     f->job.is_short =
         vt_txs_are_short(c->block->txs, c->block->header.tx_count) &&
-        !pipe->ctx->is_timer_due &&
-        !vt_state_exceeds_cache(pipe->ctx->tip.state);
+        !vt_state_exceeds_cache(pipe->ctx->tip.state) &&
+        !vt_timers_are_due(c->exec);
     c->jobs++;
     if (vt_ctx_run(pipe->ctx, VT_LANE_POOL, &f->job, VT_STAGE_EXECUTE,
                    finish_run, finish_done) != VT_OK) {
