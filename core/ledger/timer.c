@@ -196,13 +196,14 @@ static uint64_t next_due_ms(struct vt_ledger_store *store)
 int vt_timers_are_due(const struct vt_exec *x)
 {
     struct vt_ledger_store fork;
-    uint64_t due_ms;
+    int is_due;
 
     /* A replay does not ask, so the block's store must not see these reads. */
     vt_store_fork(&fork, x->store);
-    due_ms = next_due_ms(&fork);
+    is_due = next_due_ms(&fork) <= (uint64_t)x->block.time_ms ||
+             fork.failed != VT_OK;
     vt_store_fini(&fork);
-    return due_ms <= (uint64_t)x->block.time_ms;
+    return is_due;
 }
 
 int64_t vt_timers_next(const struct vt_state *state)

@@ -39,7 +39,7 @@ void vt_timers_request_blocks(struct vt_exec *x, int is_requested);
 /* Called by the kernel at the end of each block. */
 void vt_timers_run(struct vt_exec *x);
 /* After a block's transactions: whether its end will run a timer, or work for
- * which a module has requested the block. */
+ * which a module has requested the block. It returns 1 if a read fails. */
 int vt_timers_are_due(const struct vt_exec *x);
 /* Returns the first block time that would run a timer, or 0 if none waits. */
 int64_t vt_timers_next(const struct vt_state *state);
