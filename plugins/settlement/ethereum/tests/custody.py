@@ -66,6 +66,12 @@ class Scenario:
         self.network.mine_until("a scan", lambda: self.network.entry()["height"] >= tip)
         assert self.chain.balance("bob", "ETH") == self.ether
 
+    def await_every_operator(self) -> None:
+        """The network's height is that of a quorum, so one operator may be behind."""
+        tip = int(self.evm.call("eth_blockNumber"), 16)
+        self.network.mine_until("every operator's progress", lambda: all(
+            row["height"] >= tip for row in self.network.entry()["progress"]))
+
     def await_state(self, payout: Callable[[], Any], state: str) -> None:
         self.network.mine_until(state, lambda: payout()["state"] in ("paid", "failed"))
         assert payout()["state"] == state, payout()
@@ -234,6 +240,7 @@ class Scenario:
         fork = self.evm.call("evm_snapshot")
         transaction = self.deposit(1)
         self.await_ether(1)
+        self.await_every_operator()
         self.evm.call("evm_revert", fork)
         self.evm.mine()
         self.evm.receipt(self.evm.call("eth_sendRawTransaction", transaction))
@@ -437,9 +444,7 @@ class Scenario:
         network.start("op2", pruned)
         self.restart("op3")
         self.await_state(payout, "failed")
-        tip = int(self.evm.call("eth_blockNumber"), 16)
-        network.mine_until("every operator's progress", lambda: all(
-            row["height"] >= tip for row in network.entry()["progress"]))
+        self.await_every_operator()
         wait_until("its end", lambda: "payout_held" not in self.chain.findings())
 
     def reserves(self) -> None:
