@@ -32,7 +32,9 @@ VT_BEGIN_DECLS
 
 /* Bits of vt_evm_transaction.flags. */
 #define VT_EVM_CREATES 1u /* `input` is initialisation code; `to` is unused */
-#define VT_EVM_CHECK 2u   /* only tell whether it is valid; no host is given */
+/* Only tell whether it is valid; no host is given. The mempool and the API ask
+ * this, so such a call is in the domain VT_ANY and must not block. */
+#define VT_EVM_CHECK 2u
 /* A call from another VM. It has no intrinsic gas, floor, cap or refund. */
 #define VT_EVM_INNER 4u
 #define VT_EVM_READ_ONLY 8u /* as within STATICCALL */

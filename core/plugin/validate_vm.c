@@ -7,6 +7,8 @@
 #include "base/alloc.h"
 #include "plugin/validate.h"
 
+#include <vt/evm.h>
+
 #include <inttypes.h>
 #include <pthread.h>
 #include <string.h>
@@ -243,6 +245,26 @@ static vt_status v_execute(struct vt_vm *vm, struct vt_code *code,
     return status;
 }
 
+static vt_status v_transact(struct vt_vm *vm, struct vt_evm_host *host,
+                            const struct vt_evm_transaction *transaction,
+                            struct vt_evm_result *result,
+                            struct vt_sink *output, struct vt_err *err)
+{
+    const int room = vt_loans_open(vm->w->loans);
+    struct vt_evm_transaction lent = *transaction;
+    vt_status status;
+
+    if ((transaction->flags & VT_EVM_CHECK) == 0) {
+        vt_domain_check(vm->w->stem, "transact", "pool");
+    }
+    vt_loans_lend(vm->w->loans, room, &lent.input);
+    status =
+        inner(vm->w)->transact(vm->inner, host, &lent, result, output, err);
+    vt_loans_close(vm->w->loans, room);
+    vt_status_check(vm->w->stem, "transact", status);
+    return status;
+}
+
 const struct vt_vm_table *vt_validate_vm(const struct vt_vm_table *table,
                                          const char *stem)
 {
@@ -253,9 +275,14 @@ const struct vt_vm_table *vt_validate_vm(const struct vt_vm_table *table,
     }
     t->create = v_create;
     t->destroy = v_destroy;
-    t->load = v_load;
-    t->release = v_release;
-    t->execute = v_execute;
     t->gas_table = v_gas_table;
+    /* The ledger tells the two kinds of VM apart by the functions they have. */
+    if (table->transact != NULL) {
+        t->transact = v_transact;
+    } else {
+        t->load = v_load;
+        t->release = v_release;
+        t->execute = v_execute;
+    }
     return t;
 }

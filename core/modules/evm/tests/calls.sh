@@ -35,8 +35,12 @@ printf '\n[genesis]\n%s = 10 BVG\n' "$(vtchain key address "$key")" >>"$net/chai
 rm -rf "$net/node1/data"
 VTCHAIN_NODE=$(api_of 1)
 export VTCHAIN_NODE
+check_calls
 start_all
 ready 1
+expect 0 vtchain rpc chain.status '["main"]' --json
+same "$(json '[.contracts.engines[].packages] | join(" ")')" "true false" \
+    "which virtual machines take packages, on a node that checks their calls"
 bob=$(vtchain key address "$net/keys/bob.key")
 # The alias of 0x...1000, the ERC-20 contract of the chain's token.
 token=vt1pqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqsqqc6a4u2
@@ -51,6 +55,7 @@ same "$(json .result)" "$((before - 700))" "the balance after the payment"
 # The revert data is that of ERC20InsufficientBalance.
 run vtchain contract call "$treasury" pay "$token" "$bob" "$before" --key "$key"
 has "$err" Reverted e450d38c
+no_breach
 
 if [ ! -d "$solc" ] || [ ! -d "$ox" ]; then
     echo "no Solidity is compiled, because the npm package solc or ox is missing"
@@ -111,4 +116,5 @@ same "$(json .result)" "Refused: closed" "the error that Solidity catches"
 # Without --key, the command names the key that it has chosen.
 expect 0 vtchain contract call "$vault" put "$bob" 1 sugar --keys "$net/keys"
 has "$err" "no --key is given, so $key signs"
+no_breach
 finish

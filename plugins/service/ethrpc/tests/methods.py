@@ -341,8 +341,14 @@ def check_long_batch(node: EvmNode) -> None:
     assert "64 requests; split it" in node.post(batch)["error"]["message"]
 
 
+class ValidatingNode(EvmNode):
+    def start(self) -> None:
+        self.edit(self.ini, "plugins", validate="on")
+        super().start()
+
+
 def main() -> None:
-    with EvmNode() as node:
+    with ValidatingNode() as node:
         check_sending(node)
         contract = node.deploy_probe()
         assert node.eth("eth_getCode", contract) == "0x" + probe.assemble(probe.PROBE)
@@ -358,6 +364,7 @@ def main() -> None:
         check_long_batch(node)
         check_rights(node)
         check_own(node, tx)
+        assert "misbehaving" not in Path("node1.log").read_text()
         print(f"{len(node.published.checked)} methods fit the published schemas")
 
 
