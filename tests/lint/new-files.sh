@@ -15,8 +15,10 @@ lint_moved_files()
         return
     fi
     grep -v '^#' tests/lint/exempt.txt | while read -r old; do
-        [ -e "$old" ] || lint_files "*/${old##*/}"
-    done
+        [ -e "$old" ] || echo "${old##*/}"
+    done >"$lint_tmp/gone"
+    lint_all_files | awk -F/ 'FILENAME == ARGV[1] { gone[$0]; next }
+        NF > 1 && $NF in gone' "$lint_tmp/gone" -
 }
 
 # lint_new_files [FILE...]: prints the files that are not exempt, of those
