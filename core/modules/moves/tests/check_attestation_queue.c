@@ -350,18 +350,24 @@ int main(void)
 {
     Suite *suite = suite_create("attestation queue");
     TCase *tcase = tcase_create("turns");
+    TCase *loads = tcase_create("loads");
 
     tcase_add_checked_fixture(tcase, begin, stop);
     tcase_set_timeout(tcase, 120);
-    tcase_add_loop_test(
-        tcase, every_subchain_gets_its_turn_and_its_last_state_attested, 0, 12);
     tcase_add_test(tcase, no_state_of_a_short_burst_is_skipped);
     tcase_add_test(tcase, new_epochs_displace_no_state);
     tcase_add_test(tcase, new_validators_keep_their_place_among_the_states);
     tcase_add_test(tcase, new_validators_are_overwritten_last);
-    tcase_add_loop_test(tcase, a_quorum_keeps_up_with_any_load, 0, 5);
     tcase_add_test(tcase,
                    a_busy_destination_displaces_no_other_and_keeps_few_states);
     suite_add_tcase(suite, tcase);
+
+    tcase_add_checked_fixture(loads, begin, stop);
+    tcase_set_timeout(loads, 120);
+    tcase_set_tags(loads, "long-single-threaded");
+    tcase_add_loop_test(
+        loads, every_subchain_gets_its_turn_and_its_last_state_attested, 0, 12);
+    tcase_add_loop_test(loads, a_quorum_keeps_up_with_any_load, 0, 5);
+    suite_add_tcase(suite, loads);
     return vt_suite_run(suite);
 }
