@@ -231,6 +231,22 @@ static void big_block(int fd, uint64_t *nonce)
     vt_buf_fini(&request);
 }
 
+static uint64_t subscribers(void)
+{
+    static const char request[] =
+        "GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n";
+    static char out[65536];
+    int fd = probe_connect(solo_endpoint(node));
+    const char *at;
+
+    probe_send_text(fd, request);
+    ck_assert_int_eq(probe_answer(fd, out, sizeof out, 3000), 200);
+    (void)close(fd);
+    at = strstr(out, "\nvtchain_api_subscribers ");
+    ck_assert_ptr_nonnull(at);
+    return strtoull(at + strlen("\nvtchain_api_subscribers "), NULL, 10);
+}
+
 START_TEST(who_does_not_read_is_cut_off_with_a_word)
 {
     struct solo_args args = {.chain = "mempool_per_sender = 2000"};
@@ -247,7 +263,8 @@ START_TEST(who_does_not_read_is_cut_off_with_a_word)
     node = solo_start(&args);
     fd = probe_connect(solo_endpoint(node));
     ck_assert_int_eq(subscribe(&slow, "chain=main", ""), 200);
-    for (int i = 0; i < 20; i++) {
+    /* The node drops a notice that stays unread for 10 s. */
+    for (int i = 0; i < 20 && subscribers() > 0; i++) {
         big_block(fd, &nonce);
     }
     for (int i = 0; i < 100 && open; i++) {
@@ -262,22 +279,6 @@ START_TEST(who_does_not_read_is_cut_off_with_a_word)
     (void)close(fd);
 }
 END_TEST
-
-static uint64_t subscribers(void)
-{
-    static const char request[] =
-        "GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n";
-    static char out[65536];
-    int fd = probe_connect(solo_endpoint(node));
-    const char *at;
-
-    probe_send_text(fd, request);
-    ck_assert_int_eq(probe_answer(fd, out, sizeof out, 3000), 200);
-    (void)close(fd);
-    at = strstr(out, "\nvtchain_api_subscribers ");
-    ck_assert_ptr_nonnull(at);
-    return strtoull(at + strlen("\nvtchain_api_subscribers "), NULL, 10);
-}
 
 START_TEST(subscribers_leave_room_for_calls)
 {
