@@ -4,10 +4,10 @@
  * never gains gas, changes nothing else in its frame, stops when the call has
  * ended, and keeps no borrowed pointer.
  */
+#include <vt/evm.h>
+
 #include "base/alloc.h"
 #include "plugin/validate.h"
-
-#include <vt/evm.h>
 
 #include <inttypes.h>
 #include <pthread.h>
