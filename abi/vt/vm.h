@@ -225,7 +225,7 @@ struct vt_vm_loaded {
  * transact  runs one transaction, and writes its return or revert data to
  *           `output`. With VT_EVM_INVALID it has not used the host, and err has
  *           the reason. Returns VT_OK with *result, or a fault of this node.
- *           Thread: pool.
+ *           Thread: pool, or any with VT_EVM_CHECK (see vt/evm.h).
  */
 struct vt_vm_table {
     uint32_t size;
