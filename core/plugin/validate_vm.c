@@ -258,6 +258,8 @@ static vt_status v_transact(struct vt_vm *vm, struct vt_evm_host *host,
         vt_domain_check(vm->w->stem, "transact", "pool");
     }
     vt_loans_lend(vm->w->loans, room, &lent.input);
+    vt_loans_lend(vm->w->loans, room, &lent.access_list);
+    vt_loans_lend(vm->w->loans, room, &lent.authorizations);
     status =
         inner(vm->w)->transact(vm->inner, host, &lent, result, output, err);
     vt_loans_close(vm->w->loans, room);
