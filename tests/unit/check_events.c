@@ -231,7 +231,8 @@ static void big_block(int fd, uint64_t *nonce)
     vt_buf_fini(&request);
 }
 
-static uint64_t subscribers(void)
+/* The value that follows `label` on the page of metrics. */
+static uint64_t metric(const char *label)
 {
     static const char request[] =
         "GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n";
@@ -242,9 +243,14 @@ static uint64_t subscribers(void)
     probe_send_text(fd, request);
     ck_assert_int_eq(probe_answer(fd, out, sizeof out, 3000), 200);
     (void)close(fd);
-    at = strstr(out, "\nvtchain_api_subscribers ");
+    at = strstr(out, label);
     ck_assert_ptr_nonnull(at);
-    return strtoull(at + strlen("\nvtchain_api_subscribers "), NULL, 10);
+    return strtoull(at + strlen(label), NULL, 10);
+}
+
+static uint64_t subscribers(void)
+{
+    return metric("\nvtchain_api_subscribers ");
 }
 
 START_TEST(who_does_not_read_is_cut_off_with_a_word)
@@ -273,7 +279,8 @@ START_TEST(who_does_not_read_is_cut_off_with_a_word)
     ck_assert_int_eq(open, 0);
     ck_assert_uint_eq(slow.evicted, 1);
     ck_assert_uint_eq(slow.gaps, 0);
-    ck_assert_uint_lt(slow.last, 20);
+    ck_assert_uint_lt(slow.last,
+                      metric("\nvtchain_chain_final_height{chain=\"main\"} "));
     ck_assert_ptr_nonnull(strstr(slow.text, "too slow"));
     reader_close(&slow);
     (void)close(fd);
