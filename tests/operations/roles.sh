@@ -11,13 +11,14 @@
 . "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
 
 # Short slots and timeouts, so that a stall of a second outlasts them.
+# Miners get only idle time, so the difficulty must fall quickly on a busy machine.
 options_of()
 {
     case $1 in
     dpos) echo slot=50ms run=1 timeout=300ms retransmit=100ms ;;
     pbft) echo window=8 view_timeout=500ms ;;
     pos) echo slot=100ms pointer_timeout=300ms retransmit=100ms ;;
-    pow) echo interval=50ms halflife=10s first=100000 limit=50000 depth=12 ;;
+    pow) echo interval=50ms halflife=2s first=100000 limit=1000 depth=12 ;;
     raft) echo window=8 election_timeout=300ms ping=30ms ;;
     universal) echo timeout=300ms retransmit=100ms lane_wait=200ms ;;
     esac
