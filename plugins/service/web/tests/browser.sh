@@ -5,10 +5,11 @@
 # Chromium against one network of four nodes. See ui/tests/README.md.
 # shellcheck source=plugins/service/web/tests/lib.sh
 . "$VT_TEST_SRC_DIR/plugins/service/web/tests/lib.sh"
-need node chromium
+need node chromium-headless-shell
 need_test_tools
 
 # The bundle imports Playwright from the folder that it lies in.
 ln -s "$web_built/node_modules" node_modules
 node "$web_built/src/tests/support/bundle.js" tests.mjs "$@"
-VT_CHROMIUM=$(command -v chromium) node --enable-source-maps tests.mjs
+# The full browser builds a window for each profile, which doubles the work.
+VT_CHROMIUM=$(command -v chromium-headless-shell) node --enable-source-maps tests.mjs
