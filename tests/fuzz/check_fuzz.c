@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "fuzz/targets.h"
+#include "support/source.h"
 #include "unit/suite.h"
 
 #include <dirent.h>
@@ -46,18 +47,18 @@ static int by_bytes(const void *a, const void *b)
 
 static void read_corpus(const char *target)
 {
-    char path[1024];
+    const char *corpus = vt_source_path("tests/fuzz/corpus");
+    char path[8192];
     struct dirent *entry;
     DIR *dir;
 
-    (void)snprintf(path, sizeof path, "%s/fuzz/corpus/%s", VT_TEST_DATA,
-                   target);
+    (void)snprintf(path, sizeof path, "%s/%s", corpus, target);
     dir = opendir(path);
     ck_assert_msg(dir != NULL, "%s", path);
     while ((entry = readdir(dir)) != NULL) {
         if (entry->d_name[0] != '.') {
-            (void)snprintf(path, sizeof path, "%s/fuzz/corpus/%s/%s",
-                           VT_TEST_DATA, target, entry->d_name);
+            (void)snprintf(path, sizeof path, "%s/%s/%s", corpus, target,
+                           entry->d_name);
             read_seed(path);
         }
     }

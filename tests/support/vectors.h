@@ -9,6 +9,7 @@
 #include "base/amount.h"
 #include "base/buf.h"
 #include "base/bytes.h"
+#include "support/source.h"
 
 #include <check.h>
 #include <jansson.h>
@@ -21,11 +22,10 @@
 /* "core/wire/vectors.json" under the source tree; json_decref it. */
 static inline json_t *vt_vectors_load(const char *path)
 {
-    char full[1024];
+    const char *full = vt_source_path(path);
     json_error_t error;
     json_t *json;
 
-    (void)snprintf(full, sizeof full, "%s/../%s", VT_TEST_DATA, path);
     json = json_load_file(full, 0, &error);
     ck_assert_msg(json != NULL, "%s:%d: %s", full, error.line, error.text);
     return json;

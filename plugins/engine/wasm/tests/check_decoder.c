@@ -5,6 +5,7 @@
 #include "exercise.h"
 
 #include "support.h"
+#include "support/source.h"
 #include "unit/suite.h"
 
 #include <stdio.h>
@@ -13,7 +14,7 @@
 static uint8_t *assemble_seed(size_t *size)
 {
     char *text = (char *)test_read_file(
-        VT_TEST_DATA "/../plugins/engine/wasm/tests/seed.wat", size);
+        vt_source_path("plugins/engine/wasm/tests/seed.wat"), size);
     uint8_t *bytes = test_assemble(text, size);
 
     free(text);

@@ -5,6 +5,7 @@
 #include "mock.h"
 
 #include "support.h"
+#include "support/source.h"
 #include "unit/suite.h"
 
 #include <pthread.h>
@@ -385,7 +386,7 @@ START_TEST(the_gas_table_is_the_released_one)
     char *text = NULL;
     size_t size;
     char *released = (char *)test_read_file(
-        VT_TEST_DATA "/compat/bac1b6e/gas-table.txt", &size);
+        vt_source_path("tests/compat/bac1b6e/gas-table.txt"), &size);
     struct vt_sink sink = {.ctx = open_memstream(&text, &size),
                            .write = write_to_file};
 
@@ -524,7 +525,7 @@ static void read_contract(void)
 {
     size_t size;
     char *text = (char *)test_read_file(
-        VT_TEST_DATA "/../plugins/engine/wasm/tests/contract.wat", &size);
+        vt_source_path("plugins/engine/wasm/tests/contract.wat"), &size);
 
     contract.ptr = test_assemble(text, &contract.len);
     free(text);

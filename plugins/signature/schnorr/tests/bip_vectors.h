@@ -6,12 +6,12 @@
 #ifndef SCHNORR_TESTS_BIP_VECTORS_H
 #define SCHNORR_TESTS_BIP_VECTORS_H
 
+#include "support/source.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 
-/* The macro VT_TEST_DATA is the folder tests/ of the source tree. It is not
- * related to the environment variable of that name. */
-#define SCHNORR_TESTS_DIR VT_TEST_DATA "/../plugins/signature/schnorr/tests"
+#define SCHNORR_TESTS_DIR "plugins/signature/schnorr/tests"
 
 /* Returns the path of a vector file, in a buffer that the next call reuses.
  * It is not thread-safe. */
@@ -20,9 +20,10 @@ static inline const char *bip_vectors_path(const char *name)
     static char path[4096];
     const char *folder = getenv("VT_BIP_VECTORS");
 
-    (void)snprintf(path, sizeof path, "%s/%s",
-                   folder != NULL ? folder : SCHNORR_TESTS_DIR "/own-vectors",
-                   name);
+    if (folder == NULL) {
+        folder = vt_source_path(SCHNORR_TESTS_DIR "/own-vectors");
+    }
+    (void)snprintf(path, sizeof path, "%s/%s", folder, name);
     return path;
 }
 

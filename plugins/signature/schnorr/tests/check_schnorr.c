@@ -197,7 +197,8 @@ static uint32_t vrf_verdict(const uint8_t *pk, struct vt_view alpha,
 
 START_TEST(proves_what_others_prove)
 {
-    FILE *f = open_vectors(SCHNORR_TESTS_DIR "/ecvrf-vectors.csv");
+    FILE *f =
+        open_vectors(vt_source_path(SCHNORR_TESTS_DIR "/ecvrf-vectors.csv"));
     char line[1024];
     int checked = 0;
 
