@@ -59,11 +59,20 @@ static int is_unknown(struct sdk_connection *c, const vtc_tx *tx)
     return strcmp(vt_json_text_or(found, "where", ""), "unknown") == 0;
 }
 
+/* A proof from another chain takes effect at most once, so a fresh one may
+ * replace it. */
+static int is_superseded(const vtc_error *error)
+{
+    return has_code(error, "not_vouched", "move_over") ||
+           strcmp(error->code, "controls_outdated") == 0;
+}
+
 /* After these, no block has the transaction, and none can have it. */
 static int is_rejected_for_good(struct sdk_connection *c, const vtc_tx *tx,
                                 const vtc_error *error)
 {
     return has_code(error, "request_conflict", "request_expired") ||
+           is_superseded(error) ||
            (has_code(error, "replay", "expired") && has_all_blocks(c) &&
             is_unknown(c, tx));
 }

@@ -1191,6 +1191,18 @@ class Scenario:
                  lost["transaction"]["id"])
         same(self.balance(self.carol) - before, 3)
 
+    def a_superseded_proof_ends_the_wait(self) -> None:
+        """`wait` must assume that some node holds the transaction."""
+        held = self.dry_run("tx", "send", self.carol, "1")
+        gateway = Gateway(self.nodes[WITNESS], first_height=2)
+        for code in ("not_vouched", "move_over", "controls_outdated"):
+            gateway.on_submit = lambda _: code
+            self.connect(gateway.url, timeout_ms=90_000, request_timeout_ms=60_000)
+            gateway.methods.clear()
+            reply = self.sdk.fails("RejectedError", "wait",
+                                   id=held["id"], raw=held["raw"])
+            same((reply["code"], gateway.methods.count("tx.submit")), (code, 1))
+
     def a_light_node_proves_no_replay(self) -> None:
         pay = ["tx", "send", self.carol, "--key", ALICE, "--node", self.nodes[WITNESS]]
         rival = vtchain(*pay, "1", "--dry-run")
@@ -1854,6 +1866,7 @@ class Scenario:
              requests_expire_by_the_time_of_the_chain,
              a_node_far_ahead_gets_no_expiry, an_overlong_expiry_is_named,
              an_open_request_is_never_called_rejected, a_light_node_proves_no_replay,
+             a_superseded_proof_ends_the_wait,
              multisig_files_work_both_ways, bad_multisig_files_are_refused,
              damaged_multisig_files_are_refused_or_read_rightly,
              statements_are_complete, statements_survive_changes_between_pages,

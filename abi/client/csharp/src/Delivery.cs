@@ -65,9 +65,13 @@ internal sealed class Delivery(Transport transport, SignedTransaction transactio
     // have changed nodes since the rejection, so the transaction is looked up as well.
     private async Task<bool> IsProvenAsync(string? code, Connection node,
         CancellationToken cancellationToken) =>
-        code is "request_expired" or "request_conflict" ||
+        code is "request_expired" or "request_conflict" || IsSuperseded(code) ||
         (code is "replay" or "expired" && await HasAllBlocksAsync(node, cancellationToken).ConfigureAwait(false) &&
             await node.TxGetAsync(transaction.Id, cancellationToken).ConfigureAwait(false) is { Where: "unknown" });
+
+    // A proof from another chain takes effect at most once, so a fresh one may replace it.
+    private static bool IsSuperseded(string? code) =>
+        code is "not_vouched" or "move_over" or "controls_outdated";
 
     // A node that lacks old blocks or receipts calls even an executed transaction a replay. A light
     // node has none, although its first height is 0.

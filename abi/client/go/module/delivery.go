@@ -91,9 +91,15 @@ func isUndecided(code string) bool { return code == "request_pending" || code ==
 // transactions are final.
 func isRejectedForNow(code string) bool { return code == "pool_sender_full" || code == "nonce_gap" }
 
+// isSuperseded reports that a proof from another chain has become useless. It takes effect at
+// most once, so a fresh one may replace it.
+func isSuperseded(code string) bool {
+	return code == "not_vouched" || code == "move_over" || code == "controls_outdated"
+}
+
 // isRejectedForGood reports that no block has the transaction, and none can have it.
 func isRejectedForGood(ctx context.Context, n *node, tx SignedTransaction, code string) bool {
-	return code == "request_conflict" || code == "request_expired" ||
+	return code == "request_conflict" || code == "request_expired" || isSuperseded(code) ||
 		(code == "replay" || code == "expired") && hasAllBlocks(ctx, n) && isUnknown(ctx, n, tx)
 }
 

@@ -13,6 +13,9 @@ final class Delivery {
     private static final Set<String> TEMPORARY = Set.of("pool_sender_full", "nonce_gap");
     /** Rejections that the ledger's record of request ids proves. */
     private static final Set<String> PROVEN = Set.of("request_expired", "request_conflict");
+    /** A proof from another chain takes effect at most once, so a fresh one may replace it. */
+    private static final Set<String> SUPERSEDED =
+            Set.of("not_vouched", "move_over", "controls_outdated");
     /** Rejections of a nonce that only a node with the whole history can prove. */
     private static final Set<String> PERMANENT = Set.of("replay", "expired");
     /** Rejections which say that an attempt under this request id may run, or may have run. */
@@ -73,7 +76,8 @@ final class Delivery {
 
     /** A gateway may have changed nodes since the rejection, so the transaction is looked up. */
     private boolean isProven(String code, Connection node) {
-        return PROVEN.contains(code) || PERMANENT.contains(code) && hasAllBlocks(node)
+        return PROVEN.contains(code) || SUPERSEDED.contains(code)
+                || PERMANENT.contains(code) && hasAllBlocks(node)
                 && "unknown".equals(node.rpc().txGet(transaction.id()).send().where());
     }
 

@@ -15,6 +15,8 @@ TEMPORARY = ("pool_sender_full", "nonce_gap")
 PERMANENT = ("replay", "expired")
 # The same for a request id. The state proves these, so any node can tell.
 SETTLED = ("request_conflict", "request_expired")
+# A proof from another chain takes effect at most once, so a fresh one may replace it.
+SUPERSEDED = ("not_vouched", "move_over", "controls_outdated")
 # Rejections that leave open whether an attempt under this request id runs.
 UNSETTLED = ("request_pending", "request_forgotten")
 
@@ -43,7 +45,7 @@ def deliver(transport: Transport, transaction: SignedTransaction, stage: ApiStag
             raise
         except (RejectedError, RpcError) as error:
             may_be_held = error.code in UNSETTLED or was_sent_before and not (
-                error.code in SETTLED
+                error.code in SETTLED + SUPERSEDED
                 or error.code in PERMANENT and _has_all_blocks(node)
                 # A gateway may have changed nodes since the rejection.
                 and node.rpc.tx_get(id=transaction.id)["where"] == "unknown")

@@ -13,6 +13,8 @@ const TEMPORARY: ReceiptCode[] = ['pool_sender_full', 'nonce_gap'];
 const PERMANENT: ReceiptCode[] = ['replay', 'expired'];
 /** The same, but the ledger's memory of request ids proves them on any node. */
 const PROVEN: ReceiptCode[] = ['request_expired', 'request_conflict'];
+/** A proof from another chain takes effect at most once, so a fresh one may replace it. */
+const SUPERSEDED: ReceiptCode[] = ['not_vouched', 'move_over', 'controls_outdated'];
 /** Rejections which say that an attempt under this request id may run, or may have run. */
 const UNDECIDED: ReceiptCode[] = ['request_pending', 'request_forgotten'];
 
@@ -47,7 +49,7 @@ export async function deliver(
       if (mayBeHeld && error instanceof RpcError) throw node.unavailable(error.message, error);
       if (!(error instanceof RejectedError)) throw error;
       if (UNDECIDED.includes(error.code)) mayBeHeld = true;
-      if (PROVEN.includes(error.code)) mayBeHeld = false;
+      if ([...PROVEN, ...SUPERSEDED].includes(error.code)) mayBeHeld = false;
       if (mayBeHeld && PERMANENT.includes(error.code) && (await hasBlocksFrom(node, 1))) {
         // A gateway may have changed to this node after another one gave the rejection.
         mayBeHeld = (await node.call('tx.get', { id: transaction.id })).where !== 'unknown';
