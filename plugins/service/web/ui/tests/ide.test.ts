@@ -1,35 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { createInterface } from 'node:readline';
 import type { Page } from 'playwright-core';
-import {
-  checkAccessibility, CONNECTION_ERRORS, screenshots, test, until, type Session,
-} from './support/index.js';
-import { reservePorts } from './support/network.js';
+import { startIde } from './support/ide.js';
+import { checkAccessibility, screenshots, test, until, type Session } from './support/index.js';
 
 type Body = (session: Session, dir: string, url: string) => Promise<void>;
 
-/** Runs `vtchain ide` on a new folder. It finds the tests' network by itself. */
+/** Runs `vtchain ide` on a new folder. */
 function ideTest(name: string, body: Body): void {
   test(`ide: ${name}`, async (session) => {
     const dir = `${mkdtempSync('ide-')}/projects`;
     mkdirSync(dir);
-    const port = `--port=${reservePorts()}`;
-    const server = spawn('vtchain', ['ide', dir, '--json', port], { stdio: ['ignore', 'pipe', 2] });
-    const ended = once(server, 'exit');
-    try {
-      const [line] = await once(createInterface(server.stdout!), 'line');
-      const { url, node } = JSON.parse(line) as { url: string; node: string };
-      assert.equal(node, 'dev', line);
-      await body(session, dir, url);
-    } finally {
-      session.allowErrors(CONNECTION_ERRORS);
-      server.kill();
-    }
-    assert.deepEqual(await ended, [0, null]);
+    await body(session, dir, await startIde(session, dir));
   });
 }
 

@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from 'node:assert/strict';
-import { execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync } from 'node:fs';
-import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { ethereumAddress } from '@vtchain/client';
 import type { Page } from 'playwright-core';
 import { marked, open, shows } from './explorer/helpers.js';
-import {
-  checkAccessibility, CONNECTION_ERRORS, screenshots, test as anyTest, until,
-} from './support/index.js';
-import { reservePorts } from './support/network.js';
+import { startIde } from './support/ide.js';
+import { checkAccessibility, screenshots, test as anyTest, until } from './support/index.js';
 import { confirm, go, openWallet, press, reviewPayment } from './wallet.js';
 
 const test: typeof anyTest = process.env.VT_SOLIDITY ? anyTest : () => undefined;
@@ -122,30 +118,22 @@ test('solidity: the IDE builds, tests, deploys and calls', async (session) => {
   const { page } = session;
   const see = (text: string) => page.getByText(text).first().waitFor();
   mkdirSync('projects');
-  const server = spawn('vtchain', ['ide', 'projects', '--json', `--port=${reservePorts()}`],
-    { stdio: ['ignore', 'pipe', 2] });
-  try {
-    const [line] = await once(createInterface(server.stdout!), 'line');
-    await page.goto((JSON.parse(line) as { url: string }).url);
-    await press(page, 'Write a contract');
-    await page.getByLabel('Language').selectOption('solidity');
-    await page.getByLabel('Folder').press('Enter');
-    await see('contract Counter');
-    await press(page, 'Test');
-    await until('all tests pass', async () => await page.getByText('Passed').count() === 4);
-    await press(page, 'Publish');
-    await page.locator('summary', { hasText: 'add' }).click();
-    await page.getByLabel('amount').fill('41');
-    await page.locator('details[open]').getByRole('button').first().click();
-    await see(ethereumAddress(session.network.address('alice')));
-    await screenshots(page, 'solidity-ide');
-    await page.locator('.cm-content').focus();
-    await page.keyboard.press('Control+End');
-    await page.keyboard.insertText('nonsense');
-    await page.keyboard.press('Control+s');
-    await see('counter/contract.sol:21');
-  } finally {
-    session.allowErrors(CONNECTION_ERRORS);
-    server.kill();
-  }
+  await page.goto(await startIde(session, 'projects'));
+  await press(page, 'Write a contract');
+  await page.getByLabel('Language').selectOption('solidity');
+  await page.getByLabel('Folder').press('Enter');
+  await see('contract Counter');
+  await press(page, 'Test');
+  await until('all tests pass', async () => await page.getByText('Passed').count() === 4);
+  await press(page, 'Publish');
+  await page.locator('summary', { hasText: 'add' }).click();
+  await page.getByLabel('amount').fill('41');
+  await page.locator('details[open]').getByRole('button').first().click();
+  await see(ethereumAddress(session.network.address('alice')));
+  await screenshots(page, 'solidity-ide');
+  await page.locator('.cm-content').focus();
+  await page.keyboard.press('Control+End');
+  await page.keyboard.insertText('nonsense');
+  await page.keyboard.press('Control+s');
+  await see('counter/contract.sol:21');
 });

@@ -14,6 +14,8 @@ export interface Session {
   newPage(options?: BrowserContextOptions): Promise<Page>;
   /** Tolerates the errors and policy violations that this test provokes. */
   allowErrors(...patterns: RegExp[]): void;
+  /** Runs `action` when the test has ended and its pages are closed. */
+  defer(action: () => Promise<void>): void;
   /** The errors and policy violations so far, also the tolerated ones. */
   errors: readonly string[];
 }
@@ -32,6 +34,7 @@ export async function runSession(
   const errors: string[] = [];
   const escapes: string[] = [];
   const allowed: RegExp[] = [];
+  const deferred: (() => Promise<void>)[] = [];
   const newPage = async (options?: BrowserContextOptions) => {
     const context = await browser.newContext({
       viewport: { width: 1280, height: 800 }, locale: 'en-GB', reducedMotion: 'reduce', ...options,
@@ -55,8 +58,9 @@ export async function runSession(
   try {
     const page = await newPage();
     const allowErrors = (...patterns: RegExp[]) => void allowed.push(...patterns);
-    await body({ network, page, context: page.context(), newPage, allowErrors, errors });
-    if (problems().length > 0) throw new Error('a page misbehaved');
+    const defer = (action: () => Promise<void>) => void deferred.push(action);
+    await body({ network, page, context: page.context(), newPage, allowErrors, defer, errors });
+    if (problems().length > 0) throw new Error(`a page misbehaved: ${problems().join('\n')}`);
   } catch (error) {
     for (const problem of problems()) console.log(`  the browser reports: ${problem}`);
     for (const page of browser.contexts().flatMap((context) => context.pages())) {
@@ -66,5 +70,6 @@ export async function runSession(
     throw error;
   } finally {
     await Promise.all(browser.contexts().map((context) => context.close()));
+    for (const action of deferred) await action();
   }
 }
