@@ -2,19 +2,25 @@
  *
  * miner.c - each thread takes a copy of the search, tries a stretch of nonces
  * of its own, looks whether the search is still the one, and goes on. They run
- * only when nothing else wants the processor.
+ * only when nothing else wants the processor. One more thread, of ordinary
+ * priority, keeps the search going slowly while they get no time.
  */
 #include "net/miner.h"
 
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/hash.h"
+#include "base/log.h"
 
 #include <pthread.h>
 #include <sched.h>
+#include <stdatomic.h>
 #include <string.h>
+#include <time.h>
 
 #define STRETCH 20000u
+#define RESERVE_PAUSE_NS 100000000
+#define RESERVE_ROUNDS 300u /* between two judgements of starvation */
 
 struct search {
     uint64_t number; /* counts searches; 0: none yet */
@@ -31,6 +37,7 @@ struct vt_miner {
     void *ctx;
     uint32_t wanted, running;
     uint32_t next_index;
+    atomic_uint stretches; /* counts those of the idle threads */
     pthread_t *threads;
     pthread_mutex_t lock;
     pthread_cond_t changed;
@@ -79,6 +86,17 @@ static void claim(struct vt_miner *m, const struct search *s, uint64_t nonce)
     }
 }
 
+static void try_stretch(struct vt_miner *m, const struct search *s,
+                        uint64_t first)
+{
+    uint64_t nonce;
+
+    if (vt_work_search(vt_view_of(s->header, s->len), s->target, first, STRETCH,
+                       &nonce)) {
+        claim(m, s, nonce);
+    }
+}
+
 static void *mine(void *arg)
 {
     struct vt_miner *m = arg;
@@ -94,13 +112,53 @@ static void *mine(void *arg)
         uint64_t first = s.base + (index << 48);
 
         while (is_current(m, s.number)) {
-            uint64_t nonce;
-
-            if (vt_work_search(vt_view_of(s.header, s.len), s.target, first,
-                               STRETCH, &nonce)) {
-                claim(m, &s, nonce);
-            }
+            try_stretch(m, &s, first);
+            atomic_fetch_add(&m->stretches, 1);
             first += STRETCH;
+        }
+    }
+    return NULL;
+}
+
+/* Logs each change, and returns whether the idle threads are starved now. */
+static int report_starvation(int was_starved, uint32_t starved_rounds)
+{
+    const int is_starved = starved_rounds > RESERVE_ROUNDS / 2;
+
+    if (is_starved && !was_starved) {
+        vt_log("net", VT_LOG_WARN,
+               "all processors are busy, so this node mines at a small "
+               "fraction of its rate; reduce the load or add a processor");
+    } else if (was_starved && !is_starved) {
+        vt_log("net", VT_LOG_INFO, "the miners get processor time again");
+    }
+    return is_starved;
+}
+
+/* Tries one stretch after each pause in which no idle thread has finished one.
+ * Mining at ordinary priority throughout would slow down everything else, and
+ * gain nothing, because the difficulty rises with the rate. */
+static void *mine_in_reserve(void *arg)
+{
+    const struct timespec pause = {.tv_nsec = RESERVE_PAUSE_NS};
+    struct vt_miner *m = arg;
+    uint64_t offset = (uint64_t)m->wanted << 48;
+    uint32_t starved_rounds = 0;
+    int is_starved = 0;
+    struct search s;
+
+    for (uint64_t round = 1; take(m, &s); round++) {
+        const unsigned before = atomic_load(&m->stretches);
+
+        (void)nanosleep(&pause, NULL);
+        if (atomic_load(&m->stretches) == before && take(m, &s)) {
+            try_stretch(m, &s, s.base + offset);
+            offset += STRETCH;
+            starved_rounds++;
+        }
+        if (round % RESERVE_ROUNDS == 0) {
+            is_starved = report_starvation(is_starved, starved_rounds);
+            starved_rounds = 0;
         }
     }
     return NULL;
@@ -167,8 +225,10 @@ vt_status vt_miner_set(struct vt_miner *m, uint64_t token,
     memcpy(m->search.target, target, 32);
     (void)pthread_cond_broadcast(&m->changed);
     (void)pthread_mutex_unlock(&m->lock);
-    while (header.len > 0 && m->running < m->wanted &&
-           pthread_create(&m->threads[m->running], NULL, mine, m) == 0) {
+    while (header.len > 0 && m->running <= m->wanted &&
+           pthread_create(&m->threads[m->running], NULL,
+                          m->running < m->wanted ? mine : mine_in_reserve,
+                          m) == 0) {
         m->running++;
     }
     return header.len > 0 && m->running == 0 ? VT_E_IO : VT_OK;

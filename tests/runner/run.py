@@ -26,9 +26,6 @@ RECORDED = durations.recorded()
 # Tests that only compute, and have no time limit, use the idle time. Their
 # priority is that of the miners, which a higher one would starve.
 FOREGROUND_JOBS = 2 * CORES
-# The other tests must not starve the miners either. This is the lowest priority
-# that leaves a node's workers their ten steps below it.
-FOREGROUND_PRIORITY = ["nice", "-n", "9"]
 BACKGROUND = re.compile(r"tests/lint/|tests/scenario/|abi/contract/")
 # The linters and the seeded campaigns take a quarter of the suite's processor time.
 NOT_QUICK = re.compile(
@@ -58,7 +55,7 @@ def run(tests: list[str]) -> int:
     foreground = [test for test in tests if test not in background]
     lanes = [
         start(background, ["chrt", "--idle", "0", *MAKE, f"-j{CORES}"]),
-        start(foreground, [*FOREGROUND_PRIORITY, *MAKE, f"-j{FOREGROUND_JOBS}"]),
+        start(foreground, [*MAKE, f"-j{FOREGROUND_JOBS}"]),
     ]
     for lane in lanes:
         lane.wait()

@@ -10,6 +10,8 @@
 #include "base/work.h"
 #include "net/miner.h"
 
+#include <pthread.h>
+#include <sched.h>
 #include <stdatomic.h>
 #include <string.h>
 #include <time.h>
@@ -151,6 +153,42 @@ START_TEST(a_search_that_was_replaced_is_never_told)
 }
 END_TEST
 
+static void *occupy_processor(void *arg)
+{
+    while (atomic_load(&told) == 0) {
+    }
+    return arg;
+}
+
+/* Beside eight busy threads, an idle one would need minutes for this search. */
+START_TEST(a_busy_processor_does_not_stop_the_search)
+{
+    struct vt_miner *miner = vt_miner_new(1, on_found, NULL);
+    pthread_t rivals[8];
+    cpu_set_t all, one;
+
+    atomic_store(&told, 0);
+    CPU_ZERO(&one);
+    CPU_SET((size_t)sched_getcpu(), &one);
+    ck_assert_int_eq(sched_getaffinity(0, sizeof all, &all), 0);
+    ck_assert_int_eq(sched_setaffinity(0, sizeof one, &one), 0);
+    for (size_t i = 0; i < 8; i++) {
+        ck_assert_int_eq(
+            pthread_create(&rivals[i], NULL, occupy_processor, NULL), 0);
+    }
+    set_target(17);
+    ck_assert_int_eq(
+        vt_miner_set(miner, 9, vt_view_of(header, sizeof header), target),
+        VT_OK);
+    for (size_t i = 0; i < 8; i++) {
+        ck_assert_int_eq(pthread_join(rivals[i], NULL), 0);
+    }
+    vt_miner_free(miner);
+    ck_assert(is_found(atomic_load(&told_nonce)));
+    ck_assert_int_eq(sched_setaffinity(0, sizeof all, &all), 0);
+}
+END_TEST
+
 START_TEST(a_header_that_is_too_long_is_refused)
 {
     static uint8_t large[VT_WORK_HEADER_MAX + 1];
@@ -169,6 +207,7 @@ int main(void)
                                  the_target_itself_is_low_enough};
     const TTest *const miners[] = {several_threads_tell_one_search_once,
                                    a_search_that_was_replaced_is_never_told,
+                                   a_busy_processor_does_not_stop_the_search,
                                    a_header_that_is_too_long_is_refused};
     Suite *suite = suite_create("work");
 
