@@ -53,9 +53,10 @@ int vt_attest_is_checkpoint(const struct vt_chain *chain);
 /* Returns a reference to the state after this height if it is the newest one or
  * was attested recently, or else NULL. */
 struct vt_state *vt_attest_kept(const struct vt_chain *chain, uint64_t height);
-/* Works as vt_chain_shown, but prefers the newest state that is attested on the
- * chain `other`, because that chain accepts no proof against a later one. With
- * NULL it prefers none. */
+/* Returns a reference to the newest state that the validators attest on the
+ * chain `other`, which accepts no proof against a later one. If there is none,
+ * or with NULL, it is the newest for any chain. Returns NULL if none has been
+ * attested since the start. */
 struct vt_state *vt_attest_shown_to(const struct vt_chain *chain,
                                     const struct vt_hash *other,
                                     uint64_t *out_height);

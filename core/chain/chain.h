@@ -382,10 +382,6 @@ vt_status vt_chain_timers(const struct vt_chain *chain, uint64_t height,
 /* State after executed_height, with a reference. Safe to read on any thread. */
 struct vt_state *vt_chain_state(const struct vt_chain *chain,
                                 uint64_t *out_height);
-/* The newest state that members vouch for on other chains, with a reference;
- * NULL: none since the start. Thread: chain. */
-struct vt_state *vt_chain_shown(const struct vt_chain *chain,
-                                uint64_t *out_height);
 /* Calls on_asset at least once for each issued asset that has been held. Walks
  * no ledger. Returns VT_OK, VT_E_CORRUPT, VT_E_IO. */
 vt_status vt_chain_census(const struct vt_chain *chain,

@@ -549,12 +549,6 @@ vt_status vt_chain_evidence(const struct vt_chain *chain, size_t index,
     return VT_OK;
 }
 
-struct vt_state *vt_chain_shown(const struct vt_chain *chain,
-                                uint64_t *out_height)
-{
-    return vt_attest_shown_to(chain, NULL, out_height);
-}
-
 const struct vt_skewed_proposal *vt_timestamp_skew(const struct vt_chain *chain)
 {
     return chain->pipe.skewed.is_confirmed &&

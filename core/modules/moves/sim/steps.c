@@ -5,6 +5,7 @@
  */
 #include "modules/moves/moves.h"
 
+#include "chain/attest.h"
 #include "modules/bank/schema.h"
 #include "modules/moves/origin.h"
 #include "modules/moves/sim/model.h"
@@ -29,7 +30,7 @@ static struct vt_state *attested_state(const struct need *n, uint64_t *height)
     for (uint32_t i = 0; i < n->from->nodes; i++) {
         const struct vt_chain *node = vt_lsim_node(n->from, i);
         struct vt_state *state =
-            node == NULL ? NULL : vt_chain_shown(node, height);
+            node == NULL ? NULL : vt_attest_shown_to(node, NULL, height);
         struct vt_vouched vouched;
 
         if (state != NULL && *height >= n->height &&
