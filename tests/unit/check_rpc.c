@@ -86,7 +86,7 @@ static const char *const positions[] = {
     "subchain.leave chain name",
     "move.list chain id before count",
     "move.get chain id number height",
-    "move.proof chain id number arrived",
+    "move.proof chain id number arrived height",
     "stake.get chain address",
     "block.get chain height id txs first count",
     "tx.submit chain raw wait timeout_ms proof",

@@ -461,9 +461,12 @@ api:
       result:
         arrived: bool Whether it has been completed.
         vouched?: bool Whether the other chain's state at `height` is attested here.
+        attested_height?: number The highest height of the other chain that is attested here, if there is one.
     move.proof:
-      help: Proves an outgoing transfer to the chain `id`, or with `arrived` whether an incoming one was completed.
-      params: id number [arrived]
+      help: >-
+        Proves an outgoing transfer to the chain `id`, or with `arrived` whether an incoming one was completed.
+        A node that does not run that chain needs the `attested_height` of its `move.get` in `height`.
+      params: id number [arrived] [height]
       compute: chain
       result:
         height: number The height of the proven state. It is the highest that the other chain has accepted if that suffices, or else the newest.
@@ -472,7 +475,8 @@ api:
       help: >-
         Proves the asset `id`, its controls and its officers' keys, for a `controls_sync` on the chain `destination`.
         Without that, the state may be one that is attested only on another chain. It is the newest one,
-        unless `destination` has accepted a state of at least `height`.
+        unless `destination` has accepted a state of at least `height`. A node that does not run `destination`
+        takes `height` itself for accepted.
       params: id [destination] [height]
       compute: chain
       result:

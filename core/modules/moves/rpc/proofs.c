@@ -4,7 +4,8 @@
  *
  * Under load the newest state is never attested yet, and may be skipped. A
  * proof therefore uses the highest state that the other chain has accepted,
- * unless that is too old for its purpose.
+ * unless that is too old for its purpose. A node that does not run the other
+ * chain learns that state's height from the client.
  */
 #include "api/methods.h"
 #include "base/bytes.h"
@@ -16,7 +17,7 @@
 struct accepted {
     struct vt_vouched vouched;
     const struct vt_state *state;
-    const struct vt_state *there; /* the other chain's own state */
+    const struct vt_state *there; /* the other chain's own state, or NULL */
 };
 
 typedef int suffices_fn(const struct accepted *a, const struct vt_args *args);
@@ -33,6 +34,10 @@ static int is_after_deadline(const struct accepted *a,
 {
     struct vt_moved moved;
 
+    /* Only the other chain knows the deadline, and refuses an early proof. */
+    if (a->there == NULL) {
+        return 1;
+    }
     return vt_moved_get(a->there, &args->chain->id, args->number, &moved) ==
                VT_OK &&
            a->vouched.time_ms > moved.until_ms;
@@ -51,16 +56,17 @@ static struct vt_state *find_accepted(const struct vt_args *args,
 {
     const struct vt_api_chain *own = args->chain;
     struct vt_state *there = vt_api_state_of(own->node, other);
-    const struct vt_vouched vouched = there == NULL
-                                          ? (struct vt_vouched){0}
-                                          : vt_vouched_highest(there, &own->id);
+    const struct vt_vouched named = {.height =
+                                         args->has_height ? args->height : 0};
+    const struct vt_vouched vouched =
+        there == NULL ? named : vt_vouched_highest(there, &own->id);
     struct vt_state *state =
         vouched.height == 0 ? NULL : vt_attest_kept(own->chain, vouched.height);
     struct vt_hash root;
 
     if (state != NULL) {
         vt_state_root(state, &root);
-        if (vt_hash_eq(&root, &vouched.state) &&
+        if ((there == NULL || vt_hash_eq(&root, &vouched.state)) &&
             suffices(&(struct accepted){vouched, state, there}, args)) {
             *height = vouched.height;
         } else {

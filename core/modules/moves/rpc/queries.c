@@ -86,6 +86,7 @@ const char *vt_own_check_move(const struct vt_own *own, struct vt_args *args)
 
 void vt_compute_move_get(struct vt_answer *a, const struct vt_args *args)
 {
+    const uint64_t highest = vt_vouched_highest(a->d.state, &args->id).height;
     struct vt_vouched vouched;
 
     vt_json_put_bool(
@@ -97,6 +98,9 @@ void vt_compute_move_get(struct vt_answer *a, const struct vt_args *args)
                                         args->height % VT_VOUCHED_MAX,
                                         &vouched) == VT_OK &&
                              vouched.height == args->height);
+    }
+    if (highest > 0) {
+        vt_describe_number(&a->d, "attested_height", highest);
     }
 }
 

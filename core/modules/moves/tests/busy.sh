@@ -49,7 +49,7 @@ has_sent()
     vtchain move list --chain "$1" --to-chain "$2" --json | satisfies 'length > 32'
 }
 
-make_chain dpos 3
+make_chain dpos 3 4
 set_option "$net/main.ini" chain rules 3
 set_option "$net/main.ini" chain fee_min 1
 set_option "$net/main.ini" economy gas_supply 2000
@@ -62,7 +62,7 @@ done
 VTCHAIN_NODE=$(api_of 1)
 export VTCHAIN_NODE
 start_all
-ready 1 2 3
+ready 1 2 3 4
 create fast pbft
 create slow dpos '[consensus.dpos]' 'slot = 1s'
 
@@ -75,6 +75,9 @@ eventually 60 has_sent main slow
 
 ends_as arrived send "$bob" 5 --chain fast --to-chain main --asset GLD
 ends_as arrived send "$bob" 7 --to-chain slow
+
+# Node 4 runs only the main chain, and proves against the state that it is told.
+eventually 60 traffic relay main slow "$(api_of 4)"
 
 # A refund needs a state of the busy destination.
 require traffic miss main fast

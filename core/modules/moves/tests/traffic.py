@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""traffic.py NODE KEYS send|miss|claim SOURCE DESTINATION - the transfers of busy.sh
-that the command line would complete by itself."""
+"""traffic.py NODE KEYS send|miss|claim|relay SOURCE DESTINATION [PROVER] - the
+transfers of busy.sh that the command line would complete by itself."""
 import sys
 import time
 from pathlib import Path
@@ -8,7 +8,7 @@ from pathlib import Path
 from vtchain_client import TOKEN, Client, Key, RejectedError, SendOptions
 from vtchain_client.records import TxMove
 
-NODE, KEYS, ACTION, SOURCE, DESTINATION = sys.argv[1:]
+NODE, KEYS, ACTION, SOURCE, DESTINATION = sys.argv[1:6]
 source, destination = (Client([f"http://{NODE}"], name)
                        for name in (SOURCE, DESTINATION))
 source_id, destination_id = (client.call("chain.status", {})["chain_id"]
@@ -37,15 +37,35 @@ def miss():
     print(row["number"])
 
 
+def send_claim(height, proof):
+    payload = TxMove(act="claim", chain=source_id, number=0, height=height,
+                     proof=bytes.fromhex(proof))
+    destination.send(Key.load(f"{KEYS}/bob.key"), payload, SendOptions(fee="0"))
+
+
 def claim():
     """Prints why a free claim against a false height is refused."""
     proof = source.call("move.proof", {"id": destination_id, "number": 0})["proof"]
-    payload = TxMove(act="claim", chain=source_id, number=0, height=1 << 40,
-                     proof=bytes.fromhex(proof))
     try:
-        destination.send(Key.load(f"{KEYS}/bob.key"), payload, SendOptions(fee="0"))
+        send_claim(1 << 40, proof)
     except RejectedError as error:
         print(error.code)
 
 
-{"send": send, "miss": miss, "claim": claim}[ACTION]()
+def relay():
+    """Claims the first transfer with a proof of a node that runs only the source."""
+    prover = Client([f"http://{sys.argv[6]}"], SOURCE)
+    assert [chain["name"] for chain in prover.call("chain.list", {})] == [SOURCE]
+    first = {"id": source_id, "number": 0}
+    height = destination.call("move.get", first)["attested_height"]
+    asked = {"id": destination_id, "number": 0, "height": height}
+    controls = {"id": TOKEN, "destination": destination_id, "height": height}
+    proven = [prover.call("move.proof", asked),
+              prover.call("move.proof", asked | {"arrived": True}),
+              prover.call("move.prove_controls", controls)]
+    assert [each["height"] for each in proven] == [height] * 3, proven
+    send_claim(height, proven[0]["proof"])
+    assert destination.call("move.get", first)["arrived"]
+
+
+{"send": send, "miss": miss, "claim": claim, "relay": relay}[ACTION]()
