@@ -268,6 +268,18 @@ def check_ways_around():
     assert result(sign_in("eve", "--account", BOB), "access.get")["account"] is None
 
 
+def check_transfer_proofs():
+    """She chooses neither the place of a proof nor a state that nobody attests."""
+    absent, tip = "ab" * 32, result(STAFF, "chain.status")["executed_height"]
+    assert is_denied(EVES, "move.prove_controls", id=absent)
+    attested = result(STAFF, "move.prove_controls", id=absent)["height"]
+    assert attested < tip
+    for method, params in (
+            ("move.prove_controls", {"id": ASSETS[1], "destination": absent}),
+            ("move.proof", {"id": absent, "number": 0, "arrived": True})):
+        assert result(EVES, method, height=tip, **params)["height"] == attested, method
+
+
 def check_exit_proofs():
     def is_refused(chain):
         reply = rpc(EVES, "exit.proofs", chain=chain, id=main, address=EVE, height=1)
@@ -334,6 +346,7 @@ def main():
     check_what_she_sees()
     check_ways_around()
     check_tokens()
+    check_transfer_proofs()
     check_exit_proofs()
     check_a_new_key_ends_the_sign_in()
     check_an_offered_key_only_takes_over(document)

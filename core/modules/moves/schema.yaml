@@ -373,9 +373,10 @@ queries:
 
 api:
   own:
-    move.get move.prove_controls moves.key moves.destination moves.destinations exit.get: public
+    move.get moves.key moves.destination moves.destinations exit.get: public
     move.list: trim:moves
     move.proof: check:move
+    move.prove_controls: check:controls
     exit.proofs: address check:exit
     moves.free_sends: account
     moves.payout: owner

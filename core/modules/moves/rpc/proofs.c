@@ -8,6 +8,7 @@
  * chain learns that state's height from the client.
  */
 #include "api/methods.h"
+#include "api/own/own.h"
 #include "base/bytes.h"
 #include "chain/attest.h"
 #include "modules/bank/bank.h"
@@ -48,6 +49,17 @@ static int has_height(const struct accepted *a, const struct vt_args *args)
     return args->has_height && a->vouched.height >= args->height;
 }
 
+/* Returns the height that the client names, or 0. One above the newest attested
+ * state would let a customer have proofs of every block. */
+static uint64_t named_height(const struct vt_args *args,
+                             const struct vt_hash *other)
+{
+    uint64_t newest = 0;
+
+    vt_state_unref(vt_attest_shown_to(args->chain->chain, other, &newest));
+    return args->has_height && args->height <= newest ? args->height : 0;
+}
+
 /* Returns a reference to the highest state that `other` has accepted, and sets
  * *height to it. Returns NULL if this node lacks it, or it does not suffice. */
 static struct vt_state *find_accepted(const struct vt_args *args,
@@ -56,10 +68,9 @@ static struct vt_state *find_accepted(const struct vt_args *args,
 {
     const struct vt_api_chain *own = args->chain;
     struct vt_state *there = vt_api_state_of(own->node, other);
-    const struct vt_vouched named = {.height =
-                                         args->has_height ? args->height : 0};
     const struct vt_vouched vouched =
-        there == NULL ? named : vt_vouched_highest(there, &own->id);
+        there == NULL ? (struct vt_vouched){.height = named_height(args, other)}
+                      : vt_vouched_highest(there, &own->id);
     struct vt_state *state =
         vouched.height == 0 ? NULL : vt_attest_kept(own->chain, vouched.height);
     struct vt_hash root;
@@ -138,6 +149,21 @@ void vt_compute_move_proof(struct vt_answer *a, const struct vt_args *args)
     }
     put_proof(a, "proof", state, VT_LEDGER_LOG, &key);
     vt_state_unref(state);
+}
+
+/* The entry of an asset lies among the balances. With an absent one, a customer
+ * could choose whose hashes the proof contains. */
+const char *vt_own_check_controls(const struct vt_own *own,
+                                  struct vt_args *args)
+{
+    struct vt_asset asset;
+
+    return own->config->api_own_proofs ||
+                   vt_asset_find(args->chain->rules, own->state, &args->id,
+                                 &asset) == VT_OK
+               ? NULL
+               : "there is no such asset, and this node gives no proofs of "
+                 "absence ([api] own_proofs)";
 }
 
 void vt_compute_move_prove_controls(struct vt_answer *a,
