@@ -47,6 +47,8 @@ NONCE, RANDOM_ID, REQUEST_KEY = range(3)
 WITH_RANDOM_ID = {"request_expiry_ms": 300_000}
 # The opening balance, the entries and the closing balance of the multisig account.
 BOARD_STATEMENT = [0, 10, -1, -2, -4, 3]
+# The rejections of a proof from another chain that a fresh one may replace.
+SUPERSEDED = ("not_vouched", "move_over", "controls_outdated")
 # What an unhealthy node has in its status, and what a client says about it.
 FAULTS = [({"quorum_reachable": False}, "quorum"), ({"caught_up": False}, "caught up"),
           ({"halted": True}, "halted")]
@@ -529,11 +531,11 @@ class Scenario:
             sent.append(raw)
             raise ConnectionResetError
 
-        def error_of(node: str, *words: str) -> str:
+        def error_of(node: str, *words: str, status: int = 3) -> str:
             done = subprocess.run(
                 [BUILD / "vtchain", "tx", *words, "--chain", "trade", "--node", node],
                 capture_output=True, text=True)
-            assert done.returncode == 3, done
+            assert done.returncode == status, done
             return done.stderr
 
         gateway.on_submit = hang_up
@@ -543,6 +545,16 @@ class Scenario:
             assert "not known yet" in said and f"--chain trade {lost}" in said, said
         assert "not known" not in error_of("unix:" + str(Path("absent").resolve()),
                                            "submit", sent[0])
+        # The node takes each payment, and the gateway then ends the wait for it.
+        for code in ("bad_proof", *SUPERSEDED):
+            answers = [None, code]
+            gateway.on_submit = lambda _: answers.pop(0)
+            said = error_of(gateway.url, "send", self.carol, "1", "--key", ALICE,
+                            status=1)
+            assert code in said, said
+            same("not known yet" in said, code not in SUPERSEDED)
+        vtchain("tx", "send", self.carol, "1", "--key", ALICE,
+                "--node", self.nodes[WITNESS])
 
     def contracts_are_called_by_interface(self):
         self.connect()
@@ -1195,7 +1207,7 @@ class Scenario:
         """`wait` must assume that some node holds the transaction."""
         held = self.dry_run("tx", "send", self.carol, "1")
         gateway = Gateway(self.nodes[WITNESS], first_height=2)
-        for code in ("not_vouched", "move_over", "controls_outdated"):
+        for code in SUPERSEDED:
             gateway.on_submit = lambda _: code
             self.connect(gateway.url, timeout_ms=90_000, request_timeout_ms=60_000)
             gateway.methods.clear()

@@ -163,7 +163,8 @@ enum outcome { REFUSED, PENDING, ANSWER_LOST, CONTRADICTED };
 static enum outcome classify(const struct vt_cli *cli, int was_received)
 {
     /* Once a node has the transaction, only a refusal that rules out every
-     * later block settles the matter. */
+     * later block settles the matter. A proof from another chain takes effect
+     * at most once, so a fresh one may replace a superseded one. */
     static const struct {
         const char *code;
         enum outcome if_received, otherwise;
@@ -174,7 +175,10 @@ static enum outcome classify(const struct vt_cli *cli, int was_received)
                  {"replay", REFUSED, REFUSED},
                  {"expired", REFUSED, REFUSED},
                  {"request_expired", REFUSED, REFUSED},
-                 {"request_conflict", REFUSED, REFUSED}};
+                 {"request_conflict", REFUSED, REFUSED},
+                 {"not_vouched", REFUSED, REFUSED},
+                 {"move_over", REFUSED, REFUSED},
+                 {"controls_outdated", REFUSED, REFUSED}};
 
     if (strcmp(cli->code, "unreachable") == 0 && cli->client != NULL &&
         vt_client_send_count(cli->client) > 0) {
