@@ -67,7 +67,7 @@ static int is_superseded(const vtc_error *error)
            strcmp(error->code, "controls_outdated") == 0;
 }
 
-/* After these, no block has the transaction, and none can have it. */
+/* After these, a new transaction cannot repeat the effect of this one. */
 static int is_rejected_for_good(struct sdk_connection *c, const vtc_tx *tx,
                                 const vtc_error *error)
 {

@@ -61,8 +61,8 @@ internal sealed class Delivery(Transport transport, SignedTransaction transactio
         }
     }
 
-    // Whether the rejection shows that no block has included the transaction, or can. A gateway may
-    // have changed nodes since the rejection, so the transaction is looked up as well.
+    // Whether the rejection shows that a new transaction cannot repeat the effect of this one. A
+    // gateway may have changed nodes since the rejection, so the transaction is looked up as well.
     private async Task<bool> IsProvenAsync(string? code, Connection node,
         CancellationToken cancellationToken) =>
         code is "request_expired" or "request_conflict" || IsSuperseded(code) ||

@@ -97,7 +97,7 @@ func isSuperseded(code string) bool {
 	return code == "not_vouched" || code == "move_over" || code == "controls_outdated"
 }
 
-// isRejectedForGood reports that no block has the transaction, and none can have it.
+// isRejectedForGood reports that a new transaction cannot repeat the effect of this one.
 func isRejectedForGood(ctx context.Context, n *node, tx SignedTransaction, code string) bool {
 	return code == "request_conflict" || code == "request_expired" || isSuperseded(code) ||
 		(code == "replay" || code == "expired") && hasAllBlocks(ctx, n) && isUnknown(ctx, n, tx)
