@@ -56,8 +56,11 @@ static uint64_t named_height(const struct vt_args *args,
 {
     uint64_t newest = 0;
 
+    if (!args->has_height) {
+        return 0;
+    }
     vt_state_unref(vt_attest_shown_to(args->chain->chain, other, &newest));
-    return args->has_height && args->height <= newest ? args->height : 0;
+    return args->height <= newest ? args->height : 0;
 }
 
 /* Returns a reference to the highest state that `other` has accepted, and sets
