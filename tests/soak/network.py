@@ -143,18 +143,21 @@ class Network:
                       events="final, transaction, timer")
 
     def start(self) -> None:
-        """A node writes the INI of a subchain, and reads changes at its next start."""
         for host in self.hosts.values():
             host.start()
         self.wait_until_healthy()
         for name in SUBCHAINS:
             self._create_subchain(name)
+        self.restart_with_limits(*self.hosts.values())
         self.wait_until_healthy()
-        for host in self.hosts.values():
+
+    def restart_with_limits(self, *hosts: Host) -> None:
+        """A node writes the INI of a subchain, and reads changes at its next start."""
+        self.wait_until_healthy()
+        for host in hosts:
             host.stop()
             limit_joined_subchains(host)
             host.start()
-        self.wait_until_healthy()
 
     def _create_subchain(self, name: str) -> None:
         engine, validators = SUBCHAINS[name]
