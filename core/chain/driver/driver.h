@@ -60,6 +60,7 @@ struct vt_chain {
     struct vt_history_port port;
     struct vt_dump_session dump;
     uint64_t sealed; /* what the engine was told to stop at; 0: nothing */
+    int is_switch_scheduled;  /* at the last vt_handover_follow() */
     struct vt_list questions; /* to contracts: contracts.c */
     size_t question_count;
     int is_tracing;

@@ -53,17 +53,21 @@ static void tell_outcome(struct vt_chain *chain)
 
 void vt_handover_follow(struct vt_chain *chain)
 {
-    int wanted = chain->ctx.wants_blocks;
+    const int was_scheduled = chain->is_switch_scheduled;
+    const int wanted = chain->ctx.wants_blocks;
     struct vt_switch sw;
 
     if (!vt_ctx_works(&chain->ctx)) {
         return;
     }
-    chain->ctx.wants_blocks = 0;
+    chain->ctx.wants_blocks = chain->is_switch_scheduled = 0;
     if (vt_switch_get(chain->ctx.tip.state, &sw) == VT_OK) {
-        chain->ctx.wants_blocks = sw.phase != VT_SWITCH_PROPOSED;
+        chain->is_switch_scheduled = sw.phase != VT_SWITCH_PROPOSED;
+        chain->ctx.wants_blocks = chain->is_switch_scheduled;
         if (sw.phase == VT_SWITCH_SCHEDULED) {
             vt_readiness_report(&chain->duties, &sw);
+            chain->ctx.wants_blocks =
+                !vt_readiness_in_grace(&chain->duties, &sw);
         } else if (sw.phase == VT_SWITCH_SEALING && chain->sealed != sw.at &&
                    vt_chain_rule_seals()) {
             chain->sealed = sw.at;
@@ -73,8 +77,11 @@ void vt_handover_follow(struct vt_chain *chain)
     } else if (epoch_is_over(chain)) {
         chain->ctx.is_suspended = 1;
         vt_ctx_dirty(&chain->ctx);
-    } else if (wanted) {
+    } else if (was_scheduled) {
         tell_outcome(chain);
+    }
+    if (chain->ctx.wants_blocks != wanted) {
+        vt_ctx_dirty(&chain->ctx);
     }
 }
 
@@ -143,7 +150,7 @@ static void start(struct vt_chain *chain)
     vt_readiness_reset(&chain->duties);
     vt_quorum_recount(&chain->sync);
     chain->ctx.is_suspended = 0;
-    chain->ctx.wants_blocks = 0;
+    chain->ctx.wants_blocks = chain->is_switch_scheduled = 0;
     chain->sealed = 0;
     vt_restart_end(&chain->engine);
     vt_engine_start(&chain->engine);

@@ -18,6 +18,7 @@ struct vt_readiness {
     struct vt_epoch *next;  /* of that digest, if this node can run it */
     struct vt_err obstacle; /* why it has not sent READY */
     int has_reported;       /* READY is repeated without further checks */
+    uint64_t grace_end_ns;  /* see vt_readiness_in_grace() */
 };
 
 /* Blocks of this chain on its parent. */
@@ -117,6 +118,10 @@ struct vt_duties {
 /* ---- readiness.c --------------------------------------------------------- */
 /* Sends READY for a scheduled switch once this node can take part in it. */
 void vt_readiness_report(struct vt_duties *duties, const struct vt_switch *sw);
+/* Returns 1 while too few validators have reported and the others still have
+ * time. Empty blocks would then only bring the count nearer. Call it after
+ * vt_readiness_report(). */
+int vt_readiness_in_grace(struct vt_duties *duties, const struct vt_switch *sw);
 /* Readiness has been counted: logs why this node was not ready, if so. */
 void vt_readiness_end(struct vt_duties *duties, uint64_t at);
 void vt_readiness_reset(struct vt_duties *duties);

@@ -16,6 +16,10 @@
 #include <inttypes.h>
 #include <string.h>
 
+/* Long enough to connect again with the default `reconnect_max`. */
+#define GRACE_NS (15000 * VT_MS)
+#define RECHECK_NS (100 * VT_MS)
+
 /* ---- connections --------------------------------------------------------- */
 
 static enum vt_link link_to(const struct vt_duties *duties, uint32_t index)
@@ -166,6 +170,7 @@ void vt_readiness_report(struct vt_duties *duties, const struct vt_switch *sw)
         vt_readiness_reset(duties);
         drop_obsolete(duties, sw);
         h->tried = sw->digest;
+        h->grace_end_ns = vt_ctx_now(duties->ctx) + GRACE_NS;
         if (vt_epochs_try_next(duties->epochs, sw->at, sw->spec, &h->next,
                                &h->obstacle) != VT_OK) {
             warn(duties, sw->at);
@@ -183,6 +188,17 @@ void vt_readiness_report(struct vt_duties *duties, const struct vt_switch *sw)
     /* It expires at the height where readiness is counted. */
     (void)vt_say(duties->intake, VT_TX_READY, vt_view_of(sw->digest.b, 32),
                  sw->at - duties->ctx->args.config->switch_freeze);
+}
+
+int vt_readiness_in_grace(struct vt_duties *duties, const struct vt_switch *sw)
+{
+    if (vt_ctx_now(duties->ctx) >= duties->readiness.grace_end_ns ||
+        vt_switch_is_ready(sw, &duties->epochs->current->electorate)) {
+        return 0;
+    }
+    /* No block announces a new connection or the end of the grace period. */
+    vt_say_within(duties->intake, RECHECK_NS);
+    return 1;
 }
 
 void vt_readiness_end(struct vt_duties *duties, uint64_t at)

@@ -142,7 +142,7 @@ void vt_gossip_peer(struct vt_intake *in, uint32_t peer, int up);
 void vt_gossip_anew(struct vt_intake *in);
 
 /* ---- say.c --------------------------------------------------------------- */
-/* All but the last two need a signer. A duty calls the first two after each
+/* All but the last three need a signer. A duty calls the first two after each
  * block and whenever vt_say_is_due(), until the ledger shows the effect. They
  * sign only if the transaction is not waiting already, and return VT_TX_DONE
  * unless it was refused for a reason that lasts. */
@@ -161,7 +161,8 @@ uint32_t vt_say_rehearse(const struct vt_intake *in, uint16_t kind,
 struct vt_address vt_say_address(const struct vt_intake *in);
 /* Returns 1, once, when the duties should look again. */
 int vt_say_is_due(struct vt_intake *in, uint64_t now_ns);
-/* Makes that so at the next tick. */
+/* Make that so at the next tick, or after this delay at the latest. */
 void vt_say_soon(struct vt_intake *in);
+void vt_say_within(struct vt_intake *in, uint64_t delay_ns);
 
 #endif

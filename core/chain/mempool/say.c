@@ -14,7 +14,7 @@
 /* A transaction can leave the mempool without a block, so a timer is needed. */
 #define RECHECK_NS (1000 * VT_MS)
 
-static void recheck_within(struct vt_intake *in, uint64_t delay_ns)
+void vt_say_within(struct vt_intake *in, uint64_t delay_ns)
 {
     const uint64_t at_ns = vt_ctx_now(in->ctx) + delay_ns;
 
@@ -23,7 +23,7 @@ static void recheck_within(struct vt_intake *in, uint64_t delay_ns)
 
 void vt_say_soon(struct vt_intake *in)
 {
-    recheck_within(in, 0);
+    vt_say_within(in, 0);
 }
 
 int vt_say_is_due(struct vt_intake *in, uint64_t now_ns)
@@ -183,7 +183,7 @@ static uint32_t say(struct vt_intake *in, struct vt_tx tx, int is_exclusive)
 {
     struct vt_account account;
 
-    recheck_within(in, RECHECK_NS);
+    vt_say_within(in, RECHECK_NS);
     if (in->own.is_submitting) {
         in->own.has_more = 1;
         return VT_TX_DONE;

@@ -82,6 +82,9 @@ int vt_switch_awaits(const struct vt_switch *sw,
 void vt_switch_count(const struct vt_switch *sw,
                      const struct vt_electorate *now, uint64_t *out_ready,
                      uint64_t *out_total);
+/* Returns 1 if enough of that weight is ready for the switch to be sealed. */
+int vt_switch_is_ready(const struct vt_switch *sw,
+                       const struct vt_electorate *now);
 /* Schedules a switch without approvals, in place of the pending one. */
 void vt_switch_schedule(struct vt_exec *x, uint64_t at, struct vt_view spec);
 

@@ -465,16 +465,23 @@ static void begin_epoch(struct vt_exec *x, const struct vt_switch *sw)
     finish(x, sw, VT_SWITCH_DONE);
 }
 
-static void freeze(struct vt_exec *x, struct vt_switch *sw)
+int vt_switch_is_ready(const struct vt_switch *sw,
+                       const struct vt_electorate *now)
 {
     uint64_t ready;
     uint64_t total;
+
+    vt_switch_count(sw, now, &ready, &total);
+    return vt_switch_rule_is_ready(ready, total);
+}
+
+static void freeze(struct vt_exec *x, struct vt_switch *sw)
+{
     struct vt_proposal_entry proposal;
 
-    vt_switch_count(sw, &x->block.now, &ready, &total);
     if (sw->phase == VT_SWITCH_PROPOSED) {
         finish(x, sw, VT_SWITCH_NOT_APPROVED);
-    } else if (!vt_switch_rule_is_ready(ready, total)) {
+    } else if (!vt_switch_is_ready(sw, &x->block.now)) {
         finish(x, sw, VT_SWITCH_NOT_READY);
     } else {
         /* Other changes were written for the epoch that now ends. */
