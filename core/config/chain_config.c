@@ -562,25 +562,8 @@ vt_status vt_chain_config_options(struct vt_chain_config *config,
                                   const char *section, struct vt_tab table,
                                   struct vt_options **out, struct vt_err *err)
 {
-    struct vt_sections *s = &config->sections;
-    vt_status status = vt_options_new(section, table, config->dir, out, err);
-
-    for (struct vt_config_row *row = config->sections.rows;
-         row != NULL && status == VT_OK; row = row->next) {
-        if (strcmp(row->section, section) == 0) {
-            row->taken = 1;
-            status =
-                vt_sections_report(s, vt_sections_set(s, *out, row, err), err);
-        }
-    }
-    if (status == VT_OK) {
-        status = vt_sections_require(s, config->path, *out, err);
-    }
-    if (status != VT_OK) {
-        vt_options_free(*out);
-        *out = NULL;
-    }
-    return status;
+    return vt_sections_options(&config->sections, config->path, section, table,
+                               out, err);
 }
 
 vt_status vt_chain_config_finish(struct vt_chain_config *config,

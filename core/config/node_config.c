@@ -365,10 +365,11 @@ static void clean_words(struct vt_sections *s, struct vt_config_row *row)
     static const struct {
         const char *section, *key; /* patterns */
         const char *separator;
-    } lists[] = {{"node", "roles", ", "},      {"node", "log", ","},
-                 {"api", "anonymous", ", "},   {"services", "*", ", "},
-                 {"settlements", "*", ", "},   {"service.*", "events", ", "},
-                 {"service.*", "chains", ", "}};
+    } lists[] = {
+        {"node", "roles", ", "},       {"node", "log", ","},
+        {"api", "anonymous", ", "},    {"services", "*", ", "},
+        {"settlements", "*", ", "},    {"service.*", "events", ", "},
+        {"service.*", "chains", ", "}, {"subchains", "*storage", ", "}};
 
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         if (fnmatch(lists[i].section, row->section, 0) == 0 &&
@@ -376,6 +377,13 @@ static void clean_words(struct vt_sections *s, struct vt_config_row *row)
             vt_sections_clean_words(s, row, lists[i].separator);
         }
     }
+}
+
+const char *vt_node_subchain_section(const struct vt_config_row *row)
+{
+    return fnmatch("subchains.storage.?*", row->section, 0) == 0
+               ? strchr(row->section, '.') + 1
+               : NULL;
 }
 
 static vt_status take_row(void *ctx, struct vt_config_row *row,
@@ -390,6 +398,9 @@ static vt_status take_row(void *ctx, struct vt_config_row *row,
     clean_words(&c->sections, row);
     if (options != NULL) {
         return vt_sections_set(&c->sections, options, row, err);
+    }
+    if (vt_node_subchain_section(row) != NULL) {
+        return VT_OK; /* Only its plugin can judge it. */
     }
     if (strcmp(row->section, "chains") == 0) {
         vt_sections_choose_path(&c->sections, row);
@@ -423,6 +434,24 @@ static vt_status check_roles(struct vt_node_config *c, struct vt_err *err)
     return status;
 }
 
+static vt_status check_subchain_row(void *ctx, struct vt_config_row *row,
+                                    struct vt_err *err)
+{
+    const struct vt_node_config *c = ctx;
+    const char *section = vt_node_subchain_section(row);
+    const char *plugin = section == NULL ? NULL : strchr(section, '.') + 1;
+
+    if (plugin == NULL || strcmp(plugin, c->subchains_storage) == 0 ||
+        strcmp(plugin, c->subchains_log_storage) == 0) {
+        return VT_OK;
+    }
+    return vt_err_set(err, VT_E_INVALID,
+                      "%s: subchains do not use the plugin of [%.60s]: name it "
+                      "as storage or log_storage in [subchains], or remove the "
+                      "section",
+                      row->where, row->section);
+}
+
 static vt_status take_rows(struct vt_node_config *c, const char *path,
                            struct vt_err *err)
 {
@@ -439,6 +468,9 @@ static vt_status take_rows(struct vt_node_config *c, const char *path,
     if (status == VT_OK && check_roles(c, err) != VT_OK) {
         (void)vt_err_wrap(err, "%s", path);
         status = vt_sections_report(s, VT_E_INVALID, err);
+    }
+    if (status == VT_OK) {
+        status = vt_sections_take(s, check_subchain_row, c, err);
     }
     if (status == VT_OK &&
         vt_retain_read(c->subchains_retain, &retain, err) != VT_OK) {

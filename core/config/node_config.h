@@ -152,6 +152,10 @@ vt_status vt_node_config_for_chain(const char *path,
                                    struct vt_err *err);
 void vt_node_config_free(struct vt_node_config *config);
 
+/* For a row of [subchains.storage.PLUGIN], returns the section that it has in a
+ * subchain's INI, which the row owns. Returns NULL for any other row. */
+const char *vt_node_subchain_section(const struct vt_config_row *row);
+
 /* Whether [services] has a row. */
 int vt_node_has_service(const struct vt_node_config *config);
 

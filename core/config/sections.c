@@ -226,6 +226,30 @@ vt_status vt_sections_require(struct vt_sections *s, const char *name,
     return status;
 }
 
+vt_status vt_sections_options(struct vt_sections *s, const char *name,
+                              const char *section, struct vt_tab table,
+                              struct vt_options **out, struct vt_err *err)
+{
+    vt_status status = vt_options_new(section, table, s->dir, out, err);
+
+    for (struct vt_config_row *row = s->rows; row != NULL && status == VT_OK;
+         row = row->next) {
+        if (strcmp(row->section, section) == 0) {
+            row->taken = 1;
+            status =
+                vt_sections_report(s, vt_sections_set(s, *out, row, err), err);
+        }
+    }
+    if (status == VT_OK) {
+        status = vt_sections_require(s, name, *out, err);
+    }
+    if (status != VT_OK) {
+        vt_options_free(*out);
+        *out = NULL;
+    }
+    return status;
+}
+
 void vt_sections_log_warnings(struct vt_sections *s)
 {
     for (struct vt_config_row *row = s->rows; row != NULL; row = row->next) {

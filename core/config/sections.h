@@ -79,6 +79,11 @@ vt_status vt_sections_refuse(struct vt_sections *s, struct vt_config_row *row,
 vt_status vt_sections_require(struct vt_sections *s, const char *name,
                               const struct vt_options *options,
                               struct vt_err *err);
+/* Reads a section of the file `name` with a plugin's table, and marks its rows
+ * as taken. Returns VT_OK and *out, which the caller frees. */
+vt_status vt_sections_options(struct vt_sections *s, const char *name,
+                              const char *section, struct vt_tab table,
+                              struct vt_options **out, struct vt_err *err);
 /* Logs each warning that has not been logged yet, in subsystem "config". */
 void vt_sections_log_warnings(struct vt_sections *s);
 /* Returns NULL if the section has no table. */

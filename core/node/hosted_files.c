@@ -10,6 +10,7 @@
 #include "base/status.h"
 #include "chain/setup.h"
 #include "config/chain_config.h"
+#include "config/ini.h"
 #include "modules/moves/moves.h"
 #include "modules/subchains/subchains.h"
 #include "node/unit.h"
@@ -24,7 +25,6 @@
 #include <unistd.h>
 
 #define PATH_LEN 4096u
-#define INI_MAX (VT_SUBCHAIN_INI_MAX + 1024u)
 #define CHAIN_FILES 10u  /* that a chain with the default stores keeps open */
 #define OTHER_FILES 128u /* for peers, clients and the node itself */
 
@@ -179,6 +179,22 @@ static vt_status check_count(const struct vt_hosted_files *files,
     return vt_hosted_check_files(files->config, count + 1, err);
 }
 
+static vt_status put_storage_options(const struct vt_node_config *config,
+                                     struct vt_buf *out)
+{
+    for (const struct vt_config_row *row = config->sections.rows; row != NULL;
+         row = row->next) {
+        const char *section = vt_node_subchain_section(row);
+
+        if (section != NULL) {
+            (void)vt_buf_printf(out, "[%s]\n", section);
+            vt_row_put(row->key, row->value, 0, out);
+            (void)vt_buf_put_u8(out, '\n');
+        }
+    }
+    return out->failed;
+}
+
 /* What everybody needs of the INI, and limits of our own. */
 static vt_status make_text(const struct vt_hosted_files *files,
                            const struct vt_hosted_ask *ask, struct vt_buf *out,
@@ -209,7 +225,7 @@ static vt_status make_text(const struct vt_hosted_files *files,
             files->config->subchains_retain,
             files->config->subchains_retain_archives);
     }
-    return status;
+    return status == VT_OK ? put_storage_options(files->config, out) : status;
 }
 
 /* Does the INI make the chain that is registered? */
@@ -273,7 +289,7 @@ vt_status vt_hosted_install(const struct vt_hosted_files *files,
                             const struct vt_hosted_ask *ask,
                             struct vt_chain_entry *out, struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(INI_MAX);
+    struct vt_buf text = VT_BUF_INIT(VT_INI_FILE_MAX);
     char path[PATH_LEN];
     vt_status status = check_count(files, err);
 

@@ -13,7 +13,7 @@
 #include "plugin/registry.h"
 
 #define VT_CONFIG_MESSAGES_MAX 200u
-/* A chain names at most 23 plugins that have options; a node 16 tables. */
+/* A chain names at most 23 plugins that have options; a node 18 tables. */
 #define VT_CONFIG_PLUGINS_MAX 32u
 
 struct vt_config_messages {

@@ -25,6 +25,9 @@ struct section {
 static const char host_options[] = "The plugin's options, which `vtchain "
                                    "config defaults PLUGIN` prints, and these:";
 static const struct section node_sections[] = {
+    {"[subchains.storage.PLUGIN]",
+     "The options of a storage plugin for the subchains that this node joins.",
+     NULL},
     {"[peers]",
      "NAME = HOST:PORT for each peer to dial. NAME is the name in its "
      "certificate.",
