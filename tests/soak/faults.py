@@ -141,7 +141,6 @@ class Operator:
         host.wipe("data")
         self._hold()
         host.start()
-        self.network.restart_with_limits(host)
 
     def lose_archive(self) -> None:
         """The coordinator has the only copy until the archive is whole again."""

@@ -52,11 +52,15 @@ def configure(path: Path, section: str, **rows: object) -> None:
     path.write_text("\n".join(lines) + "\n")
 
 
+def limit_storage(ini: Path, prefix: str) -> None:
+    configure(ini, f"{prefix}.leveldb", cache="1MiB", write_buffer="1MiB")
+    configure(ini, f"{prefix}.segment", segment_size="1MiB")
+
+
 def set_local_limits(host: Host, chain_ini: Path) -> None:
     """Small caches and files reach their limits early, so later growth is a leak."""
     configure(chain_ini, "chain", state_cache="1MiB")
-    configure(chain_ini, "storage.leveldb", cache="1MiB", write_buffer="1MiB")
-    configure(chain_ini, "storage.segment", segment_size="1MiB")
+    limit_storage(chain_ini, "storage")
     if host.name != COORDINATOR:
         configure(chain_ini, "chain", retain=RETAIN)
     if host.name not in (COORDINATOR, ARCHIVE):
@@ -72,6 +76,7 @@ def set_newer_limits(host: Host) -> None:
     """Release 0.2.0 lacks these keys. A wiped node joins its subchains again."""
     configure(host.ini, "subchains", state_cache="1MiB",
               retain="all" if host.name == COORDINATOR else RETAIN)
+    limit_storage(host.ini, "subchains.storage")
     if host.name == ARCHIVE:
         configure(host.ini, "service.index", cache="1MiB")
 
@@ -143,21 +148,18 @@ class Network:
                       events="final, transaction, timer")
 
     def start(self) -> None:
+        """A node writes the INI of a subchain, and reads changes at its next start."""
         for host in self.hosts.values():
             host.start()
         self.wait_until_healthy()
         for name in SUBCHAINS:
             self._create_subchain(name)
-        self.restart_with_limits(*self.hosts.values())
         self.wait_until_healthy()
-
-    def restart_with_limits(self, *hosts: Host) -> None:
-        """A node writes the INI of a subchain, and reads changes at its next start."""
-        self.wait_until_healthy()
-        for host in hosts:
+        for host in self.hosts.values():
             host.stop()
             limit_joined_subchains(host)
             host.start()
+        self.wait_until_healthy()
 
     def _create_subchain(self, name: str) -> None:
         engine, validators = SUBCHAINS[name]
