@@ -86,6 +86,14 @@ def expiry_of(raw: str) -> int:
     return int.from_bytes(bytes.fromhex(raw)[EXPIRY_AT:][:8], "little")
 
 
+def tx_error(node: str, *words: str, status: int = 3) -> str:
+    done = subprocess.run(
+        [BUILD / "vtchain", "tx", *words, "--chain", "trade", "--node", node],
+        capture_output=True, text=True)
+    assert done.returncode == status, done
+    return done.stderr
+
+
 class Scenario:
     def __init__(self, network, sdk, token):
         self.token = token
@@ -531,25 +539,21 @@ class Scenario:
             sent.append(raw)
             raise ConnectionResetError
 
-        def error_of(node: str, *words: str, status: int = 3) -> str:
-            done = subprocess.run(
-                [BUILD / "vtchain", "tx", *words, "--chain", "trade", "--node", node],
-                capture_output=True, text=True)
-            assert done.returncode == status, done
-            return done.stderr
-
         gateway.on_submit = hang_up
         for more in ((), ("--request-id", "lost")):
-            said = error_of(gateway.url, "send", self.carol, "1", "--key", ALICE, *more)
+            said = tx_error(gateway.url, "send", self.carol, "1", "--key", ALICE, *more)
             lost = self.sdk.ok("decode", raw=sent[-1])[0]
             assert "not known yet" in said and f"--chain trade {lost}" in said, said
-        assert "not known" not in error_of("unix:" + str(Path("absent").resolve()),
+        assert "not known" not in tx_error("unix:" + str(Path("absent").resolve()),
                                            "submit", sent[0])
-        # The node takes each payment, and the gateway then ends the wait for it.
+
+    def the_command_line_knows_a_superseded_proof(self) -> None:
+        """The node takes each payment, and the gateway then ends the wait for it."""
+        gateway = Gateway(self.nodes[WITNESS])
         for code in ("bad_proof", *SUPERSEDED):
             answers = [None, code]
             gateway.on_submit = lambda _: answers.pop(0)
-            said = error_of(gateway.url, "send", self.carol, "1", "--key", ALICE,
+            said = tx_error(gateway.url, "send", self.carol, "1", "--key", ALICE,
                             status=1)
             assert code in said, said
             same("not known yet" in said, code not in SUPERSEDED)
@@ -1862,7 +1866,8 @@ class Scenario:
              the_highest_unhealthy_node_answers, the_only_node_answers_in_any_state,
              reads_include_the_own_writes, a_subscription_leaves_a_cut_off_node,
              the_command_line_chooses_a_healthy_node,
-             the_command_line_admits_a_lost_answer, contracts_are_called_by_interface,
+             the_command_line_admits_a_lost_answer,
+             the_command_line_knows_a_superseded_proof, contracts_are_called_by_interface,
              a_migration_is_awaited,
              actions_are_atomic, a_sponsor_pays_fees_and_charges,
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
