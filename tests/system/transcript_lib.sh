@@ -7,7 +7,9 @@
 # all." at its end has a terminal of its own and runs until the last one is done;
 # it also gets $serve_options. A block with title="PATH" is written to that file.
 network=
-trap '[ -z "$network" ] || kill -TERM "$network"; wait; rm -rf "$work"' EXIT
+step_seconds=600
+trap 'rm -f "$work/running"; [ -z "$network" ] || kill -TERM "$network"; wait
+    rm -rf "$work"' EXIT
 
 # One file with each command, one with what it is said to print.
 extract_steps()
@@ -59,14 +61,33 @@ serve()
     done
 }
 
+# The steps run in this shell, so `timeout` cannot limit them. This ends the test
+# when one of them stays in the file `running` for too long.
+watch_steps()
+{
+    last=
+    while sleep 1 && now=$(cat "$work/running" 2>/dev/null); do
+        [ "$now" = "$last" ] || waited=0
+        last=$now
+        waited=$((waited + 1))
+        if [ "$waited" -gt "$step_seconds" ]; then
+            echo "FAIL: no end after $step_seconds s: $now"
+            command kill -TERM $$
+            return
+        fi
+    done
+}
+
 # run_transcript COUNT FILE...: the files must have more than COUNT steps.
 run_transcript()
 {
     least=$1
     shift
     extract_steps "$@"
+    : >"$work/running"
+    watch_steps &
     for step in steps/???; do
-        command=$(cat "$step")
+        command=$(tee "$work/running" <"$step")
         checks=$((checks + 1))
         touch "$step.shown"
         if grep -q '^Ctrl-C stops all' "$step.shown"; then
