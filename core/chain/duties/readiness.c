@@ -17,7 +17,7 @@
 #include <string.h>
 
 /* Long enough to connect again with the default `reconnect_max`. */
-#define GRACE_NS (15000 * VT_MS)
+#define GRACE_MS 15000
 #define RECHECK_NS (100 * VT_MS)
 
 /* ---- connections --------------------------------------------------------- */
@@ -162,6 +162,17 @@ static void drop_obsolete(struct vt_duties *duties, const struct vt_switch *sw)
     }
 }
 
+/* The period runs from the tip's time, so that a node which restarts meanwhile
+ * ends it with the others. They would time out on a leader that still waits. */
+static uint64_t grace_end(const struct vt_ctx *ctx)
+{
+    struct vt_world *world = ctx->args.world;
+    const int64_t age_ms = world->ops->wall_ms(world) - ctx->tip.time_ms;
+    const int64_t left_ms = age_ms > 0 ? GRACE_MS - age_ms : GRACE_MS;
+
+    return vt_ctx_now(ctx) + (left_ms > 0 ? (uint64_t)left_ms * VT_MS : 0);
+}
+
 void vt_readiness_report(struct vt_duties *duties, const struct vt_switch *sw)
 {
     struct vt_readiness *h = &duties->readiness;
@@ -170,7 +181,7 @@ void vt_readiness_report(struct vt_duties *duties, const struct vt_switch *sw)
         vt_readiness_reset(duties);
         drop_obsolete(duties, sw);
         h->tried = sw->digest;
-        h->grace_end_ns = vt_ctx_now(duties->ctx) + GRACE_NS;
+        h->grace_end_ns = grace_end(duties->ctx);
         if (vt_epochs_try_next(duties->epochs, sw->at, sw->spec, &h->next,
                                &h->obstacle) != VT_OK) {
             warn(duties, sw->at);
