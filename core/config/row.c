@@ -129,6 +129,12 @@ void vt_row_put(const char *key, const char *value, int is_literal,
                         quotes[i][1]);
 }
 
+const char *vt_row_as_written(const struct vt_config_row *row)
+{
+    return strlen(row->literal_value) > strlen(row->quoted) ? row->literal_value
+                                                            : row->quoted;
+}
+
 static int holds_data(const char *path)
 {
     DIR *dir = opendir(path);

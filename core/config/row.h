@@ -43,6 +43,9 @@ int vt_row_is_plain(const char *text);
  * reading if is_literal is set, else in the ordinary one. */
 void vt_row_put(const char *key, const char *value, int is_literal,
                 struct vt_buf *out);
+/* Returns a text of the row from which vt_row_put with is_literal makes a line
+ * that has both of the row's readings. */
+const char *vt_row_as_written(const struct vt_config_row *row);
 /* Returns the literal value if it names a file, or a folder that is not empty,
  * and else the ordinary value. Relative paths start at dir. */
 char *vt_row_path(const struct vt_config_row *row, const char *dir);

@@ -18,11 +18,10 @@
 static const char *plugin_value(const struct vt_sections *s,
                                 const struct vt_config_row *row)
 {
-    if (s->is_literal && strlen(row->literal_value) > strlen(row->quoted)) {
-        return row->literal_value;
+    if (s->is_literal) {
+        return vt_row_as_written(row);
     }
-    return s->is_literal || !vt_row_is_plain(row->value) ? row->quoted
-                                                         : row->value;
+    return vt_row_is_plain(row->value) ? row->value : row->quoted;
 }
 
 static vt_status put_row(struct vt_sections *s, struct vt_config_row *row,

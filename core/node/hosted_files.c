@@ -159,6 +159,65 @@ vt_status vt_hosted_check_files(const struct vt_node_config *config,
                                             : config->subchains_max)));
 }
 
+/* ---- storage options ----------------------------------------------------- */
+
+static vt_status read_storage(struct vt_node_config *config,
+                              struct vt_registry *registry, const char *plugin,
+                              struct vt_options **out, struct vt_err *err)
+{
+    const struct vt_config_row *row = config->sections.rows;
+    const struct vt_module *module = NULL;
+    char section[64];
+
+    (void)snprintf(section, sizeof section, "subchains.storage.%s", plugin);
+    while (row != NULL && strcmp(row->section, section) != 0) {
+        row = row->next;
+    }
+    if (row == NULL) {
+        return VT_OK;
+    }
+    if (vt_registry_load(registry, plugin, VT_KIND_STORAGE, &module, err) !=
+        VT_OK) {
+        return vt_err_wrap(err, "%s", row->where);
+    }
+    return vt_sections_options(&config->sections, config->path, section,
+                               module->desc.keys, out, err);
+}
+
+vt_status vt_hosted_read_storage(struct vt_node_config *config,
+                                 struct vt_registry *registry,
+                                 struct vt_options *out[VT_HOSTED_STORAGES],
+                                 struct vt_err *err)
+{
+    const char *log = config->subchains_log_storage;
+    const char *state = config->subchains_storage;
+    vt_status status;
+
+    out[0] = out[1] = NULL;
+    status = read_storage(config, registry, log, &out[0], err);
+    return status == VT_OK && strcmp(state, log) != 0
+               ? read_storage(config, registry, state, &out[1], err)
+               : status;
+}
+
+/* Values are copied as written, because their reading depends on the plugin's
+ * table: a '#' in a secret begins no comment. */
+static vt_status put_storage_options(const struct vt_node_config *config,
+                                     struct vt_buf *out)
+{
+    for (const struct vt_config_row *row = config->sections.rows; row != NULL;
+         row = row->next) {
+        const char *section = vt_node_subchain_section(row);
+
+        if (section != NULL) {
+            (void)vt_buf_printf(out, "[%s]\n", section);
+            vt_row_put(row->key, vt_row_as_written(row), 1, out);
+            (void)vt_buf_put_u8(out, '\n');
+        }
+    }
+    return out->failed;
+}
+
 /* ---- one more ------------------------------------------------------------ */
 
 static vt_status check_count(const struct vt_hosted_files *files,
@@ -177,22 +236,6 @@ static vt_status check_count(const struct vt_hosted_files *files,
                           count);
     }
     return vt_hosted_check_files(files->config, count + 1, err);
-}
-
-static vt_status put_storage_options(const struct vt_node_config *config,
-                                     struct vt_buf *out)
-{
-    for (const struct vt_config_row *row = config->sections.rows; row != NULL;
-         row = row->next) {
-        const char *section = vt_node_subchain_section(row);
-
-        if (section != NULL) {
-            (void)vt_buf_printf(out, "[%s]\n", section);
-            vt_row_put(row->key, row->value, 0, out);
-            (void)vt_buf_put_u8(out, '\n');
-        }
-    }
-    return out->failed;
 }
 
 /* What everybody needs of the INI, and limits of our own. */

@@ -34,7 +34,7 @@ set_option "$net/node1/node.ini" subchains disk_max 4KiB
 set_option "$net/node1/node.ini" subchains retain 30d
 set_option "$net/node1/node.ini" subchains retain_archives 2
 set_option "$net/node1/node.ini" subchains storage segment
-set_option "$net/node1/node.ini" subchains.storage.segment segment_size 64KiB
+set_option "$net/node1/node.ini" subchains.storage.segment segment_size '"64 KiB" # small'
 set_option "$net/node1/node.ini" plugins validate on
 start_all
 ready 1 2

@@ -164,9 +164,8 @@ expect 0 cmp node.json dumped.json
 # The storage options of subchains are judged by their plugin.
 refused node '/^.chains/i [subchains.storage.memory]\nmax_size = 1GiB' \
     "subchains do not use the plugin of [subchains.storage.memory]"
-edit node '/^.chains/i [subchains.storage.leveldb]\nwrite_bufer = 1MiB'
-expect 4 vtchain config check node.ini
-has "$err" "node.ini:11" write_buffer
+refused node '/^.chains/i [subchains.storage.leveldb]\nwrite_bufer = 1MiB' "node.ini:11"
+has "$err" write_buffer
 edit node '/^.chains/i [subchains.storage.leveldb]\nwrite_buffer = "2 MiB" # small'
 expect 0 vtchain config dump node.ini
 has "$out" "write_buffer = 2MiB" "bloom_bits = 10"

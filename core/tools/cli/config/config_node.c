@@ -9,11 +9,11 @@
 #include "base/status.h"
 #include "cli/common.h"
 #include "identity/certs.h"
+#include "node/hosted_files.h"
 #include "node/rows.h"
 #include "node/services.h"
 #include "node/settlements.h"
 
-#include <stdio.h>
 #include <string.h>
 
 static const char *text_of(const struct vt_options *options, const char *name)
@@ -111,41 +111,25 @@ static vt_status read_entry(struct vt_config_file *file,
 }
 
 static void read_subchain_storage(struct vt_config_file *file,
-                                  struct vt_registry *registry,
-                                  const char *plugin)
+                                  struct vt_registry *registry)
 {
-    const struct vt_config_row *row = file->sections->rows;
-    const struct vt_module *module = NULL;
+    struct vt_options *options[VT_HOSTED_STORAGES];
     struct vt_err err = VT_ERR_INIT;
-    char section[64];
 
-    (void)snprintf(section, sizeof section, "subchains.storage.%s", plugin);
-    while (row != NULL && strcmp(row->section, section) != 0) {
-        row = row->next;
+    if (vt_hosted_read_storage(file->node, registry, options, &err) != VT_OK) {
+        vt_config_problem(file, "%s", err.text);
     }
-    if (row == NULL) {
-        return;
+    for (size_t i = 0; i < VT_HOSTED_STORAGES; i++) {
+        if (options[i] != NULL) {
+            file->plugins[file->plugin_count++] = options[i];
+        }
     }
-    if (vt_registry_load(registry, plugin, VT_KIND_STORAGE, &module, &err) !=
-            VT_OK ||
-        vt_sections_options(
-            file->sections, file->path, section, module->desc.keys,
-            &file->plugins[file->plugin_count], &err) != VT_OK) {
-        vt_config_problem(file, "%s: %s", row->where, err.text);
-        return;
-    }
-    file->plugin_count++;
 }
 
 void vt_config_node_plugins(struct vt_config_file *file,
                             struct vt_registry *registry)
 {
-    const char *log_storage = file->node->subchains_log_storage;
-
-    read_subchain_storage(file, registry, log_storage);
-    if (strcmp(file->node->subchains_storage, log_storage) != 0) {
-        read_subchain_storage(file, registry, file->node->subchains_storage);
-    }
+    read_subchain_storage(file, registry);
     for (size_t i = 0; i < file->node->service_count; i++) {
         const struct vt_service_entry *entry = &file->node->services[i];
         struct vt_err err = VT_ERR_INIT;
