@@ -7,7 +7,6 @@
 # all." at its end has a terminal of its own and runs until the last one is done;
 # it also gets $serve_options. A block with title="PATH" is written to that file.
 network=
-step_seconds=600
 trap 'rm -f "$work/running"; [ -z "$network" ] || kill -TERM "$network"; wait
     rm -rf "$work"' EXIT
 
@@ -65,13 +64,13 @@ serve()
 # when one of them stays in the file `running` for too long.
 watch_steps()
 {
-    last=
-    while sleep 1 && now=$(cat "$work/running" 2>/dev/null); do
+    last='' limit=${step_seconds:-600}
+    while command sleep 1 && now=$(cat "$work/running" 2>/dev/null); do
         [ "$now" = "$last" ] || waited=0
         last=$now
         waited=$((waited + 1))
-        if [ "$waited" -gt "$step_seconds" ]; then
-            echo "FAIL: no end after $step_seconds s: $now"
+        if [ "$waited" -gt "$limit" ]; then
+            echo "FAIL: no end after $limit s: $now"
             command kill -TERM $$
             return
         fi
