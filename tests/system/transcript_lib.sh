@@ -64,7 +64,7 @@ serve()
 # when one of them stays in the file `running` for too long.
 watch_steps()
 {
-    last='' limit=${step_seconds:-600}
+    last='' waited=0 limit=${step_seconds:-600}
     while command sleep 1 && now=$(cat "$work/running" 2>/dev/null); do
         [ "$now" = "$last" ] || waited=0
         last=$now
