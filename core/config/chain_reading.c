@@ -97,24 +97,29 @@ int vt_chain_is_plugin_section(const char *section)
 
 /* An unknown key is not local: whoever reads it refuses it with a suggestion.
  */
-int vt_chain_is_local_row(const struct vt_config_row *row)
+int vt_chain_is_local_key(const char *name)
 {
     struct vt_tab table;
 
-    if (strcmp(row->section, vt_chain_config_table(0, &table)) != 0) {
-        return strncmp(row->section, "storage.", 8) == 0 ||
-               strncmp(row->section, "ledger.", 7) == 0;
-    }
+    (void)vt_chain_config_table(0, &table);
     for (uint32_t i = 0; i < table.count; i++) {
         const struct vt_key *key = VT_AT(struct vt_key, table, i);
 
-        if (strcmp(key->name, row->key) == 0) {
+        if (strcmp(key->name, name) == 0) {
             return (key->flags & VT_KF_CONSENSUS) == 0 &&
-                   strcmp(row->key, "consensus") != 0 &&
-                   strcmp(row->key, "channel") != 0;
+                   strcmp(name, "consensus") != 0 &&
+                   strcmp(name, "channel") != 0;
         }
     }
     return 0;
+}
+
+int vt_chain_is_local_row(const struct vt_config_row *row)
+{
+    return strcmp(row->section, "chain") == 0
+               ? vt_chain_is_local_key(row->key)
+               : strncmp(row->section, "storage.", 8) == 0 ||
+                     strncmp(row->section, "ledger.", 7) == 0;
 }
 
 static const char *setting(const struct vt_sections *s, const char *section,

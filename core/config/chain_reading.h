@@ -19,7 +19,8 @@
 vt_status vt_chain_reading_settle(struct vt_sections *s, struct vt_err *err);
 /* Returns 1 for a section such as [consensus.pbft]. */
 int vt_chain_is_plugin_section(const char *section);
-/* Returns 1 for a row that each node sets for itself. */
+/* Return 1 for a key of [chain], or a row, that each node sets for itself. */
+int vt_chain_is_local_key(const char *name);
 int vt_chain_is_local_row(const struct vt_config_row *row);
 
 #endif

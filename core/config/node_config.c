@@ -222,6 +222,9 @@ static const struct vt_setting subchain_keys[] = {
         "0..16",
         "Archives that must hold a block of theirs before it is pruned.",
         "0.3"),
+    KEY(subchains_snapshot_lag, "snapshot_lag", VT_T_UINT, 0, "0",
+        "0..1000000000", "State sync for each; see [chain] snapshot_lag.",
+        "0.3"),
 };
 
 static const struct vt_setting monitor_keys[] = {
@@ -379,10 +382,13 @@ static void clean_words(struct vt_sections *s, struct vt_config_row *row)
     }
 }
 
-const char *vt_node_subchain_section(const struct vt_config_row *row)
+const char *vt_node_subchain_storage(const struct vt_config_row *row)
 {
-    return fnmatch("subchains.storage.?*", row->section, 0) == 0
-               ? strchr(row->section, '.') + 1
+    static const char prefix[] = "subchains.storage.";
+    const size_t len = sizeof prefix - 1;
+
+    return strncmp(row->section, prefix, len) == 0 && row->section[len] != '\0'
+               ? row->section + len
                : NULL;
 }
 
@@ -399,7 +405,7 @@ static vt_status take_row(void *ctx, struct vt_config_row *row,
     if (options != NULL) {
         return vt_sections_set(&c->sections, options, row, err);
     }
-    if (vt_node_subchain_section(row) != NULL) {
+    if (vt_node_subchain_storage(row) != NULL) {
         return VT_OK; /* Only its plugin can judge it. */
     }
     if (strcmp(row->section, "chains") == 0) {
@@ -438,8 +444,7 @@ static vt_status check_subchain_row(void *ctx, struct vt_config_row *row,
                                     struct vt_err *err)
 {
     const struct vt_node_config *c = ctx;
-    const char *section = vt_node_subchain_section(row);
-    const char *plugin = section == NULL ? NULL : strchr(section, '.') + 1;
+    const char *plugin = vt_node_subchain_storage(row);
 
     if (plugin == NULL || strcmp(plugin, c->subchains_storage) == 0 ||
         strcmp(plugin, c->subchains_log_storage) == 0) {

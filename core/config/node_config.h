@@ -123,6 +123,7 @@ struct vt_node_config {
     char *subchains_isolation; /* "none" or "process", as in a chain's INI */
     char *subchains_storage, *subchains_log_storage, *subchains_retain;
     uint64_t subchains_state_cache_bytes, subchains_retain_archives;
+    uint64_t subchains_snapshot_lag;
     struct vt_monitor_config monitor;
     struct vt_archive_config archive;
     /* [chains], [peers] */
@@ -152,9 +153,9 @@ vt_status vt_node_config_for_chain(const char *path,
                                    struct vt_err *err);
 void vt_node_config_free(struct vt_node_config *config);
 
-/* For a row of [subchains.storage.PLUGIN], returns the section that it has in a
- * subchain's INI, which the row owns. Returns NULL for any other row. */
-const char *vt_node_subchain_section(const struct vt_config_row *row);
+/* For a row of [subchains.storage.PLUGIN], returns PLUGIN, which the row owns.
+ * Returns NULL for any other row. */
+const char *vt_node_subchain_storage(const struct vt_config_row *row);
 
 /* Whether [services] has a row. */
 int vt_node_has_service(const struct vt_node_config *config);

@@ -13,6 +13,7 @@
 #include "config/ini.h"
 #include "modules/moves/moves.h"
 #include "modules/subchains/subchains.h"
+#include "node/hosted_settings.h"
 #include "node/unit.h"
 #include "plugin/fault_model.h"
 
@@ -25,6 +26,7 @@
 #include <unistd.h>
 
 #define PATH_LEN 4096u
+#define INI_MAX (VT_SUBCHAIN_INI_MAX + 1024u)
 #define CHAIN_FILES 10u  /* that a chain with the default stores keeps open */
 #define OTHER_FILES 128u /* for peers, clients and the node itself */
 
@@ -159,65 +161,6 @@ vt_status vt_hosted_check_files(const struct vt_node_config *config,
                                             : config->subchains_max)));
 }
 
-/* ---- storage options ----------------------------------------------------- */
-
-static vt_status read_storage(struct vt_node_config *config,
-                              struct vt_registry *registry, const char *plugin,
-                              struct vt_options **out, struct vt_err *err)
-{
-    const struct vt_config_row *row = config->sections.rows;
-    const struct vt_module *module = NULL;
-    char section[64];
-
-    (void)snprintf(section, sizeof section, "subchains.storage.%s", plugin);
-    while (row != NULL && strcmp(row->section, section) != 0) {
-        row = row->next;
-    }
-    if (row == NULL) {
-        return VT_OK;
-    }
-    if (vt_registry_load(registry, plugin, VT_KIND_STORAGE, &module, err) !=
-        VT_OK) {
-        return vt_err_wrap(err, "%s", row->where);
-    }
-    return vt_sections_options(&config->sections, config->path, section,
-                               module->desc.keys, out, err);
-}
-
-vt_status vt_hosted_read_storage(struct vt_node_config *config,
-                                 struct vt_registry *registry,
-                                 struct vt_options *out[VT_HOSTED_STORAGES],
-                                 struct vt_err *err)
-{
-    const char *log = config->subchains_log_storage;
-    const char *state = config->subchains_storage;
-    vt_status status;
-
-    out[0] = out[1] = NULL;
-    status = read_storage(config, registry, log, &out[0], err);
-    return status == VT_OK && strcmp(state, log) != 0
-               ? read_storage(config, registry, state, &out[1], err)
-               : status;
-}
-
-/* Values are copied as written, because their reading depends on the plugin's
- * table: a '#' in a secret begins no comment. */
-static vt_status put_storage_options(const struct vt_node_config *config,
-                                     struct vt_buf *out)
-{
-    for (const struct vt_config_row *row = config->sections.rows; row != NULL;
-         row = row->next) {
-        const char *section = vt_node_subchain_section(row);
-
-        if (section != NULL) {
-            (void)vt_buf_printf(out, "[%s]\n", section);
-            vt_row_put(row->key, vt_row_as_written(row), 1, out);
-            (void)vt_buf_put_u8(out, '\n');
-        }
-    }
-    return out->failed;
-}
-
 /* ---- one more ------------------------------------------------------------ */
 
 static vt_status check_count(const struct vt_hosted_files *files,
@@ -246,29 +189,10 @@ static vt_status make_text(const struct vt_hosted_files *files,
     vt_status status = vt_chain_config_shared(
         ask->name, (const char *)ask->ini.ptr, ask->ini.len, out, err);
 
-    if (status == VT_OK) {
-        status = vt_buf_printf(out,
-                               "[chain]\nmempool_bytes = %" PRIu64
-                               "\ncpu_max = %" PRIu64 "\nsend_max = %" PRIu64
-                               "\ndisk_max = %" PRIu64 "\nisolation = %s\n",
-                               files->config->subchains_mempool_bytes,
-                               files->config->subchains_cpu_percent,
-                               files->config->subchains_send_bytes,
-                               files->config->subchains_disk_bytes,
-                               files->config->subchains_isolation);
-    }
-    if (status == VT_OK) {
-        status = vt_buf_printf(
-            out,
-            "storage = %s\nlog_storage = %s\nstate_cache = %" PRIu64
-            "\nretain = %s\nretain_archives = %" PRIu64 "\n",
-            files->config->subchains_storage,
-            files->config->subchains_log_storage,
-            files->config->subchains_state_cache_bytes,
-            files->config->subchains_retain,
-            files->config->subchains_retain_archives);
-    }
-    return status == VT_OK ? put_storage_options(files->config, out) : status;
+    /* The bound on the owner's part does not apply to the node's settings. */
+    out->max += VT_INI_FILE_MAX;
+    return status == VT_OK ? vt_hosted_settings_put(files->config, out)
+                           : status;
 }
 
 /* Does the INI make the chain that is registered? */
@@ -332,7 +256,7 @@ vt_status vt_hosted_install(const struct vt_hosted_files *files,
                             const struct vt_hosted_ask *ask,
                             struct vt_chain_entry *out, struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_INI_FILE_MAX);
+    struct vt_buf text = VT_BUF_INIT(INI_MAX);
     char path[PATH_LEN];
     vt_status status = check_count(files, err);
 

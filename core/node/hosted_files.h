@@ -34,14 +34,6 @@ struct vt_hosted_ask {
 /* Makes the folder. Returns VT_OK, VT_E_IO. */
 vt_status vt_hosted_open(const struct vt_node_config *config,
                          struct vt_hosted_files *out, struct vt_err *err);
-/* Reads the sections [subchains.storage.PLUGIN] with their plugins' tables. The
- * caller frees each of `out`, also after an error; it is NULL for a plugin
- * without a section. Returns VT_OK, or an error that names the row. */
-#define VT_HOSTED_STORAGES 2u /* for the log and for the state */
-vt_status vt_hosted_read_storage(struct vt_node_config *config,
-                                 struct vt_registry *registry,
-                                 struct vt_options *out[VT_HOSTED_STORAGES],
-                                 struct vt_err *err);
 /* Those that run here, by name; returns how many. Each is freed by
  * vt_hosted_entry_fini(). */
 size_t vt_hosted_list(const struct vt_hosted_files *files,

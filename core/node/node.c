@@ -18,6 +18,7 @@
 #include "light/light.h"
 #include "node/health.h"
 #include "node/hosted_files.h"
+#include "node/hosted_settings.h"
 #include "node/hosting.h"
 #include "node/notify.h"
 #include "node/plugin_watch.h"
@@ -480,14 +481,10 @@ static vt_status make_hosting(struct node *n, struct vt_err *err)
                                    .host_name = n->run.host_name,
                                    .registry = n->registry,
                                    .units = &n->units};
-    struct vt_options *options[VT_HOSTED_STORAGES];
     /* A mistake would otherwise show only when a subchain is joined. */
     const vt_status status =
-        vt_hosted_read_storage(n->config, n->registry, options, err);
+        vt_hosted_settings_check(n->config, n->registry, NULL, NULL, err);
 
-    for (size_t i = 0; i < VT_HOSTED_STORAGES; i++) {
-        vt_options_free(options[i]);
-    }
     return status == VT_OK ? vt_hosting_new(&args, &n->hosting, err) : status;
 }
 

@@ -34,6 +34,7 @@ set_option "$net/node1/node.ini" subchains disk_max 4KiB
 set_option "$net/node1/node.ini" subchains retain 30d
 set_option "$net/node1/node.ini" subchains retain_archives 2
 set_option "$net/node1/node.ini" subchains storage segment
+set_option "$net/node1/node.ini" subchains snapshot_lag 500
 set_option "$net/node1/node.ini" subchains.storage.segment segment_size '"64 KiB" # small'
 set_option "$net/node1/node.ini" plugins validate on
 start_all
@@ -48,6 +49,7 @@ eventually 60 shop_is '.retention | .ledgers[0].retain == "30d" and .archives_ne
 expect 0 test -d "$net/node1/data/subchains/shop/state-segment"
 expect 0 vtchain config dump "$net/node1/data/subchains/shop.ini"
 has "$out" "segment_size = 64KiB"
+has "$out" "snapshot_lag = 500"
 run pay_on_shop 5s
 eventually 30 has_problem 1 disk_max
 expect 0 pay_bob 1 1

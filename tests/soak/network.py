@@ -17,6 +17,7 @@ VALIDATORS = "abcd"
 COORDINATOR = "d"
 # This node has no vote. It runs the archive, the SQL index and the webhook.
 ARCHIVE = "e"
+SNAPSHOT_LAG = 300
 RETAIN = "200 blocks"
 # The consensus plugin and the validators with which each subchain begins.
 SUBCHAINS = {"gold": ("pbft", "abcd"), "silver": ("raft", "abc")}
@@ -64,7 +65,7 @@ def set_local_limits(host: Host, chain_ini: Path) -> None:
     if host.name != COORDINATOR:
         configure(chain_ini, "chain", retain=RETAIN)
     if host.name not in (COORDINATOR, ARCHIVE):
-        configure(chain_ini, "chain", snapshot_lag=300)
+        configure(chain_ini, "chain", snapshot_lag=SNAPSHOT_LAG)
 
 
 def limit_joined_subchains(host: Host) -> None:
@@ -77,6 +78,8 @@ def set_newer_limits(host: Host) -> None:
     configure(host.ini, "subchains", state_cache="1MiB",
               retain="all" if host.name == COORDINATOR else RETAIN)
     limit_storage(host.ini, "subchains.storage")
+    if host.name not in (COORDINATOR, ARCHIVE):
+        configure(host.ini, "subchains", snapshot_lag=SNAPSHOT_LAG)
     if host.name == ARCHIVE:
         configure(host.ini, "service.index", cache="1MiB")
 

@@ -9,7 +9,7 @@
 #include "base/status.h"
 #include "cli/common.h"
 #include "identity/certs.h"
-#include "node/hosted_files.h"
+#include "node/hosted_settings.h"
 #include "node/rows.h"
 #include "node/services.h"
 #include "node/settlements.h"
@@ -113,16 +113,11 @@ static vt_status read_entry(struct vt_config_file *file,
 static void read_subchain_storage(struct vt_config_file *file,
                                   struct vt_registry *registry)
 {
-    struct vt_options *options[VT_HOSTED_STORAGES];
     struct vt_err err = VT_ERR_INIT;
 
-    if (vt_hosted_read_storage(file->node, registry, options, &err) != VT_OK) {
+    if (vt_hosted_settings_check(file->node, registry, file->plugins,
+                                 &file->plugin_count, &err) != VT_OK) {
         vt_config_problem(file, "%s", err.text);
-    }
-    for (size_t i = 0; i < VT_HOSTED_STORAGES; i++) {
-        if (options[i] != NULL) {
-            file->plugins[file->plugin_count++] = options[i];
-        }
     }
 }
 
