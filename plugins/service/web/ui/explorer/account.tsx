@@ -9,7 +9,7 @@ import { PAGE_SIZE, useLive } from './data.js';
 import { hasEvm, resolve } from './evm.js';
 import { useChain, useHeight } from './live.js';
 import { Native, ProofMark, ProofNote, type ChainProps, type ViewProps } from './parts.js';
-import { askHoldings, checkHoldings, withProof } from './proofs.js';
+import { askHoldings, checkHoldings, useRetry, withProof } from './proofs.js';
 import { t } from './strings.js';
 import { History } from './transactions.js';
 
@@ -75,6 +75,7 @@ export function Balances({ chain, address }: AccountProps) {
     (answer, options) => checkHoldings(chain, address, answer, options),
     signal,
   ), address, after);
+  useRetry(query);
   const verdict = query.data?.verdict;
   const mark = verdict && <ProofMark chain={chain} verdict={verdict} />;
   return (

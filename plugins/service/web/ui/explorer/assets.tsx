@@ -8,7 +8,7 @@ import { useIndex, useLive } from './data.js';
 import {
   PagedTable, ProofMark, ProofNote, Sections, useFrom, type ChainProps, type ViewProps,
 } from './parts.js';
-import { checkAsset, withProof, type Verdict } from './proofs.js';
+import { checkAsset, useRetry, withProof, type Verdict } from './proofs.js';
 import { t } from './strings.js';
 import { History } from './transactions.js';
 
@@ -61,6 +61,7 @@ export function Asset({ chain, id, tab }: ViewProps) {
     if (isNative) return { answer: await ask(false) };
     return withProof(chain, ask, checkAsset.bind(null, chain, id), signal);
   }, id);
+  useRetry(query);
   return (
     <>
       <Heading title={`${t('asset')} ${labelOf(query.data?.answer ?? {})}`}

@@ -9,7 +9,7 @@ import { useChain, useHeight } from './live.js';
 import {
   BlockLink, Pager, ProofMark, ProofNote, useNumericFrom, type ChainProps, type ViewProps,
 } from './parts.js';
-import { briefly, checkHeader, judge, type Verdict } from './proofs.js';
+import { briefly, checkHeader, judge, useRetry, type Verdict } from './proofs.js';
 import { t } from './strings.js';
 import { TransactionTable } from './transactions.js';
 
@@ -67,6 +67,7 @@ export function Block({ chain, id }: ViewProps) {
     });
     return { block, verdict };
   }, [chain, id, first], Math.min(useHeight(chain), which.height ?? 0));
+  useRetry(query);
   const height = Number(query.data?.block.height ?? which.height ?? NaN);
   const top = useHeight(chain);
   const step = (to: number, label: string) => to >= 0 && to <= top

@@ -8,23 +8,25 @@ import {
 } from '@vtchain/client';
 import { checkProof, messageOf } from '@vtchain/client/errors';
 import type { Keys } from '@vtchain/client/generated/records';
+import { useEffect } from 'preact/hooks';
 import {
-  anchorOf, assetInfo, client, decodeAction, labelOf, type AnyAction, type AssetInfo,
+  anchorOf, assetInfo, client, decodeAction, labelOf, type AnyAction, type AssetInfo, type Query,
 } from '../common/index.js';
 import { orNull } from './data.js';
 import { t, type Key } from './strings.js';
 
 export type Verdict =
   | { state: 'proven'; height: number; isPinned: boolean }
-  | { state: 'unproven' | 'false'; reason: string };
+  | { state: 'unproven' | 'false'; reason: string; isTemporary?: boolean };
 
 /** The light client refuses these although the node may be honest. */
 const BEYOND_CLIENT = /^this client cannot verify|^block \d+ claims to be a recovery/;
 
 /** The rule version from which an asset can have controls, and with them another issuer. */
 const CONTROLS_RULES = 3;
+const RETRY_MS = 2000;
 
-/** The next block brings a new attempt, so a proof that is not there yet is not waited for. */
+/** `useRetry` brings a new attempt, so a proof that is not there yet is not waited for. */
 export function briefly(signal: AbortSignal): CallOptions {
   return { signal, timeoutMs: 500 };
 }
@@ -37,8 +39,18 @@ export async function judge(chain: string, check: () => Promise<number>): Promis
   } catch (error) {
     const reason = error instanceof AccessError ? t('noProofRight') : messageOf(error);
     const isFalse = error instanceof ProofError && !BEYOND_CLIENT.test(reason);
-    return { state: isFalse ? 'false' : 'unproven', reason };
+    const isTemporary = error instanceof UnavailableError;
+    return { state: isFalse ? 'false' : 'unproven', reason, isTemporary };
   }
+}
+
+/** Loads again while a proof is late. On an idle chain, no new block would cause that. */
+export function useRetry({ data, reload }: Query<{ verdict?: Verdict }>): void {
+  useEffect(() => {
+    const isLate = data?.verdict?.state === 'unproven' && data.verdict.isTemporary;
+    const timer = isLate ? setTimeout(reload, RETRY_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [data]);
 }
 
 function checkEqual(what: Key, claimed: unknown, proven: unknown): void {

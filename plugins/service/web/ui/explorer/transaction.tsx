@@ -18,7 +18,7 @@ import {
   BlockLink, ContractLink, Native, ProofMark, ProofNote, ResultBadge, Sections,
   type ChainProps, type ViewProps,
 } from './parts.js';
-import { briefly, checkTransaction, judge, type Verdict } from './proofs.js';
+import { briefly, checkTransaction, judge, useRetry, type Verdict } from './proofs.js';
 import { t } from './strings.js';
 
 const STEPS_SHOWN = 200;
@@ -35,7 +35,8 @@ interface Found {
 async function load(chain: string, id: string, prefix: 'vt' | 'vs', signal: AbortSignal) {
   const answer = await client(chain).call('tx.get', { id }, { signal });
   if (answer.where !== 'final') {
-    return { answer, verdict: { state: 'unproven', reason: '' } } satisfies Found;
+    const verdict: Verdict = { state: 'unproven', reason: '', isTemporary: true };
+    return { answer, verdict } satisfies Found;
   }
   let proven: ProvenTransaction | undefined;
   const verdict = await judge(chain, async () => {
@@ -60,6 +61,7 @@ export function Transaction({ chain, id, tab }: ViewProps) {
     watch.isProven = found.verdict.state === 'proven';
     return found;
   }, [chain, id], watch.height);
+  useRetry(query);
   return (
     <>
       <Heading title={t('transaction')} subtitle={<Hash value={id} full />} />

@@ -62,6 +62,17 @@ test('explorer: a payment is found, proven and exported by keyboard', async ({ p
   assert.equal(await saved('Export CSV'), readFileSync('payee.csv', 'utf8'));
 });
 
+test('explorer: a late proof appears without a new block', async ({ page, network }) => {
+  const id = await pay(network, network.address('bob'), '1');
+  const undo = await falsify<{ executed?: unknown }>(page, 'tx.proof', (result) => {
+    delete result.executed;
+  });
+  await open(page, network, `main/tx/${id}`);
+  await shows(card(page, 'Payment'), 'the next block will prove the receipt');
+  await undo();
+  await marked(page, 'Payment', 'Proven');
+});
+
 test('explorer: a request id is shown in place of the nonce', async ({ page, network }) => {
   const id = await pay(network, network.address('bob'), '1', '--request-id', 'order-1001');
   await open(page, network, `main/tx/${id}`);
