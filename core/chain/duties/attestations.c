@@ -42,8 +42,8 @@ static void remove_entry(struct vt_attestation_source *source, struct entry *e)
 /* An attestation that the ledger does not want now is kept until it has
  * accepted a state as high, because it may count once the ledger knows other
  * validators. A source has used its turn when the ledger takes one. */
-static void ask_ledger(struct vt_duties *duties,
-                       struct vt_attestation_source *source)
+static void refresh_entries(struct vt_duties *duties,
+                            struct vt_attestation_source *source)
 {
     const uint64_t accepted =
         vt_vouched_highest(duties->ctx->tip.state, &source->chain).height;
@@ -156,8 +156,9 @@ int vt_attestations_send(struct vt_duties *duties)
         struct entry *e;
 
         if (is_before(source, next)) {
-            ask_ledger(duties, source);
+            refresh_entries(duties, source);
         }
+        /* That may have ended the source's turn, or removed its last entry. */
         if (is_before(source, next) &&
             (e = choose_entry(duties, source)) != NULL) {
             next = source;
