@@ -274,10 +274,17 @@ def check_transfer_proofs():
     assert is_denied(EVES, "move.prove_controls", id=absent)
     attested = result(STAFF, "move.prove_controls", id=absent)["height"]
     assert attested < tip
-    for method, params in (
-            ("move.prove_controls", {"id": ASSETS[1], "destination": absent}),
-            ("move.proof", {"id": absent, "number": 0, "arrived": True})):
-        assert result(EVES, method, height=tip, **params)["height"] == attested, method
+    assert is_denied(EVES, "move.prove_controls", id=ASSETS[1], destination=absent)
+    assert is_denied(EVES, "move.proof", id=absent, number=0, arrived=True)
+    main, gold = (rpc(STAFF, "chain.status", chain=name)["result"]["chain_id"]
+                  for name in ("main", "gold"))
+    assert result(EVES, "move.prove_controls", id=ASSETS[1], destination=gold,
+                  height=tip)["height"] == attested
+    # The transfers are bob's, alice's, her own, and one that nobody has made.
+    replies = [rpc(EVES, "move.proof", chain="gold", id=main, number=number, arrived=True)
+               for number in range(4)]
+    assert [reply.get("error", {}).get("code") for reply in replies] == [
+        -32005, -32005, None, -32005], replies
 
 
 def check_exit_proofs():

@@ -91,6 +91,8 @@ act invoice alice invoices create 7.319041 BVC --reference order-17
 act invoice-paid victim invoices pay "$alice" order-17
 act move victim move send "$bob" 7.319041 --to-chain gold
 act other-move alice move send "$alice" 3.333333 --to-chain gold # The total is public.
+expect 0 vtchain move send "$eve" 1 --to-chain gold --key eve
+expect 0 vtchain move send "$alice" 1 --chain gold --to-chain main --key alice # Gold gets an attested state.
 act order victim exchange sell 5 BVC --for BVG --price 2 --id 7319041
 act asset alice asset register GOLD --name Gold --controls freeze
 act freeze alice asset freeze "$bob" "$alice/GOLD" --reason MARKER

@@ -154,16 +154,28 @@ void vt_compute_move_proof(struct vt_answer *a, const struct vt_args *args)
     vt_state_unref(state);
 }
 
-/* The entry of an asset lies among the balances. With an absent one, a customer
- * could choose whose hashes the proof contains. */
+/* With an absent asset or an invented destination, a customer could choose
+ * whose hashes the proof contains. An asset's entry lies among the balances. */
 const char *vt_own_check_controls(const struct vt_own *own,
                                   struct vt_args *args)
 {
     struct vt_asset asset;
 
-    return own->config->api_own_proofs ||
-                   vt_asset_find(args->chain->rules, own->state, &args->id,
-                                 &asset) == VT_OK
+    if (own->config->api_own_proofs) {
+        return NULL;
+    }
+    if (args->has_destination) {
+        struct vt_state *there =
+            vt_api_state_of(args->chain->node, &args->destination);
+
+        if (there == NULL) {
+            return "this node does not run the destination; ask one that runs "
+                   "both chains ([api] own_proofs)";
+        }
+        vt_state_unref(there);
+    }
+    return vt_asset_find(args->chain->rules, own->state, &args->id, &asset) ==
+                   VT_OK
                ? NULL
                : "there is no such asset, and this node gives no proofs of "
                  "absence ([api] own_proofs)";

@@ -71,17 +71,38 @@ int vt_own_trim_moves(const struct vt_own *own, const struct vt_json *result,
     return 1;
 }
 
-/* The proof of an outgoing transfer contains it. */
-const char *vt_own_check_move(const struct vt_own *own, struct vt_args *args)
+static int is_own_move(const struct vt_own *own, const struct vt_state *source,
+                       const struct vt_hash *destination, uint64_t number)
 {
     struct vt_moved moved;
 
-    return args->arrived || (vt_moved_get(own->state, &args->id, args->number,
-                                          &moved) == VT_OK &&
-                             (vt_own_is(own, &moved.sender) ||
-                              vt_own_is(own, &moved.to)))
-               ? NULL
-               : VT_OWN_OTHER_ACCOUNT;
+    return vt_moved_get(source, destination, number, &moved) == VT_OK &&
+           (vt_own_is(own, &moved.sender) || vt_own_is(own, &moved.to));
+}
+
+/* The proof of an outgoing transfer contains it. With a free choice of an
+ * incoming one, a customer could choose whose hashes the proof contains. */
+const char *vt_own_check_move(const struct vt_own *own, struct vt_args *args)
+{
+    struct vt_state *source;
+    int is_own;
+
+    if (!args->arrived) {
+        return is_own_move(own, own->state, &args->id, args->number)
+                   ? NULL
+                   : VT_OWN_OTHER_ACCOUNT;
+    }
+    if (own->config->api_own_proofs) {
+        return NULL;
+    }
+    source = vt_api_state_of(args->chain->node, &args->id);
+    if (source == NULL) {
+        return "this node does not run the other chain; ask one that runs both "
+               "([api] own_proofs)";
+    }
+    is_own = is_own_move(own, source, &args->chain->id, args->number);
+    vt_state_unref(source);
+    return is_own ? NULL : VT_OWN_OTHER_ACCOUNT;
 }
 
 void vt_compute_move_get(struct vt_answer *a, const struct vt_args *args)
