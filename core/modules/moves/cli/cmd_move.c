@@ -72,52 +72,95 @@ static int vt_cmd_move_finish(struct vt_cli *cli)
 
 /* ---- move send ----------------------------------------------------------- */
 
-/* Everybody can read the deadline of a later leg in the first one. */
-static int is_own(const struct vt_json *row, const struct vt_journey *j)
+static int has_address(const struct vt_json *row, const char *member,
+                       const struct vt_address *expected)
 {
-    struct vt_address sender;
+    struct vt_address address;
 
-    return j->sender == NULL ||
-           (vt_address_parse(vt_json_text_or(row, "sender", ""), &sender,
-                             NULL) == VT_OK &&
-            vt_address_eq(&sender, j->sender));
+    return vt_address_parse(vt_json_text_or(row, member, ""), &address, NULL) ==
+               VT_OK &&
+           vt_address_eq(&address, expected);
 }
 
-/* The newest that is what was sent. */
-static int pick_number(const struct vt_json *rows, struct vt_journey *j)
+/* A receipt has no number, so a transfer is known by all that it says. */
+static int is_as_sent(const struct vt_json *row, const struct vt_journey *j,
+                      const struct vt_tx_move *p)
 {
-    for (size_t i = vt_json_count(rows); i-- > 0;) {
-        const struct vt_json *row = vt_json_item(rows, i);
+    struct vt_hash listed = {{0}};
+    struct vt_hash asset;
 
-        if (vt_json_u64_or(row, "until_ms", 0) == j->until_ms &&
-            is_own(row, j)) {
+    (void)vt_json_get_hash(row, "asset", &listed, NULL);
+    asset = listed;
+    if (vt_json_bool_or(row, "home", 0)) {
+        vt_moved_asset(&j->to_id, &listed, &asset);
+    }
+    return vt_json_u64_or(row, "until_ms", 0) == p->until_ms &&
+           vt_hash_eq(&asset, &p->asset) &&
+           vt_json_text_is(row, "amount", j->cargo->amount) &&
+           has_address(row, "to", &p->to) &&
+           (j->sender == NULL || has_address(row, "sender", j->sender));
+}
+
+/* Sets j->number to the newest of the rows that are as sent. */
+static int pick_number(const struct vt_json *rows, struct vt_journey *j,
+                       const struct vt_tx_move *p)
+{
+    int is_found = 0;
+
+    VT_JSON_FOR (row, rows) {
+        if (is_as_sent(row, j, p)) {
             j->number = vt_json_u64_or(row, "number", 0);
-            return 1;
+            is_found = 1;
         }
     }
-    return 0;
+    return is_found;
 }
 
-static int find_number(struct vt_cli *cli, struct vt_journey *j)
+/* Also gives the rows that it was found among, which the caller frees. */
+static int find_number(struct vt_cli *cli, struct vt_journey *j,
+                       const struct vt_tx_move *p, struct vt_json **rows)
 {
-    SCOPED_JSON newest = NULL;
-    SCOPED_JSON all = NULL;
     struct vt_json_maker m;
-    int code = vt_cli_query(cli, "move.list", &newest, JOURNEY_ABOUT(j, 0));
-    int found = pick_number(newest, j);
+    int code = vt_cli_query(cli, "move.list", rows, JOURNEY_ABOUT(j, 0));
 
     /* A late repeat may be behind the newest page. */
-    if (code == 0 && !found) {
+    if (code == 0 && !pick_number(*rows, j, p)) {
+        vt_json_free(*rows);
+        *rows = NULL;
         vt_cli_params(j->from, &m);
         vt_json_put_hash(&m, "id", &j->to_id);
-        code = vt_cli_call_all(cli, "move.list", &m, "", &all);
-        found = pick_number(all, j);
+        code = vt_cli_call_all(cli, "move.list", &m, "", rows);
     }
-    return code != 0 || found
+    return code != 0 || pick_number(*rows, j, p)
                ? code
                : vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
                              "the transfer was sent, but the node does not "
                              "list it");
+}
+
+/* Equal commands that start in the same millisecond make equal transfers. Any
+ * of them may be this one, so it has arrived only when all have. */
+static int finish_as_sent(struct vt_cli *cli, struct vt_journey *j,
+                          const struct vt_tx_move *p)
+{
+    SCOPED_JSON rows = NULL;
+
+    if (find_number(cli, j, p, &rows) != 0) {
+        vt_journey_advise_finishing(cli, j, "NUMBER");
+        vt_journey_advise(cli, "`vtchain move list` shows the number");
+        return vt_journey_add_details(cli, j, 0);
+    }
+    VT_JSON_FOR (row, rows) {
+        struct vt_journey equal = *j;
+
+        equal.number = vt_json_u64_or(row, "number", 0);
+        equal.is_midway = 1; /* It prints no outcome. */
+        if (equal.number != j->number && is_as_sent(row, j, p) &&
+            vt_journey_finish(cli, &equal, 1) != 0) {
+            return cli->exit_code;
+        }
+    }
+    return vt_journey_finish(cli, j, 1);
 }
 
 static int read_order(struct vt_cli *cli, struct vt_tx_move *p,
@@ -244,15 +287,8 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
         return 0;
     }
     j->is_sent = 1;
-    if (is_number_used) {
-        return fail_number_used(cli, j);
-    }
-    if (find_number(cli, j) != 0) {
-        vt_journey_advise_finishing(cli, j, "NUMBER");
-        vt_journey_advise(cli, "`vtchain move list` shows the number");
-        return vt_journey_add_details(cli, j, 0);
-    }
-    return vt_journey_finish(cli, j, 1);
+    return is_number_used ? fail_number_used(cli, j)
+                          : finish_as_sent(cli, j, &p);
 }
 
 /* Between the legs, the amount is in the sender's own account. */
@@ -439,6 +475,7 @@ static int vt_cmd_move_send(struct vt_cli *cli)
     struct vt_tx_move p;
     struct vt_journey j;
     int code = vt_journey_open(cli, &j);
+    int has_sender;
 
     if (code != 0 || read_order(cli, &p, &cargo) != 0 ||
         vt_cli_move_legs(cli, j.from, j.to, &p.asset, &legs) != 0 ||
@@ -461,10 +498,12 @@ static int vt_cmd_move_send(struct vt_cli *cli)
                     "own account on %s",
                     legs.count, legs.at[0].to);
     }
+    has_sender = legs.count > 1 ||
+                 vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender);
     for (size_t i = 0; i < legs.count && (i == 0 || j.has_arrived); i++) {
         j = (struct vt_journey){.cargo = &cargo,
                                 .start = i > 0 ? start : NULL,
-                                .sender = legs.count > 1 ? &sender : NULL,
+                                .sender = has_sender ? &sender : NULL,
                                 .is_midway = i + 1 < legs.count};
         code = send_leg(cli, &legs.at[i], p, &j);
         if (code != 0 && legs.at[i].is_free &&

@@ -23,6 +23,7 @@ struct vt_journey {
     uint64_t number, until_ms;
     int has_asked_from, has_asked_to; /* for the members' word */
     const struct vt_cargo *cargo;     /* NULL in `move finish` */
+    const struct vt_address *sender;  /* NULL if it is not known */
     int is_sent;                      /* The amount has left `from`. */
     struct vt_hash asset;             /* its id on `from`, if it has controls */
     int needs_controls;               /* They may differ on `to`. */
@@ -31,7 +32,6 @@ struct vt_journey {
     const char *closed; /* `from` or `to`, if that is known to be closed */
     /* For a route of several legs: */
     const char *start; /* the first chain, once this leg begins elsewhere */
-    const struct vt_address *sender;
     int is_midway, has_arrived;
     enum vt_cli_fate fate; /* of this leg's transaction */
 };

@@ -66,6 +66,15 @@ ready 1 2 3 4
 create fast pbft
 create slow dpos '[consensus.dpos]' 'slot = 1s'
 
+# Transfers that start in the same millisecond have the same deadline. A command
+# completes those that it cannot tell from its own, and no others.
+ends_as arrived send "$bob" 0.00000001 --to-chain fast --request-id first
+require traffic imitate main fast 0
+ends_as arrived send "$bob" 0.00000001 --to-chain fast --request-id first
+expect 0 vtchain move list --to-chain fast --json
+same "$(json 'map(.state) | join(" ")')" 'arrived arrived pending pending pending' \
+    'transfers with one deadline'
+
 traffic send fast main 2>fast.err &
 senders=$!
 traffic send main slow 2>main.err &

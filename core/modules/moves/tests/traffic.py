@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""traffic.py NODE KEYS send|miss|claim|relay SOURCE DESTINATION [PROVER] - the
-transfers of busy.sh that the command line would complete by itself."""
+"""traffic.py NODE KEYS send|miss|claim|relay|imitate SOURCE DESTINATION [MORE] -
+the transfers of busy.sh that the command line would complete by itself."""
 import sys
 import time
 from pathlib import Path
@@ -68,4 +68,18 @@ def relay():
     assert destination.call("move.get", first)["arrived"]
 
 
-{"send": send, "miss": miss, "claim": claim, "relay": relay}[ACTION]()
+def imitate():
+    """Sends transfers with the deadline of the given one, of which the first is equal
+    to it and each other differs in one respect."""
+    page = {"id": destination_id, "count": 1, "before": int(sys.argv[6]) + 1}
+    model, = source.call("move.list", page)["items"]
+    assert model["amount"] == "0.00000001"
+    alice, carol = (Key.load(f"{KEYS}/{name}.key") for name in ("alice", "carol"))
+    for key, to, amount in ((alice, model["to"], 1), (carol, model["to"], 1),
+                            (alice, carol.address, 1), (alice, model["to"], 2)):
+        source.send(key, TxMove(act="send", chain=destination_id, to=to, asset=TOKEN,
+                                amount=amount, until_ms=model["until_ms"]))
+
+
+{"send": send, "miss": miss, "claim": claim, "relay": relay,
+ "imitate": imitate}[ACTION]()

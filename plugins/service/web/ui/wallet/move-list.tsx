@@ -46,7 +46,9 @@ interface SequelProps {
 export function MoveSequel({ from, destination, address, sender, deadline }: SequelProps) {
   const task = useTask(async () => {
     const moves = await loadMoves(from, destination, sender);
-    const move = moves.find(({ until_ms }) => Number(until_ms) === deadline);
+    const move = moves.find(
+      (each) => Number(each.until_ms) === deadline && canonical(each.sender) === sender,
+    );
     if (!move) throw new InputError(t('moveSlow'));
     return finishMove(move, address).finally(refresh);
   });
