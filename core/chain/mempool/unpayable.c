@@ -61,7 +61,8 @@ static uint32_t find_cause(const struct vt_intake *in, const struct vt_tx *tx,
     struct vt_exec_block next;
 
     if (code != VT_TX_FEE_TOO_LOW || !vt_amount_is_zero(tx->fee) ||
-        (tx->kind != VT_TX_MOVE && tx->kind != VT_TX_CONTROLS_SYNC)) {
+        (tx->kind != VT_TX_MOVE && tx->kind != VT_TX_CONTROLS_SYNC &&
+         tx->kind != VT_TX_EXIT)) {
         return code;
     }
     next = vt_intake_next_block(in);

@@ -46,6 +46,9 @@ require vtchain key new dave --no-password
 dave=$(vtchain key address dave)
 set_option "$net/main.ini" chain rules 3
 set_option "$net/main.ini" governors alice "$alice"
+set_option "$net/main.ini" chain fee_min 1
+set_option "$net/main.ini" economy gas_supply 2000
+sed -i 's/^\(.* = \)1000000 BVC$/&\n\11000 BVG/' "$net/main.ini"
 set_option "$net/main.ini" exits challenge 2s
 set_option "$net/main.ini" exits wind_down 2s
 for n in 1 2 3; do
