@@ -384,7 +384,7 @@ static void clean_words(struct vt_sections *s, struct vt_config_row *row)
 
 const char *vt_node_subchain_storage(const struct vt_config_row *row)
 {
-    static const char prefix[] = "subchains.storage.";
+    static const char prefix[] = VT_SUBCHAIN_STORAGE_PREFIX;
     const size_t len = sizeof prefix - 1;
 
     return strncmp(row->section, prefix, len) == 0 && row->section[len] != '\0'

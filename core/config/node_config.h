@@ -153,6 +153,7 @@ vt_status vt_node_config_for_chain(const char *path,
                                    struct vt_err *err);
 void vt_node_config_free(struct vt_node_config *config);
 
+#define VT_SUBCHAIN_STORAGE_PREFIX "subchains.storage."
 /* For a row of [subchains.storage.PLUGIN], returns PLUGIN, which the row owns.
  * Returns NULL for any other row. */
 const char *vt_node_subchain_storage(const struct vt_config_row *row);

@@ -7,21 +7,50 @@
 #include "base/status.h"
 #include "config/chain_reading.h"
 
+#include <stdio.h>
 #include <string.h>
 
-static const struct vt_config_row *first_row_of(const struct vt_node_config *c,
-                                                const char *plugin)
+static int has_section(const struct vt_node_config *config, const char *section)
 {
-    const struct vt_config_row *row = c->sections.rows;
+    const struct vt_config_row *row = config->sections.rows;
 
-    for (; row != NULL; row = row->next) {
-        const char *named = vt_node_subchain_storage(row);
-
-        if (named != NULL && strcmp(named, plugin) == 0) {
-            break;
-        }
+    while (row != NULL && strcmp(row->section, section) != 0) {
+        row = row->next;
     }
-    return row;
+    return row != NULL;
+}
+
+/* Reads the plugin that a key of [subchains] names. Gives its options if they
+ * have a section. A node that never joins a subchain may lack the default. */
+static vt_status read_storage(struct vt_node_config *config,
+                              struct vt_registry *registry, const char *key,
+                              struct vt_options **out, struct vt_err *err)
+{
+    const struct vt_options *own =
+        vt_sections_find(&config->sections, "subchains");
+    const uint32_t index = (uint32_t)vt_options_index(own, key);
+    const char *plugin = vt_options_text(own, index);
+    const struct vt_module *module = NULL;
+    char section[64];
+    vt_status status;
+
+    (void)snprintf(section, sizeof section, VT_SUBCHAIN_STORAGE_PREFIX "%s",
+                   plugin);
+    if (!has_section(config, section) &&
+        strcmp(plugin, vt_options_key(own, key)->defval) == 0) {
+        return VT_OK;
+    }
+    if (vt_registry_load(registry, plugin, VT_KIND_STORAGE, &module, err) !=
+        VT_OK) {
+        return vt_err_wrap(err, "%s: [subchains] %s", config->path, key);
+    }
+    status = vt_sections_options(&config->sections, config->path, section,
+                                 module->desc.keys, out, err);
+    if (!has_section(config, section)) {
+        vt_options_free(*out);
+        *out = NULL;
+    }
+    return status;
 }
 
 vt_status vt_hosted_settings_check(struct vt_node_config *config,
@@ -29,27 +58,16 @@ vt_status vt_hosted_settings_check(struct vt_node_config *config,
                                    struct vt_options **kept, size_t *count,
                                    struct vt_err *err)
 {
-    const char *plugins[] = {config->subchains_log_storage,
-                             config->subchains_storage};
-    const size_t distinct = strcmp(plugins[0], plugins[1]) == 0 ? 1 : 2;
+    static const char *const keys[] = {"log_storage", "storage"};
+    const int is_one_plugin =
+        strcmp(config->subchains_log_storage, config->subchains_storage) == 0;
     vt_status status = VT_OK;
 
-    for (size_t i = 0; i < distinct && status == VT_OK; i++) {
-        const struct vt_config_row *row = first_row_of(config, plugins[i]);
-        const struct vt_module *module = NULL;
+    for (size_t i = 0; i < (is_one_plugin ? 1 : 2) && status == VT_OK; i++) {
         struct vt_options *options = NULL;
 
-        if (row == NULL) {
-            continue;
-        }
-        if (vt_registry_load(registry, plugins[i], VT_KIND_STORAGE, &module,
-                             err) != VT_OK) {
-            return vt_err_wrap(err, "%s", row->where);
-        }
-        status =
-            vt_sections_options(&config->sections, config->path, row->section,
-                                module->desc.keys, &options, err);
-        if (status == VT_OK && kept != NULL) {
+        status = read_storage(config, registry, keys[i], &options, err);
+        if (options != NULL && kept != NULL) {
             kept[(*count)++] = options;
         } else {
             vt_options_free(options);

@@ -9,7 +9,7 @@
 #include "config/node_config.h"
 #include "plugin/registry.h"
 
-/* Reads the storage sections with their plugins' tables, on the thread that
+/* Loads the storage plugins and reads their sections, on the thread that
  * owns the registry. Unless `kept` is NULL, the options of each section, at
  * most two, are stored at kept[(*count)++], and the caller frees them. Returns
  * VT_OK, or an error that names the row. */

@@ -166,6 +166,9 @@ refused node '/^.chains/i [subchains.storage.memory]\nmax_size = 1GiB' \
     "subchains do not use the plugin of [subchains.storage.memory]"
 refused node '/^.chains/i [subchains.storage.leveldb]\nwrite_bufer = 1MiB' "node.ini:11"
 has "$err" write_buffer
+refused node '/^.chains/i [subchains]\nstorage = levldb' '[subchains] storage'
+has "$err" levldb
+refused node '/^.chains/i [subchains]\nlog_storage = pbft' '[subchains] log_storage'
 edit node '/^.chains/i [subchains.storage.leveldb]\nwrite_buffer = "2 MiB" # small'
 expect 0 vtchain config dump node.ini
 has "$out" "write_buffer = 2MiB" "bloom_bits = 10"
