@@ -53,6 +53,9 @@ for n in 1 4; do
     has "$(curl -s "http://$(api_of "$n")/metrics")" \
         'vtchain_chain_quorum_reachable{chain="main"} 0'
 done
+require vtchain context set both "$(api_of 2),$(api_of 1)"
+expect 0 vtchain chain status main --node both --json
+same "$(json .quorum_reachable)" false "the context's node that still answers"
 start_node 2
 ready 1 4
 

@@ -159,25 +159,35 @@ static const char *chain_to_check(const struct vt_cli *cli)
     return has_chain && vt_cli_chain(cli) != NULL ? vt_cli_chain(cli) : "main";
 }
 
+/* If none is healthy, `best` is the first node that answers, or the first. */
 static int connect_to_healthy(struct vt_cli *cli, struct vt_client_args args,
+                              char best[VT_ENDPOINT_MAX],
                               struct vt_client **out)
 {
     const char *nodes = args.endpoint;
     char node[VT_ENDPOINT_MAX];
     struct vt_err err = VT_ERR_INIT;
+    int has_answered = 0;
 
+    best[0] = '\0';
     args.endpoint = node;
     while (next_node(&nodes, node)) {
         struct vt_client *client = NULL;
+        vt_status health;
         const int code =
             vt_cli_check(cli, vt_client_new_lazy(&args, &client, &err), &err);
 
         if (code != 0) {
             return code;
         }
-        if (vt_cli_check_health(client, chain_to_check(cli), &err) == VT_OK) {
+        health = vt_cli_check_health(client, chain_to_check(cli), &err);
+        if (health == VT_OK) {
             *out = client;
             return 0;
+        }
+        if (best[0] == '\0' || (health == VT_E_STATE && !has_answered)) {
+            memcpy(best, node, strlen(node) + 1);
+            has_answered = health == VT_E_STATE;
         }
         vt_client_free(client);
         vt_cli_trace(cli, "passing over %s", err.text);
@@ -197,7 +207,7 @@ static int connect_to(struct vt_cli *cli, struct vt_client_args args,
         "VTCHAIN_TLS_KEY", "VTCHAIN_TLS_PASSWORD_FILE"};
     struct vt_context context = {.name = ""};
     struct vt_err err = VT_ERR_INIT;
-    char first[VT_ENDPOINT_MAX];
+    char best[VT_ENDPOINT_MAX];
     const int code = choose_node(cli, &context);
     const int uses_environment = environment_applies(cli, &context);
 
@@ -227,16 +237,15 @@ static int connect_to(struct vt_cli *cli, struct vt_client_args args,
     }
     args.own_nodes = context.node;
     if (args.endpoint == context.node && vt_endpoint_is_list(context.node)) {
-        const char *nodes = context.node;
-        const int failure = connect_to_healthy(cli, args, out);
+        const int failure = connect_to_healthy(cli, args, best, out);
 
         /* A context also serves to find out what is wrong with its nodes. */
         if (failure != VT_EXIT_UNREACHABLE || context.name[0] == '\0' ||
-            !next_node(&nodes, first)) {
+            best[0] == '\0') {
             return failure;
         }
         vt_cli_forget_error(cli);
-        args.endpoint = first;
+        args.endpoint = best;
     }
     return vt_cli_check(cli, vt_client_new_lazy(&args, out, &err), &err);
 }
