@@ -140,7 +140,8 @@ static void check_validators(struct vt_doctor *doctor, const char *chain,
     const struct vt_finding unreachable = {
         has_quorum ? "validators_unreachable" : "no_quorum",
         "Start those validators, or list them in [peers] and run `systemctl "
-        "reload vtchaind`.",
+        "reload vtchaind`. On a listed chain, a node that is no validator also "
+        "needs `vtchain read-policy set CHAIN --admit NODE`.",
         chain, has_quorum};
     const struct vt_finding not_voting = {
         "voting_paused",
