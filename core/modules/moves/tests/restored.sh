@@ -133,7 +133,7 @@ has "$out" arrived
 # its exit root. The parent still accepts the validator's former weight.
 save gold
 require withdraw gold 4 --timeout 60s
-require vtchain chain switch gold --validators "node1 = $(public_key_of 1), 2" --at +40 --key alice
+require vtchain chain switch gold --validators "node1 = $(public_key_of 1), 2" --at +100 --key alice
 eventually 60 exit_is gold '.attesters[0].weight == 2' || finish
 require vtchain tx send "$carol" 100 --chain gold --key alice --json
 eventually 60 exit_is gold ".root_height >= $(json .height) and .root_height > .settled_height"

@@ -5,7 +5,9 @@
 # up to date, and leaves the caller in an empty folder.
 web=$VT_TEST_SRC_DIR/plugins/service/web
 web_built=$VT_TEST_BUILD_DIR/web-built
-PYTHON=${VT_TEST_PYTHON:-python3} "$web/make-pages" "$web_built" || exit 1
+# Tests that start together must not build the pages at the same time.
+PYTHON=${VT_TEST_PYTHON:-python3} flock "$VT_TEST_BUILD_DIR" \
+    "$web/make-pages" "$web_built" || exit 1
 # shellcheck source=abi/client/tests/lib.sh
 . "$VT_TEST_SRC_DIR/abi/client/tests/lib.sh"
 [ -d "$web_built/pages" ] || skip "the pages are not built: install npm"

@@ -69,9 +69,8 @@ async function bidThroughTrouble(network: Network, house: Contract, id: bigint, 
   await Promise.all([bidAll(part(0.1, 0.2)), sleep(50).then(() => network.kill('node2'))]);
 
   const first = Number((await status()).final_height);
-  await network.cli('chain', 'switch', CHAIN, '--to', 'raft', '--at', `+${SWITCH_IN_BLOCKS}`,
-    '--key', 'alice');
-  const last = Number((await status()).switch!.at);
+  const last = first + SWITCH_IN_BLOCKS;
+  await network.cli('chain', 'switch', CHAIN, '--to', 'raft', '--at', `${last}`, '--key', 'alice');
   const during = part(0.2, 0.8);
   await inParallel(during, BIDS_AT_ONCE, async (attempt, i) => {
     const height = first + (last - first) * (i + 1) / during.length;
