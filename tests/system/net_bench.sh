@@ -48,6 +48,7 @@ same "$(json '.final == .offered and .final > 0')" true "with a delay: $out"
 same "$(json '.delay_ms == 20 and .single_delays >= 2 and .latency_p50_ms >= 40')" \
     true "the delay: $out"
 has "$(cat far/chains/main.ini)" 'rules = 2'
+expect 2 vtchain bench --nodes 1 --delay 20ms
 
 # An interruption during the set-up leaves no folder behind.
 mkdir interrupted

@@ -691,6 +691,9 @@ static int check_options(struct vt_cli *cli)
             "--workload mixed needs at least %u accounts and rule version %u",
             VT_BENCH_SENDERS, MIXED_RULES);
     }
+    if (vt_cli_u64(cli, "delay") != 0 && vt_cli_u64(cli, "nodes") == 1) {
+        return vt_cli_usage(cli, "--delay needs at least two nodes");
+    }
     if (vt_cli_flag(cli, "overload") &&
         (!is_plain || vt_cli_flag(cli, "flood") || vt_cli_given(cli, "delay") ||
          vt_cli_given(cli, "rate") || vt_cli_given(cli, "scheme"))) {
