@@ -281,8 +281,8 @@ def check_transfer_proofs():
     assert result(EVES, "move.prove_controls", id=ASSETS[1], destination=gold,
                   height=tip)["height"] == attested
     # The transfers are bob's, alice's, her own, and one that nobody has made.
-    replies = [rpc(EVES, "move.proof", chain="gold", id=main, number=number, arrived=True)
-               for number in range(4)]
+    replies = [rpc(EVES, "move.proof", chain="gold", id=main, number=each, arrived=True)
+               for each in range(4)]
     assert [reply.get("error", {}).get("code") for reply in replies] == [
         -32005, -32005, None, -32005], replies
 
