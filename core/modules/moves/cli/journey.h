@@ -10,6 +10,8 @@
 #include "cli/send.h"
 #include "cli/tx.h"
 
+struct vt_tx_move;
+
 /* What `move send` sends, as its first chain names it. */
 struct vt_cargo {
     struct vt_cli_asset asset;
@@ -60,6 +62,9 @@ int vt_journey_check_key(struct vt_cli *cli, struct vt_journey *j);
  */
 int vt_journey_finish(struct vt_cli *cli, struct vt_journey *j,
                       int must_arrive);
+/* The same for the transfer that `p` has made, whose number it sets in `j`. */
+int vt_journey_finish_sent(struct vt_cli *cli, struct vt_journey *j,
+                           const struct vt_tx_move *p);
 
 /* These four add to the error that `cli` already has. */
 void vt_journey_advise(struct vt_cli *cli, const char *text);
