@@ -274,8 +274,11 @@ def check_transfer_proofs():
     assert is_denied(EVES, "move.prove_controls", id=absent)
     attested = result(STAFF, "move.prove_controls", id=absent)["height"]
     assert attested < tip
-    assert is_denied(EVES, "move.prove_controls", id=ASSETS[1], destination=absent)
-    assert is_denied(EVES, "move.proof", id=absent, number=0, arrived=True)
+    for method, params in (
+            ("move.prove_controls", {"id": ASSETS[1], "destination": absent}),
+            ("move.proof", {"id": absent, "number": 0, "arrived": True})):
+        assert is_denied(EVES, method, **params), method
+        assert result(STAFF, method, height=tip, **params)["height"] == attested, method
     main, gold = (rpc(STAFF, "chain.status", chain=name)["result"]["chain_id"]
                   for name in ("main", "gold"))
     assert result(EVES, "move.prove_controls", id=ASSETS[1], destination=gold,
