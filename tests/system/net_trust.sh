@@ -141,13 +141,21 @@ final main 1
 
 # ---- a publisher's certificate expires -------------------------------------------
 
-expect 0 vtchain plugin publisher brief --no-password --valid 2s
+# used by until_true, because on a slow machine it may expire before it is added
+# shellcheck disable=SC2317
+trust_briefly()
+{
+    vtchain plugin publisher brief --no-password --valid 2s &&
+        vtchain plugin trust add brief.pub --trusted brief &&
+        vtchain plugin trust add brief.pub --trusted "$net/node3/trusted"
+}
+
+expect 0 vtchain plugin publisher brief --no-password
 sign short brief pbft
-for dir in brief "$net/node3/trusted"; do
-    expect 0 vtchain plugin trust add brief.pub --trusted "$dir"
-done
+expect 0 vtchain plugin trust add brief.pub --trusted brief
 expect 0 vtchain plugin verify short/pbft.so --trusted brief
 has "$out" "ok, signed by brief"
+until_true 30 trust_briefly
 cp short/* "$net/node3/plugins"
 stop_node TERM 3
 until_true 30 sh -c '! vtchain plugin verify short/pbft.so --trusted brief'
