@@ -65,7 +65,7 @@ static void add_literal(struct scanner *s, const char *text, size_t len)
         /* 0"."00 shows cents as whole units, and 0"000" adds zeros. */
         s->is_other |= isdigit((uint8_t)text[i]) ||
                        (text[i] == '.' && s->digits > 0 && !s->has_point &&
-                        !isalpha((uint8_t)text[i - 1]));
+                        (i == 0 || !isalpha((uint8_t)text[i - 1])));
         if (strchr(" ()+", text[i]) == NULL &&
             used + 1 < sizeof s->format->unit) {
             unit[used++] = text[i];
