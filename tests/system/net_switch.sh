@@ -97,13 +97,13 @@ has "$err" dpos --instead --withdraw
 ask_switch --to raft --at +90000 --instead
 same "$code" 0 "another one in its place: $out$err"
 checks=$((checks + 1))
-until_true 30 comes raft || fail "raft does not come instead"
+until_true 10 comes raft || fail "raft does not come instead"
 ask_switch --withdraw --at +5
 same "$code" 4 "a withdrawal with a height: $out$err"
 ask_switch --withdraw
 same "$code" 0 "a withdrawal: $out$err"
 checks=$((checks + 1))
-until_true 30 comes nothing || fail "the switch was not withdrawn"
+until_true 10 comes nothing || fail "the switch was not withdrawn"
 ask_switch --withdraw
 same "$code" 1 "nothing to withdraw: $out$err"
 has "$err" "no switch is under way"
