@@ -64,6 +64,13 @@ def check_types(node: EvmNode, contract: str) -> None:
     assert node.eth("eth_getCode", POOR, "latest") == "0xef0100" + contract[2:]
 
 
+def with_invalid_signature(node: EvmNode, raw: str) -> str:
+    """Puts s out of range. RLP drops leading zeros, so its length varies."""
+    fields = json.loads(node.cast("from-rlp", "0x" + raw[4:]))
+    fields[-1] = "0x" + "ff" * 32
+    return raw[:4] + node.cast("to-rlp", json.dumps(fields))[2:]
+
+
 def check_refusals(node: EvmNode) -> None:
     def state() -> list[Any]:
         return [node.eth(method, SENDER, "pending")
@@ -79,7 +86,7 @@ def check_refusals(node: EvmNode) -> None:
             ("invalid chain id for signer", other_chain),
             ("rlp", good[:-2]), ("rlp", good + "00"),
             ("transaction type not supported", "0x03" + good[4:]),
-            ("invalid sender", good[:-64] + "f" * 64),
+            ("invalid sender", with_invalid_signature(node, good)),
             ("oversized data", "0x" + "02" * 70000),
             ("nonce too low", node.sign(PAYEE, nonce=0)),
             ("intrinsic gas too low", node.sign(PAYEE, gas_limit=20999)),
