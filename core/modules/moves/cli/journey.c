@@ -58,18 +58,38 @@ static const struct vt_json *row_of(const struct vt_json *rows, uint64_t number)
     return NULL;
 }
 
+/* A node that lacks the method has no sign-in either. */
+static int sees_only_own(struct vt_cli *cli, const char *chain)
+{
+    SCOPED_JSON access = NULL;
+    int has_own = 0;
+    int has_read = 0;
+
+    if (vt_cli_query(cli, "access.get", &access, AS_TEXT("chain", chain)) !=
+        0) {
+        vt_cli_forget_error(cli);
+    }
+    VT_JSON_FOR (right, vt_json_at(access, "rights")) {
+        has_own |= vt_json_text_is(right, "", "own");
+        has_read |= vt_json_text_is(right, "", "read");
+    }
+    return has_own && !has_read;
+}
+
+/* A signed-in account's page lacks the transfers of others, but its cursor
+ * still counts them. It cannot tell a single one of them from none. */
 static int ask_next_number(struct vt_cli *cli, const struct vt_journey *j,
                            uint64_t *out)
 {
-    SCOPED_JSON rows = NULL;
-    const int code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0));
+    SCOPED_JSON page = NULL;
+    const int code = vt_cli_query(cli, "move.list", &page, JOURNEY_ABOUT(j, 0),
+                                  AS_NUMBER("count", 1));
+    const uint64_t newest = vt_json_u64_or(page, "next", 0);
+    const int is_empty =
+        newest == 0 && vt_json_count(vt_json_at(page, "items")) == 0;
 
-    *out = 0;
-    VT_JSON_FOR (row, rows) {
-        const uint64_t number = vt_json_u64_or(row, "number", 0);
-
-        *out = number < *out ? *out : number + 1;
-    }
+    *out = code != 0 || (is_empty && !sees_only_own(cli, j->from)) ? 0
+                                                                   : newest + 1;
     return code;
 }
 
@@ -273,7 +293,7 @@ static int look(struct vt_cli *cli, struct vt_journey *j, const char **out)
     }
     code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0));
     row = row_of(rows, j->number);
-    if (j->number < vt_json_u64_or(rows, "[0].number", 0)) {
+    if (code == 0 && row == NULL) { /* It may be behind the newest page. */
         vt_json_free(rows);
         code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0),
                             AS_NUMBER("before", j->number + 1),
