@@ -279,15 +279,56 @@ def check_transfer_proofs():
             ("move.proof", {"id": absent, "number": 0, "arrived": True})):
         assert is_denied(EVES, method, **params), method
         assert result(STAFF, method, height=tip, **params)["height"] == attested, method
-    main, gold = (rpc(STAFF, "chain.status", chain=name)["result"]["chain_id"]
-                  for name in ("main", "gold"))
-    assert result(EVES, "move.prove_controls", id=ASSETS[1], destination=gold,
-                  height=tip)["height"] == attested
+    main = result(STAFF, "chain.status")["chain_id"]
     # The transfers are bob's, alice's, her own, and one that nobody has made.
     replies = [rpc(EVES, "move.proof", chain="gold", id=main, number=each, arrived=True)
                for each in range(4)]
     assert [reply.get("error", {}).get("code") for reply in replies] == [
         -32005, -32005, None, -32005], replies
+
+
+def check_asset_proofs():
+    """She gets no proof of an asset whose id she could have chosen."""
+    def send():
+        return vtchain("move", "send", EVE, "1", "--asset", f"{ALICE}/GOLD",
+                       "--to-chain", "gold", "--key", "eve", token=EVES)
+
+    command("asset", "issue", EVE, "5", f"{ALICE}/GOLD", "--key", "alice")
+    command("asset", "approve-chain", "gold", f"{ALICE}/GOLD", "--key", "alice")
+    assert is_denied(EVES, "move.prove_controls", id=ASSETS[1], destination=GOLD)
+    before = result(EVES, "account.get", address=EVE)["balances"]
+    refused = send()
+    assert refused.returncode == 1 and "asset sync" in refused.stdout, refused
+    assert result(EVES, "account.get", address=EVE)["balances"] == before
+
+    command("chain", "set", "main", "permissions.register_assets=operator",
+            "--key", "alice")
+    while is_denied(EVES, "move.prove_controls", id=ASSETS[1]):
+        time.sleep(0.2)
+    # She does not see the newest transfer, here and on the way home.
+    command("move", "send", ALICE, "1", "--to-chain", "gold", "--key", "alice")
+    sent = send()
+    assert sent.returncode == 0, sent
+    command("tx", "send", EVE, "1", "--key", "alice")
+    tip = result(STAFF, "chain.status")["executed_height"]
+    assert result(EVES, "move.prove_controls", id=ASSETS[1], destination=GOLD,
+                  height=tip)["height"] < tip
+
+    # The way home needs no proof, even if the issuer has approved it needlessly.
+    on_gold = ("--chain", "gold", "--key", "eve")
+    command("asset", "approve-chain", "main", f"{ALICE}/GOLD", "--chain", "gold",
+            "--key", "alice")
+    command("move", "send", EVE, "1", "--asset", f"{ALICE}/GOLD", "--to-chain", "main",
+            *on_gold, token=EVES)
+
+    command("asset", "register", "BAIT", *on_gold)
+    command("asset", "issue", EVE, "1", f"{EVE}/BAIT", *on_gold)
+    command("move", "send", EVE, "1", "--asset", f"{EVE}/BAIT", "--to-chain", "main",
+            *on_gold)
+    after = result(EVES, "account.get", address=EVE)["balances"]
+    (voucher,) = {row["asset"] for row in after} - {row["asset"] for row in before}
+    assert is_denied(EVES, "move.prove_controls", id=voucher)
+    assert result(STAFF, "move.prove_controls", id=voucher)["asset_proof"]
 
 
 def check_exit_proofs():
@@ -357,6 +398,7 @@ def main():
     check_ways_around()
     check_tokens()
     check_transfer_proofs()
+    check_asset_proofs()
     check_exit_proofs()
     check_a_new_key_ends_the_sign_in()
     check_an_offered_key_only_takes_over(document)

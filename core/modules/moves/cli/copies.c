@@ -172,29 +172,6 @@ int vt_cli_read_destination(struct vt_cli_form *form, const char *text,
                : code;
 }
 
-/* A leg that needs no approval leads home, or is refused anyway. */
-static int check_leg_officers(struct vt_cli *cli, const struct vt_move_leg *leg,
-                              const struct vt_json *source)
-{
-    SCOPED_JSON destination = NULL;
-    SCOPED_JSON copy = NULL;
-    struct vt_hash from;
-    struct vt_hash to;
-    struct vt_hash id;
-
-    if (vt_cli_chain_id(cli, leg->from, &from) != 0 ||
-        vt_cli_chain_id(cli, leg->to, &to) != 0 ||
-        vt_cli_destination_get(cli, leg->from, &leg->asset, &to,
-                               &destination) != 0 ||
-        destination == NULL) {
-        return cli->exit_code;
-    }
-    vt_moved_asset(&from, &leg->asset, &id);
-    return look_up(cli, leg->to, &id, &copy) != 0
-               ? cli->exit_code
-               : check_officers(cli, leg->from, leg->to, source, copy);
-}
-
 /* ---- what a destination would refuse ------------------------------------- */
 
 static int has_control(const struct vt_json *entry, uint32_t control)
@@ -303,6 +280,105 @@ static int check_second_leg(struct vt_cli *cli, const struct vt_move_leg *leg)
                : refuse(cli, leg->from, VT_TX_CHAIN_NOT_APPROVED);
 }
 
+static int leads_home(struct vt_cli *cli, const struct vt_move_leg *leg,
+                      int *out)
+{
+    struct vt_hash there;
+    struct vt_hash from;
+    struct vt_hash voucher;
+
+    if (find_id_there(cli, leg, &there) != 0 ||
+        vt_cli_chain_id(cli, leg->from, &from) != 0) {
+        return cli->exit_code;
+    }
+    vt_moved_asset(&from, &leg->asset, &voucher);
+    *out = !vt_hash_eq(&there, &voucher);
+    return 0;
+}
+
+/* A signed-in account may be refused the proof of the controls, and must learn
+ * that before its funds leave. The transfer asks for a missing attestation. */
+static int check_can_prove(struct vt_cli *cli, const struct vt_move_leg *leg,
+                           const struct vt_hash *to)
+{
+    SCOPED_JSON proofs = NULL;
+
+    (void)vt_cli_query(cli, "move.prove_controls", &proofs,
+                       AS_TEXT("chain", leg->from), AS_HASH("id", &leg->asset),
+                       AS_HASH("destination", to));
+    if (strcmp(cli->code, "not_found") == 0) {
+        vt_cli_forget_error(cli);
+    }
+    if (strcmp(cli->code, "denied") != 0) {
+        return cli->exit_code;
+    }
+    return vt_cli_fail(cli, VT_EXIT_FAILED, "denied",
+                       "nothing was sent, because %s does not know the asset's "
+                       "present controls and this node does not give you their "
+                       "proof; ask the issuer to run `vtchain asset sync` with "
+                       "--to-chain %s",
+                       leg->to, leg->to);
+}
+
+/* Whether the controls of a copy must be proven again. */
+static int is_outdated(const struct vt_json *source, const struct vt_json *copy)
+{
+    for (size_t i = 0; i < sizeof roles / sizeof *roles; i++) {
+        const struct vt_address here = address_in(source, roles[i]);
+        const struct vt_address there = address_in(copy, roles[i]);
+
+        if (!vt_address_eq(&here, &there)) {
+            return 1;
+        }
+    }
+    return vt_json_count(vt_json_at(copy, "controls")) >
+           vt_json_count(vt_json_at(source, "controls"));
+}
+
+/* `source` are the controls that leg->from will have when the leg begins. A leg
+ * without an approval leads home, or is refused anyway. */
+static int check_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
+                     const struct vt_json *source)
+{
+    SCOPED_JSON destination = NULL;
+    SCOPED_JSON copy = NULL;
+    struct vt_hash from;
+    struct vt_hash to;
+    struct vt_hash id;
+    int is_home = 0;
+
+    if (vt_cli_chain_id(cli, leg->from, &from) != 0 ||
+        vt_cli_chain_id(cli, leg->to, &to) != 0 ||
+        vt_cli_destination_get(cli, leg->from, &leg->asset, &to,
+                               &destination) != 0 ||
+        destination == NULL || leads_home(cli, leg, &is_home) != 0 || is_home) {
+        return cli->exit_code;
+    }
+    vt_moved_asset(&from, &leg->asset, &id);
+    if (look_up(cli, leg->to, &id, &copy) != 0 ||
+        check_officers(cli, leg->from, leg->to, source, copy) != 0) {
+        return cli->exit_code;
+    }
+    return is_outdated(source, copy) ? check_can_prove(cli, leg, &to) : 0;
+}
+
+/* The first leg brings its controls to the parent, unless it leads home. */
+static int check_legs(struct vt_cli *cli, const struct vt_move_legs *legs,
+                      const struct vt_json *source)
+{
+    const struct vt_move_leg *second = &legs->at[1];
+    SCOPED_JSON original = NULL;
+    int is_home = 0;
+
+    if (check_leg(cli, &legs->at[0], source) != 0 || legs->count == 1 ||
+        leads_home(cli, &legs->at[0], &is_home) != 0 ||
+        (is_home &&
+         look_up(cli, second->from, &second->asset, &original) != 0)) {
+        return cli->exit_code;
+    }
+    return check_leg(cli, second, is_home ? original : source);
+}
+
 /* Between two legs the sender is the recipient. The first leg of a route may
  * bring the asset to the parent, so the second cannot ask for it there. */
 int vt_cli_move_check_controls(struct vt_cli *cli,
@@ -329,10 +405,7 @@ int vt_cli_move_check_controls(struct vt_cli *cli,
         vt_moved_asset(&id, &last->asset, &id);
     }
     code = code != 0 ? code : check_holder(cli, last->to, &id, source, to);
-    for (size_t i = 0; code == 0 && i < legs->count; i++) {
-        code = check_leg_officers(cli, &legs->at[i], source);
-    }
-    return code;
+    return code != 0 ? code : check_legs(cli, legs, source);
 }
 
 /* ---- following the issuing chain ----------------------------------------- */
@@ -350,14 +423,7 @@ static int compare(struct vt_cli *cli, const struct vt_journey *j,
         look_up(cli, j->to, &id, &copy) != 0) {
         return cli->exit_code;
     }
-    *is_different = vt_json_count(vt_json_at(copy, "controls")) >
-                    vt_json_count(vt_json_at(source, "controls"));
-    for (size_t i = 0; i < sizeof roles / sizeof *roles; i++) {
-        const struct vt_address here = address_in(source, roles[i]);
-        const struct vt_address there = address_in(copy, roles[i]);
-
-        *is_different |= !vt_address_eq(&here, &there);
-    }
+    *is_different = is_outdated(source, copy);
     return check_officers(cli, j->from, j->to, source, copy);
 }
 

@@ -14,6 +14,8 @@
 #include "modules/bank/bank.h"
 #include "modules/moves/moves.h"
 
+#include <string.h>
+
 /* The highest state of this chain that the other one has accepted. */
 struct accepted {
     struct vt_vouched vouched;
@@ -154,11 +156,24 @@ void vt_compute_move_proof(struct vt_answer *a, const struct vt_args *args)
     vt_state_unref(state);
 }
 
-/* With an absent asset or an invented destination, a customer could choose
+/* Whoever registers an asset chooses its id. This chain's permissions say
+ * nothing about who has registered an asset of another chain. */
+static int has_trusted_id(const struct vt_rules *rules,
+                          const struct vt_state *state,
+                          const struct vt_hash *id)
+{
+    struct vt_asset_origin origin;
+
+    return strcmp(rules->permissions.register_assets, "anybody") != 0 &&
+           vt_asset_origin_get(state, id, &origin) == VT_E_NOTFOUND;
+}
+
+/* With an asset's id or a destination of her choice, a customer could choose
  * whose hashes the proof contains. An asset's entry lies among the balances. */
 const char *vt_own_check_controls(const struct vt_own *own,
                                   struct vt_args *args)
 {
+    const struct vt_rules *rules = args->chain->rules;
     struct vt_asset asset;
 
     if (own->config->api_own_proofs) {
@@ -174,11 +189,14 @@ const char *vt_own_check_controls(const struct vt_own *own,
         }
         vt_state_unref(there);
     }
-    return vt_asset_find(args->chain->rules, own->state, &args->id, &asset) ==
-                   VT_OK
+    if (vt_asset_find(rules, own->state, &args->id, &asset) != VT_OK) {
+        return "there is no such asset, and this node gives no proofs of "
+               "absence ([api] own_proofs)";
+    }
+    return has_trusted_id(rules, own->state, &args->id)
                ? NULL
-               : "there is no such asset, and this node gives no proofs of "
-                 "absence ([api] own_proofs)";
+               : "the asset is a voucher, or anybody may register assets here "
+                 "([api] own_proofs)";
 }
 
 void vt_compute_move_prove_controls(struct vt_answer *a,
