@@ -599,18 +599,9 @@ static void answer(struct fake_chain *n, const struct vt_json *request,
     int good;
 
     if (is_list(method)) {
-        const int is_page = strcmp(method, "move.list") == 0 &&
-                            vt_json_at(params, "count") != NULL;
-
-        if (is_page) {
-            vt_json_open_object(m, "result");
-        }
-        vt_json_open_array(m, is_page ? "items" : "result");
+        vt_json_open_array(m, "result");
         list(n, method, chain, m);
         vt_json_close(m);
-        if (is_page) {
-            vt_json_close(m);
-        }
         return;
     }
     if (misbehave(chain, method, m)) {

@@ -76,20 +76,27 @@ static int sees_only_own(struct vt_cli *cli, const char *chain)
     return has_own && !has_read;
 }
 
-/* A signed-in account's page lacks the transfers of others, but its cursor
- * still counts them. It cannot tell a single one of them from none. */
+/* A signed-in account's rows lack the transfers of others, but a page's cursor
+ * counts them. It cannot tell a single one of them from none. Everybody else
+ * asks for no page, because nodes of release 0.1.0 give none. */
 static int ask_next_number(struct vt_cli *cli, const struct vt_journey *j,
                            uint64_t *out)
 {
-    SCOPED_JSON page = NULL;
-    const int code = vt_cli_query(cli, "move.list", &page, JOURNEY_ABOUT(j, 0),
-                                  AS_NUMBER("count", 1));
-    const uint64_t newest = vt_json_u64_or(page, "next", 0);
-    const int is_empty =
-        newest == 0 && vt_json_count(vt_json_at(page, "items")) == 0;
+    const int is_own = sees_only_own(cli, j->from);
+    SCOPED_JSON rows = NULL;
+    const int code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0),
+                                  AS_NUMBER(is_own ? "count" : NULL, 1));
 
-    *out = code != 0 || (is_empty && !sees_only_own(cli, j->from)) ? 0
-                                                                   : newest + 1;
+    if (is_own) {
+        *out = vt_json_u64_or(rows, "next", 0) + 1;
+        return code;
+    }
+    *out = 0;
+    VT_JSON_FOR (row, rows) {
+        const uint64_t number = vt_json_u64_or(row, "number", 0);
+
+        *out = number < *out ? *out : number + 1;
+    }
     return code;
 }
 
@@ -293,7 +300,8 @@ static int look(struct vt_cli *cli, struct vt_journey *j, const char **out)
     }
     code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0));
     row = row_of(rows, j->number);
-    if (code == 0 && row == NULL) { /* It may be behind the newest page. */
+    if (j->number < vt_json_u64_or(rows, "[0].number", 0) ||
+        (code == 0 && row == NULL && sees_only_own(cli, j->from))) {
         vt_json_free(rows);
         code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0),
                             AS_NUMBER("before", j->number + 1),
