@@ -59,30 +59,28 @@ static const struct vt_json *row_of(const struct vt_json *rows, uint64_t number)
 }
 
 /* A node that lacks the method has no sign-in either. */
-static int sees_only_own(struct vt_cli *cli, const char *chain)
+static int ask_sees_only_own(struct vt_cli *cli, const char *chain, int *out)
 {
     SCOPED_JSON access = NULL;
+    const int code =
+        vt_cli_query(cli, "access.get", &access, AS_TEXT("chain", chain));
     int has_own = 0;
     int has_read = 0;
 
-    if (vt_cli_query(cli, "access.get", &access, AS_TEXT("chain", chain)) !=
-        0) {
-        vt_cli_forget_error(cli);
-    }
     VT_JSON_FOR (right, vt_json_at(access, "rights")) {
         has_own |= vt_json_text_is(right, "", "own");
         has_read |= vt_json_text_is(right, "", "read");
     }
-    return has_own && !has_read;
+    *out = has_own && !has_read;
+    return vt_cli_unless_withheld(cli, code);
 }
 
 /* A signed-in account's rows lack the transfers of others, but a page's cursor
  * counts them. It cannot tell a single one of them from none. Everybody else
  * asks for no page, because nodes of release 0.1.0 give none. */
 static int ask_next_number(struct vt_cli *cli, const struct vt_journey *j,
-                           uint64_t *out)
+                           int is_own, uint64_t *out)
 {
-    const int is_own = sees_only_own(cli, j->from);
     SCOPED_JSON rows = NULL;
     const int code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0),
                                   AS_NUMBER(is_own ? "count" : NULL, 1));
@@ -106,17 +104,17 @@ int vt_journey_is_number_used(struct vt_cli *cli, struct vt_journey *j,
                               int *out)
 {
     uint64_t next = 0;
-    int code = ask_next_number(cli, j, &j->number);
+    int is_own = 0;
 
     *out = 0;
-    if (code == 0) {
-        code = ask_flag(cli, j, 1, 0, "arrived", out);
+    if (ask_sees_only_own(cli, j->from, &is_own) != 0 ||
+        ask_next_number(cli, j, is_own, &j->number) != 0 ||
+        ask_flag(cli, j, 1, 0, "arrived", out) != 0 ||
+        (*out && ask_next_number(cli, j, is_own, &next) != 0)) {
+        return cli->exit_code;
     }
-    if (code == 0 && *out) {
-        code = ask_next_number(cli, j, &next);
-        *out = next == j->number;
-    }
-    return code;
+    *out = *out && next == j->number;
+    return 0;
 }
 
 /* ---- the recipient's key ------------------------------------------------- */
@@ -292,6 +290,7 @@ static int look(struct vt_cli *cli, struct vt_journey *j, const char **out)
     const struct vt_json *row;
     struct vt_err err = VT_ERR_INIT;
     int is_over = 0;
+    int is_own = 0;
     int code = ask_flag(cli, j, 1, 0, "arrived", &is_over);
 
     *out = is_over ? "arrived" : NULL;
@@ -300,8 +299,11 @@ static int look(struct vt_cli *cli, struct vt_journey *j, const char **out)
     }
     code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0));
     row = row_of(rows, j->number);
-    if (j->number < vt_json_u64_or(rows, "[0].number", 0) ||
-        (code == 0 && row == NULL && sees_only_own(cli, j->from))) {
+    if (code == 0 && row == NULL) {
+        code = ask_sees_only_own(cli, j->from, &is_own);
+    }
+    if (code == 0 &&
+        (is_own || j->number < vt_json_u64_or(rows, "[0].number", 0))) {
         vt_json_free(rows);
         code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0),
                             AS_NUMBER("before", j->number + 1),
