@@ -380,7 +380,7 @@ static int vt_cmd_move_send(struct vt_cli *cli)
     const char *start = vt_cli_text(cli, "chain");
     struct vt_move_legs legs = {0};
     struct vt_cargo cargo = {.amount = ""};
-    struct vt_address sender;
+    struct vt_address sender = {{0}};
     struct vt_tx_move p;
     struct vt_journey j;
     int code = vt_journey_open(cli, &j);
@@ -397,7 +397,7 @@ static int vt_cmd_move_send(struct vt_cli *cli)
         (vt_cli_move_check_recipient(cli, j.to, &p.to) != 0 ||
          check_keys(cli, &legs, &p.to) != 0 ||
          vt_cli_move_check_open(cli, &legs) != 0 ||
-         vt_cli_move_check_controls(cli, &legs, &p.to) != 0 ||
+         vt_cli_move_check_controls(cli, &legs, &sender, &p.to) != 0 ||
          vt_cli_move_check_attesters(cli, &legs.at[legs.count - 1]) != 0)) {
         return cli->exit_code;
     }

@@ -229,73 +229,6 @@ static int check_holder(struct vt_cli *cli, const char *chain,
     return cli->exit_code;
 }
 
-static int find_id_there(struct vt_cli *cli, const struct vt_move_leg *leg,
-                         struct vt_hash *out)
-{
-    SCOPED_JSON asset = NULL;
-    struct vt_hash source;
-    struct vt_hash from;
-    struct vt_hash to;
-
-    if (vt_cli_chain_id(cli, leg->from, &from) != 0 ||
-        vt_cli_chain_id(cli, leg->to, &to) != 0 ||
-        vt_cli_query(cli, "asset.get", &asset, AS_TEXT("chain", leg->from),
-                     AS_HASH("asset", &leg->asset)) != 0) {
-        return cli->exit_code;
-    }
-    if (vt_json_get_hash(asset, "source_chain", &source, NULL) != VT_OK ||
-        !vt_hash_eq(&source, &to) ||
-        vt_json_get_hash(asset, "source_asset", out, NULL) != VT_OK) {
-        vt_moved_asset(&from, &leg->asset, out);
-    }
-    return 0;
-}
-
-/* Its refusal would leave the funds on the parent. The way home needs no
- * approval, and the parent has the asset if the leg takes it. */
-static int check_second_leg(struct vt_cli *cli, const struct vt_move_leg *leg)
-{
-    SCOPED_JSON destination = NULL;
-    SCOPED_JSON asset = NULL;
-    struct vt_hash source;
-    struct vt_hash to;
-
-    if (vt_cli_chain_id(cli, leg->to, &to) != 0 ||
-        vt_cli_destination_get(cli, leg->from, &leg->asset, &to,
-                               &destination) != 0) {
-        return cli->exit_code;
-    }
-    if (vt_json_bool_or(destination, "approved", 0)) {
-        return 0;
-    }
-    if (vt_cli_query(cli, "asset.get", &asset, AS_TEXT("chain", leg->from),
-                     AS_HASH("asset", &leg->asset)) != 0 &&
-        strcmp(cli->code, "not_found") != 0) {
-        return cli->exit_code;
-    }
-    vt_cli_forget_error(cli);
-    return vt_json_get_hash(asset, "source_chain", &source, NULL) == VT_OK &&
-                   vt_hash_eq(&source, &to)
-               ? 0
-               : refuse(cli, leg->from, VT_TX_CHAIN_NOT_APPROVED);
-}
-
-static int leads_home(struct vt_cli *cli, const struct vt_move_leg *leg,
-                      int *out)
-{
-    struct vt_hash there;
-    struct vt_hash from;
-    struct vt_hash voucher;
-
-    if (find_id_there(cli, leg, &there) != 0 ||
-        vt_cli_chain_id(cli, leg->from, &from) != 0) {
-        return cli->exit_code;
-    }
-    vt_moved_asset(&from, &leg->asset, &voucher);
-    *out = !vt_hash_eq(&there, &voucher);
-    return 0;
-}
-
 /* A signed-in account may be refused the proof of the controls, and must learn
  * that before its funds leave. The transfer asks for a missing attestation. */
 static int check_can_prove(struct vt_cli *cli, const struct vt_move_leg *leg,
@@ -335,77 +268,69 @@ static int is_outdated(const struct vt_json *source, const struct vt_json *copy)
            vt_json_count(vt_json_at(source, "controls"));
 }
 
-/* `source` are the controls that leg->from will have when the leg begins. A leg
- * without an approval leads home, or is refused anyway. */
-static int check_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
-                     const struct vt_json *source)
+/* `source` are the controls that leg->from will have when the leg begins. */
+static int check_copy(struct vt_cli *cli, const struct vt_move_leg *leg,
+                      const struct vt_move_arrival *arrival,
+                      const struct vt_json *source)
 {
-    SCOPED_JSON destination = NULL;
     SCOPED_JSON copy = NULL;
-    struct vt_hash from;
-    struct vt_hash to;
-    struct vt_hash id;
-    int is_home = 0;
 
-    if (vt_cli_chain_id(cli, leg->from, &from) != 0 ||
-        vt_cli_chain_id(cli, leg->to, &to) != 0 ||
-        vt_cli_destination_get(cli, leg->from, &leg->asset, &to,
-                               &destination) != 0 ||
-        destination == NULL || leads_home(cli, leg, &is_home) != 0 || is_home) {
-        return cli->exit_code;
-    }
-    vt_moved_asset(&from, &leg->asset, &id);
-    if (look_up(cli, leg->to, &id, &copy) != 0 ||
+    if (look_up(cli, leg->to, &arrival->asset, &copy) != 0 ||
         check_officers(cli, leg->from, leg->to, source, copy) != 0) {
         return cli->exit_code;
     }
-    return is_outdated(source, copy) ? check_can_prove(cli, leg, &to) : 0;
+    return is_outdated(source, copy)
+               ? check_can_prove(cli, leg, &arrival->chain)
+               : 0;
 }
 
-/* The first leg brings its controls to the parent, unless it leads home. */
-static int check_legs(struct vt_cli *cli, const struct vt_move_legs *legs,
-                      const struct vt_json *source)
+/* The way home needs neither an approval nor a copy. The ledger refuses a first
+ * leg without approval, but a later refusal would leave the funds midway. */
+static int check_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
+                     int is_first, const struct vt_address *to,
+                     struct vt_json **source)
 {
-    const struct vt_move_leg *second = &legs->at[1];
-    SCOPED_JSON original = NULL;
-    int is_home = 0;
+    SCOPED_JSON destination = NULL;
+    struct vt_move_arrival arrival;
 
-    if (check_leg(cli, &legs->at[0], source) != 0 || legs->count == 1 ||
-        leads_home(cli, &legs->at[0], &is_home) != 0 ||
-        (is_home &&
-         look_up(cli, second->from, &second->asset, &original) != 0)) {
+    if (vt_cli_move_arrival(cli, leg, &arrival) != 0) {
         return cli->exit_code;
     }
-    return check_leg(cli, second, is_home ? original : source);
+    if (arrival.is_home) {
+        vt_json_free(*source);
+        return look_up(cli, leg->to, &arrival.asset, source) != 0
+                   ? cli->exit_code
+                   : check_holder(cli, leg->to, &arrival.asset, *source, to);
+    }
+    if (vt_cli_destination_get(cli, leg->from, &leg->asset, &arrival.chain,
+                               &destination) != 0) {
+        return cli->exit_code;
+    }
+    if (!is_first && !vt_json_bool_or(destination, "approved", 0)) {
+        return refuse(cli, leg->from, VT_TX_CHAIN_NOT_APPROVED);
+    }
+    if (check_holder(cli, leg->to, &arrival.asset, *source, to) != 0) {
+        return cli->exit_code;
+    }
+    return destination != NULL ? check_copy(cli, leg, &arrival, *source) : 0;
 }
 
-/* Between two legs the sender is the recipient. The first leg of a route may
- * bring the asset to the parent, so the second cannot ask for it there. */
+/* A leg takes the controls along, but at home it finds the original ones, which
+ * the issuer may have renounced since. */
 int vt_cli_move_check_controls(struct vt_cli *cli,
                                const struct vt_move_legs *legs,
+                               const struct vt_address *sender,
                                const struct vt_address *to)
 {
-    const struct vt_move_leg *last = &legs->at[legs->count - 1];
     SCOPED_JSON source = NULL;
-    struct vt_address sender;
-    struct vt_hash id;
     int code =
         vt_cli_controls_get(cli, legs->at[0].from, &legs->at[0].asset, &source);
 
-    if (source == NULL) {
-        return code;
+    for (size_t i = 0; code == 0 && source != NULL && i < legs->count; i++) {
+        code = check_leg(cli, &legs->at[i], i == 0,
+                         i + 1 < legs->count ? sender : to, &source);
     }
-    if (legs->count == 1) {
-        code = find_id_there(cli, last, &id);
-    } else if ((code = check_second_leg(cli, last)) == 0 &&
-               vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&
-               (code = check_holder(cli, last->from, &last->asset, source,
-                                    &sender)) == 0) {
-        code = vt_cli_chain_id(cli, last->from, &id);
-        vt_moved_asset(&id, &last->asset, &id);
-    }
-    code = code != 0 ? code : check_holder(cli, last->to, &id, source, to);
-    return code != 0 ? code : check_legs(cli, legs, source);
+    return code;
 }
 
 /* ---- following the issuing chain ----------------------------------------- */

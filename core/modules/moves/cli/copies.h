@@ -17,9 +17,11 @@ int vt_cli_controls_get(struct vt_cli *cli, const char *chain,
 int vt_cli_destination_get(struct vt_cli *cli, const char *from,
                            const struct vt_hash *asset,
                            const struct vt_hash *to, struct vt_json **out);
-/* Fails if the controls on a chain of the route would refuse the transfer. */
+/* Fails if the controls on a chain of the route would refuse the transfer.
+ * Every leg but the last pays `sender`. */
 int vt_cli_move_check_controls(struct vt_cli *cli,
                                const struct vt_move_legs *legs,
+                               const struct vt_address *sender,
                                const struct vt_address *to);
 /* Proves the controls of j->asset on j->to if they differ there. *is_done stays
  * 0 until a state is attested that is as new as the newest of the first call.

@@ -146,24 +146,44 @@ int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
                        VT_MOVE_LEGS_MAX, here.name);
 }
 
-/* ---- what the destination would refuse ----------------------------------- */
-
-static int is_going_home(struct vt_cli *cli, const struct vt_move_leg *leg,
-                         const char *chain_id)
+/* A chain lacks an asset that an earlier leg brings for the first time. That
+ * one cannot go home from there, because a route does not turn back. */
+int vt_cli_move_arrival(struct vt_cli *cli, const struct vt_move_leg *leg,
+                        struct vt_move_arrival *out)
 {
     SCOPED_JSON asset = NULL;
+    struct vt_hash source;
+    struct vt_hash from;
 
+    *out = (struct vt_move_arrival){0};
+    if (vt_cli_chain_id(cli, leg->from, &from) != 0 ||
+        vt_cli_chain_id(cli, leg->to, &out->chain) != 0) {
+        return cli->exit_code;
+    }
     if (vt_cli_query(cli, "asset.get", &asset, AS_TEXT("chain", leg->from),
                      AS_HASH("asset", &leg->asset)) != 0) {
+        if (strcmp(cli->code, "not_found") != 0) {
+            return cli->exit_code;
+        }
         vt_cli_forget_error(cli);
     }
-    return vt_json_text_is(asset, "source_chain", chain_id);
+    out->is_home =
+        vt_json_get_hash(asset, "source_chain", &source, NULL) == VT_OK &&
+        vt_hash_eq(&source, &out->chain) &&
+        vt_json_get_hash(asset, "source_asset", &out->asset, NULL) == VT_OK;
+    if (!out->is_home) {
+        vt_moved_asset(&from, &leg->asset, &out->asset);
+    }
+    return 0;
 }
+
+/* ---- what the destination would refuse ----------------------------------- */
 
 /* The ledger itself refuses a single leg, and an older node knows no exits. */
 int vt_cli_move_check_open(struct vt_cli *cli, const struct vt_move_legs *legs)
 {
     const struct vt_move_leg *leg = &legs->at[legs->count - 1];
+    struct vt_move_arrival arrival;
     SCOPED_JSON exit = NULL;
 
     if (legs->count > 1 &&
@@ -171,9 +191,12 @@ int vt_cli_move_check_open(struct vt_cli *cli, const struct vt_move_legs *legs)
                      AS_TEXT("name", leg->to)) != 0) {
         vt_cli_forget_error(cli);
     }
-    if (vt_json_text_is(exit, "phase", "closed") ||
-        (vt_json_text_is(exit, "phase", "closing") &&
-         !is_going_home(cli, leg, vt_json_text_or(exit, "id", "")))) {
+    if (vt_json_text_is(exit, "phase", "closing") &&
+        (vt_cli_move_arrival(cli, leg, &arrival) != 0 || arrival.is_home)) {
+        return cli->exit_code;
+    }
+    if (vt_json_text_is(exit, "phase", "closing") ||
+        vt_json_text_is(exit, "phase", "closed")) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "chain_closing",
                            "nothing was sent, because %s is %s and takes no "
                            "deposits; see `vtchain exit show %s --chain %s`",

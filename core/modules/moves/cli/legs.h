@@ -26,6 +26,16 @@ struct vt_move_legs {
 /* Between chains of older rules there is one leg. Returns 0 or an exit code. */
 int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
                      const struct vt_hash *asset, struct vt_move_legs *out);
+
+struct vt_move_arrival {
+    struct vt_hash chain; /* the id of the leg's destination */
+    struct vt_hash asset; /* the asset's id there */
+    int is_home;          /* that chain has locked the asset */
+};
+
+/* Tells what a leg brings to its destination. Returns 0 or an exit code. */
+int vt_cli_move_arrival(struct vt_cli *cli, const struct vt_move_leg *leg,
+                        struct vt_move_arrival *out);
 /* Fails if the last of several legs enters a subchain that is closing or closed
  * and would be refused. Returns 0 or an exit code. */
 int vt_cli_move_check_open(struct vt_cli *cli, const struct vt_move_legs *legs);
