@@ -7,7 +7,7 @@
 #include "cli/commands.h"
 #include "cli/send.h"
 #include "modules/governance/cli/members.h"
-#include "modules/moves/cli/legs.h"
+#include "modules/moves/cli/attested.h"
 #include "modules/moves/moves.h"
 #include "plugin/fault_model.h"
 

@@ -13,6 +13,7 @@
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "cli/tx_warnings.h"
+#include "modules/moves/cli/attested.h"
 #include "modules/moves/cli/copies.h"
 #include "modules/moves/cli/journey.h"
 #include "modules/moves/cli/legs.h"
