@@ -117,9 +117,6 @@ has "$err" "not enough funds (no_funds): have 1 BVC, need 5.5 BVC"
 expect 1 vtchain tx send "$bob" 1 --key alice --chain slow --timeout 50ms
 has "$err" "not final after 50 ms" "(received)" \
     "vtchain tx wait --chain slow "
-# Without its rights, move send cannot count the earlier transfers.
-expect 1 vtchain move send "$bob" 1 --key alice --chain slow --to-chain gold --dry-run
-has "$err" "the node is busy"
 
 # amounts are checked before anything is sent
 expect 4 vtchain tx send "$bob" 0 --key alice

@@ -574,9 +574,6 @@ static int misbehave(const char *chain, const char *method,
 
     if (strcmp(chain, "slow") == 0 && submits) {
         put_error(m, -32003, "time over", "received");
-    } else if (strcmp(chain, "slow") == 0 &&
-               strcmp(method, "access.get") == 0) {
-        put_error(m, -32002, "too many requests", NULL);
     } else if (strcmp(chain, "poor") == 0 && submits) {
         put_error(m, -32000, "not enough funds", "no_funds");
     } else if (strcmp(chain, "halted") == 0) {

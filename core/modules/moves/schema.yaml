@@ -463,6 +463,7 @@ api:
         arrived: bool Whether it has been completed.
         vouched?: bool Whether the other chain's state at `height` is attested here.
         attested_height?: number The highest height of the other chain that is attested here, if there is one.
+        next_outgoing?: number The number that the next transfer from here to that chain will get. Releases before 0.3.0 omit it.
     move.proof:
       help: >-
         Proves an outgoing transfer to the chain `id`, or with `arrived` whether an incoming one was completed.

@@ -58,37 +58,21 @@ static const struct vt_json *row_of(const struct vt_json *rows, uint64_t number)
     return NULL;
 }
 
-/* A node that lacks the method has no sign-in either. */
-static int ask_sees_only_own(struct vt_cli *cli, const char *chain, int *out)
-{
-    SCOPED_JSON access = NULL;
-    const int code =
-        vt_cli_query(cli, "access.get", &access, AS_TEXT("chain", chain));
-    int has_own = 0;
-    int has_read = 0;
-
-    VT_JSON_FOR (right, vt_json_at(access, "rights")) {
-        has_own |= vt_json_text_is(right, "", "own");
-        has_read |= vt_json_text_is(right, "", "read");
-    }
-    *out = has_own && !has_read;
-    return vt_cli_unless_withheld(cli, code);
-}
-
-/* A signed-in account's rows lack the transfers of others, but a page's cursor
- * counts them. It cannot tell a single one of them from none. Everybody else
- * asks for no page, because nodes of release 0.1.0 give none. */
+/* The rows would lack the transfers of others for a signed-in account. Only
+ * older nodes, which have no sign-in, leave it to them. */
 static int ask_next_number(struct vt_cli *cli, const struct vt_journey *j,
-                           int is_own, uint64_t *out)
+                           uint64_t *out)
 {
+    SCOPED_JSON answer = NULL;
     SCOPED_JSON rows = NULL;
-    const int code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0),
-                                  AS_NUMBER(is_own ? "count" : NULL, 1));
+    int code = vt_cli_query(cli, "move.get", &answer, JOURNEY_ABOUT(j, 0),
+                            AS_NUMBER("number", 0));
 
-    if (is_own) {
-        *out = vt_json_u64_or(rows, "next", 0) + 1;
+    if (code != 0 ||
+        vt_json_get_u64(answer, "next_outgoing", out, NULL) == VT_OK) {
         return code;
     }
+    code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0));
     *out = 0;
     VT_JSON_FOR (row, rows) {
         const uint64_t number = vt_json_u64_or(row, "number", 0);
@@ -104,13 +88,11 @@ int vt_journey_is_number_used(struct vt_cli *cli, struct vt_journey *j,
                               int *out)
 {
     uint64_t next = 0;
-    int is_own = 0;
 
     *out = 0;
-    if (ask_sees_only_own(cli, j->from, &is_own) != 0 ||
-        ask_next_number(cli, j, is_own, &j->number) != 0 ||
+    if (ask_next_number(cli, j, &j->number) != 0 ||
         ask_flag(cli, j, 1, 0, "arrived", out) != 0 ||
-        (*out && ask_next_number(cli, j, is_own, &next) != 0)) {
+        (*out && ask_next_number(cli, j, &next) != 0)) {
         return cli->exit_code;
     }
     *out = *out && next == j->number;
@@ -290,7 +272,7 @@ static int look(struct vt_cli *cli, struct vt_journey *j, const char **out)
     const struct vt_json *row;
     struct vt_err err = VT_ERR_INIT;
     int is_over = 0;
-    int is_own = 0;
+    uint64_t next = 0;
     int code = ask_flag(cli, j, 1, 0, "arrived", &is_over);
 
     *out = is_over ? "arrived" : NULL;
@@ -300,10 +282,9 @@ static int look(struct vt_cli *cli, struct vt_journey *j, const char **out)
     code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0));
     row = row_of(rows, j->number);
     if (code == 0 && row == NULL) {
-        code = ask_sees_only_own(cli, j->from, &is_own);
+        code = ask_next_number(cli, j, &next);
     }
-    if (code == 0 &&
-        (is_own || j->number < vt_json_u64_or(rows, "[0].number", 0))) {
+    if (code == 0 && j->number < next) {
         vt_json_free(rows);
         code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0),
                             AS_NUMBER("before", j->number + 1),

@@ -109,6 +109,7 @@ void vt_compute_move_get(struct vt_answer *a, const struct vt_args *args)
 {
     const uint64_t highest = vt_vouched_highest(a->d.state, &args->id).height;
     struct vt_vouched vouched;
+    uint64_t sent = 0;
 
     vt_json_put_bool(
         &a->json, "arrived",
@@ -123,6 +124,8 @@ void vt_compute_move_get(struct vt_answer *a, const struct vt_args *args)
     if (highest > 0) {
         vt_describe_number(&a->d, "attested_height", highest);
     }
+    (void)vt_moved_count_get(a->d.state, &args->id, 0, &sent);
+    vt_describe_number(&a->d, "next_outgoing", sent);
 }
 
 /* ---- exits --------------------------------------------------------------- */

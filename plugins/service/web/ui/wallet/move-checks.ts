@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Refuses a transfer between chains that would lose or strand its amount, as `move send` does.
 import { InputError, parseAddress, PASSKEY_SCHEME, type records } from '@vtchain/client';
-import { client, isCustomer, loadAccess } from '../common/index.js';
+import { client } from '../common/index.js';
 import { canonical } from './accounts.js';
-import { isDeadAddress, itemsOf, loadChains, nextOf, unlessRefused, type Chain } from './chains.js';
+import { isDeadAddress, itemsOf, loadChains, unlessRefused, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
 import { loadExit } from './exits.js';
 import { acceptsPasskeys } from './passkey.js';
@@ -29,13 +29,13 @@ async function checkOpen(from: Chain, to: Chain, asset: string): Promise<void> {
   }
 }
 
-/** A customer's page lacks the transfers of others, so she cannot tell one of them from none. */
+/** A customer's list lacks the transfers of others. Only nodes without customers need it. */
 async function nextNumber(from: Chain, to: Chain): Promise<number> {
   const node = client(from.name);
-  const page = await node.call('move.list', { id: to.id, count: 1 });
-  const newest = itemsOf(page)[0]?.number ?? nextOf(page);
-  if (newest !== undefined) return Number(newest) + 1;
-  return isCustomer(await loadAccess(node)) ? 1 : 0;
+  const { next_outgoing } = await node.call('move.get', { id: to.id, number: 0 });
+  if (next_outgoing !== undefined) return Number(next_outgoing);
+  const [newest] = itemsOf(await node.call('move.list', { id: to.id, count: 1 }));
+  return newest ? Number(newest.number) + 1 : 0;
 }
 
 /** The second look tells a rollback from another transfer that has left and arrived meanwhile. */
