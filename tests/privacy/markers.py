@@ -280,6 +280,11 @@ def check_transfer_proofs():
         assert is_denied(EVES, method, **params), method
         assert result(STAFF, method, height=tip, **params)["height"] == attested, method
     main = result(STAFF, "chain.status")["chain_id"]
+    # Her rows cannot tell her the next number, which shows a rollback.
+    for chain, other, sent in (
+            ("main", GOLD, 3), ("gold", main, 1), ("main", absent, 0)):
+        reply = rpc(EVES, "move.get", chain=chain, id=other, number=0)
+        assert reply["result"]["next_outgoing"] == sent, reply
     # The transfers are bob's, alice's, her own, and one that nobody has made.
     replies = [rpc(EVES, "move.proof", chain="gold", id=main, number=each, arrived=True)
                for each in range(4)]
@@ -309,6 +314,9 @@ def check_asset_proofs():
     command("move", "send", ALICE, "1", "--to-chain", "gold", "--key", "alice")
     sent = send()
     assert sent.returncode == 0, sent
+    # She may not learn whether another recipient is frozen, but can pay it.
+    command("move", "send", ALICE, "1", "--asset", f"{ALICE}/GOLD",
+            "--to-chain", "gold", "--key", "eve", token=EVES)
     command("tx", "send", EVE, "1", "--key", "alice")
     tip = result(STAFF, "chain.status")["executed_height"]
     assert result(EVES, "move.prove_controls", id=ASSETS[1], destination=GOLD,

@@ -381,7 +381,7 @@ static int vt_cmd_move_send(struct vt_cli *cli)
     const char *start = vt_cli_text(cli, "chain");
     struct vt_move_legs legs = {0};
     struct vt_cargo cargo = {.amount = ""};
-    struct vt_address sender = {{0}};
+    struct vt_address sender;
     struct vt_tx_move p;
     struct vt_journey j;
     int code = vt_journey_open(cli, &j);
@@ -392,13 +392,16 @@ static int vt_cmd_move_send(struct vt_cli *cli)
         (legs.count > 1 && find_sender(cli, &legs, &sender) != 0)) {
         return cli->exit_code;
     }
+    has_sender = legs.count > 1 ||
+                 vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender);
     /* Only the last leg can be a deposit, and a repeat must tell its outcome.
      */
     if (!vt_cli_request_is_repeat(cli, start) &&
         (vt_cli_move_check_recipient(cli, j.to, &p.to) != 0 ||
          check_keys(cli, &legs, &p.to) != 0 ||
          vt_cli_move_check_open(cli, &legs) != 0 ||
-         vt_cli_move_check_controls(cli, &legs, &sender, &p.to) != 0 ||
+         vt_cli_move_check_controls(cli, &legs, has_sender ? &sender : NULL,
+                                    &p.to) != 0 ||
          vt_cli_move_check_attesters(cli, &legs.at[legs.count - 1]) != 0)) {
         return cli->exit_code;
     }
@@ -408,8 +411,6 @@ static int vt_cmd_move_send(struct vt_cli *cli)
                     "own account on %s",
                     legs.count, legs.at[0].to);
     }
-    has_sender = legs.count > 1 ||
-                 vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender);
     for (size_t i = 0; i < legs.count && (i == 0 || j.has_arrived); i++) {
         j = (struct vt_journey){.cargo = &cargo,
                                 .start = i > 0 ? start : NULL,

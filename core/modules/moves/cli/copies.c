@@ -49,20 +49,30 @@ static int look_up(struct vt_cli *cli, const char *chain,
                           AS_HASH("asset", asset));
 }
 
+/* Gives NULL if the asset has never had controls on this chain. */
+static int ask_entry(struct vt_cli *cli, const char *chain,
+                     const struct vt_hash *asset, struct vt_json **out)
+{
+    int has_rules = 0;
+    const int code =
+        vt_asset_is_native(asset) ? 0 : ask_has_rules(cli, chain, &has_rules);
+
+    *out = NULL;
+    return has_rules ? look_up(cli, chain, asset, out) : code;
+}
+
+static int has_controls(const struct vt_json *entry)
+{
+    return vt_json_count(vt_json_at(entry, "controls")) > 0;
+}
+
 int vt_cli_controls_get(struct vt_cli *cli, const char *chain,
                         const struct vt_hash *asset, struct vt_json **out)
 {
     SCOPED_JSON entry = NULL;
-    int has_rules = 0;
-    int code =
-        vt_asset_is_native(asset) ? 0 : ask_has_rules(cli, chain, &has_rules);
+    const int code = ask_entry(cli, chain, asset, &entry);
 
-    if (has_rules) {
-        code = look_up(cli, chain, asset, &entry);
-    }
-    *out = vt_json_count(vt_json_at(entry, "controls")) > 0
-               ? vt_json_hold(entry)
-               : NULL;
+    *out = has_controls(entry) ? vt_json_hold(entry) : NULL;
     return code;
 }
 
@@ -97,9 +107,8 @@ static int check_officers(struct vt_cli *cli, const char *from, const char *to,
                           const struct vt_json *source,
                           const struct vt_json *copy)
 {
-    const int has_controls = vt_json_count(vt_json_at(source, "controls")) > 0;
-
-    for (size_t i = 0; has_controls && i < sizeof roles / sizeof *roles; i++) {
+    for (size_t i = 0; has_controls(source) && i < sizeof roles / sizeof *roles;
+         i++) {
         const struct vt_address officer = address_in(source, roles[i]);
         const struct vt_address known = address_in(copy, roles[i]);
         struct vt_address here;
@@ -191,40 +200,83 @@ static int refuse(struct vt_cli *cli, const char *chain, uint32_t code)
                        chain, vt_tx_code_text(code));
 }
 
-/* `source` are the controls with which a first copy would begin. */
-static int check_holder(struct vt_cli *cli, const char *chain,
+struct standing {
+    int is_known; /* A signed-in account learns only its own. */
+    int is_frozen, is_barred;
+};
+
+/* A chain that gets the asset for the first time allows only the issuer. */
+static int ask_standing(struct vt_cli *cli, const char *chain,
                         const struct vt_hash *asset,
-                        const struct vt_json *source,
-                        const struct vt_address *to)
+                        const struct vt_json *controls,
+                        const struct vt_address *account, struct standing *out)
 {
-    const struct vt_address issuer = address_in(source, "issuer");
-    SCOPED_JSON controls = NULL;
+    const struct vt_address issuer = address_in(controls, "issuer");
+    const int has_freeze = has_control(controls, VT_CONTROL_FREEZE);
+    const int has_list = has_control(controls, VT_CONTROL_ALLOWLIST);
     SCOPED_JSON holder = NULL;
 
-    if (require_rules(cli, chain) != 0 ||
-        look_up(cli, chain, asset, &controls) != 0 ||
-        vt_cli_look_up(cli, "bank.holder", &holder, AS_TEXT("chain", chain),
-                       AS_HASH("asset", asset),
-                       AS_ADDRESS("address", to)) != 0) {
-        return cli->exit_code;
-    }
-    if (has_control(source, VT_CONTROL_PAUSE) &&
-        vt_json_bool_or(controls, "paused", 0)) {
-        return refuse(cli, chain, VT_TX_TRANSFERS_PAUSED);
-    }
-    if (has_control(source, VT_CONTROL_FREEZE) &&
-        vt_json_bool_or(holder, "frozen", 0)) {
-        return refuse(cli, chain, VT_TX_RECIPIENT_FROZEN);
-    }
-    if (!has_control(source, VT_CONTROL_ALLOWLIST) ||
-        vt_json_text_is(holder, "listing", "allowed") ||
-        (holder == NULL && vt_address_eq(to, &issuer))) {
+    *out = (struct standing){.is_known = 1};
+    if (account == NULL || !(has_freeze || has_list)) {
         return 0;
     }
-    (void)refuse(cli, chain, VT_TX_RECIPIENT_NOT_ALLOWED);
-    if (controls == NULL) {
-        vt_journey_advise(cli, "That chain has no allowlist until somebody has "
-                               "run `vtchain asset sync` with --to-chain");
+    if (vt_cli_look_up(cli, "bank.holder", &holder, AS_TEXT("chain", chain),
+                       AS_HASH("asset", asset),
+                       AS_ADDRESS("address", account)) != 0) {
+        out->is_known = 0;
+        return vt_cli_unless_withheld(cli, cli->exit_code);
+    }
+    out->is_frozen = has_freeze && vt_json_bool_or(holder, "frozen", 0);
+    out->is_barred = has_list &&
+                     !vt_json_text_is(holder, "listing", "allowed") &&
+                     !(holder == NULL && vt_address_eq(account, &issuer));
+    return 0;
+}
+
+struct crossing {
+    const struct vt_move_leg *leg;
+    const struct vt_address *sender; /* NULL if it is not known */
+    const struct vt_address *to;
+    struct vt_move_arrival arrival;
+    int is_first;
+};
+
+/* `controls` will rule on the destination, whose present entry is `there`. */
+static int check_payout(struct vt_cli *cli, const struct crossing *c,
+                        const struct vt_json *controls,
+                        const struct vt_json *there)
+{
+    const struct vt_hash *asset = &c->arrival.asset;
+    const char *chain = c->leg->to;
+    struct standing sender;
+    struct standing to;
+
+    if (has_control(controls, VT_CONTROL_PAUSE) &&
+        vt_json_bool_or(there, "paused", 0)) {
+        return refuse(cli, chain, VT_TX_TRANSFERS_PAUSED);
+    }
+    if (ask_standing(cli, chain, asset, controls, c->to, &to) != 0 ||
+        ask_standing(cli, chain, asset, controls, c->sender, &sender) != 0) {
+        return cli->exit_code;
+    }
+    if (to.is_frozen || sender.is_frozen) {
+        return refuse(cli, chain,
+                      to.is_frozen ? VT_TX_RECIPIENT_FROZEN
+                                   : VT_TX_SENDER_FROZEN);
+    }
+    if (to.is_barred) {
+        (void)refuse(cli, chain, VT_TX_RECIPIENT_NOT_ALLOWED);
+        if (there == NULL) {
+            vt_journey_advise(cli, "That chain has no allowlist until somebody "
+                                   "has run `vtchain asset sync` with "
+                                   "--to-chain");
+        }
+    } else if (!to.is_known && has_control(controls, VT_CONTROL_ALLOWLIST)) {
+        vt_cli_notice(cli,
+                      "this node does not tell you whether the recipient is on "
+                      "the allowlist of %s; if not, the amount can be refunded "
+                      "after the deadline",
+                      chain);
     }
     return cli->exit_code;
 }
@@ -268,67 +320,80 @@ static int is_outdated(const struct vt_json *source, const struct vt_json *copy)
            vt_json_count(vt_json_at(source, "controls"));
 }
 
-/* `source` are the controls that leg->from will have when the leg begins. */
-static int check_copy(struct vt_cli *cli, const struct vt_move_leg *leg,
-                      const struct vt_move_arrival *arrival,
-                      const struct vt_json *source)
+/* The ledger refuses a first leg itself, but its refusal of a later one would
+ * leave the funds midway. The way home needs no approval. */
+static int check_departure(struct vt_cli *cli, const struct crossing *c,
+                           const struct vt_json *source, int *is_approved)
 {
-    SCOPED_JSON copy = NULL;
-
-    if (look_up(cli, leg->to, &arrival->asset, &copy) != 0 ||
-        check_officers(cli, leg->from, leg->to, source, copy) != 0) {
-        return cli->exit_code;
-    }
-    return is_outdated(source, copy)
-               ? check_can_prove(cli, leg, &arrival->chain)
-               : 0;
-}
-
-/* The way home needs neither an approval nor a copy. The ledger refuses a first
- * leg without approval, but a later refusal would leave the funds midway. */
-static int check_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
-                     int is_first, const struct vt_address *to,
-                     struct vt_json **source)
-{
+    const struct vt_move_leg *leg = c->leg;
     SCOPED_JSON destination = NULL;
-    struct vt_move_arrival arrival;
+    struct standing to;
 
-    if (vt_cli_move_arrival(cli, leg, &arrival) != 0) {
-        return cli->exit_code;
-    }
-    if (arrival.is_home) {
-        vt_json_free(*source);
-        return look_up(cli, leg->to, &arrival.asset, source) != 0
-                   ? cli->exit_code
-                   : check_holder(cli, leg->to, &arrival.asset, *source, to);
-    }
-    if (vt_cli_destination_get(cli, leg->from, &leg->asset, &arrival.chain,
+    if (!c->arrival.is_home &&
+        vt_cli_destination_get(cli, leg->from, &leg->asset, &c->arrival.chain,
                                &destination) != 0) {
         return cli->exit_code;
     }
-    if (!is_first && !vt_json_bool_or(destination, "approved", 0)) {
-        return refuse(cli, leg->from, VT_TX_CHAIN_NOT_APPROVED);
-    }
-    if (check_holder(cli, leg->to, &arrival.asset, *source, to) != 0) {
+    *is_approved = vt_json_bool_or(destination, "approved", 0);
+    if (c->is_first ||
+        ask_standing(cli, leg->from, &leg->asset, source, c->to, &to) != 0) {
         return cli->exit_code;
     }
-    return destination != NULL ? check_copy(cli, leg, &arrival, *source) : 0;
+    if (!*is_approved && !c->arrival.is_home) {
+        return refuse(cli, leg->from, VT_TX_CHAIN_NOT_APPROVED);
+    }
+    return to.is_frozen ? refuse(cli, leg->from, VT_TX_RECIPIENT_FROZEN) : 0;
 }
 
-/* A leg takes the controls along, but at home it finds the original ones, which
- * the issuer may have renounced since. */
+/* *source is the entry that leg->from will have when the leg begins, and
+ * becomes that of leg->to. Only a leg with controls that leads away from home
+ * brings them along; any other finds those of the destination. */
+static int check_leg(struct vt_cli *cli, struct crossing *c,
+                     struct vt_json **source)
+{
+    const struct vt_move_leg *leg = c->leg;
+    const int is_controlled = has_controls(*source);
+    SCOPED_JSON there = NULL;
+    int is_approved = 0;
+
+    if (vt_cli_move_arrival(cli, leg, &c->arrival) != 0 ||
+        (is_controlled &&
+         (check_departure(cli, c, *source, &is_approved) != 0 ||
+          require_rules(cli, leg->to) != 0)) ||
+        ask_entry(cli, leg->to, &c->arrival.asset, &there) != 0) {
+        return cli->exit_code;
+    }
+    if (!is_controlled || c->arrival.is_home) {
+        vt_json_free(*source);
+        *source = vt_json_hold(there);
+    }
+    if (check_payout(cli, c, *source, there) != 0 || !is_approved ||
+        check_officers(cli, leg->from, leg->to, *source, there) != 0) {
+        return cli->exit_code;
+    }
+    return is_outdated(*source, there)
+               ? check_can_prove(cli, leg, &c->arrival.chain)
+               : 0;
+}
+
 int vt_cli_move_check_controls(struct vt_cli *cli,
                                const struct vt_move_legs *legs,
                                const struct vt_address *sender,
                                const struct vt_address *to)
 {
     SCOPED_JSON source = NULL;
-    int code =
-        vt_cli_controls_get(cli, legs->at[0].from, &legs->at[0].asset, &source);
+    int code = ask_entry(cli, legs->at[0].from, &legs->at[0].asset, &source);
 
-    for (size_t i = 0; code == 0 && source != NULL && i < legs->count; i++) {
-        code = check_leg(cli, &legs->at[i], i == 0,
-                         i + 1 < legs->count ? sender : to, &source);
+    if (source == NULL) {
+        return code;
+    }
+    for (size_t i = 0; code == 0 && i < legs->count; i++) {
+        struct crossing c = {.leg = &legs->at[i],
+                             .sender = sender,
+                             .to = i + 1 < legs->count ? sender : to,
+                             .is_first = i == 0};
+
+        code = check_leg(cli, &c, &source);
     }
     return code;
 }

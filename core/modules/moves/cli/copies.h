@@ -18,7 +18,7 @@ int vt_cli_destination_get(struct vt_cli *cli, const char *from,
                            const struct vt_hash *asset,
                            const struct vt_hash *to, struct vt_json **out);
 /* Fails if the controls on a chain of the route would refuse the transfer.
- * Every leg but the last pays `sender`. */
+ * Every leg but the last pays `sender`, which may be NULL for a single leg. */
 int vt_cli_move_check_controls(struct vt_cli *cli,
                                const struct vt_move_legs *legs,
                                const struct vt_address *sender,

@@ -176,17 +176,22 @@ int vt_cli_move_arrival(struct vt_cli *cli, const struct vt_move_leg *leg,
 
 /* ---- what the destination would refuse ----------------------------------- */
 
-/* The ledger itself refuses a single leg, and an older node knows no exits. */
+/* The ledger itself refuses a single leg. Only a main chain has subchains, and
+ * an older node knows no exits. */
 int vt_cli_move_check_open(struct vt_cli *cli, const struct vt_move_legs *legs)
 {
     const struct vt_move_leg *leg = &legs->at[legs->count - 1];
     struct vt_move_arrival arrival;
     SCOPED_JSON exit = NULL;
+    struct chain from = {0};
 
-    if (legs->count > 1 &&
-        vt_cli_query(cli, "exit.get", &exit, AS_TEXT("chain", leg->from),
-                     AS_TEXT("name", leg->to)) != 0) {
-        vt_cli_forget_error(cli);
+    if (legs->count == 1 || ask_chain(cli, leg->from, &from) != 0 ||
+        from.parent[0] != '\0' ||
+        vt_cli_unless_withheld(cli, vt_cli_query(cli, "exit.get", &exit,
+                                                 AS_TEXT("chain", leg->from),
+                                                 AS_TEXT("name", leg->to))) !=
+            0) {
+        return cli->exit_code;
     }
     if (vt_json_text_is(exit, "phase", "closing") &&
         (vt_cli_move_arrival(cli, leg, &arrival) != 0 || arrival.is_home)) {
