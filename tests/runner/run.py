@@ -32,8 +32,8 @@ NOT_QUICK = re.compile(
     r"tests/lint/(shellcheck|python|javascript|solidity|clang-format)|/tests/lint\.sh$"
     r"|tests/scenario/sim_|tests/soak/|campaign|check_(fuzz|mutants)$"
 )
-# With any longer test, a fresh machine of two cores would need over 25 minutes.
-QUICK_CPU_SECONDS = 8
+# A fresh machine of two shared cores must finish in 25 minutes also when it is busy.
+QUICK_CPU_SECONDS = 5
 
 
 def duration_of(test: str) -> Duration:
