@@ -44,7 +44,9 @@ static void post(const struct vt_unit *unit,
         note->to = vt_unit_chain(unit);
         note->deliver = deliver;
         note->len = payload->len;
-        memcpy(note->payload, payload->data, payload->len);
+        if (payload->len > 0) {
+            memcpy(note->payload, payload->data, payload->len);
+        }
         if (vt_runner_post(vt_unit_runner(unit), arrive, note) != VT_OK) {
             vt_free(note);
         }
