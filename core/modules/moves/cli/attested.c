@@ -134,14 +134,10 @@ static int compare_escrow(struct vt_cli *cli, const struct vt_move_leg *leg,
     SCOPED_JSON voucher = NULL;
     struct vt_amount supply;
     struct vt_amount locked;
-    struct vt_hash parent;
     struct vt_hash id;
     uint32_t decimals;
 
-    if (vt_cli_chain_id(cli, leg->from, &parent) != 0) {
-        return cli->exit_code;
-    }
-    vt_moved_asset(&parent, &leg->asset, &id);
+    vt_moved_asset(&leg->from_id, &leg->asset, &id);
     if (vt_cli_query(cli, "asset.get", &voucher, AS_TEXT("chain", leg->to),
                      AS_HASH("asset", &id)) != 0) {
         if (strcmp(cli->code, "not_found") == 0) {

@@ -175,10 +175,10 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
 
     j->from = leg->from;
     j->to = leg->to;
+    j->from_id = leg->from_id;
+    j->to_id = leg->to_id;
     j->until_ms = p.until_ms;
-    if (vt_cli_chain_id(cli, j->from, &j->from_id) != 0 ||
-        vt_cli_chain_id(cli, j->to, &j->to_id) != 0 ||
-        vt_journey_is_number_used(cli, j, &is_number_used) != 0) {
+    if (vt_journey_is_number_used(cli, j, &is_number_used) != 0) {
         return cli->exit_code;
     }
     if (is_number_used && !vt_cli_flag(cli, "force")) {

@@ -19,22 +19,19 @@
 
 #define LOOK_MS 100u
 
-static int ask_has_rules(struct vt_cli *cli, const char *chain, int *out)
+static int ask_rules(struct vt_cli *cli, const char *chain, uint64_t *out)
 {
     SCOPED_JSON status = NULL;
     const int code = vt_cli_chain_status(cli, chain, &status);
 
-    *out = vt_json_u64_or(status, "rules", 0) >= VT_RULES_CONTROLS;
+    *out = vt_json_u64_or(status, "rules", 0);
     return code;
 }
 
-static int require_rules(struct vt_cli *cli, const char *chain)
+static int require_rules(struct vt_cli *cli, const char *chain, uint64_t rules)
 {
-    int has_rules = 0;
-    const int code = ask_has_rules(cli, chain, &has_rules);
-
-    return code != 0 || has_rules
-               ? code
+    return rules >= VT_RULES_CONTROLS
+               ? 0
                : vt_cli_fail(cli, VT_EXIT_FAILED, "controls_unsupported",
                              "%s cannot enforce the controls of this asset, so "
                              "it takes none of it; its governors can run "
@@ -53,12 +50,12 @@ static int look_up(struct vt_cli *cli, const char *chain,
 static int ask_entry(struct vt_cli *cli, const char *chain,
                      const struct vt_hash *asset, struct vt_json **out)
 {
-    int has_rules = 0;
+    uint64_t rules = 0;
     const int code =
-        vt_asset_is_native(asset) ? 0 : ask_has_rules(cli, chain, &has_rules);
+        vt_asset_is_native(asset) ? 0 : ask_rules(cli, chain, &rules);
 
     *out = NULL;
-    return has_rules ? look_up(cli, chain, asset, out) : code;
+    return rules >= VT_RULES_CONTROLS ? look_up(cli, chain, asset, out) : code;
 }
 
 static int has_controls(const struct vt_json *entry)
@@ -330,7 +327,7 @@ static int check_departure(struct vt_cli *cli, const struct crossing *c,
     struct standing to;
 
     if (!c->arrival.is_home &&
-        vt_cli_destination_get(cli, leg->from, &leg->asset, &c->arrival.chain,
+        vt_cli_destination_get(cli, leg->from, &leg->asset, &leg->to_id,
                                &destination) != 0) {
         return cli->exit_code;
     }
@@ -359,8 +356,9 @@ static int check_leg(struct vt_cli *cli, struct crossing *c,
     if (vt_cli_move_arrival(cli, leg, &c->arrival) != 0 ||
         (is_controlled &&
          (check_departure(cli, c, *source, &is_approved) != 0 ||
-          require_rules(cli, leg->to) != 0)) ||
-        ask_entry(cli, leg->to, &c->arrival.asset, &there) != 0) {
+          require_rules(cli, leg->to, leg->to_rules) != 0)) ||
+        (leg->to_rules >= VT_RULES_CONTROLS &&
+         look_up(cli, leg->to, &c->arrival.asset, &there) != 0)) {
         return cli->exit_code;
     }
     if (!is_controlled || c->arrival.is_home) {
@@ -371,9 +369,8 @@ static int check_leg(struct vt_cli *cli, struct crossing *c,
         check_officers(cli, leg->from, leg->to, *source, there) != 0) {
         return cli->exit_code;
     }
-    return is_outdated(*source, there)
-               ? check_can_prove(cli, leg, &c->arrival.chain)
-               : 0;
+    return is_outdated(*source, there) ? check_can_prove(cli, leg, &leg->to_id)
+                                       : 0;
 }
 
 int vt_cli_move_check_controls(struct vt_cli *cli,
@@ -406,9 +403,11 @@ static int compare(struct vt_cli *cli, const struct vt_journey *j,
     SCOPED_JSON source = NULL;
     SCOPED_JSON copy = NULL;
     struct vt_hash id;
+    uint64_t rules = 0;
 
     vt_moved_asset(&j->from_id, &j->asset, &id);
-    if (require_rules(cli, j->to) != 0 ||
+    if (ask_rules(cli, j->to, &rules) != 0 ||
+        require_rules(cli, j->to, rules) != 0 ||
         look_up(cli, j->from, &j->asset, &source) != 0 ||
         look_up(cli, j->to, &id, &copy) != 0) {
         return cli->exit_code;

@@ -19,8 +19,13 @@
 struct chain {
     char name[VT_CHAIN_NAME_MAX + 1], parent[VT_CHAIN_NAME_MAX + 1];
     struct vt_hash id;
-    int has_routes;
+    uint64_t rules;
 };
+
+static int has_routes(const struct chain *chain)
+{
+    return chain->rules >= 3;
+}
 
 static int ask_chain(struct vt_cli *cli, const char *name, struct chain *out)
 {
@@ -33,7 +38,7 @@ static int ask_chain(struct vt_cli *cli, const char *name, struct chain *out)
     (void)snprintf(out->name, sizeof out->name, "%s", name);
     (void)snprintf(out->parent, sizeof out->parent, "%s",
                    vt_json_text_or(status, "parent", ""));
-    out->has_routes = vt_json_u64_or(status, "rules", 0) >= 3;
+    out->rules = vt_json_u64_or(status, "rules", 0);
     return vt_json_get_hash(status, "chain_id", &out->id, &err) == VT_OK
                ? 0
                : vt_cli_bad_answer(cli, "chain.status", &err);
@@ -115,26 +120,33 @@ int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
     if (ask_chain(cli, from, &here) != 0 || ask_chain(cli, to, &end) != 0) {
         return cli->exit_code;
     }
-    is_routed =
-        (here.has_routes || end.has_routes) && !vt_hash_eq(&here.id, &end.id);
+    is_routed = (has_routes(&here) || has_routes(&end)) &&
+                !vt_hash_eq(&here.id, &end.id);
     for (out->count = 0; out->count < VT_MOVE_LEGS_MAX;) {
         struct vt_move_leg *leg = &out->at[out->count++];
         const int is_subchain = here.parent[0] != '\0';
+        int is_last;
 
         memcpy(leg->from, here.name, sizeof leg->from);
         memcpy(leg->to, end.name, sizeof leg->to);
+        leg->from_id = here.id;
         leg->asset = id;
-        leg->is_free = !is_subchain && here.has_routes &&
+        leg->is_free = !is_subchain && has_routes(&here) &&
                        (out->count > 1 || has_free_send(cli, leg));
         if (is_routed && is_subchain &&
             leave_subchain(cli, &here, &end, leg, &id) != 0) {
             return cli->exit_code;
         }
-        if (strcmp(leg->to, end.name) == 0) {
-            return 0;
-        }
-        if (ask_chain(cli, leg->to, &here) != 0) {
+        is_last = strcmp(leg->to, end.name) == 0;
+        if (is_last) {
+            here = end;
+        } else if (ask_chain(cli, leg->to, &here) != 0) {
             return cli->exit_code;
+        }
+        leg->to_id = here.id;
+        leg->to_rules = here.rules;
+        if (is_last) {
+            return 0;
         }
     }
     return vt_cli_fail(cli, VT_EXIT_FAILED, "move_route",
@@ -150,13 +162,8 @@ int vt_cli_move_arrival(struct vt_cli *cli, const struct vt_move_leg *leg,
 {
     SCOPED_JSON asset = NULL;
     struct vt_hash source;
-    struct vt_hash from;
 
     *out = (struct vt_move_arrival){0};
-    if (vt_cli_chain_id(cli, leg->from, &from) != 0 ||
-        vt_cli_chain_id(cli, leg->to, &out->chain) != 0) {
-        return cli->exit_code;
-    }
     if (vt_cli_query(cli, "asset.get", &asset, AS_TEXT("chain", leg->from),
                      AS_HASH("asset", &leg->asset)) != 0) {
         if (strcmp(cli->code, "not_found") != 0) {
@@ -166,10 +173,10 @@ int vt_cli_move_arrival(struct vt_cli *cli, const struct vt_move_leg *leg,
     }
     out->is_home =
         vt_json_get_hash(asset, "source_chain", &source, NULL) == VT_OK &&
-        vt_hash_eq(&source, &out->chain) &&
+        vt_hash_eq(&source, &leg->to_id) &&
         vt_json_get_hash(asset, "source_asset", &out->asset, NULL) == VT_OK;
     if (!out->is_home) {
-        vt_moved_asset(&from, &leg->asset, &out->asset);
+        vt_moved_asset(&leg->from_id, &leg->asset, &out->asset);
     }
     return 0;
 }

@@ -14,6 +14,8 @@
 
 struct vt_move_leg {
     char from[VT_CHAIN_NAME_MAX + 1], to[VT_CHAIN_NAME_MAX + 1];
+    struct vt_hash from_id, to_id;
+    uint64_t to_rules;    /* when the route was planned */
     struct vt_hash asset; /* its id on `from` */
     int is_free;          /* an arrival has earned it a free send */
 };
@@ -28,8 +30,7 @@ int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
                      const struct vt_hash *asset, struct vt_move_legs *out);
 
 struct vt_move_arrival {
-    struct vt_hash chain; /* the id of the leg's destination */
-    struct vt_hash asset; /* the asset's id there */
+    struct vt_hash asset; /* its id on the leg's destination */
     int is_home;          /* that chain has locked the asset */
 };
 
