@@ -722,6 +722,11 @@ static int vt_cmd_bench(struct vt_cli *cli)
             cli, "--program %s: no such program; give the path of a vtchain",
             program);
     }
+#ifndef __OPTIMIZE__
+    vt_cli_notice(cli, "this program was compiled without optimisation, so "
+                       "the figures are too low; after `quickstart run`, run "
+                       "`make -C build` first");
+#endif
     list_chains(cli, more);
     /* Ctrl-C ends the set-up or the load, and a second one the clean-up. */
     vt_catch_interrupts((int)SA_RESETHAND);
