@@ -73,6 +73,7 @@ uint64_t vt_disk_used(const char *dir)
 
 int vt_disk_is_used_up(struct vt_disk_share *share)
 {
+    const int is_whole_mib = share->max_bytes % MIB == 0;
     uint64_t now_ns = vt_clock_mono_ns();
     uint64_t used;
 
@@ -87,8 +88,10 @@ int vt_disk_is_used_up(struct vt_disk_share *share)
     }
     (void)snprintf(share->why, sizeof share->why,
                    "its files take %" PRIu64 " MiB, disk_max in its INI is "
-                   "%" PRIu64 " MiB: raise it",
-                   used / MIB, share->max_bytes / MIB);
+                   "%" PRIu64 " %s: raise it",
+                   (used + MIB - 1) / MIB,
+                   share->max_bytes / (is_whole_mib ? MIB : 1),
+                   is_whole_mib ? "MiB" : "bytes");
     return 1;
 }
 

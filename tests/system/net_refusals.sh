@@ -22,7 +22,7 @@ done
 is_halted()
 {
     vtchain chain status trade --node "$(api_of 4)" --json |
-        jq -e '.halted and (.halted_why | contains("disk_max"))'
+        jq -e '.halted and (.halted_why | contains("disk_max in its INI is 4096 bytes"))'
 }
 
 # a chain that used up its room halts; the others go on. Its first block may come by
