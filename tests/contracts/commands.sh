@@ -357,6 +357,7 @@ expect 0 vtchain bench --workload token --mode dynamic --nodes 1 --seconds 1 \
 same "$(json '.final == .offered and .final > 0 and .gas_per_tx > 20000 and
     .cpu_ratio > 0')" true "the report: $out"
 refused 2 "need --workload token" vtchain bench --language c
+refused 2 "no token for the EVM" vtchain bench --workload token --language solidity
 # Without a rate, it sends at least as many transactions as there are accounts.
 expect 0 vtchain bench --workload mixed --mode dynamic --nodes 2 --accounts 300 \
     --seconds 1 --window 64 --binary --json

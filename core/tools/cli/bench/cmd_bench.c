@@ -678,6 +678,10 @@ static int check_options(struct vt_cli *cli)
         return vt_cli_usage(
             cli, "--language and --mode need --workload token or mixed");
     }
+    if (strcmp(vt_cli_text(cli, "language"), "solidity") == 0) {
+        return vt_cli_usage(cli, "the benchmark has no token for the EVM; "
+                                 "choose another --language");
+    }
     if (is_workload(cli, "token") &&
         (vt_cli_flag(cli, "flood") || vt_cli_given(cli, "accounts"))) {
         return vt_cli_usage(cli,
