@@ -310,18 +310,29 @@ def check_exchange(address: str, owner: str) -> None:
         require(result and result.get("items", True), f"{name}: {node.errors}")
 
 
+def waiting_items(node: Node, count: int) -> list[Json]:
+    """Reads all of `custody.waiting` in pages of `count` items."""
+    params = {"chain": "main", "count": count}
+    page = node.call("custody.waiting", params)
+    items = list(page["items"])
+    while page["next"] is not None:
+        page = node.call("custody.waiting", params | {"after": page["next"]})
+        items += page["items"]
+    return items
+
+
 def check_custody(address: str, asset: str) -> None:
     node = Node(address)
-    main_chain = {"chain": "main"}
-    quote = main_chain | {"asset": asset, "units": "1000000", "balance_units": "9" * 9}
+    quote = {"chain": "main", "asset": asset, "units": "1000000",
+             "balance_units": "9" * 9}
     require(node.call("custody.quote", quote), f"custody.quote: {node.errors}")
-    page = node.call("custody.waiting", main_chain | {"count": 1})
-    items = page["items"]
-    while page["next"] is not None:
-        params = main_chain | {"count": 1, "after": page["next"]}
-        page = node.call("custody.waiting", params)
-        items += page["items"]
-    whole = node.call("custody.waiting", main_chain | {"count": 100})["items"]
+    # The operators keep working, so the pages count only if the list stayed the same
+    # while they were read.
+    for _ in range(20):
+        whole = waiting_items(node, 100)
+        items = waiting_items(node, 1)
+        if waiting_items(node, 100) == whole:
+            break
     require(items and items == whole, f"the pages give {items}, not {whole}")
     check_strictness(node)
 
