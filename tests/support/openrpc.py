@@ -153,6 +153,14 @@ def check_strictness(node: Node, skip: tuple[str, ...] = ()) -> None:
         require_strict(node, name, schema, node.results[name], skip)
 
 
+def pages_of_one(node: Node, name: str, params: Json, direction: str) -> Iterator[Json]:
+    page = node.call(name, params | {"count": 1})
+    yield page
+    while page["next"] is not None:
+        page = node.call(name, params | {"count": 1, direction: page["next"]})
+        yield page
+
+
 def check_pages(node: Node, name: str, params: Json) -> None:
     """Pages of one item must add up to the list without paging."""
     names = {p["name"] for p in node.methods[name]["params"]}
@@ -162,10 +170,8 @@ def check_pages(node: Node, name: str, params: Json) -> None:
         return
     key = PAGE_KEYS.get(name, "items")
     direction = "after" if "after" in names else "before"
-    page = node.call(name, params | {"count": 1})
-    items = page[key]
-    while page["next"] is not None:
-        page = node.call(name, params | {"count": 1, direction: page["next"]})
+    items: list[Json] = []
+    for page in pages_of_one(node, name, params, direction):
         items = page[key] + items
     expected = whole[key] if name in PAGE_KEYS else whole
     if direction == "after":
@@ -310,28 +316,18 @@ def check_exchange(address: str, owner: str) -> None:
         require(result and result.get("items", True), f"{name}: {node.errors}")
 
 
-def waiting_items(node: Node, count: int) -> list[Json]:
-    """Reads all of `custody.waiting` in pages of `count` items."""
-    params = {"chain": "main", "count": count}
-    page = node.call("custody.waiting", params)
-    items = list(page["items"])
-    while page["next"] is not None:
-        page = node.call("custody.waiting", params | {"after": page["next"]})
-        items += page["items"]
-    return items
-
-
 def check_custody(address: str, asset: str) -> None:
     node = Node(address)
-    quote = {"chain": "main", "asset": asset, "units": "1000000",
-             "balance_units": "9" * 9}
+    main_chain = {"chain": "main"}
+    quote = main_chain | {"asset": asset, "units": "1000000", "balance_units": "9" * 9}
     require(node.call("custody.quote", quote), f"custody.quote: {node.errors}")
     # The operators keep working, so the pages count only if the list stayed the same
     # while they were read.
     for _ in range(20):
-        whole = waiting_items(node, 100)
-        items = waiting_items(node, 1)
-        if waiting_items(node, 100) == whole:
+        whole = node.call("custody.waiting", main_chain | {"count": 100})["items"]
+        pages = pages_of_one(node, "custody.waiting", main_chain, "after")
+        items = [item for page in pages for item in page["items"]]
+        if node.call("custody.waiting", main_chain | {"count": 100})["items"] == whole:
             break
     require(items and items == whole, f"the pages give {items}, not {whole}")
     check_strictness(node)
