@@ -67,6 +67,12 @@ void vt_ctx_fail_with(struct vt_ctx *ctx, const char *what,
     vt_ctx_fail(ctx, "%s: %s", what, err->text);
 }
 
+void vt_ctx_stop_at_alarm(struct vt_ctx *ctx, const char *text)
+{
+    ctx->is_alarmed |= !ctx->is_halted;
+    vt_ctx_fail(ctx, "the engine raised an alarm: %s", text);
+}
+
 void vt_ctx_stop_at_fork(struct vt_ctx *ctx,
                          const struct vt_fork_evidence *conflict)
 {
@@ -74,9 +80,10 @@ void vt_ctx_stop_at_fork(struct vt_ctx *ctx,
     char ours[65];
     char theirs[65];
 
-    if (ctx->is_halted || ctx->is_stopping) {
+    if ((ctx->is_halted && !ctx->is_alarmed) || ctx->is_stopping) {
         return;
     }
+    ctx->is_halted = ctx->is_alarmed = 0;
     ctx->conflict = *conflict;
     ctx->conflict.fork.effect = VT_FORK_STOPS_CHAIN;
     vt_hex_encode(fork->id.b, sizeof fork->id.b, ours);

@@ -56,6 +56,7 @@ struct vt_ctx {
     uint32_t jobs;        /* under way, journal and behind excepted */
     uint64_t wake_ns;     /* last wish */
     int is_running, is_stopping, is_halted, is_dirty;
+    int is_alarmed;    /* its engine has halted it, and no fork is proven */
     int is_suspended;  /* the old engine is gone, the new one not there */
     int is_state_lent; /* to pruning: no other write of its stores starts */
     int wants_blocks;  /* empty ones, too: a switch waits for a height */
@@ -86,7 +87,10 @@ void vt_ctx_fail(struct vt_ctx *ctx, const char *fmt, ...)
 /* Halts with "what: err". After VT_E_IO the node reopens the chain. */
 void vt_ctx_fail_with(struct vt_ctx *ctx, const char *what,
                       const struct vt_err *err);
-/* Halts, because the conflict is proven. */
+/* Halts at a safety alarm of the engine. */
+void vt_ctx_stop_at_alarm(struct vt_ctx *ctx, const char *text);
+/* Halts, because the conflict is proven. After an alarm, the halt is announced
+ * again with this cause. */
 void vt_ctx_stop_at_fork(struct vt_ctx *ctx,
                          const struct vt_fork_evidence *conflict);
 vt_status vt_ctx_send(struct vt_ctx *ctx, uint32_t peer, uint8_t kind,
@@ -129,6 +133,14 @@ static inline int vt_ctx_is_past_exit(const struct vt_ctx *ctx,
 static inline int vt_ctx_works(const struct vt_ctx *ctx)
 {
     return vt_ctx_is_open(ctx) && !ctx->is_suspended;
+}
+
+/* Does it look for forks? An engine can meet the other history first, and its
+ * alarm proves nothing that could be recorded or shown to a peer. */
+static inline int vt_ctx_seeks_forks(const struct vt_ctx *ctx)
+{
+    return vt_ctx_works(ctx) ||
+           (ctx->is_alarmed && ctx->is_running && !ctx->is_stopping);
 }
 
 /* Something waits for the end of this burst of inputs: flush then. */

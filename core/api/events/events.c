@@ -184,7 +184,7 @@ static void feed(struct vt_events *events, struct news *news)
     int must_tell;
 
     (void)pthread_mutex_lock(&events->lock);
-    /* a lost block is found by its gap; being halted comes once */
+    /* a lost block is found by its gap; a halt comes at most twice */
     is_lost = news->block != NULL && events->feed_count >= FEED_MAX;
     must_tell = !is_lost && !events->is_told;
     if (!is_lost) {

@@ -56,7 +56,7 @@ static void halt(struct vt_chain *chain)
            where[0] == '\0' ? "" : "; the last events are in ", where);
     vt_ctx_publish(&chain->ctx, &event);
     if (vt_ctx_is_forked(&chain->ctx)) {
-        vt_sync_show_fork(&chain->sync, VT_PEER_ALL);
+        vt_sync_show_fork(&chain->sync, VT_PEER_ALL, &chain->ctx.conflict.fork);
     }
 }
 
@@ -292,7 +292,9 @@ static uint64_t next_wake(const struct vt_chain *chain)
     uint64_t other = vt_fetch_deadline(&chain->sync);
 
     if (!vt_ctx_works(&chain->ctx)) {
-        return UINT64_MAX;
+        return vt_ctx_seeks_forks(&chain->ctx)
+                   ? vt_branches_deadline(&chain->sync)
+                   : UINT64_MAX;
     }
     at = other < at ? other : at;
     other = vt_quorum_deadline(&chain->sync);
@@ -386,7 +388,7 @@ void vt_chain_tick(struct vt_chain *chain)
         chain->ctx.is_timer_due = 1;
         vt_ctx_dirty(&chain->ctx);
     }
-    if (vt_ctx_works(&chain->ctx)) {
+    if (vt_ctx_seeks_forks(&chain->ctx)) {
         vt_branches_tick(&chain->sync, now);
     }
     if (vt_ctx_works(&chain->ctx)) {
@@ -416,8 +418,8 @@ void vt_chain_tick(struct vt_chain *chain)
 void vt_chain_on_frame(struct vt_chain *chain, uint32_t peer,
                        const struct vt_frame *frame)
 {
-    if (vt_ctx_is_forked(&chain->ctx) && !chain->ctx.is_stopping) {
-        vt_sync_forked_frame(&chain->sync, peer, frame);
+    if (chain->ctx.is_halted && !chain->ctx.is_stopping) {
+        vt_sync_halted_frame(&chain->sync, peer, frame);
     }
     if (!vt_ctx_works(&chain->ctx) ||
         (chain->port.take != NULL &&
@@ -480,7 +482,7 @@ void vt_chain_on_peer(struct vt_chain *chain, uint32_t peer, int up)
         vt_sync_peer(&chain->sync, peer, up);
         review_peers(chain);
     } else if (up && vt_ctx_is_forked(&chain->ctx)) {
-        vt_sync_show_fork(&chain->sync, peer);
+        vt_sync_show_fork(&chain->sync, peer, &chain->ctx.conflict.fork);
     }
     if (!up && peer >= VT_PEER_OBSERVER) {
         vt_peer_forget(&chain->sync, peer);

@@ -345,7 +345,7 @@ static void do_text(struct vt_chain *chain, const struct vt_eff_text *e)
                    (int)(e->text.len < 500 ? e->text.len : 500),
                    e->text.len == 0 ? "" : (const char *)e->text.ptr);
     if (e->h.type == VT_EFF_HALT) {
-        vt_ctx_fail(&chain->ctx, "the engine raised an alarm: %s", line);
+        vt_ctx_stop_at_alarm(&chain->ctx, line);
     } else {
         vt_ctx_publish(&chain->ctx, &event);
     }

@@ -114,6 +114,11 @@ static void conclude(struct vt_sync *sync, int is_answered)
 
         b->rest_until_ns = vt_ctx_now(sync->ctx) + REST_NS;
         b->ask_height = is_answered || is_proven ? 0 : b->ask_height;
+        b->compared_height = probe.compared_height;
+        if (is_proven && sync->ctx->is_alarmed) {
+            /* It gets no other status from here that could tell it. */
+            vt_sync_show_fork(sync, peer->id, &probe.found.fork);
+        }
         if (is_proven) {
             b->agrees = 0;
             b->fork = probe.found.fork;
@@ -249,6 +254,7 @@ static void narrow(struct vt_sync *sync, const struct answer *a)
         probe->high = 0;
     } else {
         probe->low = height;
+        probe->compared_height = a->block != NULL ? height : 0;
     }
     if (probe->high <= probe->low) {
         conclude(sync, 1);
@@ -269,7 +275,7 @@ static void answer_done(struct vt_job *job)
     struct answer *a = VT_CONTAINER(job, struct answer, job);
 
     a->sync->probe.is_checking = 0;
-    if (vt_ctx_works(a->sync->ctx)) {
+    if (vt_ctx_seeks_forks(a->sync->ctx)) {
         narrow(a->sync, a);
     }
     answer_free(a);
@@ -310,6 +316,17 @@ static int needs_probe(const struct vt_sync *sync, const struct vt_branch *b)
     return b->ask_height != 0 && sync->probe.asked == 0;
 }
 
+/* After an alarm no blocks are fetched, which is how a conflict with a peer
+ * that is ahead would show. So each peer is asked for the block at this
+ * node's tip, again after each rest until it has one. */
+static int needs_review(const struct vt_sync *sync,
+                        const struct vt_peer_state *peer)
+{
+    return sync->ctx->is_alarmed && peer->up &&
+           peer->branch.compared_height < sync->ctx->tip.height &&
+           peer->branch.ask_height == 0 && !vt_peer_is_forked(peer);
+}
+
 void vt_branches_tick(struct vt_sync *sync, uint64_t now_ns)
 {
     const uint64_t first = sync->pipe->disk->first_height;
@@ -320,7 +337,8 @@ void vt_branches_tick(struct vt_sync *sync, uint64_t now_ns)
         now_ns >= probe->deadline_ns) {
         conclude(sync, 0);
     }
-    for (size_t k = 0; k < sync->peer_count && vt_ctx_works(sync->ctx); k++) {
+    for (size_t k = 0; k < sync->peer_count && vt_ctx_seeks_forks(sync->ctx);
+         k++) {
         const size_t at = (turn + k) % sync->peer_count;
         struct vt_peer_state *peer = &sync->peers[at];
 
@@ -329,6 +347,9 @@ void vt_branches_tick(struct vt_sync *sync, uint64_t now_ns)
         }
         if (is_claim_due(sync, &peer->branch)) {
             check_claim(sync, peer, now_ns);
+        }
+        if (needs_review(sync, peer)) {
+            peer->branch.ask_height = sync->ctx->tip.height;
         }
         if (needs_probe(sync, &peer->branch)) {
             probe->turn = at + 1;
@@ -350,7 +371,8 @@ uint64_t vt_branches_deadline(const struct vt_sync *sync)
 
         /* A claim that fitted before can wait for the next input. */
         if (b->rest_until_ns < at &&
-            (needs_probe(sync, b) || (!b->agrees && is_claim_due(sync, b)))) {
+            (needs_probe(sync, b) || needs_review(sync, &sync->peers[i]) ||
+             (!b->agrees && is_claim_due(sync, b)))) {
             at = b->rest_until_ns;
         }
     }

@@ -50,7 +50,7 @@ static void serve_done(struct vt_job *job)
     struct vt_sync *sync = s->sync;
 
     sync->serving--;
-    if ((vt_ctx_works(sync->ctx) || vt_ctx_is_forked(sync->ctx)) &&
+    if ((vt_ctx_seeks_forks(sync->ctx) || vt_ctx_is_forked(sync->ctx)) &&
         s->out.failed == VT_OK) {
         (void)vt_ctx_send(sync->ctx, s->peer, VT_FRAME_BLOCKS, VT_SEND_BULK,
                           vt_buf_view(&s->out));

@@ -120,9 +120,9 @@ static void say_status(struct vt_sync *sync, uint32_t peer, int wants_answer)
                       vt_view_of(bytes, sizeof bytes));
 }
 
-void vt_sync_show_fork(struct vt_sync *sync, uint32_t peer)
+void vt_sync_show_fork(struct vt_sync *sync, uint32_t peer,
+                       const struct vt_fork *fork)
 {
-    const struct vt_fork *fork = &sync->ctx->conflict.fork;
     uint8_t bytes[STATUS_LEN] = {0};
 
     vt_put_u64(bytes, fork->height);
@@ -131,21 +131,51 @@ void vt_sync_show_fork(struct vt_sync *sync, uint32_t peer)
                       vt_view_of(bytes, sizeof bytes));
 }
 
-void vt_sync_forked_frame(struct vt_sync *sync, uint32_t peer,
+/* Returns the height that a paused peer awaits, or else sets its block's id. */
+static uint64_t read_status_id(struct vt_view status, struct vt_hash *id)
+{
+    static const uint8_t zeros[PAUSE_ZEROS];
+
+    *id = (struct vt_hash){{0}};
+    if (memcmp(status.ptr + 8, zeros, sizeof zeros) == 0) {
+        return vt_get_u64(status.ptr + 8 + PAUSE_ZEROS);
+    }
+    memcpy(id->b, status.ptr + 8, sizeof id->b);
+    return 0;
+}
+
+/* A status gets no answer, so that no peer counts on this node. */
+void vt_sync_halted_frame(struct vt_sync *sync, uint32_t peer,
                           const struct vt_frame *frame)
 {
-    if (frame->kind == VT_FRAME_GET_BLOCKS && frame->payload.len == 12 &&
-        vt_get_u32(frame->payload.ptr + 8) == 1) {
-        vt_sync_get_blocks(sync, peer, frame->payload);
+    const struct vt_view payload = frame->payload;
+    const int is_seeking = vt_ctx_seeks_forks(sync->ctx);
+    struct vt_peer_state *state = vt_peer_get(sync, peer);
+    struct vt_hash id;
+
+    if (!is_seeking && !vt_ctx_is_forked(sync->ctx)) {
+        return;
+    }
+    if (frame->kind == VT_FRAME_GET_BLOCKS && payload.len == 12 &&
+        vt_get_u32(payload.ptr + 8) == 1) {
+        vt_sync_get_blocks(sync, peer, payload);
+    } else if (is_seeking && frame->kind == VT_FRAME_BLOCKS) {
+        (void)vt_branch_take(sync, peer, payload);
+    } else if (is_seeking && frame->kind == VT_FRAME_STATUS &&
+               payload.len == STATUS_LEN && state != NULL &&
+               !vt_peer_is_forked(state)) {
+        (void)read_status_id(payload, &id);
+        vt_branch_claim(sync, state, vt_get_u64(payload.ptr), &id);
+        state->has_reported = 1;
+        vt_ctx_leave(sync->ctx);
     }
 }
 
 void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
 {
-    static const uint8_t zeros[PAUSE_ZEROS];
     struct vt_peer_state *state = vt_peer_get(sync, peer);
-    struct vt_hash id = {{0}};
-    uint64_t awaited = 0;
+    struct vt_hash id;
+    uint64_t awaited;
     uint64_t height;
 
     if (payload.len != STATUS_LEN || payload.ptr[40] > 1) {
@@ -154,11 +184,7 @@ void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
     }
     /* The heights of another history are nothing to catch up with. */
     height = vt_peer_is_forked(state) ? 0 : vt_get_u64(payload.ptr);
-    if (memcmp(payload.ptr + 8, zeros, sizeof zeros) == 0) {
-        awaited = vt_get_u64(payload.ptr + 8 + PAUSE_ZEROS);
-    } else {
-        memcpy(id.b, payload.ptr + 8, sizeof id.b);
-    }
+    awaited = read_status_id(payload, &id);
     if (state != NULL && !vt_peer_is_forked(state)) {
         vt_branch_claim(sync, state, height, &id);
     }

@@ -16,7 +16,8 @@ struct vt_branch {
     uint64_t claimed_height;
     struct vt_hash claimed_id;
     int agrees;
-    uint64_t ask_height; /* a block that may conflict, or 0 */
+    uint64_t ask_height;      /* a block that may conflict, or 0 */
+    uint64_t compared_height; /* of the last search, or 0 */
     uint64_t rest_until_ns;
     struct vt_fork fork; /* a proven one, or height 0 */
     int is_abandoned;    /* by this node's operator */
@@ -26,7 +27,8 @@ struct vt_branch {
 struct vt_probe {
     uint64_t asked; /* a height; 0: there is no search */
     uint64_t low, high, deadline_ns;
-    int is_checking; /* an answer is on the pool */
+    uint64_t compared_height; /* the peer has this node's block there, or 0 */
+    int is_checking;          /* an answer is on the pool */
     struct vt_fork_evidence found;
     int is_conclusive; /* its proof alone stops the chain */
     size_t turn;
@@ -129,10 +131,11 @@ struct vt_peer_state *vt_peer_get(struct vt_sync *sync, uint32_t id);
 int vt_peer_set(struct vt_sync *sync, uint32_t peer, int up);
 void vt_peer_forget(struct vt_sync *sync, uint32_t peer);
 
-/* A chain that has stopped at a fork shows its side, so that the other one
- * notices too. It serves nothing else. */
-void vt_sync_show_fork(struct vt_sync *sync, uint32_t peer);
-void vt_sync_forked_frame(struct vt_sync *sync, uint32_t peer,
+/* A halted chain shows its side of a fork, so that the other one notices. */
+void vt_sync_show_fork(struct vt_sync *sync, uint32_t peer,
+                       const struct vt_fork *fork);
+/* After a fork or an alarm it takes only the frames that compare histories. */
+void vt_sync_halted_frame(struct vt_sync *sync, uint32_t peer,
                           const struct vt_frame *frame);
 
 /* ---- branches.c: peers with another history ------------------------------ */
