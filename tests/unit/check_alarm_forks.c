@@ -10,6 +10,7 @@
 #include "base/list.h"
 #include "chain/conflicts.h"
 #include "chain/context.h"
+#include "support/event_reader.h"
 #include "support/solo_node.h"
 #include "unit/suite.h"
 
@@ -187,6 +188,35 @@ START_TEST(a_peer_that_lacks_the_block_is_asked_again)
 }
 END_TEST
 
+static void await_halts(struct reader *subscriber, unsigned count)
+{
+    while (subscriber->halted < count) {
+        ck_assert(reader_listen(subscriber, 10));
+    }
+    ck_assert_uint_eq(subscriber->halted, count);
+}
+
+START_TEST(a_subscriber_learns_that_the_alarm_was_a_fork)
+{
+    struct reader subscriber;
+
+    start_side(&sides[0], VALIDATOR, 2, 0);
+    start_side(&sides[1], VALIDATOR, 2, 1);
+    ck_assert_int_eq(reader_open(&subscriber, solo_endpoint(sides[1].node),
+                                 "chain=main&types=halted", ""),
+                     200);
+    await_halts(&subscriber, 1);
+    ck_assert_ptr_nonnull(strstr(subscriber.text, "raised an alarm"));
+    meet();
+    await_fork(&sides[1]);
+    await_halts(&subscriber, 2);
+    ck_assert_ptr_nonnull(
+        strstr(subscriber.text, "fork: two different blocks"));
+    reader_close(&subscriber);
+    tear_down();
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("core/chain/sync");
@@ -196,6 +226,7 @@ int main(void)
     tcase_add_loop_test(alarms, both_sides_stop_at_the_first_conflict, 0, 3);
     tcase_add_test(alarms, a_peer_that_is_not_believed_is_told_of_its_fork);
     tcase_add_test(alarms, a_peer_that_lacks_the_block_is_asked_again);
+    tcase_add_test(alarms, a_subscriber_learns_that_the_alarm_was_a_fork);
     suite_add_tcase(suite, alarms);
     return vt_suite_run(suite);
 }
