@@ -166,13 +166,14 @@ genesis_time = ${Date.now()}\nblock_interval = 100ms\n[exits]\nattest_every = 1s
   await until('the subchain runs', () => network.client(name).call('chain.status', {}));
 }
 
+/** `asset` is an id, or the label in the list. */
 export async function reviewMove(
   page: Page, from: string, to: string, asset: string, who = 'holder',
 ) {
   await go(page, 'Send');
   await page.getByLabel('From chain').selectOption(from);
   await page.getByLabel('To chain').selectOption(to);
-  await page.getByLabel('Asset', { exact: true }).selectOption({ label: asset });
+  await page.getByLabel('Asset', { exact: true }).selectOption(asset);
   await page.getByLabel('Recipient').fill(who);
   await page.getByLabel('Amount').fill('10');
   await press(page, 'Review');

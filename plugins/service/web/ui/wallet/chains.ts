@@ -3,15 +3,18 @@
 import {
   AccessError,
   formatAddress,
+  fromHex,
   GAS,
   parseAddress,
   rpcCodes,
   RpcError,
+  toHex,
   TOKEN,
   type ApiBalance,
   type ApiChainSummary,
   type Prefix,
 } from '@vtchain/client';
+import { taggedHash } from '@vtchain/client/bytes';
 import { assetInfo, client, Store } from '../common/index.js';
 
 const REFRESH_MS = 3000;
@@ -50,6 +53,16 @@ export function prefixOf(chain: Chain): Prefix {
 
 export function addressOn(chain: Chain, address: string): string {
   return formatAddress(parseAddress(address), prefixOf(chain));
+}
+
+/** The id that an asset gets when it moves away from the chain `source`. */
+export function voucherOf(source: string, asset: string): string {
+  return toHex(taggedHash('VTC/movedasset/1', fromHex(source), fromHex(asset)));
+}
+
+/** The chain's rule version. */
+export async function loadRules(chain: Chain): Promise<number> {
+  return Number((await client(chain.name).call('chain.status', {})).rules ?? 1);
 }
 
 /** The token and the gas asset, and then all other assets that the account holds, by label. */

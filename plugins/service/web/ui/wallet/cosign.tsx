@@ -29,7 +29,6 @@ import { send } from './delivery.js';
 import { draftOf } from './draft.js';
 import { loadEffects } from './effects.js';
 import { readText } from './input.js';
-import { checkMoves } from './move-checks.js';
 import type { Collection } from './multisig.js';
 import { explain, FileField, Party, Problem, type ViewProps } from './parts.js';
 import { Progress, useSending } from './pending.js';
@@ -132,8 +131,7 @@ function Request(props: { collection: Collection; chain: Chain; chains: Chain[] 
   const { collection, chain, chains } = props;
   const { account: { policy }, id } = collection;
   const drafts = [draftOf(collection.unsigned, chain)];
-  const effects = useQuery(
-    () => checkMoves(chain, drafts).then(() => loadEffects(chain, drafts)), [id]);
+  const effects = useQuery(() => loadEffects(chain, drafts), [id]);
   const sending = useSending(id);
   const save = () => saveFile(`${id.slice(0, 8)}.tx`, collection.export());
   const submit = () => sending.run(() => send(chain, collection.signed(), effects.data));

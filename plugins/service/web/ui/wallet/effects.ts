@@ -9,6 +9,7 @@ import { isParty, loadWords, type Words } from './call-wording.js';
 import { loadParameters, unlessRefused, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
 import { flowsOf, forecastOrder, isTrade, resultOf, type OrderOutcome } from './gateway/flows.js';
+import { checkMoves } from './move-checks.js';
 import { loadDoubts, type Doubt } from './recipients.js';
 import { signerRefusal } from './signers.js';
 import { simulate, type Trial } from './simulate.js';
@@ -119,10 +120,12 @@ async function takesOwnOrders(chain: Chain, caller: string, action: AnyAction): 
   return quote?.needs_own_orders === true;
 }
 
-/** All drafts have one sender. */
+/** All drafts have one sender. Throws if one is a transfer between chains that cannot arrive. */
 export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promise<Effects> {
   const all = drafts.map(({ decoded }) => decoded);
   const { sender } = all[0]!;
+  const actions = all.flatMap((tx) => actionsOf(chain, tx));
+  const moveDoubts = await checkMoves(chain, sender, actions);
   const [burnOf, trial] = await Promise.all([loadBurn(chain), simulate(chain, all[0]!)]);
   // A limited key's budget is charged with all that leaves, whatever comes back.
   const [spent, outflows] = [new Map<string, bigint>(), new Map<string, bigint>()];
@@ -130,7 +133,6 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
     spent.set(asset, (spent.get(asset) ?? 0n) + units);
     if (leaving > 0n) outflows.set(asset, (outflows.get(asset) ?? 0n) + leaving);
   };
-  const actions = all.flatMap((tx) => actionsOf(chain, tx));
   const [first, ...others] = actions;
   const result = first && isTrade(first) && others.length === 0 ? resultOf(trial) : undefined;
   const isOrder = result !== undefined && first?.kind === 'order';
@@ -181,6 +183,6 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
     [loadWords(chain, sender, actions, trial), loadDoubts(chain, sender, actions)]);
   return {
     trial, result, order, needsOwnOrders, sender, fee, changes, burnOf, refusal, willFail,
-    lacksFee, hasFlows, words, doubts,
+    lacksFee, hasFlows, words, doubts: [...doubts, ...moveDoubts],
   };
 }

@@ -6,16 +6,14 @@ import {
   InputError,
   RejectedError,
   RpcError,
-  toHex,
   type Action,
   type ApiExitGetResult,
   type ApiExitProofsResultClaimsItem,
   type ApiMoveListResult1Item,
 } from '@vtchain/client';
-import { taggedHash } from '@vtchain/client/bytes';
 import { client, labelOf, loadHolds } from '../common/index.js';
 import { canonical } from './accounts.js';
-import { itemsOf, loadBalances, nextOf, unlessRefused, type Chain } from './chains.js';
+import { itemsOf, loadBalances, nextOf, unlessRefused, voucherOf, type Chain } from './chains.js';
 import { readText } from './input.js';
 import { courierFor } from './signers.js';
 import { t } from './strings.js';
@@ -174,10 +172,6 @@ function isLate(exit: Exit, { number }: ApiMoveListResult1Item): boolean {
   return Number(number) >= Number(exit.later_from);
 }
 
-function voucherOf(exit: Exit, asset: string): string {
-  return toHex(taggedHash('VTC/movedasset/1', fromHex(exit.id), fromHex(asset)));
-}
-
 async function claimOf(exit: Exit, owner: string, found: Proof): Promise<Claim> {
   const node = client(exit.parent.name);
   const { id } = exit;
@@ -203,7 +197,7 @@ async function claimOf(exit: Exit, owner: string, found: Proof): Promise<Claim> 
     return row ? { ...refund, amount: row.amount, label: labelOf(row) } : refund;
   }
   const { arrived } = await node.call('move.get', { id, number });
-  const asset = found.issued ? voucherOf(exit, found.asset!) : found.asset;
+  const asset = found.issued ? voucherOf(id, found.asset!) : found.asset;
   const back = { act: 'return_move', chain: id, number: step.number, proof, key_proof } as const;
   const delivery = claim({ kind: 'move', payload: { act: 'claim', ...step } }, arrived, asset);
   const isSender = found.sender !== undefined && canonical(found.sender) === owner;

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Refuses a transfer between chains that would lose or strand its amount, as `move send` does.
 import { InputError, parseAddress, PASSKEY_SCHEME, type records } from '@vtchain/client';
-import { client } from '../common/index.js';
+import { client, type AnyAction } from '../common/index.js';
 import { canonical } from './accounts.js';
-import { isDeadAddress, itemsOf, loadChains, unlessRefused, type Chain } from './chains.js';
-import { actionsOf, type Draft } from './draft.js';
+import {
+  isDeadAddress, itemsOf, loadChains, loadRules, unlessRefused, type Chain,
+} from './chains.js';
 import { loadExit } from './exits.js';
+import { checkControls } from './move-controls.js';
 import { acceptsPasskeys } from './passkey.js';
-import { ownerKey } from './signers.js';
+import type { Doubt } from './recipients.js';
+import { ownerKey, replacedKey } from './signers.js';
 import { t } from './strings.js';
 
 type Send = Extract<records.TxMove, { to: string }>;
@@ -45,22 +48,13 @@ async function isNumberUsed(from: Chain, to: Chain): Promise<boolean> {
   return arrived && (await nextNumber(from, to)) === number;
 }
 
-async function replacedKey(chain: Chain, account: string): Promise<string | undefined> {
-  const entry = await unlessRefused(client(chain.name).call('moves.key', { account }));
-  return entry?.value ? canonical(entry.value.key) : undefined;
-}
-
-async function takesKeyedMoves(chain: Chain): Promise<boolean> {
-  return Number((await client(chain.name).call('chain.status', {})).rules) >= KEYED_MOVE_RULES;
-}
-
 /**
  * Older rules take no transfer that names a key. Only original keys rule there, so an account that
  * has returned to that one needs no such protection.
  */
 export async function chooseAct(from: Chain, to: Chain, account: string): Promise<Send['act']> {
   const hasReturned = (await replacedKey(from, account)) === canonical(account);
-  return hasReturned && !(await takesKeyedMoves(to)) ? 'send_any_key' : 'send';
+  return hasReturned && (await loadRules(to)) < KEYED_MOVE_RULES ? 'send_any_key' : 'send';
 }
 
 /** A key that was replaced on one chain, perhaps after a theft, may still rule on the other. */
@@ -88,11 +82,11 @@ export async function oldKeyRecipients(parent: Chain, subchain: Chain, recipient
   return recipients.filter((_, i) => answers[i]);
 }
 
-async function checkMove(from: Chain, sender: string, send: Send): Promise<void> {
+async function checkMove(from: Chain, sender: string, send: Send): Promise<Doubt[]> {
   const to = (await loadChains()).find(({ id }) => id === send.chain);
   const recipient = canonical(send.to);
   if (!to) {
-    if ((await ownerKey(from, recipient)) === recipient) return;
+    if ((await ownerKey(from, recipient)) === recipient) return [];
     throw new InputError(t('moveUnknownKey', { from: from.name }));
   }
   await checkOpen(from, to, send.asset);
@@ -101,15 +95,21 @@ async function checkMove(from: Chain, sender: string, send: Send): Promise<void>
   if (await unlessRefused(isNumberUsed(from, to))) {
     throw new InputError(t('numberUsed', { from: from.name, to: to.name }));
   }
+  return checkControls({ from, to, asset: send.asset }, { sender, recipient });
 }
 
-/** Throws in the page's language. A node that does not run the destination cannot check it. */
-export async function checkMoves(chain: Chain, drafts: readonly Draft[]): Promise<void> {
-  for (const { decoded } of drafts) {
-    for (const action of actionsOf(chain, decoded)) {
-      // This includes `send_any_key`, with which a page could get past the ledger's own check.
-      if (action.kind !== 'move' || !('to' in action.payload)) continue;
-      await checkMove(chain, canonical(decoded.sender), action.payload);
-    }
+/**
+ * Throws in the page's language, and returns the warnings for the review. A node that does not run
+ * the destination cannot check it.
+ */
+export async function checkMoves(
+  chain: Chain, sender: string, actions: readonly AnyAction[],
+): Promise<Doubt[]> {
+  const doubts: Doubt[] = [];
+  for (const action of actions) {
+    // This includes `send_any_key`, with which a page could get past the ledger's own check.
+    if (action.kind !== 'move' || !('to' in action.payload)) continue;
+    doubts.push(...(await checkMove(chain, canonical(sender), action.payload)));
   }
+  return doubts;
 }

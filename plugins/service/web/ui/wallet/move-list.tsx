@@ -53,7 +53,13 @@ export function MoveSequel({ from, destination, address, sender, deadline }: Seq
     return finishMove(move, address).finally(refresh);
   });
   useEffect(() => void task.run(), []);
-  if (task.error) return <Problem error={task.error} />;
+  if (task.error)
+    return (
+      <>
+        <Problem error={task.error} />
+        <Notice tone="warning">{t('moveUnfinished')}</Notice>
+      </>
+    );
   if (!task.outcome)
     return (
       <Notice>

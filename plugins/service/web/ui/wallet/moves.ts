@@ -10,9 +10,10 @@ import {
   type ApiMoveListResult1Item,
 } from '@vtchain/client';
 import { sleep } from '@vtchain/client/transport';
-import { client, isNotFound } from '../common/index.js';
+import { client, isNotFound, receiptLabel } from '../common/index.js';
 import { canonical } from './accounts.js';
 import { itemsOf, type Chain } from './chains.js';
+import { proveControls } from './move-controls.js';
 import { courierFor } from './signers.js';
 import { t } from './strings.js';
 
@@ -24,7 +25,12 @@ const POLL_MS = 300;
 const MOVES_SEARCHED = 1000;
 const MOVES_SHOWN = 10;
 /** Somebody else was faster, or the proof is not the attested one yet, or no longer. */
-const PASSING = ['move_over', 'move_late', 'move_early', 'bad_proof', 'not_vouched'];
+const PASSING = [
+  'move_over', 'move_late', 'move_early', 'bad_proof', 'not_vouched', 'chain_not_approved',
+  'officer_key', 'controls_missing',
+];
+/** A proof of controls is free only if it changes them. */
+const CONTROLS_KNOWN = ['controls_outdated', 'fee_too_low'];
 
 export type MoveState = 'pending' | 'overdue' | 'arrived' | 'returned';
 
@@ -32,6 +38,15 @@ export interface Move extends ApiMoveListResult1Item {
   from: Chain;
   destination: Chain;
   state: MoveState;
+}
+
+type Proof = Action & { payload: { chain: string; height: bigint } };
+
+interface Delivery {
+  /** The wallet's account that sends or gets the transfer. */
+  address: string;
+  /** The newest state at the first attempt. On a busy chain the very newest is never attested. */
+  controlsHeight?: number;
 }
 
 /** Pairs of a parent and a subchain that is registered on it. */
@@ -85,9 +100,38 @@ function endsOf({ from, destination, state }: Move): [Chain, Chain] {
   return state === 'overdue' ? [destination, from] : [from, destination];
 }
 
+function isRefusal(error: unknown): error is RejectedError | ExecutionError {
+  return error instanceof RejectedError || error instanceof ExecutionError;
+}
+
+/** Sends a proof of the other chain's state. Returns false if that is not attested here yet. */
+async function sendProof(target: Chain, address: string, action: Proof): Promise<boolean> {
+  const node = client(target.name);
+  const { chain: id, height } = action.payload;
+  const { vouched } = await node.call('move.get', { id, number: 0, height: Number(height) });
+  if (!vouched) return false;
+  const signer = await courierFor(target, address);
+  await node.send(signer, action, { fee: '0', timeoutMs: PROOF_TIMEOUT_MS });
+  return true;
+}
+
+/** Returns whether the destination knows the asset's controls by now. */
+async function carryControls({ from, destination, asset }: Move, delivery: Delivery) {
+  const payload = await proveControls({ from, to: destination, asset }, delivery.controlsHeight);
+  if (!payload) return true;
+  delivery.controlsHeight ??= Number(payload.height);
+  try {
+    return await sendProof(destination, delivery.address, { kind: 'controls_sync', payload });
+  } catch (error) {
+    if (isRefusal(error) && CONTROLS_KNOWN.includes(error.code)) return true;
+    throw error;
+  }
+}
+
 /** Proves one chain's state on the other, if the validators have attested it there. */
-async function carryProof(move: Move, address: string): Promise<void> {
+async function carryProof(move: Move, delivery: Delivery): Promise<void> {
   const isBack = move.state === 'overdue';
+  if (move.controlled && !isBack && !(await carryControls(move, delivery))) return;
   const [source, target] = endsOf(move);
   const number = Number(move.number);
   const { height, proof } = await client(source.name).call('move.proof', {
@@ -95,12 +139,6 @@ async function carryProof(move: Move, address: string): Promise<void> {
     number,
     arrived: isBack,
   });
-  const { vouched } = await client(target.name).call('move.get', {
-    id: source.id,
-    number,
-    height: Number(height),
-  });
-  if (!vouched) return;
   const payload = {
     act: isBack ? 'return' : 'claim',
     chain: source.id,
@@ -108,9 +146,7 @@ async function carryProof(move: Move, address: string): Promise<void> {
     number: BigInt(number),
     proof: fromHex(proof),
   } as const;
-  const signer = await courierFor(target, address);
-  const options = { fee: '0', timeoutMs: PROOF_TIMEOUT_MS };
-  await client(target.name).send(signer, { kind: 'move', payload }, options);
+  await sendProof(target, delivery.address, { kind: 'move', payload });
 }
 
 /**
@@ -122,19 +158,25 @@ export function attestationRequest(move: Move): { chain: Chain; action: Action }
   return { chain: source, action: { kind: 'move', payload: { act: 'show', chain: target.id } } };
 }
 
+/** The usual words for a rejection would suggest that the transfer itself never left. */
+function throwUnlessPassing(move: Move, error: unknown): void {
+  if (isNotFound(error) || error instanceof OutcomeUnknownError) return;
+  if (!isRefusal(error)) throw error;
+  if (PASSING.includes(error.code)) return;
+  const [, target] = endsOf(move);
+  throw new InputError(t('moveRefused', { chain: target.name, reason: receiptLabel(error.code) }));
+}
+
 /** Delivers a transfer of `address` or, after its deadline, refunds it. Both are free. */
 export async function finishMove(start: Move, address: string): Promise<MoveState> {
   const deadline = Date.now() + FINISH_TIMEOUT_MS;
+  const delivery: Delivery = { address };
   for (let move = await reload(start); Date.now() < deadline; move = await reload(move)) {
     if (move.state === 'arrived' || move.state === 'returned') return move.state;
     try {
-      await carryProof(move, address);
+      await carryProof(move, delivery);
     } catch (error) {
-      const isRefusal = error instanceof RejectedError || error instanceof ExecutionError;
-      const isPassing = isRefusal
-        ? PASSING.includes(error.code)
-        : error instanceof OutcomeUnknownError;
-      if (!isNotFound(error) && !isPassing) throw error;
+      throwUnlessPassing(move, error);
     }
     await sleep(POLL_MS);
   }

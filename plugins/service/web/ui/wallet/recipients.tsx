@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Warns of a recipient that cannot give the money back.
+// Warns of a recipient that may not get the money, or cannot give it back.
 import { parseAddress } from '@vtchain/client';
 import { Notice, UserText, type AnyAction } from '../common/index.js';
 import { canonical } from './accounts.js';
@@ -14,7 +14,8 @@ const SCHEMES: Record<number, string> =
   { 1: 'schnorr', 2: 'ed25519', 4: 'p256', 5: 'sm2', 6: 'mldsa', 7: 'passkey', 8: 'secp256k1' };
 
 export interface Doubt {
-  kind: 'burns' | 'dead' | 'contract' | 'application' | 'unlisted' | 'otherChain';
+  kind: 'burns' | 'dead' | 'contract' | 'application' | 'unlisted' | 'otherChain'
+    | 'hiddenAllowlist';
   address: string;
   chain: string;
   application?: string;
@@ -75,7 +76,7 @@ export function doubtOfTyped(chain: Chain, typed: string): Doubt | undefined {
 export function RecipientWarning({ kind, address, chain, application }: Doubt) {
   const tone = kind === 'burns' || kind === 'dead' ? 'danger' : 'warning';
   return (
-    <Notice tone={tone} title={t('mayBeLost')}>
+    <Notice tone={tone} title={t(kind === 'hiddenAllowlist' ? 'mayNotArrive' : 'mayBeLost')}>
       {fill(t(kind), {
         recipient: <Party address={address} />,
         chain: <b>{chain}</b>,

@@ -11,7 +11,6 @@ import { startCosigning } from './cosign-session.js';
 import { checkPending, send } from './delivery.js';
 import { LIFETIME_MS, prepare, sign, type Spender } from './draft.js';
 import { loadEffects } from './effects.js';
-import { checkMoves } from './move-checks.js';
 import { Problem } from './parts.js';
 import { Progress, useConflicts, useSending } from './pending.js';
 import type { Doubt } from './recipients.js';
@@ -28,7 +27,6 @@ export async function loadReview(
   // The node's next nonce counts only the pending transactions that it has.
   await checkPending();
   const drafts = await prepare(chain, account, list, isSentAtOnce);
-  await checkMoves(chain, drafts);
   return { drafts, effects: await loadEffects(chain, drafts) };
 }
 

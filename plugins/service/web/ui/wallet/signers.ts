@@ -6,7 +6,7 @@ import {
 } from '@vtchain/client';
 import { assetInfo, client, type AnyAction } from '../common/index.js';
 import { canonical, keyAccounts, keysOf, signerOf } from './accounts.js';
-import { loadSchemes, type Chain } from './chains.js';
+import { loadRules, loadSchemes, unlessRefused, type Chain } from './chains.js';
 import { admitGuest } from './keyring.js';
 import { contents, type SoleAccount } from './vault.js';
 
@@ -16,7 +16,7 @@ const ROTATION_RULES = 3;
 /** Null only under older rules; a node that does not answer is an error. */
 export async function loadKeys(chain: Chain, account: string): Promise<ApiAccountKeys | null> {
   const node = client(chain.name);
-  if (Number((await node.call('chain.status', {})).rules ?? 1) < ROTATION_RULES) return null;
+  if ((await loadRules(chain)) < ROTATION_RULES) return null;
   // A light node answers only the first question, and a signed-in guardian only the second.
   const entry = await node.call('accounts.get', { account }).catch(async (error: unknown) => {
     if (!(error instanceof AccessError)) throw error;
@@ -39,6 +39,12 @@ export async function ownerKey(chain: Chain, account: string): Promise<string> {
   // A Solidity contract has no keys, and publishes the burn address.
   const mayBeContract = keys?.key === account && parseAddress(account)[0] === SECP256K1_SCHEME;
   return canonical((mayBeContract ? await published() : keys)?.key ?? account);
+}
+
+/** The key that has replaced the account's first one, if any has and the node says so. */
+export async function replacedKey(chain: Chain, account: string): Promise<string | undefined> {
+  const entry = await unlessRefused(client(chain.name).call('moves.key', { account }));
+  return entry?.value ? canonical(entry.value.key) : undefined;
 }
 
 /** Whether the chain has the scheme of this entry's key, and the key owns `address` there. */

@@ -262,9 +262,12 @@ export const t = catalogue({
   refundAfter: ['Refundable after', '可退回时间'],
   delivering: ['Waiting for the validators to confirm it…', '正在等待验证者确认…'],
   arrivedOn: ['It has arrived on {chain}', '已到达 {chain} 链'],
-  moveSlow: [
-    'The transfer has not arrived yet. Complete it later from the list on the Send page.',
-    '转账尚未到达。请稍后在“转账”页的列表中继续完成。',
+  moveSlow: ['The transfer has not arrived yet.', '转账尚未到达。'],
+  moveRefused: ['{chain} has not paid the amount out: {reason}.', '{chain} 链未能入账：{reason}。'],
+  moveUnfinished: [
+    'The amount has left the sender’s account, so do not send it again. In the list on the Send '
+      + 'page you can complete the transfer later, or refund it after its deadline.',
+    '款项已从付款方账户转出，请勿重复发送。您可以稍后在“转账”页的列表中继续完成，或在截止时间后退回。',
   ],
   pending: ['Under way', '进行中'],
   overdue: ['Overdue', '已超时'],
@@ -285,6 +288,30 @@ export const t = catalogue({
     'Transfers between {parent} and {chain} have ended. Nothing was sent. The overview shows what '
       + 'you can claim.',
     '{parent} 链与 {chain} 链之间的转账已终止。未发送任何交易。可领取的资产见“总览”页。',
+  ],
+  controlsRefuse: [
+    'Nothing was sent, because of the asset’s controls on {chain}: {reason}.',
+    '因该资产在 {chain} 链上的管控，未发送任何交易：{reason}。',
+  ],
+  noAllowlist: [
+    'Nothing was sent, because the asset’s allowlist on {chain} is not set up yet. Ask the issuer '
+      + 'to allow the recipient there.',
+    '该资产在 {chain} 链上的许可名单尚未建立，未发送任何交易。请联系发行方在该链上许可收款方。',
+  ],
+  controlsUnsupported: [
+    '{chain} cannot enforce this asset’s controls, so it takes none of it until its governors '
+      + 'upgrade its rules.',
+    '{chain} 链无法执行该资产的管控，在其治理方升级规则之前不接受该资产。',
+  ],
+  controlsUnproven: [
+    '{chain} does not know this asset’s present controls, and this node does not give you their '
+      + 'proof. Ask the issuer to approve that chain and to run “vtchain asset sync” for it.',
+    '{chain} 链尚不知道该资产当前的管控设置，而此节点不向您提供其证明。请联系发行方批准该链，并为其运行“vtchain asset sync”。',
+  ],
+  officerKey: [
+    'This asset cannot arrive on {to}, because its issuer or officer {officer} has another key '
+      + 'there than on {from}. Tell the issuer.',
+    '该资产的发行方或管控人员 {officer} 在 {to} 链与 {from} 链上的密钥不同，资产无法到账。请联系发行方。',
   ],
   numberUsed: [
     'The amount would be lost, so nothing was sent: {to} has already paid a transfer with the next '
