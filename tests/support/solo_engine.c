@@ -16,7 +16,7 @@ struct vt_cs {
     uint64_t height; /* decided */
     uint8_t id[32];
     uint64_t waiting;
-    int is_building, is_held, wants_empty;
+    int is_building, is_held, wants_empty, halts_after_commit;
 };
 
 static vt_status create(const struct vt_host *host, const struct vt_cfg *cfg,
@@ -84,14 +84,21 @@ static void accuse(const char *a, const char *b, struct vt_out *out)
     (void)out->emit(out, &e.h);
 }
 
-static void on_admin(struct vt_cs *cs, struct vt_view word, struct vt_out *out)
+static void raise_alarm(struct vt_out *out)
 {
     struct vt_eff_text alarm = {
         .h = {.size = VT_UPTO(struct vt_eff_text, text), .type = VT_EFF_HALT},
         .text = vt_view_str("the operator wants it")};
 
+    (void)out->emit(out, &alarm.h);
+}
+
+static void on_admin(struct vt_cs *cs, struct vt_view word, struct vt_out *out)
+{
     if (vt_view_eq(word, vt_view_str("halt"))) {
-        (void)out->emit(out, &alarm.h);
+        raise_alarm(out);
+    } else if (vt_view_eq(word, vt_view_str("block and halt"))) {
+        cs->wants_empty = cs->halts_after_commit = 1;
     } else if (vt_view_eq(word, vt_view_str("accuse"))) {
         accuse("yes", "no", out);
     } else if (vt_view_eq(word, vt_view_str("slander"))) {
@@ -120,6 +127,9 @@ static vt_status step(struct vt_cs *cs, const struct vt_ev *ev,
         if (block->status == VT_OK) {
             cs->wants_empty = 0;
             commit(cs, block, out);
+        }
+        if (cs->halts_after_commit) {
+            raise_alarm(out);
         }
         break;
     case VT_EV_APPLIED:

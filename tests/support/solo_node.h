@@ -36,8 +36,8 @@ struct vt_chain *solo_chain(struct solo_node *node);
 struct vt_loop *solo_loop(struct solo_node *node);
 
 /* To the engine, from the operator: "hold" decides nothing more, "go" does
- * again, "halt" raises an alarm, "block" makes an empty block. Returns when the
- * engine has it. */
+ * again, "halt" raises an alarm, "block" makes an empty block, and "block and
+ * halt" raises an alarm as it decides one. Returns when the engine has it. */
 void solo_tell(struct solo_node *node, const char *word);
 /* Makes empty blocks one by one; returns when the last is final. */
 void solo_blocks(struct solo_node *node, unsigned count);

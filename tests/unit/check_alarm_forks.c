@@ -196,17 +196,39 @@ static void await_halts(struct reader *subscriber, unsigned count)
     ck_assert_uint_eq(subscriber->halted, count);
 }
 
+static void await_alarm(struct reader *subscriber, const struct side *side)
+{
+    ck_assert_int_eq(reader_open(subscriber, solo_endpoint(side->node),
+                                 "chain=main&types=halted", ""),
+                     200);
+    await_halts(subscriber, 1);
+    ck_assert_ptr_nonnull(strstr(subscriber->text, "raised an alarm"));
+}
+
+/* In the second case the peer cannot show a block of that height. */
+START_TEST(an_alarm_comes_before_a_decided_block_is_published)
+{
+    static const unsigned blocks[][2] = {{6, 0}, {2, 2}};
+    struct reader subscriber;
+
+    start_side(&sides[0], VALIDATOR, blocks[_i][0], _i == 1);
+    start_side(&sides[1], VALIDATOR, blocks[_i][1], 0);
+    solo_tell(sides[1].node, "block and halt");
+    await_alarm(&subscriber, &sides[1]);
+    reader_close(&subscriber);
+    meet();
+    await_fork(&sides[1]);
+    tear_down();
+}
+END_TEST
+
 START_TEST(a_subscriber_learns_that_the_alarm_was_a_fork)
 {
     struct reader subscriber;
 
     start_side(&sides[0], VALIDATOR, 2, 0);
     start_side(&sides[1], VALIDATOR, 2, 1);
-    ck_assert_int_eq(reader_open(&subscriber, solo_endpoint(sides[1].node),
-                                 "chain=main&types=halted", ""),
-                     200);
-    await_halts(&subscriber, 1);
-    ck_assert_ptr_nonnull(strstr(subscriber.text, "raised an alarm"));
+    await_alarm(&subscriber, &sides[1]);
     meet();
     await_fork(&sides[1]);
     await_halts(&subscriber, 2);
@@ -227,6 +249,8 @@ int main(void)
     tcase_add_test(alarms, a_peer_that_is_not_believed_is_told_of_its_fork);
     tcase_add_test(alarms, a_peer_that_lacks_the_block_is_asked_again);
     tcase_add_test(alarms, a_subscriber_learns_that_the_alarm_was_a_fork);
+    tcase_add_loop_test(
+        alarms, an_alarm_comes_before_a_decided_block_is_published, 0, 2);
     suite_add_tcase(suite, alarms);
     return vt_suite_run(suite);
 }

@@ -318,12 +318,14 @@ static int needs_probe(const struct vt_sync *sync, const struct vt_branch *b)
 
 /* After an alarm no blocks are fetched, which is how a conflict with a peer
  * that is ahead would show. So each peer is asked for the block at this
- * node's tip, again after each rest until it has one. */
+ * node's tip, and then for the last decided one, which a peer that has halted
+ * too may be unable to show. It is asked again after each rest until it does.
+ */
 static int needs_review(const struct vt_sync *sync,
                         const struct vt_peer_state *peer)
 {
     return sync->ctx->is_alarmed && peer->up &&
-           peer->branch.compared_height < sync->ctx->tip.height &&
+           peer->branch.compared_height < sync->pipe->decided_height &&
            peer->branch.ask_height == 0 && !vt_peer_is_forked(peer);
 }
 
@@ -349,7 +351,11 @@ void vt_branches_tick(struct vt_sync *sync, uint64_t now_ns)
             check_claim(sync, peer, now_ns);
         }
         if (needs_review(sync, peer)) {
-            peer->branch.ask_height = sync->ctx->tip.height;
+            const uint64_t tip = sync->ctx->tip.height;
+
+            peer->branch.ask_height = peer->branch.compared_height < tip
+                                          ? tip
+                                          : sync->pipe->decided_height;
         }
         if (needs_probe(sync, &peer->branch)) {
             probe->turn = at + 1;
