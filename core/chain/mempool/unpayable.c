@@ -12,6 +12,7 @@
 #include "modules/accounts/schema.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/schema.h"
+#include "modules/permissions/schema.h"
 #include "wire/ethereum.h"
 
 /* The limits of one sweep. The next one continues where it stopped. */
@@ -52,17 +53,44 @@ static uint32_t check(const struct vt_intake *in, const struct vt_pooled *p)
     return code == VT_TX_NODE_FAILURE ? VT_TX_DONE : code;
 }
 
-/* A proof from another chain is free only if it succeeds, so the ledger refuses
- * any other for its fee. Its sender needs the cause, which no fee would cure.
- * Returns VT_TX_DONE if there is none in the final state. */
+/* A send can be free too, but its sender must have a role. */
+static int carries_proof(const struct vt_tx *tx)
+{
+    struct vt_tx_move move;
+    struct vt_tx_exit claim;
+
+    switch (tx->kind) {
+    case VT_TX_MOVE:
+        return vt_tx_move_decode(tx->payload, &move) == VT_OK &&
+               (move.act == VT_MOVE_CLAIM || move.act == VT_MOVE_RETURN);
+    case VT_TX_EXIT:
+        return vt_tx_exit_decode(tx->payload, &claim) == VT_OK &&
+               (claim.act == VT_EXIT_CLAIM || claim.act == VT_EXIT_RETURN_MOVE);
+    default:
+        return tx->kind == VT_TX_CONTROLS_SYNC;
+    }
+}
+
+static int hides_cause(const struct vt_tx *tx, uint32_t code)
+{
+    if (code == VT_TX_MAY_NOT_TRANSACT) {
+        return carries_proof(tx);
+    }
+    return code == VT_TX_FEE_TOO_LOW &&
+           (tx->kind == VT_TX_MOVE || tx->kind == VT_TX_CONTROLS_SYNC ||
+            tx->kind == VT_TX_EXIT);
+}
+
+/* A proof from another chain needs neither a fee nor a role if it succeeds, so
+ * the ledger refuses any other for lack of those. Its sender needs the cause,
+ * which they would not cure. Returns VT_TX_DONE if there is none in the final
+ * state. */
 static uint32_t find_cause(const struct vt_intake *in, const struct vt_tx *tx,
                            uint32_t code)
 {
     struct vt_exec_block next;
 
-    if (code != VT_TX_FEE_TOO_LOW || !vt_amount_is_zero(tx->fee) ||
-        (tx->kind != VT_TX_MOVE && tx->kind != VT_TX_CONTROLS_SYNC &&
-         tx->kind != VT_TX_EXIT)) {
+    if (!hides_cause(tx, code) || !vt_amount_is_zero(tx->fee)) {
         return code;
     }
     next = vt_intake_next_block(in);
