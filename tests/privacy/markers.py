@@ -339,6 +339,20 @@ def check_asset_proofs():
     assert result(STAFF, "move.prove_controls", id=voucher)["asset_proof"]
 
 
+def check_new_allowlist():
+    """She needs no other account's entry to foresee what a new allowlist refuses."""
+    by_issuer = (f"{ALICE}/LIST", "--key", "alice")
+    command("asset", "register", "LIST", "--controls", "allowlist", "--key", "alice")
+    command("asset", "allow", EVE, *by_issuer)
+    command("asset", "issue", EVE, "5", *by_issuer)
+    command("asset", "approve-chain", "gold", *by_issuer)
+    before = result(EVES, "account.get", address=EVE)["balances"]
+    refused = vtchain("move", "send", BOB, "1", "--asset", f"{ALICE}/LIST",
+                      "--to-chain", "gold", "--key", "eve", token=EVES)
+    assert refused.returncode == 1 and "no allowlist until" in refused.stdout, refused
+    assert result(EVES, "account.get", address=EVE)["balances"] == before
+
+
 def check_exit_proofs():
     def is_refused(chain):
         reply = rpc(EVES, "exit.proofs", chain=chain, id=main, address=EVE, height=1)
@@ -407,6 +421,7 @@ def main():
     check_tokens()
     check_transfer_proofs()
     check_asset_proofs()
+    check_new_allowlist()
     check_exit_proofs()
     check_a_new_key_ends_the_sign_in()
     check_an_offered_key_only_takes_over(document)

@@ -63,6 +63,16 @@ static int has_controls(const struct vt_json *entry)
     return vt_json_count(vt_json_at(entry, "controls")) > 0;
 }
 
+static int has_control(const struct vt_json *entry, uint32_t control)
+{
+    VT_JSON_FOR (name, vt_json_at(entry, "controls")) {
+        if (vt_json_text_is(name, "", vt_control_name(control))) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 int vt_cli_controls_get(struct vt_cli *cli, const char *chain,
                         const struct vt_hash *asset, struct vt_json **out)
 {
@@ -95,8 +105,27 @@ static struct vt_address address_in(const struct vt_json *entry,
 
 /* ---- the officers' keys -------------------------------------------------- */
 
+/* After the issuer, in the order of the controls' bits. */
 static const char *const roles[] = {"issuer", "freeze_role", "clawback_role",
                                     "allowlist_role", "pause_role"};
+
+/* The member of `entry` that names who has roles[i]. Unassigned ones are the
+ * issuer's. */
+static const char *holder_of(const struct vt_json *entry, size_t i)
+{
+    return vt_json_text_or(entry, roles[i], NULL) != NULL ? roles[i] : roles[0];
+}
+
+/* Whether a proof of `source` would give roles[i] to another account. */
+static int changes_role(const struct vt_json *source,
+                        const struct vt_json *copy, size_t i)
+{
+    const struct vt_address next = address_in(source, holder_of(source, i));
+    const struct vt_address known = address_in(copy, holder_of(copy, i));
+
+    return (i == 0 || has_control(source, 1u << (i - 1))) &&
+           !vt_address_eq(&next, &known);
+}
 
 /* Fails if an account with a role in `source` has replaced its key on `from`
  * and has another one on `to`, unless it has that role in `copy` already. */
@@ -106,13 +135,14 @@ static int check_officers(struct vt_cli *cli, const char *from, const char *to,
 {
     for (size_t i = 0; has_controls(source) && i < sizeof roles / sizeof *roles;
          i++) {
-        const struct vt_address officer = address_in(source, roles[i]);
-        const struct vt_address known = address_in(copy, roles[i]);
+        const char *member = holder_of(source, i);
+        const int is_issuer = member == roles[0];
+        const struct vt_address officer = address_in(source, member);
         struct vt_address here;
         struct vt_address there;
         int is_replaced = 0;
 
-        if (vt_address_eq(&officer, &known)) {
+        if (!changes_role(source, copy, i)) {
             continue;
         }
         if (vt_cli_move_needed_key(cli, from, &officer, &is_replaced, &here) !=
@@ -129,8 +159,8 @@ static int check_officers(struct vt_cli *cli, const char *from, const char *to,
                 cli, VT_EXIT_FAILED, vt_tx_code_name(VT_TX_OFFICER_KEY),
                 "the asset's %s %.90s has another key on %s than on %s%s. The "
                 "issuer can choose another address with `vtchain asset %s`",
-                i == 0 ? "issuer" : "officer",
-                vt_json_text_or(source, roles[i], ""), to, from, advice,
+                is_issuer ? "issuer" : "officer",
+                vt_json_text_or(source, member, ""), to, from, advice,
                 i == 0 ? "transfer-ownership" : "assign");
         }
     }
@@ -180,16 +210,6 @@ int vt_cli_read_destination(struct vt_cli_form *form, const char *text,
 
 /* ---- what a destination would refuse ------------------------------------- */
 
-static int has_control(const struct vt_json *entry, uint32_t control)
-{
-    VT_JSON_FOR (name, vt_json_at(entry, "controls")) {
-        if (vt_json_text_is(name, "", vt_control_name(control))) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
 static int refuse(struct vt_cli *cli, const char *chain, uint32_t code)
 {
     return vt_cli_fail(cli, VT_EXIT_FAILED, vt_tx_code_name(code),
@@ -202,10 +222,13 @@ struct standing {
     int is_frozen, is_barred;
 };
 
-/* A chain that gets the asset for the first time allows only the issuer. */
+/* `controls` will replace the chain's `present` ones, which puts a new issuer
+ * on the allowlist. A chain without any has made no decisions that it could
+ * hide. */
 static int ask_standing(struct vt_cli *cli, const char *chain,
                         const struct vt_hash *asset,
                         const struct vt_json *controls,
+                        const struct vt_json *present,
                         const struct vt_address *account, struct standing *out)
 {
     const struct vt_address issuer = address_in(controls, "issuer");
@@ -217,7 +240,8 @@ static int ask_standing(struct vt_cli *cli, const char *chain,
     if (account == NULL || !(has_freeze || has_list)) {
         return 0;
     }
-    if (vt_cli_look_up(cli, "bank.holder", &holder, AS_TEXT("chain", chain),
+    if (present != NULL &&
+        vt_cli_look_up(cli, "bank.holder", &holder, AS_TEXT("chain", chain),
                        AS_HASH("asset", asset),
                        AS_ADDRESS("address", account)) != 0) {
         out->is_known = 0;
@@ -226,7 +250,8 @@ static int ask_standing(struct vt_cli *cli, const char *chain,
     out->is_frozen = has_freeze && vt_json_bool_or(holder, "frozen", 0);
     out->is_barred = has_list &&
                      !vt_json_text_is(holder, "listing", "allowed") &&
-                     !(holder == NULL && vt_address_eq(account, &issuer));
+                     !(changes_role(controls, present, 0) &&
+                       vt_address_eq(account, &issuer));
     return 0;
 }
 
@@ -252,8 +277,9 @@ static int check_payout(struct vt_cli *cli, const struct crossing *c,
         vt_json_bool_or(there, "paused", 0)) {
         return refuse(cli, chain, VT_TX_TRANSFERS_PAUSED);
     }
-    if (ask_standing(cli, chain, asset, controls, c->to, &to) != 0 ||
-        ask_standing(cli, chain, asset, controls, c->sender, &sender) != 0) {
+    if (ask_standing(cli, chain, asset, controls, there, c->to, &to) != 0 ||
+        ask_standing(cli, chain, asset, controls, there, c->sender, &sender) !=
+            0) {
         return cli->exit_code;
     }
     if (to.is_frozen || sender.is_frozen) {
@@ -306,10 +332,7 @@ static int check_can_prove(struct vt_cli *cli, const struct vt_move_leg *leg,
 static int is_outdated(const struct vt_json *source, const struct vt_json *copy)
 {
     for (size_t i = 0; i < sizeof roles / sizeof *roles; i++) {
-        const struct vt_address here = address_in(source, roles[i]);
-        const struct vt_address there = address_in(copy, roles[i]);
-
-        if (!vt_address_eq(&here, &there)) {
+        if (changes_role(source, copy, i)) {
             return 1;
         }
     }
@@ -332,8 +355,8 @@ static int check_departure(struct vt_cli *cli, const struct crossing *c,
         return cli->exit_code;
     }
     *is_approved = vt_json_bool_or(destination, "approved", 0);
-    if (c->is_first ||
-        ask_standing(cli, leg->from, &leg->asset, source, c->to, &to) != 0) {
+    if (c->is_first || ask_standing(cli, leg->from, &leg->asset, source, source,
+                                    c->to, &to) != 0) {
         return cli->exit_code;
     }
     if (!*is_approved && !c->arrival.is_home) {
@@ -397,8 +420,12 @@ int vt_cli_move_check_controls(struct vt_cli *cli,
 
 /* ---- following the issuing chain ----------------------------------------- */
 
+struct comparison {
+    int has_copy, is_different;
+};
+
 static int compare(struct vt_cli *cli, const struct vt_journey *j,
-                   int *is_different)
+                   struct comparison *out)
 {
     SCOPED_JSON source = NULL;
     SCOPED_JSON copy = NULL;
@@ -412,7 +439,7 @@ static int compare(struct vt_cli *cli, const struct vt_journey *j,
         look_up(cli, j->to, &id, &copy) != 0) {
         return cli->exit_code;
     }
-    *is_different = is_outdated(source, copy);
+    *out = (struct comparison){copy != NULL, is_outdated(source, copy)};
     return check_officers(cli, j->from, j->to, source, copy);
 }
 
@@ -472,26 +499,38 @@ static int prove(struct vt_cli *cli, struct vt_journey *j, int is_free,
 int vt_cli_controls_carry(struct vt_cli *cli, struct vt_journey *j,
                           int *is_done)
 {
-    int is_different = 0;
-    const int code = compare(cli, j, &is_different);
+    struct comparison found = {0};
+    int code = compare(cli, j, &found);
 
-    *is_done = code == 0 && !is_different;
-    return is_different ? prove(cli, j, 1, is_done) : code;
+    *is_done = code == 0 && !found.is_different;
+    if (code == 0 && found.is_different) {
+        code = prove(cli, j, 1, is_done);
+    }
+    /* The ledger pays under the earlier controls too, and no officer can reach
+     * funds that stay under way. */
+    if (found.has_copy && (strcmp(cli->code, "denied") == 0 ||
+                           strcmp(cli->code, "officer_key") == 0)) {
+        vt_cli_forget_error(cli);
+        *is_done = 1;
+        return 0;
+    }
+    return code;
 }
 
 int vt_cli_controls_sync(struct vt_cli *cli, struct vt_journey *j,
                          int is_forced)
 {
     const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
-    int is_different = 0;
+    struct comparison found = {0};
     int is_done = 0;
-    int code = compare(cli, j, &is_different);
+    int code = compare(cli, j, &found);
 
-    if (code != 0 || !(is_different || is_forced)) {
+    if (code != 0 || !(found.is_different || is_forced)) {
         return code;
     }
     code = vt_journey_ask_attestation(cli, j);
-    while (code == 0 && (code = prove(cli, j, is_different, &is_done)) == 0 &&
+    while (code == 0 &&
+           (code = prove(cli, j, found.is_different, &is_done)) == 0 &&
            !is_done) {
         if (vt_clock_mono_ns() >= end_ns) {
             return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",

@@ -25,7 +25,7 @@ int vt_cli_move_check_controls(struct vt_cli *cli,
                                const struct vt_address *to);
 /* Proves the controls of j->asset on j->to if they differ there. *is_done stays
  * 0 until a state is attested that is as new as the newest of the first call.
- */
+ * Earlier controls there suffice if the present ones cannot be proven. */
 int vt_cli_controls_carry(struct vt_cli *cli, struct vt_journey *j,
                           int *is_done);
 /* Asks for an attestation too, and waits for up to --timeout. With `is_forced`
