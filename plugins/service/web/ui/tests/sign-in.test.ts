@@ -175,6 +175,11 @@ test('a customer learns of hidden controls before her asset leaves', async (sess
   await openWallet(session, 'depositor');
   await reviewMove(page, 'main', 'market', asset, customer);
   await refuses(page, 'this node does not give you their proof');
+  await network.cli('chain', 'set', 'main', 'permissions.register_assets=bank', '--key', 'alice');
+  await until('the permission applies', async () =>
+    !(await bank.staff().call('chain.params', {})).pending);
+  await reviewMove(page, 'main', 'market', asset, bob);
+  await refuses(page, 'allowlist on market is not set up yet');
   await issuer('sync', asset, '--to-chain', 'market');
   await reviewMove(page, 'main', 'market', asset, customer);
   await refuses(page, 'controls on market: the recipient is not');

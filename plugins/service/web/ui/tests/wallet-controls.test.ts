@@ -55,7 +55,11 @@ test('wallet: a transfer brings the present controls of its asset along', async 
   const officer = await fundedKey(network, 'bond-officer', '1');
   await network.cli('key', 'new', 'bond-officers-next', '--no-password');
   await network.cli('account', 'rotate', '--to', 'bond-officers-next', '--key', 'bond-officer');
+  // A change that cannot be proven stops the next transfer, but not one that is under way.
+  await review();
+  await page.getByText('Move 10 BOND').waitFor();
   await only('main', 'assign', 'clawback', officer);
+  await arrives();
   await review();
   await refuses(page, `${officer} has another key there than on main`);
   await only('main', 'assign', 'clawback', network.address('bob'));
@@ -69,7 +73,7 @@ test('wallet: a transfer brings the present controls of its asset along', async 
   await review();
   await arrives();
   assert.deepEqual((await copy()).controls, ['clawback']);
-  assert.deepEqual([(await held('main')).amount, (await held('branch')).amount], ['70', '30']);
+  assert.deepEqual([(await held('main')).amount, (await held('branch')).amount], ['60', '40']);
 });
 
 test('wallet: nothing leaves that the destination’s controls would stop', async (session) => {
@@ -77,6 +81,12 @@ test('wallet: nothing leaves that the destination’s controls would stop', asyn
   const { holder, issuer, only, held, review, arrives } =
     await setUp(session, 'NOTE', 'freeze,allowlist,pause');
   const alice = network.address('alice');
+  await issuer('revoke-chain', 'branch');
+  await review();
+  await press(page, 'Sign and send');
+  await page.getByText('has not approved the destination').first().waitFor();
+  await page.keyboard.press('Escape');
+  await issuer('approve-chain', 'branch');
   await review();
   await refuses(page, 'allowlist on branch is not set up yet');
   await review(alice);

@@ -95,7 +95,8 @@ async function checkMove(from: Chain, sender: string, send: Send): Promise<Doubt
   if (await unlessRefused(isNumberUsed(from, to))) {
     throw new InputError(t('numberUsed', { from: from.name, to: to.name }));
   }
-  return checkControls({ from, to, asset: send.asset }, { sender, recipient });
+  const route = { from, to, asset: send.asset };
+  return (await unlessRefused(checkControls(route, { sender, recipient }))) ?? [];
 }
 
 /**

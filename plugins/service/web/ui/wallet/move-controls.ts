@@ -43,9 +43,16 @@ async function loadControls(chain: Chain, asset: string): Promise<Controls | und
   return (await client(chain.name).call('bank.controls', { asset })).value ?? undefined;
 }
 
+/** What the destination knows of the controls of an asset that moves away from its home. */
+export function loadCopy({ from, to, asset }: Route): Promise<Controls | undefined> {
+  return loadControls(to, voucherOf(from.id, asset));
+}
+
 /** Undefined if the node withholds it: a signed-in account learns only its own. */
 async function loadStanding({ chain, asset, present, next }: Arrival, address: string) {
-  const entry = await unlessRefused(client(chain.name).call('bank.holder', { asset, address }));
+  // A chain that lacks the asset has made no decisions that it could withhold.
+  const entry = !present ? { value: null }
+    : await unlessRefused(client(chain.name).call('bank.holder', { asset, address }));
   if (!entry) return undefined;
   const isIssuerIn = (controls?: Controls) => controls && canonical(controls.issuer) === address;
   // The proof of the controls puts a new issuer on the allowlist.
@@ -98,8 +105,7 @@ export async function proveControls(route: Route, height?: number) {
   if ((await loadRules(to)) < CONTROLS_RULES) {
     throw new InputError(t('controlsUnsupported', { chain: to.name }));
   }
-  const [source, copy] = await Promise.all(
-    [loadControls(from, asset), loadControls(to, voucherOf(from.id, asset))]);
+  const [source, copy] = await Promise.all([loadControls(from, asset), loadCopy(route)]);
   if (!source) return undefined;
   const officers = newOfficers(source, copy);
   if (copy && officers.length === 0 && copy.controls.length <= source.controls.length) return;
@@ -123,7 +129,7 @@ export async function proveControls(route: Route, height?: number) {
 /** Throws if the transfer could leave but not arrive. The source enforces its own controls. */
 export async function checkControls(route: Route, parties: Parties): Promise<Doubt[]> {
   const { from, to, asset } = route;
-  const source = await unlessRefused(loadControls(from, asset));
+  const source = await loadControls(from, asset);
   if (!source) return [];
   const { source_chain, source_asset } = await client(from.name).call('asset.get', { asset });
   const isHome = source_chain === to.id;
@@ -132,6 +138,9 @@ export async function checkControls(route: Route, parties: Parties): Promise<Dou
   // Otherwise the destination's own controls apply, even those that were renounced since.
   const bringsControls = !isHome && source.controls.length > 0;
   if (bringsControls) {
+    const { value } = await client(from.name).call('moves.destination', { asset, id: to.id });
+    // The source refuses this itself, and its reason is the one that the sender needs.
+    if (!value?.approved) return [];
     await proveControls(route).catch((error: unknown) => {
       // No state is attested yet, and the transfer itself asks for one.
       if (!isNotFound(error)) throw error;

@@ -13,7 +13,7 @@ import { sleep } from '@vtchain/client/transport';
 import { client, isNotFound, receiptLabel } from '../common/index.js';
 import { canonical } from './accounts.js';
 import { itemsOf, type Chain } from './chains.js';
-import { proveControls } from './move-controls.js';
+import { loadCopy, proveControls } from './move-controls.js';
 import { courierFor } from './signers.js';
 import { t } from './strings.js';
 
@@ -117,7 +117,11 @@ async function sendProof(target: Chain, address: string, action: Proof): Promise
 
 /** Returns whether the destination knows the asset's controls by now. */
 async function carryControls({ from, destination, asset }: Move, delivery: Delivery) {
-  const payload = await proveControls({ from, to: destination, asset }, delivery.controlsHeight);
+  const route = { from, to: destination, asset };
+  const payload = await proveControls(route, delivery.controlsHeight).catch(async (error) => {
+    // The ledger pays under earlier controls too, and no officer can reach funds under way.
+    if (!(error instanceof InputError && (await loadCopy(route)))) throw error;
+  });
   if (!payload) return true;
   delivery.controlsHeight ??= Number(payload.height);
   try {

@@ -305,8 +305,8 @@ export const t = catalogue({
   ],
   controlsUnproven: [
     '{chain} does not know this asset’s present controls, and this node does not give you their '
-      + 'proof. Ask the issuer to approve that chain and to run “vtchain asset sync” for it.',
-    '{chain} 链尚不知道该资产当前的管控设置，而此节点不向您提供其证明。请联系发行方批准该链，并为其运行“vtchain asset sync”。',
+      + 'proof. Ask the issuer to run “vtchain asset sync” for that chain.',
+    '{chain} 链尚不知道该资产当前的管控设置，而此节点不向您提供其证明。请联系发行方为该链运行“vtchain asset sync”。',
   ],
   officerKey: [
     'This asset cannot arrive on {to}, because its issuer or officer {officer} has another key '
