@@ -7,7 +7,7 @@ import { refuse } from './explorer/helpers.js';
 import { test, until, type Network } from './support/index.js';
 import {
   addAccount, addAuthenticator, ask, confirm, createSubchain, decline, fundedKey, go, look,
-  openWallet, press, refuses, reviewMove, reviewPayment, useKeyFor, walletWindow,
+  openWallet, press, refuses, reviewAttestation, reviewMove, reviewPayment, useKeyFor, walletWindow,
 } from './wallet.js';
 
 const PAYMENTS = Number(process.env.VT_PASSKEY_PAYMENTS ?? 0);
@@ -138,7 +138,12 @@ if (PAYMENTS === 0) {
     await reviewMove(page, 'main', 'branch', 'BVC', bob);
     await confirm(page, 'Move 10 BVC', 'The node refused access');
     await page.unrouteAll({ behavior: 'wait' });
+    // A restarted node has no state to prove, which ends the wait early.
+    await refuse(page, /^move\.proof$/, rpcCodes.not_found);
     await press(page, 'Complete');
+    await confirm(page, 'Ask the validators', 'The transfer has not arrived yet');
+    await page.unrouteAll({ behavior: 'wait' });
+    await reviewAttestation(page, 'Complete');
     await dialog.getByText(phone).first().waitFor();
     await confirm(page, 'Ask the validators', 'It has arrived on branch');
     assert.equal(await network.client('branch').balance(bob, 'BVC@main'), '20');

@@ -11,8 +11,8 @@ import {
   checkAccessibility, screenshots, test as anyTest, until, type Session,
 } from './support/index.js';
 import {
-  addAccount, addAuthenticator, approve, ask, choosePassword, confirm, fundedKey, go, look,
-  openWallet, PASSWORD, press, refuses, reviewMove, reviewPayment, setUpWallet, useKeyFor,
+  addAccount, addAuthenticator, approve, ask, choosePassword, completeMove, confirm, fundedKey, go,
+  look, openWallet, PASSWORD, press, refuses, reviewMove, reviewPayment, setUpWallet, useKeyFor,
   walletWindow,
 } from './wallet.js';
 
@@ -190,8 +190,7 @@ test('a customer learns of hidden controls before her asset leaves', async (sess
   await look(page, 'hidden-allowlist');
   await confirm(page, 'Move 10 DEP', 'do not send it again');
   await issuer('allow', bob, asset);
-  await press(page, 'Complete');
-  await confirm(page, 'Ask the validators', 'It has arrived on market');
+  await completeMove(page, 'It has arrived on market');
   const { balances } = await bank.staff('market').call('account.get', { address: bob });
   assert.deepEqual(balances.map(({ symbol, amount }) => [symbol, amount]), [['DEP', '10']]);
 });

@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { parseAddress } from '@vtchain/client';
 import { test, type Session } from './support/index.js';
 import {
-  confirm, createSubchain, editAnswers, fundedKey, look, openWallet, press, refuses, reviewMove,
+  completeMove, confirm, createSubchain, editAnswers, fundedKey, look, openWallet, press, refuses,
+  reviewMove,
 } from './wallet.js';
 
 let subchain: Promise<void> | undefined;
@@ -117,9 +118,9 @@ test('wallet: nothing leaves that the destination’s controls would stop', asyn
   await page.getByText('do not send it again').waitFor();
   await look(page, 'move-unfinished');
   await press(page, 'Done');
+  await completeMove(page, 'the issuer has paused');
   await only('branch', 'resume');
-  await press(page, 'Complete');
-  await confirm(page, 'Ask the validators', 'It has arrived on branch');
+  await completeMove(page, 'It has arrived on branch');
 
   const { asset } = await held('branch');
   await reviewMove(page, 'branch', 'main', asset, network.address('bob'));

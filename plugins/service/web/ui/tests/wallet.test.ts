@@ -13,14 +13,7 @@ import {
 import { encode } from 'uqr';
 import { checkAccessibility, screenshots, test, until } from './support/index.js';
 import {
-  addAccount,
-  choosePassword,
-  confirm,
-  go,
-  look,
-  openWallet,
-  PASSWORD,
-  press,
+  addAccount, choosePassword, confirm, go, look, openWallet, PASSWORD, press, reviewAttestation,
   save,
 } from './wallet.js';
 
@@ -339,7 +332,7 @@ genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = GLD\nto
   await network.client().send(key, { kind: 'move', payload });
   await page.getByText('Under way').waitFor();
   await screenshots(page, 'wallet-moves');
-  await press(page, 'Complete');
+  await reviewAttestation(page, 'Complete');
   await confirm(page, 'Ask the validators', 'It has arrived on vault');
   await go(page, 'Overview');
   await page

@@ -212,6 +212,22 @@ export async function editAnswers<T>(page: Page, method: string, edit: (result: 
   return () => page.unrouteAll({ behavior: 'wait' });
 }
 
+/** Completes the listed transfer with an existing attestation, so that there is no review. */
+export async function completeMove(page: Page, result: string): Promise<void> {
+  await press(page, 'Complete');
+  await page.getByRole('dialog').getByText(result).waitFor();
+  await page.keyboard.press('Escape');
+}
+
+/** Presses Complete or Refund while no state seems attested, and waits for the review. */
+export async function reviewAttestation(page: Page, button: string): Promise<void> {
+  const restore = await editAnswers<object>(page, 'move.get',
+    (got) => ({ ...got, vouched: false }));
+  await press(page, button);
+  await page.getByRole('dialog').getByText('Ask the validators').waitFor();
+  await restore();
+}
+
 /** Speaks the protocol by hand, so that it can also send what WalletLink never would. */
 export function ask(page: Page, origin: string, request: unknown) {
   return page.evaluate(

@@ -6,8 +6,8 @@ import { readFileSync } from 'node:fs';
 import { formatAddress, Key, parseAmount, TOKEN } from '@vtchain/client';
 import { test, until, type Network } from './support/index.js';
 import {
-  addAccount, confirm, createSubchain, editAnswers, fundedKey, go, look, openWallet, press,
-  refuses, reviewMove,
+  addAccount, confirm, createSubchain, editAnswers, fundedKey, go, look, openWallet, press, refuses,
+  reviewAttestation, reviewMove,
 } from './wallet.js';
 
 const HOUR_MS = 3_600_000;
@@ -71,8 +71,7 @@ test('wallet: checks, a free send and claims when subchains close', async (sessi
 
   await until('a transfer leaves before its deadline', () =>
     abandon(network, 'holder', 'main', 'gone', holder, 3n, 3000));
-  await press(page, 'Refund');
-  await dialog.getByText('Ask the validators').waitFor();
+  await reviewAttestation(page, 'Refund');
   await press(dialog, 'Sign and send');
   await dialog.getByText('The transfer did not reach gone').waitFor();
   assert.equal(await dialog.locator('.notice.good').count(), 0);

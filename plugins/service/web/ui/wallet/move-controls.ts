@@ -70,8 +70,8 @@ async function checkArrival(arrival: Arrival, parties: Parties): Promise<Doubt[]
   if (next.controls.includes('pause') && present?.paused) throw refusal('transfers_paused');
   const [sender, recipient] = await Promise.all(
     [parties.sender, parties.recipient].map((address) => loadStanding(arrival, address)));
-  if (recipient?.isFrozen) throw refusal('recipient_frozen');
   if (sender?.isFrozen) throw refusal('sender_frozen');
+  if (recipient?.isFrozen) throw refusal('recipient_frozen');
   if (recipient?.isBarred) {
     throw present ? refusal('recipient_not_allowed') : new InputError(t('noAllowlist', { chain }));
   }

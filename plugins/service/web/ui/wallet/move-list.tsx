@@ -18,13 +18,16 @@ import {
 } from '../common/index.js';
 import { canonical, signsAlone } from './accounts.js';
 import { clock, refresh, type Chain } from './chains.js';
-import { attestationRequest, finishMove, loadMoves, type Move } from './moves.js';
+import {
+  attestationRequest, finishMove, isOver, loadMoves, type Move, type MoveState,
+} from './moves.js';
 import { Party, Problem } from './parts.js';
-import { ReviewDialog } from './review.js';
+import { CloseButton, ReviewDialog } from './review.js';
 import { maySign } from './signers.js';
 import { t } from './strings.js';
 import { useContents, type Account, type SoleAccount } from './vault.js';
 
+const FREE_ATTEMPT_MS = 2000;
 const TONES = {
   pending: 'info',
   overdue: 'warning',
@@ -42,37 +45,51 @@ interface SequelProps {
   deadline: number;
 }
 
-/** Finishes a transfer once the validators have been asked to attest it. */
-export function MoveSequel({ from, destination, address, sender, deadline }: SequelProps) {
-  const task = useTask(async () => {
-    const moves = await loadMoves(from, destination, sender);
-    const move = moves.find(
-      (each) => Number(each.until_ms) === deadline && canonical(each.sender) === sender,
-    );
-    if (!move) throw new InputError(t('moveSlow'));
-    return finishMove(move, address).finally(refresh);
-  });
+interface OutcomeProps extends Pick<Move, 'from' | 'destination'> {
+  state: MoveState | undefined;
+  error: unknown;
+}
+
+/** Runs once, when the component appears. */
+function useFinish(finish: () => Promise<MoveState>) {
+  const task = useTask(() => finish().finally(refresh));
   useEffect(() => void task.run(), []);
-  if (task.error)
+  return { state: task.outcome?.value, error: task.error };
+}
+
+function Outcome({ from, destination, state, error }: OutcomeProps) {
+  if (state === 'arrived')
+    return <Notice tone="good" title={t('arrivedOn', { chain: destination.name })} />;
+  if (state === 'returned')
     return (
-      <>
-        <Problem error={task.error} />
-        <Notice tone="warning">{t('moveUnfinished')}</Notice>
-      </>
+      <Notice tone="warning" title={t('notArrivedOn', { chain: destination.name })}>
+        {t('returnedHelp', { chain: from.name })}
+      </Notice>
     );
-  if (!task.outcome)
+  if (!state && !error)
     return (
       <Notice>
         <span class="spinner" /> {t('delivering')}
       </Notice>
     );
-  return task.outcome.value === 'returned' ? (
-    <Notice tone="warning" title={t('notArrivedOn', { chain: destination.name })}>
-      {t('returnedHelp', { chain: from.name })}
-    </Notice>
-  ) : (
-    <Notice tone="good" title={t('arrivedOn', { chain: destination.name })} />
+  return (
+    <>
+      <Problem error={error} />
+      <Notice tone="warning" title={t('moveSlow')}>{t('moveUnfinished')}</Notice>
+    </>
   );
+}
+
+/** Finishes a transfer once the validators have been asked to attest it. */
+export function MoveSequel({ from, destination, address, sender, deadline }: SequelProps) {
+  const result = useFinish(async () => {
+    const moves = await loadMoves(from, destination, sender);
+    const move = moves.find(
+      (each) => Number(each.until_ms) === deadline && canonical(each.sender) === sender,
+    );
+    return move ? finishMove(move, address) : 'pending';
+  });
+  return <Outcome {...{ from, destination }} {...result} />;
 }
 
 /** The account pays for its own transfer. Another one steps in only if it cannot sign there. */
@@ -84,15 +101,22 @@ async function findPayer(chain: Chain, accounts: Account[], address: string): Pr
   throw new InputError(t('noPayer', { chain: chain.name }));
 }
 
-function FinishDialog(props: { move: Move; address: string; onClose: () => void }) {
-  const { move, address, onClose } = props;
+interface FinishProps {
+  move: Move;
+  address: string;
+  onClose: () => void;
+}
+
+const verbOf = ({ state }: Move) => t(state === 'overdue' ? 'refund' : 'complete');
+
+function AttestationDialog({ move, address, onClose }: FinishProps) {
   const { from, destination, sender, until_ms, state } = move;
   const { accounts } = useContents();
   const request = attestationRequest(move);
   const { data: payer, error } = useQuery(() => findPayer(request.chain, accounts, address), []);
   if (!payer) {
     return (
-      <Dialog title={t(state === 'overdue' ? 'refund' : 'complete')} onClose={onClose}>
+      <Dialog title={verbOf(move)} onClose={onClose}>
         {error ? <Problem error={error} /> : <Loading />}
       </Dialog>
     );
@@ -118,6 +142,20 @@ function FinishDialog(props: { move: Move; address: string; onClose: () => void 
   );
 }
 
+/** A new attestation needs a fee and a role, so the existing ones are tried first. */
+function FinishDialog({ move, address, onClose }: FinishProps) {
+  const { state, error } = useFinish(() => finishMove(move, address, FREE_ATTEMPT_MS));
+  if (state && !isOver(state)) {
+    return <AttestationDialog move={{ ...move, state }} {...{ address, onClose }} />;
+  }
+  return (
+    <Dialog title={verbOf(move)} onClose={onClose}>
+      <Outcome from={move.from} destination={move.destination} {...{ state, error }} />
+      <CloseButton label={t(state ? 'done' : 'close')} onClick={onClose} />
+    </Dialog>
+  );
+}
+
 export function MoveList({ links, address }: { links: [Chain, Chain][]; address: string }) {
   const moves =
     useQuery(
@@ -132,11 +170,7 @@ export function MoveList({ links, address }: { links: [Chain, Chain][]; address:
   const state = (move: Move) => (
     <div class="row end">
       <Badge tone={TONES[move.state]}>{t(move.state)}</Badge>
-      {(move.state === 'pending' || move.state === 'overdue') && (
-        <Button onClick={() => choose(move)}>
-          {t(move.state === 'pending' ? 'complete' : 'refund')}
-        </Button>
-      )}
+      {!isOver(move.state) && <Button onClick={() => choose(move)}>{verbOf(move)}</Button>}
     </div>
   );
   if (moves.length === 0) return null;

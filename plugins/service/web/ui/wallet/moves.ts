@@ -22,6 +22,8 @@ const FINISH_TIMEOUT_MS = 120_000;
 /** A proof cannot pay twice, so after this time a fresh one is sent. */
 const PROOF_TIMEOUT_MS = 15_000;
 const POLL_MS = 300;
+/** A node that so often has no state to prove has lost it in a restart, and waiting cannot help. */
+const MISSES_MAX = 20;
 const MOVES_SEARCHED = 1000;
 const MOVES_SHOWN = 10;
 /** Somebody else was faster, or the proof is not the attested one yet, or no longer. */
@@ -171,18 +173,28 @@ function throwUnlessPassing(move: Move, error: unknown): void {
   throw new InputError(t('moveRefused', { chain: target.name, reason: receiptLabel(error.code) }));
 }
 
-/** Delivers a transfer of `address` or, after its deadline, refunds it. Both are free. */
-export async function finishMove(start: Move, address: string): Promise<MoveState> {
-  const deadline = Date.now() + FINISH_TIMEOUT_MS;
+export function isOver(state: MoveState): boolean {
+  return state === 'arrived' || state === 'returned';
+}
+
+/**
+ * Delivers a transfer of `address` or, after its deadline, refunds it. Both are free. If the result
+ * is not over, no attested state could prove it in time.
+ */
+export async function finishMove(start: Move, address: string, timeoutMs = FINISH_TIMEOUT_MS) {
+  let move = await reload(start);
+  let misses = 0;
+  const deadline = Date.now() + timeoutMs;
   const delivery: Delivery = { address };
-  for (let move = await reload(start); Date.now() < deadline; move = await reload(move)) {
-    if (move.state === 'arrived' || move.state === 'returned') return move.state;
+  while (!isOver(move.state) && Date.now() < deadline && misses < MISSES_MAX) {
     try {
       await carryProof(move, delivery);
     } catch (error) {
       throwUnlessPassing(move, error);
+      if (isNotFound(error)) misses++;
     }
     await sleep(POLL_MS);
+    move = await reload(move);
   }
-  throw new InputError(t('moveSlow'));
+  return move.state;
 }

@@ -59,7 +59,8 @@ export const t = catalogue({
   mayNotArrive: ['This transfer may not arrive', '这笔转账可能无法到账'],
   hiddenAllowlist: [
     'This node does not tell you whether the recipient is on the asset’s allowlist on {chain}. If '
-      + 'not, you can have the amount refunded after the deadline.',
-    '此节点不向您透露收款方是否在该资产于 {chain} 上的许可名单中。若不在，您可以在截止时间后申请退回。',
+      + 'not, the amount waits for a refund after the deadline, for which you may need gas and the '
+      + 'right to transact on {chain}.',
+    '此节点不向您透露收款方是否在该资产于 {chain} 上的许可名单中。若不在，款项须等到截止时间后才能退回，届时您可能需要在 {chain} 上持有 Gas 并有权交易。',
   ],
 });

@@ -44,7 +44,7 @@ async function loadOwnReview(chain: Chain, account: Spender, action: Action, isK
 }
 
 /** It takes the focus from the button that the result has replaced. */
-function CloseButton({ label, onClick }: { label: string; onClick: () => void }) {
+export function CloseButton({ label, onClick }: { label: string; onClick: () => void }) {
   const row = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => row.current!.querySelector('button')!.focus(), []);
   return (

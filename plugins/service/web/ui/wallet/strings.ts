@@ -262,7 +262,7 @@ export const t = catalogue({
   refundAfter: ['Refundable after', '可退回时间'],
   delivering: ['Waiting for the validators to confirm it…', '正在等待验证者确认…'],
   arrivedOn: ['It has arrived on {chain}', '已到达 {chain} 链'],
-  moveSlow: ['The transfer has not arrived yet.', '转账尚未到达。'],
+  moveSlow: ['The transfer has not arrived yet', '转账尚未到达'],
   moveRefused: ['{chain} has not paid the amount out: {reason}.', '{chain} 链未能入账：{reason}。'],
   moveUnfinished: [
     'The amount has left the sender’s account, so do not send it again. In the list on the Send '
@@ -295,8 +295,8 @@ export const t = catalogue({
   ],
   noAllowlist: [
     'Nothing was sent, because the asset’s allowlist on {chain} is not set up yet. Ask the issuer '
-      + 'to allow the recipient there.',
-    '该资产在 {chain} 链上的许可名单尚未建立，未发送任何交易。请联系发行方在该链上许可收款方。',
+      + 'to run “vtchain asset sync” for that chain, and then to allow the recipient.',
+    '该资产在 {chain} 链上的许可名单尚未建立，未发送任何交易。请联系发行方先为该链运行“vtchain asset sync”，再许可收款方。',
   ],
   controlsUnsupported: [
     '{chain} cannot enforce this asset’s controls, so it takes none of it until its governors '
