@@ -8,20 +8,18 @@ import {
   reviewMove,
 } from './wallet.js';
 
-let subchain: Promise<void> | undefined;
-
-/** Opens the wallet of a holder with 100 of a new asset, which may go to the subchain `branch`. */
+/** Opens the wallet of a holder with 100 of a new asset, which may go to the subchain `slow`. */
 async function setUp(session: Session, symbol: string, controls: string) {
   const { network, page } = session;
   const key = `${symbol.toLowerCase()}-holder`;
   const holder = await fundedKey(network, key, '1');
   const issuer = (...words: string[]) =>
     network.cli('asset', ...words, `${network.address('alice')}/${symbol}`, '--key', 'alice');
-  await (subchain ??= createSubchain(network, 'branch'));
+  await createSubchain(network, 'slow');
   await network.cli('asset', 'register', symbol, '--controls', controls, '--key', 'alice');
   if (controls.includes('allowlist')) await issuer('allow', holder);
   await issuer('issue', holder, '100');
-  await issuer('approve-chain', 'branch');
+  await issuer('approve-chain', 'slow');
   await openWallet(session, key);
   const held = async (chain: string, address = holder) =>
     (await network.client(chain).call('account.get', { address })).balances
@@ -32,7 +30,7 @@ async function setUp(session: Session, symbol: string, controls: string) {
     issuer,
     held,
     only: (chain: string, ...words: string[]) => issuer(...words, '--chain', chain, '--this-chain'),
-    review: (to = holder) => reviewMove(page, 'main', 'branch', asset, to),
+    review: (to = holder) => reviewMove(page, 'main', 'slow', asset, to),
     arrives: () => confirm(page, `Move 10 ${symbol}`, 'It has arrived'),
   };
 }
@@ -41,13 +39,13 @@ test('wallet: a transfer brings the present controls of its asset along', async 
   const { network, page } = session;
   const { holder, only, held, review, arrives } = await setUp(session, 'BOND', 'freeze,clawback');
   const copy = async () => {
-    const { asset } = await held('branch');
-    return (await network.client('branch').call('bank.controls', { asset })).value!;
+    const { asset } = await held('slow');
+    return (await network.client('slow').call('bank.controls', { asset })).value!;
   };
   const restore = await editAnswers<{ name: string }>(page, 'chain.status',
-    (got) => (got.name === 'branch' ? { ...got, rules: 2 } : got));
+    (got) => (got.name === 'slow' ? { ...got, rules: 2 } : got));
   await review();
-  await refuses(page, 'branch cannot enforce this asset’s controls');
+  await refuses(page, 'slow cannot enforce this asset’s controls');
   await restore();
   await review();
   await arrives();
@@ -69,12 +67,12 @@ test('wallet: a transfer brings the present controls of its asset along', async 
   assert.deepEqual(parseAddress((await copy()).clawback_role!),
     parseAddress(network.address('bob')));
 
-  await only('branch', 'freeze', holder, '--reason', 'Test');
+  await only('slow', 'freeze', holder, '--reason', 'Test');
   await only('main', 'renounce', 'freeze');
   await review();
   await arrives();
   assert.deepEqual((await copy()).controls, ['clawback']);
-  assert.deepEqual([(await held('main')).amount, (await held('branch')).amount], ['60', '40']);
+  assert.deepEqual([(await held('main')).amount, (await held('slow')).amount], ['60', '40']);
 });
 
 test('wallet: nothing leaves that the destination’s controls would stop', async (session) => {
@@ -82,51 +80,51 @@ test('wallet: nothing leaves that the destination’s controls would stop', asyn
   const { holder, issuer, only, held, review, arrives } =
     await setUp(session, 'NOTE', 'freeze,allowlist,pause');
   const alice = network.address('alice');
-  await issuer('revoke-chain', 'branch');
+  await issuer('revoke-chain', 'slow');
   await review();
   await press(page, 'Sign and send');
   await page.getByText('has not approved the destination').first().waitFor();
   await page.keyboard.press('Escape');
-  await issuer('approve-chain', 'branch');
+  await issuer('approve-chain', 'slow');
   await review();
-  await refuses(page, 'allowlist on branch is not set up yet');
+  await refuses(page, 'allowlist on slow is not set up yet');
   await review(alice);
   await arrives();
   await review();
   await page.getByText('Nothing was sent').waitFor();
   await look(page, 'controls-refuse');
-  await refuses(page, 'controls on branch: the recipient is not');
+  await refuses(page, 'controls on slow: the recipient is not');
   await issuer('allow', holder);
   for (const [stop, undo, reason] of [
     [['freeze', alice], ['unfreeze', alice], 'the recipient\'s account'],
     [['freeze', holder], ['unfreeze', holder], 'the paying account'],
     [['pause'], ['resume'], 'paused'],
   ] as const) {
-    await only('branch', ...stop, '--reason', 'Test');
+    await only('slow', ...stop, '--reason', 'Test');
     await review(alice);
     await refuses(page, reason);
-    await only('branch', ...undo);
+    await only('slow', ...undo);
   }
   assert.equal((await held('main')).amount, '90');
 
   // A pause that begins after the review holds the amount until it ends.
   await review();
   await page.getByText('Move 10 NOTE').waitFor();
-  await only('branch', 'pause', '--reason', 'Test');
+  await only('slow', 'pause', '--reason', 'Test');
   await press(page, 'Sign and send');
-  await page.getByText('branch has not paid the amount out: the issuer has paused').waitFor();
+  await page.getByText('slow has not paid the amount out: the issuer has paused').waitFor();
   await page.getByText('do not send it again').waitFor();
   await look(page, 'move-unfinished');
   await press(page, 'Done');
   await completeMove(page, 'the issuer has paused');
-  await only('branch', 'resume');
-  await completeMove(page, 'It has arrived on branch');
+  await only('slow', 'resume');
+  await completeMove(page, 'It has arrived on slow');
 
-  const { asset } = await held('branch');
-  await reviewMove(page, 'branch', 'main', asset, network.address('bob'));
+  const { asset } = await held('slow');
+  await reviewMove(page, 'slow', 'main', asset, network.address('bob'));
   await refuses(page, 'controls on main: the recipient is not');
-  await reviewMove(page, 'branch', 'main', asset, holder);
+  await reviewMove(page, 'slow', 'main', asset, holder);
   await arrives();
   assert.equal((await held('main')).amount, '90');
-  assert.equal((await held('branch', alice)).amount, '10');
+  assert.equal((await held('slow', alice)).amount, '10');
 });

@@ -151,8 +151,9 @@ export async function reviewPayment(page: Page, to: string, amount: string): Pro
   await press(page, 'Review');
 }
 
-/** Registers a subchain of rule version 3. */
+/** Registers a subchain of rule version 3, unless it runs. A node takes eight, so tests share. */
 export async function createSubchain(network: Network, name: string): Promise<void> {
+  if ((await network.client().call('chain.list', {})).some((chain) => chain.name === name)) return;
   const alice = (await network.cli('key', 'address', 'alice', '--subchain')).address as string;
   writeFileSync(
     `${name}.ini`,
