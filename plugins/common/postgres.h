@@ -15,12 +15,19 @@
 
 #include <stdint.h>
 
+struct pg_connection;
+
 struct pg_target {
     const char *url;
     const char *sslmode;    /* unless the URL has one; NULL for libpq's */
     int connect_timeout_ms; /* for each address, unless the URL has one */
     int needs_primary;      /* skips a server that accepts no writes */
     int needs_session;      /* skips a pooler that shares server sessions */
+    /* May be NULL. It can query a new session; a server for which it returns 0
+     * is used only if no other one is suitable. */
+    int (*is_preferred)(struct pg_connection *c, const void *ctx);
+    const void *ctx;
+    int needs_all_answers; /* and then only if every address has answered */
 };
 
 /* The owner sets the first three members, and zeroes the others. */

@@ -19,11 +19,13 @@
 #define ITEM_MAX 256
 #define CONNECT_TIMEOUT_MAX_S 3600
 #define SHARING_ROUNDS 4
+#define READ_ONLY "the session is read-only"
 
 struct attempt {
     const struct pg_target *target;
     PQconninfoOption *options;
     const char *role; /* libpq's target_session_attrs */
+    int needs_preferred, has_fallback, lacks_answer;
     char host[ITEM_MAX], address[ITEM_MAX], port[ITEM_MAX];
     char causes[sizeof((struct pg_connection *)NULL)->cause];
 };
@@ -255,7 +257,7 @@ static int open_session(struct pg_connection *c, const struct attempt *a)
                pg_drop(c, "no answer after the login");
     }
     if (a->target->needs_primary && pg_number(c->rows, 1) != 0) {
-        return pg_drop(c, "the session is read-only");
+        return pg_drop(c, READ_ONLY);
     }
     c->is_pooled = process != (uint64_t)PQbackendPID(c->handle);
     return !c->is_pooled || !a->target->needs_session ||
@@ -265,7 +267,7 @@ static int open_session(struct pg_connection *c, const struct attempt *a)
 /* ---- the list of hosts --------------------------------------------------- */
 
 /* Returns 0. */
-static int note_failure(struct attempt *a, const char *cause)
+static int note_cause(struct attempt *a, const char *cause)
 {
     const size_t len = strlen(a->causes);
     const char *name = a->host[0] != '\0' ? a->host : a->address;
@@ -278,9 +280,26 @@ static int note_failure(struct attempt *a, const char *cause)
     return 0;
 }
 
+static int note_failure(struct attempt *a, const char *cause)
+{
+    a->lacks_answer |= strcmp(cause, READ_ONLY) != 0;
+    return note_cause(a, cause);
+}
+
 static int try_address(struct pg_connection *c, struct attempt *a)
 {
-    return open_session(c, a) || note_failure(a, c->cause);
+    if (!open_session(c, a)) {
+        return note_failure(a, c->cause);
+    }
+    if (!a->needs_preferred || a->target->is_preferred(c, a->target->ctx)) {
+        return 1;
+    }
+    if (c->handle == NULL && c->sqlstate[0] == '\0') {
+        return note_failure(a, c->cause);
+    }
+    a->has_fallback = 1;
+    pg_disconnect(c);
+    return note_cause(a, "its data is out of date");
 }
 
 static int try_name(struct pg_connection *c, struct attempt *a)
@@ -318,14 +337,12 @@ static int try_host(struct pg_connection *c, struct attempt *a, size_t index)
                : try_name(c, a);
 }
 
-static int try_hosts(struct pg_connection *c, struct attempt *a,
-                     const char *role)
+static int try_hosts(struct pg_connection *c, struct attempt *a)
 {
     const size_t names = count_items(option(a, "host"));
     const size_t addresses = count_items(option(a, "hostaddr"));
     const size_t count = names > addresses ? names : addresses;
 
-    a->role = role;
     a->causes[0] = '\0';
     for (size_t i = 0; i < count; i++) {
         const size_t index = (c->host + i) % count;
@@ -336,6 +353,20 @@ static int try_hosts(struct pg_connection *c, struct attempt *a,
         }
     }
     return 0;
+}
+
+static int try_role(struct pg_connection *c, struct attempt *a,
+                    const char *role)
+{
+    a->role = role;
+    a->needs_preferred = a->target->is_preferred != NULL;
+    if (try_hosts(c, a)) {
+        return 1;
+    }
+    a->needs_preferred = 0;
+    return a->has_fallback &&
+           !(a->lacks_answer && a->target->needs_all_answers) &&
+           try_hosts(c, a);
 }
 
 int pg_connect(struct pg_connection *c, const struct pg_target *target)
@@ -354,8 +385,8 @@ int pg_connect(struct pg_connection *c, const struct pg_target *target)
     }
     c->timeout_ms = connect_timeout_ms(&a);
     is_open = strcmp(role, "prefer-standby") == 0
-                  ? try_hosts(c, &a, "standby") || try_hosts(c, &a, "any")
-                  : try_hosts(c, &a, role);
+                  ? try_role(c, &a, "standby") || try_role(c, &a, "any")
+                  : try_role(c, &a, role);
     c->timeout_ms = timeout_ms;
     PQconninfoFree(a.options);
     return is_open || pg_drop(c, a.causes);

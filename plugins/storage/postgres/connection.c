@@ -96,13 +96,30 @@ static int configure(struct pg_connection *c, const struct pg_session *session)
     return pg_finish(c);
 }
 
+/* A primary that has hung and been replaced accepts writes when it wakes, until
+ * its cluster manager demotes it. The writer's token is not compared, because a
+ * node that has lost its store to another must find that out. */
+static int has_last_commit(struct pg_connection *c, const void *ctx)
+{
+    const struct pg_session *session = ctx;
+
+    if (session->number == 0) {
+        return 1;
+    }
+    pg_send_text(c, "SELECT number FROM %s.head", session->schema);
+    return pg_finish(c) && pg_number(c->rows, 0) >= session->number;
+}
+
 int pg_open(struct pg_connection *c, const struct pg_session *session)
 {
     const struct pg_target target = {.url = session->url,
                                      .sslmode = "verify-full",
                                      .connect_timeout_ms = CONNECT_TIMEOUT_MS,
                                      .needs_primary = 1,
-                                     .needs_session = 1};
+                                     .needs_session = 1,
+                                     .is_preferred = has_last_commit,
+                                     .ctx = session,
+                                     .needs_all_answers = session->can_wait};
 
     c->timeout_ms = session->timeout_ms;
     return pg_connect(c, &target) && configure(c, session);

@@ -16,9 +16,12 @@ struct pg_session {
     const char *name; /* under which the server shows it */
     int timeout_ms;
     int is_read_only;
+    uint64_t number; /* of the last commit that is known to be stored */
+    int can_wait;    /* for a host that is away, and may have that commit */
 };
 
-/* Connects to the host of the URL that accepts writes. Returns 1 or 0. */
+/* Connects to the host of the URL that accepts writes and has that commit, or
+ * else to one that lacks it. Returns 1 or 0. */
 int pg_open(struct pg_connection *c, const struct pg_session *session);
 
 /* The parameters are copied. */

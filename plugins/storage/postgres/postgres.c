@@ -114,6 +114,7 @@ static vt_status postgres_open(const struct vt_host *host,
         postgres_close(db);
         return status;
     }
+    db->is_open = 1;
     *out = db;
     return VT_OK;
 }

@@ -21,14 +21,17 @@ void pg_log(const struct vt_db *db, uint32_t level, const char *text)
     }
 }
 
-/* Readers try the writer's host first. A primary that has hung and been
- * replaced accepts connections for a moment when it wakes, and lacks the last
- * commits. */
+/* Readers try the writer's host first, as it is the most likely primary. */
 int pg_store_connect(struct vt_db *db, struct pg_connection *c)
 {
     char name[48] = "vtchain reader";
-    const struct pg_session session = {db->url, db->marker.schema, name,
-                                       db->timeout_ms, db->is_dry_run};
+    const struct pg_session session = {.url = db->url,
+                                       .schema = db->marker.schema,
+                                       .name = name,
+                                       .timeout_ms = db->timeout_ms,
+                                       .is_read_only = db->is_dry_run,
+                                       .number = db->number,
+                                       .can_wait = db->is_open};
 
     if (c != &db->writer) {
         c->host = db->writer_host;
@@ -84,8 +87,8 @@ vt_status pg_store_judge(const struct vt_db *db, const PGresult *rows,
     if (found < number) {
         return pg_fail(err, VT_E_CORRUPT, db->dir,
                        "the database went back in time, from commit %" PRIu64
-                       " to %" PRIu64 ": restore its newest data, or truncate "
-                       "the file %s to accept the loss",
+                       " to %" PRIu64 ": start or restore its newest server, "
+                       "or truncate the file %s to accept the loss",
                        number, found, db->marker.schema);
     }
     if (pg_number(rows, PG_WRITER) != writer && db->is_dry_run &&

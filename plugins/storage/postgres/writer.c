@@ -83,8 +83,9 @@ static vt_status take_over(struct vt_db *db, struct vt_err *err)
     if (status != VT_OK) {
         return status;
     }
-    *position =
-        (struct pg_position){writer, db->token, pg_number(c->rows, PG_NUMBER)};
+    db->number = pg_number(c->rows, PG_NUMBER);
+    position->previous_writer = writer;
+    position->writer = db->token;
     if (db->is_dry_run) {
         db->token = writer;
         return VT_OK;
@@ -97,11 +98,27 @@ static vt_status take_over(struct vt_db *db, struct vt_err *err)
     return status;
 }
 
+/* The head may count a commit that no standby has, and that a failover would
+ * drop. So the marker records it only once a later commit is acknowledged. */
+static vt_status commit_opening(struct vt_db *db, struct vt_err *err)
+{
+    pg_send(&db->writer, PG_COMMIT, 0, NULL);
+    if (!pg_finish(&db->writer)) {
+        return pg_fail_connection(err, db->dir, &db->writer);
+    }
+    if (db->marker.position.number == db->number) {
+        return VT_OK;
+    }
+    db->marker.position.number = db->number;
+    return pg_marker_save(&db->marker, 1, err);
+}
+
 vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
 {
     struct pg_connection *c = &db->writer;
     vt_status status;
 
+    db->number = db->marker.position.number;
     (void)pg_store_connect(db, c);
     pg_send(c, db->is_dry_run ? PG_AWAIT_UNLOCKED : PG_LOCK, 1,
             (struct vt_view[]){PG_BIGINT(db->marker.id)});
@@ -118,13 +135,11 @@ vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
     if (status != VT_OK) {
         return status;
     }
-    db->number = db->marker.position.number;
     if (db->is_dry_run) {
         pg_disconnect(c);
         return VT_OK;
     }
-    pg_send(c, PG_COMMIT, 0, NULL);
-    return pg_finish(c) ? VT_OK : pg_fail_connection(err, db->dir, c);
+    return commit_opening(db, err);
 }
 
 /* ---- committing ---------------------------------------------------------- */
@@ -169,6 +184,8 @@ static enum outcome reconnect(struct vt_db *db, enum outcome outcome,
     }
     pg_send(c, PG_LOCK, 1, (struct vt_view[]){PG_BIGINT(db->marker.id)});
     if (!check_head(db, PG_CONFIRM, &outcome, why)) {
+        /* A replaced primary has no standby, so the next host comes first. */
+        c->host++;
         return outcome;
     }
     if (outcome != UNKNOWN) {

@@ -44,6 +44,15 @@ def wait_for(condition: Callable[[], str]) -> str:
     return value
 
 
+def require_standby(name: str) -> None:
+    sql(f"ALTER SYSTEM SET synchronous_standby_names = '{name}'")
+    sql("SELECT pg_reload_conf()")
+
+
+def waiting(but: str = "0") -> str:
+    return sql(f"SELECT pid FROM {WRITERS} AND wait_event = 'SyncRep' AND pid <> {but}")
+
+
 class Store:
     """A process with the store open, unless `opened` is an error."""
 
@@ -111,6 +120,23 @@ class Case(unittest.TestCase):
     def end_sessions(self) -> None:
         ours = "pg_stat_activity WHERE application_name LIKE 'vtchain%'"
         sql(f"SELECT pg_terminate_backend(pid, 60000) FROM {ours}")
+
+    def commit_without_standby(self, store: Store) -> str:
+        """Returns the id of the server's process that waits for the standby."""
+
+        def commit_waits() -> str:
+            """The server takes a moment to apply the setting."""
+            store.send("put a second")
+            got = wait_for(lambda: store.answer() if store.has_answer() else waiting())
+            return "" if got == "ok" else got
+
+        self.addCleanup(require_standby, "")
+        require_standby("absent")
+        return wait_for(commit_waits)
+
+    def dump(self) -> str:
+        command = ["pg_dump", "-d", ADMIN, "-n", self.marker.name]
+        return subprocess.check_output(command).decode()
 
 
 class LostConnections(Case):
@@ -196,26 +222,9 @@ class LostConnections(Case):
         self.assertIsNone(second.fault)
 
     def test_no_commit_is_acknowledged_before_the_standby_has_it(self) -> None:
-        def require_standby(name: str) -> None:
-            sql(f"ALTER SYSTEM SET synchronous_standby_names = '{name}'")
-            sql("SELECT pg_reload_conf()")
-
-        def waiting(but: str = "0") -> str:
-            return sql(
-                f"SELECT pid FROM {WRITERS} AND wait_event = 'SyncRep' AND pid <> {but}"
-            )
-
-        def commit_waits() -> str:
-            """The server takes a moment to apply the setting."""
-            store.send("put a second")
-            got = wait_for(lambda: store.answer() if store.has_answer() else waiting())
-            return "" if got == "ok" else got
-
         options = "sslmode=disable&options=-csynchronous_commit%3Doff"
         store = self.started(url=url_of(PORT, keys=options))
-        self.addCleanup(require_standby, "")
-        require_standby("absent")
-        first = wait_for(commit_waits)
+        first = self.commit_without_standby(store)
         sql(f"SELECT pg_cancel_backend({first})")
         wait_for(lambda: waiting(first))
         self.assertFalse(store.has_answer())
@@ -274,11 +283,10 @@ class SecondWriter(Case):
 class BackInTime(Case):
     def lose_a_commit(self) -> Store:
         store = self.started()
-        schema = self.marker.name
-        dump = subprocess.check_output(["pg_dump", "-d", ADMIN, "-n", schema])
+        dump = self.dump()
         self.put(store, "a", "second")
         self.assertEqual(store.ask("get a"), "second")
-        sql(f"DROP SCHEMA {schema} CASCADE;\n{dump.decode()}")
+        sql(f"DROP SCHEMA {self.marker.name} CASCADE;\n{dump}")
         return store
 
     def test_a_commit_notices(self) -> None:
@@ -301,6 +309,16 @@ class BackInTime(Case):
         self.marker.write_bytes(b"")
         self.assertEqual(self.open().ask("get a"), "first")
 
+    def test_a_start_records_a_commit_that_the_marker_missed(self) -> None:
+        store = self.started()
+        marker, dump = self.marker.read_bytes(), self.dump()
+        self.put(store, "a", "second")
+        store.close()
+        self.marker.write_bytes(marker)
+        self.open().close()
+        sql(f"DROP SCHEMA {self.marker.name} CASCADE;\n{dump}")
+        self.assertIn("from commit 2 to 1", self.open().opened)
+
     def test_a_missing_store_is_not_made_again(self) -> None:
         self.started().close()
         sql(f"DROP SCHEMA {self.marker.name} CASCADE")
@@ -315,6 +333,82 @@ class BackInTime(Case):
         for bad in [*flipped, good[:-1], good + b"\0"]:
             self.marker.write_bytes(bad)
             self.assertIn("is damaged", self.open().opened)
+
+
+class ReplacedPrimary(Case):
+    """It accepts writes, but lacks the commits since the failover."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        sql("CREATE DATABASE replaced")
+        self.addCleanup(sql, "DROP DATABASE replaced WITH (FORCE)")
+        self.old = Relay(PORT)
+        self.addCleanup(self.old.close)
+        self.old.database = b"replaced"
+        self.url = url_of(self.old.port, self.relay.port)
+
+    def fail_over(self, **options: str) -> Store:
+        store = self.started(**options)
+        sql(self.dump(), url_of(self.old.port))
+        self.put(store, "a", "second")
+        return store
+
+    def test_a_start_skips_it(self) -> None:
+        self.fail_over().close()
+        store = self.open(url=self.url)
+        self.assertEqual(store.opened, "ok")
+        self.assertEqual(store.ask("get a"), "second")
+
+    def test_a_start_skips_one_from_before_the_store(self) -> None:
+        self.started().close()
+        self.assertEqual(self.open(url=self.url).opened, "ok")
+
+    def test_reads_and_commits_skip_it(self) -> None:
+        store = self.fail_over(url=url_of(self.relay.port, self.old.port, PORT))
+        self.relay.is_down = True
+        self.assertEqual(store.ask("get a"), "second")
+        self.put(store, "a", "third")
+        self.assertEqual(self.select("number", "head"), 3)
+
+    def test_reads_and_commits_wait_for_the_new_one(self) -> None:
+        store = self.fail_over(url=url_of(self.relay.port, self.old.port))
+        for request, answer in ("get a", "second"), ("put a third", "ok"):
+            self.relay.is_down = True
+            self.old.pipelines = 0
+            store.send(request)
+            wait_for(lambda: "tried" * (self.old.pipelines > 10 or store.has_answer()))
+            self.relay.is_down = False
+            self.assertEqual(store.answer(), answer)
+
+    def test_a_commit_leaves_a_host_that_has_no_standby(self) -> None:
+        self.old.database = b"postgres"
+        store = self.started(url=self.url, timeout="2s")
+        self.commit_without_standby(store)
+        wait_for(lambda: self.relay.last_request.hex())
+        require_standby("")
+        self.assertEqual(store.answer(), "ok")
+
+    def test_it_is_refused_while_the_new_one_is_away(self) -> None:
+        self.fail_over().close()
+        self.relay.is_down = True
+        refusal = self.open(url=self.url).opened
+        self.assertRegex(refusal, "from commit 2 to 1: start or restore .* the loss$")
+        self.relay.is_down = False
+        self.assertEqual(self.open(url=self.url).ask("get a"), "second")
+
+    def test_a_start_records_no_commit_that_only_it_has(self) -> None:
+        store = self.started()
+        self.commit_without_standby(store)
+        replicated = self.dump()
+        store.process.kill()
+        store.process.communicate()
+        self.end_sessions()
+        self.assertIn("within the timeout", self.open(timeout="4s").opened)
+        self.assertTrue(waiting())
+        require_standby("")
+        self.end_sessions()
+        sql(f"DROP SCHEMA {self.marker.name} CASCADE;\n{replicated}")
+        self.assertEqual(self.open().opened, "ok")
 
 
 class Space(Case):

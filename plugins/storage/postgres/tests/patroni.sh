@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # A chain under load survives the failovers of a Patroni cluster with three
-# members and synchronous replication: a primary that is killed, one that hangs,
+# members and synchronous replication: a primary that hangs, one that is killed,
 # and a planned switchover. `make check-patroni` runs it. Debian's packages of
 # Patroni and etcd are unpacked into the build folder, so no service is started.
 # shellcheck disable=SC2317
@@ -75,13 +75,20 @@ END
         "$pg_dir/member$1.yml"
 }
 
-# signal_member SIGNAL N: its Patroni, its server and the server's processes.
-signal_member()
+# signal_server SIGNAL N: a member's server and the server's processes.
+signal_server()
 {
     server=$(head -n 1 "$pg_dir/member$2/postmaster.pid")
     kill -STOP "$server"
     # shellcheck disable=SC2046
-    kill -"$1" "$(cat "member$2.pid")" $(ps -o pid= --ppid "$server") "$server"
+    kill -"$1" $(ps -o pid= --ppid "$server") "$server"
+}
+
+# signal_member SIGNAL N: its Patroni too.
+signal_member()
+{
+    kill -"$1" "$(cat "member$2.pid")"
+    signal_server "$@"
 }
 
 # A killed server leaves its shared memory and its lock files.
@@ -95,6 +102,7 @@ kill_member()
 
 end_cluster()
 {
+    [ "$failures" -eq 0 ] || tail -n 40 member?.log
     for member in 1 2 3; do
         kill_member "$member" 2>/dev/null
     done
@@ -133,7 +141,29 @@ switch_over()
     echo
 }
 
-# fail_over killed|hung|demoted
+# wake_member N: until its Patroni runs again, the replaced server accepts
+# writes. A node that starts meanwhile finds it first in the URL.
+wake_member()
+{
+    signal_server CONT "$1"
+    same "$(query "$url" 'SHOW port')" $((port + $1)) "the first primary"
+    restart_node
+    goes_on 4
+    kill -CONT "$(cat "member$1.pid")"
+}
+
+# After a restart, the node knows only what the database holds.
+restart_node()
+{
+    has "$(cat "$log")" 'reconnecting to PostgreSQL'
+    same "$(grep -i 'halt\|back in time' "$log")" "" "the chain never stopped"
+    stop_node KILL 1
+    rm "$log"
+    start_node 1
+    ready 1
+}
+
+# fail_over hung|killed|demoted
 fail_over()
 {
     soon is_whole
@@ -150,7 +180,7 @@ fail_over()
     echo "member$old $1: payments are final again after $(($(date +%s) - began)) s"
     case $1 in
     killed) start_member "$old" ;;
-    hung) signal_member CONT "$old" ;;
+    hung) wake_member "$old" ;;
     esac
 }
 
@@ -183,19 +213,13 @@ soon is_whole
 log=$net/node1/node.log
 start_chain "$url"
 start_load
-for how in killed hung demoted; do
+for how in hung killed demoted; do
     fail_over "$how"
 done
 stop_load
 same "$(query "$url" 'SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)')" \
     00000004 "the timeline after three failovers"
-has "$(cat "$log")" 'reconnecting to PostgreSQL'
-same "$(grep -i 'halt\|back in time' "$log")" "" "the chain never stopped"
-
-# After a restart, the node knows only what the database holds.
-stop_node KILL 1
-start_node 1
-ready 1
+restart_node
 nothing_is_lost
 echo "$(wc -l <acknowledged) payments were acknowledged"
 finish

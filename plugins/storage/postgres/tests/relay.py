@@ -20,6 +20,8 @@ class Relay:
         self.port: int = self.listener.getsockname()[1]
         self.fault: Optional[Fault] = None
         self.is_down = False
+        # Another name of the same length makes the relay look like another server.
+        self.database = b"postgres"
         self.pipelines = 0
         self.last_request = b""
         threading.Thread(target=self.accept, daemon=True).start()
@@ -56,7 +58,8 @@ class Relay:
             return False
         self.pipelines += data.count(SYNC)
         self.last_request = data
-        server.sendall(data)
+        key = b"\0database\0"
+        server.sendall(data.replace(key + b"postgres", key + self.database))
         return True
 
 
