@@ -28,6 +28,10 @@ export function isNotFound(error: unknown): boolean {
   return error instanceof RpcError && error.code === rpcCodes.not_found;
 }
 
+export function isRefusal(error: unknown): error is RejectedError | ExecutionError {
+  return error instanceof RejectedError || error instanceof ExecutionError;
+}
+
 function errorTitle(error: unknown): string {
   if (isNotFound(error)) return t('errorNotFound');
   if (error instanceof UnavailableError) return t('errorUnavailable');
@@ -47,10 +51,9 @@ export function StaffNotice({ children }: Parent) {
 /** Shows nothing without an error. The title is translated; the detail is the error's own. */
 export function ErrorNotice({ error, onRetry }: { error: unknown; onRetry?: () => void }) {
   if (!error) return null;
-  const hasCode = error instanceof RejectedError || error instanceof ExecutionError;
   return (
     <Notice tone={isNotFound(error) ? 'warning' : 'danger'} title={errorTitle(error)}>
-      {hasCode && language.value !== 'en' && <p>{receiptLabel(error.code)}</p>}
+      {isRefusal(error) && language.value !== 'en' && <p>{receiptLabel(error.code)}</p>}
       <p><UserText text={messageOf(error)} /></p>
       {onRetry && <Button onClick={onRetry}>{t('retry')}</Button>}
     </Notice>

@@ -68,6 +68,8 @@ test('wallet: a transfer brings the present controls of its asset along', async 
     parseAddress(network.address('bob')));
 
   await only('slow', 'freeze', holder, '--reason', 'Test');
+  await review();
+  await refuses(page, 'the recipient\'s account');
   await only('main', 'renounce', 'freeze');
   await review();
   await arrives();
@@ -127,4 +129,14 @@ test('wallet: nothing leaves that the destination’s controls would stop', asyn
   await arrives();
   assert.equal((await held('main')).amount, '90');
   assert.equal((await held('slow', alice)).amount, '10');
+
+  // The attested state still has the control that the issuer has renounced since.
+  await review();
+  await page.getByText('Move 10 NOTE').waitFor();
+  await only('slow', 'pause', '--reason', 'Test');
+  await confirm(page, 'Move 10 NOTE', 'the issuer has paused');
+  await only('main', 'renounce', 'pause');
+  await press(page, 'Complete');
+  await confirm(page, 'Ask the validators', 'It has arrived on slow');
+  assert.equal((await held('slow')).amount, '10');
 });

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the subchains that are closing, and claims an account's funds from a closed one.
 import {
-  ExecutionError,
   fromHex,
   InputError,
-  RejectedError,
   RpcError,
   type Action,
   type ApiExitGetResult,
   type ApiExitProofsResultClaimsItem,
   type ApiMoveListResult1Item,
 } from '@vtchain/client';
-import { client, labelOf, loadHolds } from '../common/index.js';
+import { client, isRefusal, labelOf, loadHolds } from '../common/index.js';
 import { canonical } from './accounts.js';
 import { itemsOf, loadBalances, nextOf, unlessRefused, voucherOf, type Chain } from './chains.js';
 import { readText } from './input.js';
@@ -230,7 +228,7 @@ export async function settle(exit: Exit, claim: Claim, address: string): Promise
     await client(exit.parent.name).send(signer, claim.action, { fee: '0' });
     return { ...claim, state: 'paidNow' };
   } catch (error) {
-    if (!(error instanceof RejectedError || error instanceof ExecutionError)) throw error;
+    if (!isRefusal(error)) throw error;
     const { code } = error;
     if (code === 'exit_key_unproven' && claim.fallback) {
       return settle(exit, { ...claim, action: claim.fallback, fallback: undefined }, address);

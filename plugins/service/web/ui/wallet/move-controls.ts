@@ -15,6 +15,12 @@ const CONTROLS_RULES = 3;
 
 type Controls = ApiAssetControls;
 
+const CONTROL_BEHIND: Partial<Record<ReceiptCode, Controls['controls'][number]>> = {
+  transfers_paused: 'pause',
+  sender_frozen: 'freeze',
+  recipient_not_allowed: 'allowlist',
+};
+
 interface Route {
   from: Chain;
   to: Chain;
@@ -70,8 +76,8 @@ async function checkArrival(arrival: Arrival, parties: Parties): Promise<Doubt[]
   if (next.controls.includes('pause') && present?.paused) throw refusal('transfers_paused');
   const [sender, recipient] = await Promise.all(
     [parties.sender, parties.recipient].map((address) => loadStanding(arrival, address)));
-  if (sender?.isFrozen) throw refusal('sender_frozen');
   if (recipient?.isFrozen) throw refusal('recipient_frozen');
+  if (sender?.isFrozen) throw refusal('sender_frozen');
   if (recipient?.isBarred) {
     throw present ? refusal('recipient_not_allowed') : new InputError(t('noAllowlist', { chain }));
   }
@@ -101,12 +107,16 @@ async function checkOfficer({ from, to }: Route, officer: string): Promise<void>
  * for the newest attested state, unless the destination has accepted one of at least `height`.
  */
 export async function proveControls(route: Route, height?: number) {
+  const { from, asset } = route;
+  const [source, copy] = await Promise.all([loadControls(from, asset), loadCopy(route)]);
+  return source && proveChange(route, source, copy, height);
+}
+
+async function proveChange(route: Route, source: Controls, copy?: Controls, height?: number) {
   const { from, to, asset } = route;
   if ((await loadRules(to)) < CONTROLS_RULES) {
     throw new InputError(t('controlsUnsupported', { chain: to.name }));
   }
-  const [source, copy] = await Promise.all([loadControls(from, asset), loadCopy(route)]);
-  if (!source) return undefined;
   const officers = newOfficers(source, copy);
   if (copy && officers.length === 0 && copy.controls.length <= source.controls.length) return;
   if (source.controls.length > 0) await Promise.all(officers.map((a) => checkOfficer(route, a)));
@@ -126,6 +136,15 @@ export async function proveControls(route: Route, height?: number) {
   };
 }
 
+/** Whether the destination refused under a control that the source can prove to be renounced. */
+export async function canLift(route: Route, refusal: ReceiptCode): Promise<boolean> {
+  const control = CONTROL_BEHIND[refusal];
+  if (!control) return false;
+  const source = await loadControls(route.from, route.asset);
+  if (!source || source.controls.includes(control)) return false;
+  return proveChange(route, source, await loadCopy(route)).then(Boolean, isNotFound);
+}
+
 /** Throws if the transfer could leave but not arrive. The source enforces its own controls. */
 export async function checkControls(route: Route, parties: Parties): Promise<Doubt[]> {
   const { from, to, asset } = route;
@@ -141,7 +160,7 @@ export async function checkControls(route: Route, parties: Parties): Promise<Dou
     const { value } = await client(from.name).call('moves.destination', { asset, id: to.id });
     // The source refuses this itself, and its reason is the one that the sender needs.
     if (!value?.approved) return [];
-    await proveControls(route).catch((error: unknown) => {
+    await proveChange(route, source, present).catch((error: unknown) => {
       // No state is attested yet, and the transfer itself asks for one.
       if (!isNotFound(error)) throw error;
     });

@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Transfers between a subchain and its parent. Whoever wants one to arrive carries the proof.
 import {
-  ExecutionError,
   fromHex,
   InputError,
   OutcomeUnknownError,
-  RejectedError,
   type Action,
   type ApiMoveListResult1Item,
 } from '@vtchain/client';
 import { sleep } from '@vtchain/client/transport';
-import { client, isNotFound, receiptLabel } from '../common/index.js';
+import { client, isNotFound, isRefusal, receiptLabel } from '../common/index.js';
 import { canonical } from './accounts.js';
 import { itemsOf, type Chain } from './chains.js';
-import { loadCopy, proveControls } from './move-controls.js';
+import { canLift, loadCopy, proveControls } from './move-controls.js';
 import { courierFor } from './signers.js';
 import { t } from './strings.js';
 
@@ -102,10 +100,6 @@ function endsOf({ from, destination, state }: Move): [Chain, Chain] {
   return state === 'overdue' ? [destination, from] : [from, destination];
 }
 
-function isRefusal(error: unknown): error is RejectedError | ExecutionError {
-  return error instanceof RejectedError || error instanceof ExecutionError;
-}
-
 /** Sends a proof of the other chain's state. Returns false if that is not attested here yet. */
 async function sendProof(target: Chain, address: string, action: Proof): Promise<boolean> {
   const node = client(target.name);
@@ -164,6 +158,12 @@ export function attestationRequest(move: Move): { chain: Chain; action: Action }
   return { chain: source, action: { kind: 'move', payload: { act: 'show', chain: target.id } } };
 }
 
+async function needsAttestation(move: Move, error: unknown): Promise<boolean> {
+  const { from, destination, asset, controlled, state } = move;
+  if (!controlled || state !== 'pending' || !isRefusal(error)) return false;
+  return canLift({ from, to: destination, asset }, error.code);
+}
+
 /** The usual words for a rejection would suggest that the transfer itself never left. */
 function throwUnlessPassing(move: Move, error: unknown): void {
   if (isNotFound(error) || error instanceof OutcomeUnknownError) return;
@@ -190,6 +190,7 @@ export async function finishMove(start: Move, address: string, timeoutMs = FINIS
     try {
       await carryProof(move, delivery);
     } catch (error) {
+      if (await needsAttestation(move, error)) break;
       throwUnlessPassing(move, error);
       if (isNotFound(error)) misses++;
     }
