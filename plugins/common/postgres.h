@@ -27,7 +27,7 @@ struct pg_target {
      * is used only if no other one is suitable. */
     int (*is_preferred)(struct pg_connection *c, const void *ctx);
     const void *ctx;
-    int needs_all_answers; /* and then only if every address has answered */
+    int needs_all_answers; /* and then only if it could ask every address */
 };
 
 /* The owner sets the first three members, and zeroes the others. */

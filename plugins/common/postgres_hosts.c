@@ -19,7 +19,6 @@
 #define ITEM_MAX 256
 #define CONNECT_TIMEOUT_MAX_S 3600
 #define SHARING_ROUNDS 4
-#define READ_ONLY "the session is read-only"
 
 struct attempt {
     const struct pg_target *target;
@@ -257,7 +256,7 @@ static int open_session(struct pg_connection *c, const struct attempt *a)
                pg_drop(c, "no answer after the login");
     }
     if (a->target->needs_primary && pg_number(c->rows, 1) != 0) {
-        return pg_drop(c, READ_ONLY);
+        return pg_drop(c, "the session is read-only");
     }
     c->is_pooled = process != (uint64_t)PQbackendPID(c->handle);
     return !c->is_pooled || !a->target->needs_session ||
@@ -280,9 +279,10 @@ static int note_cause(struct attempt *a, const char *cause)
     return 0;
 }
 
+/* A read-only server counts too, because it may be about to be promoted. */
 static int note_failure(struct attempt *a, const char *cause)
 {
-    a->lacks_answer |= strcmp(cause, READ_ONLY) != 0;
+    a->lacks_answer = 1;
     return note_cause(a, cause);
 }
 

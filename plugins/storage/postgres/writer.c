@@ -60,6 +60,8 @@ static vt_status create(struct vt_db *db, struct vt_err *err)
     return status;
 }
 
+/* A replaced primary may have a head that no standby has. Recording that could
+ * lock this node out of the new primary, so a standby must confirm it first. */
 static vt_status take_over(struct vt_db *db, struct vt_err *err)
 {
     struct pg_connection *c = &db->writer;
@@ -67,7 +69,7 @@ static vt_status take_over(struct vt_db *db, struct vt_err *err)
     uint64_t writer;
     vt_status status;
 
-    pg_send(c, PG_HEAD, 0, NULL);
+    pg_send(c, db->is_dry_run ? PG_HEAD : PG_CONFIRM, 0, NULL);
     if (!pg_finish(c)) {
         return pg_fail_connection(err, db->dir, c);
     }
@@ -84,8 +86,7 @@ static vt_status take_over(struct vt_db *db, struct vt_err *err)
         return status;
     }
     db->number = pg_number(c->rows, PG_NUMBER);
-    position->previous_writer = writer;
-    position->writer = db->token;
+    *position = (struct pg_position){writer, db->token, db->number};
     if (db->is_dry_run) {
         db->token = writer;
         return VT_OK;
@@ -96,21 +97,6 @@ static vt_status take_over(struct vt_db *db, struct vt_err *err)
         pg_send(c, PG_CLAIM, 1, (struct vt_view[]){PG_BIGINT(db->token)});
     }
     return status;
-}
-
-/* The head may count a commit that no standby has, and that a failover would
- * drop. So the marker records it only once a later commit is acknowledged. */
-static vt_status commit_opening(struct vt_db *db, struct vt_err *err)
-{
-    pg_send(&db->writer, PG_COMMIT, 0, NULL);
-    if (!pg_finish(&db->writer)) {
-        return pg_fail_connection(err, db->dir, &db->writer);
-    }
-    if (db->marker.position.number == db->number) {
-        return VT_OK;
-    }
-    db->marker.position.number = db->number;
-    return pg_marker_save(&db->marker, 1, err);
 }
 
 vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
@@ -127,8 +113,9 @@ vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
         return strcmp(c->sqlstate, "55P03") != 0
                    ? pg_fail_connection(err, db->dir, c)
                    : pg_fail(err, VT_E_IO, db->dir,
-                             "another node is writing to the schema %s: stop "
-                             "it, or empty this folder to start a new store",
+                             "another node is writing to the schema %s, or a "
+                             "lost session has its lock: stop that node, or "
+                             "check the standbys and start again",
                              db->marker.schema);
     }
     status = pg_number(c->rows, 0) != 0 ? take_over(db, err) : create(db, err);
@@ -139,7 +126,8 @@ vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
         pg_disconnect(c);
         return VT_OK;
     }
-    return commit_opening(db, err);
+    pg_send(c, PG_COMMIT, 0, NULL);
+    return pg_finish(c) ? VT_OK : pg_fail_connection(err, db->dir, c);
 }
 
 /* ---- committing ---------------------------------------------------------- */

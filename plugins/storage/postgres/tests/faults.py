@@ -380,6 +380,19 @@ class ReplacedPrimary(Case):
             self.relay.is_down = False
             self.assertEqual(store.answer(), answer)
 
+    def test_a_commit_waits_while_the_new_one_is_read_only(self) -> None:
+        store = self.fail_over(url=url_of(self.relay.port, self.old.port))
+        sql("CREATE DATABASE readonly")
+        self.addCleanup(sql, "DROP DATABASE readonly WITH (FORCE)")
+        sql("ALTER DATABASE readonly SET default_transaction_read_only = on")
+        self.relay.database = b"readonly"
+        self.end_sessions()
+        self.old.pipelines = 0
+        store.send("put a third")
+        wait_for(lambda: "tried" * (self.old.pipelines > 10 or store.has_answer()))
+        self.relay.database = b"postgres"
+        self.assertEqual(store.answer(), "ok")
+
     def test_a_commit_leaves_a_host_that_has_no_standby(self) -> None:
         self.old.database = b"postgres"
         store = self.started(url=self.url, timeout="2s")
@@ -396,15 +409,18 @@ class ReplacedPrimary(Case):
         self.relay.is_down = False
         self.assertEqual(self.open(url=self.url).ask("get a"), "second")
 
-    def test_a_start_records_no_commit_that_only_it_has(self) -> None:
+    def test_a_start_records_nothing_that_only_it_has(self) -> None:
         store = self.started()
         self.commit_without_standby(store)
-        replicated = self.dump()
+        replicated, marker = self.dump(), self.marker.read_bytes()
         store.process.kill()
         store.process.communicate()
         self.end_sessions()
         self.assertIn("within the timeout", self.open(timeout="4s").opened)
         self.assertTrue(waiting())
+        self.assertEqual(self.marker.read_bytes(), marker)
+        refusal = self.open(timeout="4s").opened
+        self.assertRegex(refusal, "a lost session .* standbys and start again$")
         require_standby("")
         self.end_sessions()
         sql(f"DROP SCHEMA {self.marker.name} CASCADE;\n{replicated}")
