@@ -42,7 +42,7 @@ start_member()
     cat >"$pg_dir/member$1.yml" <<END
 scope: vtchain
 name: member$1
-etcd3: {host: "127.0.0.1:$port"}
+etcd: {host: "127.0.0.1:$port"}
 restapi:
   listen: 127.0.0.1:$((port + 10 + $1))
   connect_address: 127.0.0.1:$((port + 10 + $1))
@@ -197,7 +197,9 @@ url="postgresql://postgres:$password@$hosts/postgres?sslmode=disable"
 url="$url&target_session_attrs=read-write&connect_timeout=5"
 trap end_cluster EXIT
 
-as_server etcd "$pg_dir/tools/bin/etcd" --data-dir "$pg_dir/etcd" \
+# With version 3 of etcd's API, Patroni 3.0.2 can overwrite its successor's
+# leader key when it wakes. The cluster then really loses commits.
+as_server etcd "$pg_dir/tools/bin/etcd" --data-dir "$pg_dir/etcd" --enable-v2 \
     --listen-client-urls "http://127.0.0.1:$port" \
     --advertise-client-urls "http://127.0.0.1:$port" \
     --listen-peer-urls "http://127.0.0.1:$((port + 10))" \
