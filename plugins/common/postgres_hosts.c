@@ -24,7 +24,9 @@ struct attempt {
     const struct pg_target *target;
     PQconninfoOption *options;
     const char *role; /* libpq's target_session_attrs */
-    int needs_preferred, has_fallback, lacks_answer;
+    int needs_preferred, has_fallback;
+    int may_miss_preferred; /* one may exist, but cannot be used now */
+    int is_standby; /* the last server is read-only, and a primary is needed */
     char host[ITEM_MAX], address[ITEM_MAX], port[ITEM_MAX];
     char causes[sizeof((struct pg_connection *)NULL)->cause];
 };
@@ -243,7 +245,7 @@ static int check_own_session(struct pg_connection *c, const struct attempt *a,
 /* A pooler accepts a login from its memory of the server, which may since have
  * died or become a standby. So only a query shows whether a host is suitable.
  */
-static int open_session(struct pg_connection *c, const struct attempt *a)
+static int open_session(struct pg_connection *c, struct attempt *a)
 {
     uint64_t process;
 
@@ -255,11 +257,9 @@ static int open_session(struct pg_connection *c, const struct attempt *a)
         return strstr(c->cause, "within the timeout") != NULL &&
                pg_drop(c, "no answer after the login");
     }
-    if (a->target->needs_primary && pg_number(c->rows, 1) != 0) {
-        return pg_drop(c, "the session is read-only");
-    }
+    a->is_standby = a->target->needs_primary && pg_number(c->rows, 1) != 0;
     c->is_pooled = process != (uint64_t)PQbackendPID(c->handle);
-    return !c->is_pooled || !a->target->needs_session ||
+    return a->is_standby || !c->is_pooled || !a->target->needs_session ||
            check_own_session(c, a, process);
 }
 
@@ -279,26 +279,34 @@ static int note_cause(struct attempt *a, const char *cause)
     return 0;
 }
 
-/* A read-only server counts too, because it may be about to be promoted. */
 static int note_failure(struct attempt *a, const char *cause)
 {
-    a->lacks_answer = 1;
+    a->may_miss_preferred = 1;
     return note_cause(a, cause);
 }
 
+/* A standby is asked too, because it may be about to be promoted. */
 static int try_address(struct pg_connection *c, struct attempt *a)
 {
+    int is_preferred;
+
     if (!open_session(c, a)) {
         return note_failure(a, c->cause);
     }
-    if (!a->needs_preferred || a->target->is_preferred(c, a->target->ctx)) {
-        return 1;
-    }
+    is_preferred =
+        !a->needs_preferred || a->target->is_preferred(c, a->target->ctx);
     if (c->handle == NULL && c->sqlstate[0] == '\0') {
         return note_failure(a, c->cause);
     }
-    a->has_fallback = 1;
+    if (is_preferred && !a->is_standby) {
+        return 1;
+    }
     pg_disconnect(c);
+    if (a->is_standby) {
+        a->may_miss_preferred |= is_preferred;
+        return note_cause(a, "the session is read-only");
+    }
+    a->has_fallback = 1;
     return note_cause(a, "its data is out of date");
 }
 
@@ -364,9 +372,7 @@ static int try_role(struct pg_connection *c, struct attempt *a,
         return 1;
     }
     a->needs_preferred = 0;
-    return a->has_fallback &&
-           !(a->lacks_answer && a->target->needs_all_answers) &&
-           try_hosts(c, a);
+    return a->has_fallback && !a->may_miss_preferred && try_hosts(c, a);
 }
 
 int pg_connect(struct pg_connection *c, const struct pg_target *target)

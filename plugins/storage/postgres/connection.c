@@ -118,8 +118,7 @@ int pg_open(struct pg_connection *c, const struct pg_session *session)
                                      .needs_primary = 1,
                                      .needs_session = 1,
                                      .is_preferred = has_last_commit,
-                                     .ctx = session,
-                                     .needs_all_answers = session->can_wait};
+                                     .ctx = session};
 
     c->timeout_ms = session->timeout_ms;
     return pg_connect(c, &target) && configure(c, session);

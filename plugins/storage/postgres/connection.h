@@ -17,11 +17,10 @@ struct pg_session {
     int timeout_ms;
     int is_read_only;
     uint64_t number; /* of the last commit that is known to be stored */
-    int can_wait;    /* for a host that is away, and may have that commit */
 };
 
-/* Connects to the host of the URL that accepts writes and has that commit, or
- * else to one that lacks it. Returns 1 or 0. */
+/* Connects to the host of the URL that accepts writes and has that commit. One
+ * that lacks it is used only if all are known to lack it. Returns 1 or 0. */
 int pg_open(struct pg_connection *c, const struct pg_session *session);
 
 /* The parameters are copied. */

@@ -114,7 +114,6 @@ static vt_status postgres_open(const struct vt_host *host,
         postgres_close(db);
         return status;
     }
-    db->is_open = 1;
     *out = db;
     return VT_OK;
 }

@@ -50,6 +50,8 @@ static const char *cure_of(const struct pg_connection *c)
         {"42P01", "", "the store is gone; restore the database"},
         {"53", "", "give the server more disk space or memory"},
         {"XX", "", "restore the database, or run `vtchain db repair`"},
+        {"", "out of date",
+         "start the newest primary, or truncate the marker to accept the loss"},
         {"", "standby", "check the server's standbys"},
         {"", "too many", "raise max_connections, or lower readers"}};
 

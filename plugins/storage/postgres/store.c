@@ -30,8 +30,7 @@ int pg_store_connect(struct vt_db *db, struct pg_connection *c)
                                        .name = name,
                                        .timeout_ms = db->timeout_ms,
                                        .is_read_only = db->is_dry_run,
-                                       .number = db->number,
-                                       .can_wait = db->is_open};
+                                       .number = db->number};
 
     if (c != &db->writer) {
         c->host = db->writer_host;

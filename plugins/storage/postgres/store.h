@@ -31,7 +31,6 @@ struct vt_db {
     int timeout_ms;
     uint64_t retry_ms;
     uint64_t token; /* identifies this opening as the store's writer */
-    int is_open;    /* from then on, a failure to connect is retried */
 
     _Atomic uint64_t number; /* of the last commit that was acknowledged */
     _Atomic uint64_t reads, retries, resolved;

@@ -14,6 +14,9 @@
 
 #include <string.h>
 
+/* It ends the search while another node's commits keep raising the number. */
+#define SEARCH_ROUNDS_MAX 8
+
 /* ---- a dry run ----------------------------------------------------------- */
 
 static vt_status check_may_create(struct vt_db *db, struct vt_err *err)
@@ -99,12 +102,32 @@ static vt_status take_over(struct vt_db *db, struct vt_err *err)
     return status;
 }
 
+/* An empty marker cannot tell a replaced primary from its successor. So each
+ * round asks for a server with more commits than the last one had. */
+static uint64_t find_newest_number(struct vt_db *db)
+{
+    struct pg_connection *c = &db->writer;
+    uint64_t newest = 0;
+
+    for (int round = 0; round < SEARCH_ROUNDS_MAX; round++) {
+        db->number = newest + 1;
+        (void)pg_store_connect(db, c);
+        pg_send(c, PG_HEAD, 0, NULL);
+        if (!pg_finish(c) || pg_number(c->rows, PG_NUMBER) <= newest) {
+            break;
+        }
+        newest = pg_number(c->rows, PG_NUMBER);
+    }
+    return newest;
+}
+
 vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
 {
     struct pg_connection *c = &db->writer;
     vt_status status;
 
-    db->number = db->marker.position.number;
+    db->number = db->marker.is_empty ? find_newest_number(db)
+                                     : db->marker.position.number;
     (void)pg_store_connect(db, c);
     pg_send(c, db->is_dry_run ? PG_AWAIT_UNLOCKED : PG_LOCK, 1,
             (struct vt_view[]){PG_BIGINT(db->marker.id)});
@@ -114,8 +137,8 @@ vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
                    ? pg_fail_connection(err, db->dir, c)
                    : pg_fail(err, VT_E_IO, db->dir,
                              "another node is writing to the schema %s, or a "
-                             "lost session has its lock: stop that node, or "
-                             "check the standbys and start again",
+                             "lost session has its lock: stop that node or any "
+                             "replaced primary, and check the standbys",
                              db->marker.schema);
     }
     status = pg_number(c->rows, 0) != 0 ? take_over(db, err) : create(db, err);

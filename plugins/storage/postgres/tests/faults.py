@@ -353,6 +353,14 @@ class ReplacedPrimary(Case):
         self.put(store, "a", "second")
         return store
 
+    def become_standby(self, dump: str) -> None:
+        """The new primary's relay then leads to a read-only copy of the dump."""
+        sql("CREATE DATABASE readonly")
+        self.addCleanup(sql, "DROP DATABASE readonly WITH (FORCE)")
+        self.relay.database = b"readonly"
+        sql(dump, url_of(self.relay.port))
+        sql("ALTER DATABASE readonly SET default_transaction_read_only = on")
+
     def test_a_start_skips_it(self) -> None:
         self.fail_over().close()
         store = self.open(url=self.url)
@@ -382,10 +390,7 @@ class ReplacedPrimary(Case):
 
     def test_a_commit_waits_while_the_new_one_is_read_only(self) -> None:
         store = self.fail_over(url=url_of(self.relay.port, self.old.port))
-        sql("CREATE DATABASE readonly")
-        self.addCleanup(sql, "DROP DATABASE readonly WITH (FORCE)")
-        sql("ALTER DATABASE readonly SET default_transaction_read_only = on")
-        self.relay.database = b"readonly"
+        self.become_standby(self.dump())
         self.end_sessions()
         self.old.pipelines = 0
         store.send("put a third")
@@ -401,13 +406,40 @@ class ReplacedPrimary(Case):
         require_standby("")
         self.assertEqual(store.answer(), "ok")
 
-    def test_it_is_refused_while_the_new_one_is_away(self) -> None:
+    def test_it_is_no_damage_while_the_new_one_is_away(self) -> None:
         self.fail_over().close()
         self.relay.is_down = True
         refusal = self.open(url=self.url).opened
-        self.assertRegex(refusal, "from commit 2 to 1: start or restore .* the loss$")
+        self.assertRegex(refusal, "^error VT_E_IO .* out of date.* accept the loss$")
         self.relay.is_down = False
         self.assertEqual(self.open(url=self.url).ask("get a"), "second")
+
+    def test_it_is_no_damage_while_a_standby_has_the_commit(self) -> None:
+        self.fail_over().close()
+        self.become_standby(self.dump())
+        self.assertRegex(self.open(url=self.url).opened, "^error VT_E_IO .* of date")
+
+    def test_it_is_a_loss_if_the_standby_lacks_the_commit_too(self) -> None:
+        self.fail_over().close()
+        self.become_standby("")
+        refusal = self.open(url=self.url).opened
+        self.assertRegex(refusal, "^error VT_E_CORRUPT .* from commit 2 to 1")
+
+    def test_an_empty_marker_accepts_it_if_the_new_one_is_lost(self) -> None:
+        self.fail_over().close()
+        self.relay.is_down = True
+        self.marker.write_bytes(b"")
+        self.assertEqual(self.open(url=self.url).ask("get a"), "first")
+
+    def test_an_empty_marker_takes_the_primary_with_most_commits(self) -> None:
+        self.fail_over().close()
+        self.marker.write_bytes(b"")
+        self.assertEqual(self.open(url=self.url).ask("get a"), "second")
+
+    def test_an_empty_marker_skips_one_from_before_the_store(self) -> None:
+        self.started().close()
+        self.marker.write_bytes(b"")
+        self.assertEqual(self.open(url=self.url).opened, "ok")
 
     def test_a_start_records_nothing_that_only_it_has(self) -> None:
         store = self.started()
@@ -420,7 +452,7 @@ class ReplacedPrimary(Case):
         self.assertTrue(waiting())
         self.assertEqual(self.marker.read_bytes(), marker)
         refusal = self.open(timeout="4s").opened
-        self.assertRegex(refusal, "a lost session .* standbys and start again$")
+        self.assertRegex(refusal, "a lost session .* check the standbys$")
         require_standby("")
         self.end_sessions()
         sql(f"DROP SCHEMA {self.marker.name} CASCADE;\n{replicated}")
