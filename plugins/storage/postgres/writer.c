@@ -14,7 +14,7 @@
 
 #include <string.h>
 
-/* It ends the search while another node's commits keep raising the number. */
+/* It ends a search among hosts whose answers keep changing. */
 #define SEARCH_ROUNDS_MAX 8
 
 /* ---- a dry run ----------------------------------------------------------- */
@@ -121,14 +121,11 @@ static uint64_t find_newest_number(struct vt_db *db)
     return newest;
 }
 
-vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
+static vt_status open_on_server(struct vt_db *db, struct vt_err *err)
 {
     struct pg_connection *c = &db->writer;
     vt_status status;
 
-    db->number = db->marker.is_empty ? find_newest_number(db)
-                                     : db->marker.position.number;
-    (void)pg_store_connect(db, c);
     pg_send(c, db->is_dry_run ? PG_AWAIT_UNLOCKED : PG_LOCK, 1,
             (struct vt_view[]){PG_BIGINT(db->marker.id)});
     pg_send(c, PG_EXISTS, 0, NULL);
@@ -151,6 +148,33 @@ vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
     }
     pg_send(c, PG_COMMIT, 0, NULL);
     return pg_finish(c) ? VT_OK : pg_fail_connection(err, db->dir, c);
+}
+
+/* A replaced primary has no standby, so commits hang there, and their sessions
+ * keep the lock. It may have this store's last commit all the same. */
+vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
+{
+    struct pg_connection *c = &db->writer;
+    vt_status status;
+    size_t first;
+
+    db->number = db->marker.is_empty ? find_newest_number(db)
+                                     : db->marker.position.number;
+    if (!pg_store_connect(db, c)) {
+        return pg_fail_connection(err, db->dir, c);
+    }
+    first = c->host;
+    for (int round = 1;; round++) {
+        status = open_on_server(db, err);
+        if (status == VT_OK || c->handle != NULL || !pg_may_retry(c) ||
+            round == SEARCH_ROUNDS_MAX) {
+            return status;
+        }
+        c->host++;
+        if (!pg_store_connect(db, c) || c->host == first) {
+            return status;
+        }
+    }
 }
 
 /* ---- committing ---------------------------------------------------------- */

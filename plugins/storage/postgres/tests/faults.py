@@ -114,6 +114,9 @@ class Case(unittest.TestCase):
         [file] = self.folder.iterdir()
         return file
 
+    def copy_folder(self) -> Path:
+        return Path(shutil.copytree(self.folder, f"{self.folder}-copy"))
+
     def select(self, what: str, table: str) -> int:
         return int(sql(f"SELECT {what} FROM {self.marker.name}.{table}"))
 
@@ -234,9 +237,6 @@ class LostConnections(Case):
 
 
 class SecondWriter(Case):
-    def copy_folder(self) -> Path:
-        return Path(shutil.copytree(self.folder, f"{self.folder}-copy"))
-
     def test_it_is_refused_while_the_first_is_connected(self) -> None:
         first = self.started()
         second = self.open(self.copy_folder(), timeout="8s")
@@ -370,6 +370,16 @@ class ReplacedPrimary(Case):
     def test_a_start_skips_one_from_before_the_store(self) -> None:
         self.started().close()
         self.assertEqual(self.open(url=self.url).opened, "ok")
+
+    def test_a_start_leaves_it_while_a_session_there_keeps_the_lock(self) -> None:
+        self.started().close()
+        sql(self.dump(), url_of(self.old.port))
+        holder = self.open(self.copy_folder(), url=url_of(self.old.port))
+        self.assertEqual(holder.opened, "ok")
+        store = self.open(url=self.url, timeout="8s")
+        self.assertEqual(store.opened, "ok")
+        self.put(store, "a", "second")
+        self.assertEqual(self.select("number", "head"), 2)
 
     def test_reads_and_commits_skip_it(self) -> None:
         store = self.fail_over(url=url_of(self.relay.port, self.old.port, PORT))
@@ -539,8 +549,7 @@ class Pooling(Case):
         self.end_sessions()
         self.put(store, "a", "second")
         self.assertEqual(store.ask("count"), "5001")
-        copy = Path(shutil.copytree(self.folder, f"{self.folder}-copy"))
-        rival = self.open(copy, url=self.url("session"), timeout="4s")
+        rival = self.open(self.copy_folder(), url=self.url("session"), timeout="4s")
         self.assertIn("another node is writing", rival.opened)
         store.close()
         self.assertEqual(self.open(url=self.url("session")).ask("get a"), "second")
