@@ -27,6 +27,7 @@ enum pg_statement {
     PG_EXISTS,         /* -> 1 if the store exists, or 0 */
     PG_LOCK,           /* (store id) */
     PG_AWAIT_UNLOCKED, /* (store id); holds the lock until the pipeline ends */
+    PG_LOCK_IS_STUCK,  /* (store id) -> 1 if its holder waits for a standby */
     PG_END_SESSIONS,   /* ends the other sessions that have this one's name */
     PG_HEAD,           /* -> head */
     PG_CLAIM,          /* (writer) */

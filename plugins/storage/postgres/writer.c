@@ -121,6 +121,31 @@ static uint64_t find_newest_number(struct vt_db *db)
     return newest;
 }
 
+/* A holder that does not wait for a standby may be a running node. Another host
+ * would then give the store two writers, so the connection stays open. */
+static vt_status refuse_held_lock(struct vt_db *db, struct vt_err *err)
+{
+    struct pg_connection *c = &db->writer;
+
+    (void)pg_store_connect(db, c);
+    pg_send(c, PG_LOCK_IS_STUCK, 1,
+            (struct vt_view[]){PG_BIGINT(db->marker.id)});
+    if (!pg_finish(c) || pg_number(c->rows, 0) == 0) {
+        return pg_fail(err, VT_E_IO, db->dir,
+                       "another node is writing to the schema %s, or a lost "
+                       "session has its lock: stop that node, or try again in "
+                       "a minute",
+                       db->marker.schema);
+    }
+    pg_disconnect(c);
+    return pg_fail(err, VT_E_IO, db->dir,
+                   "a session that waits for a standby has the lock of the "
+                   "schema %s: stop any other node on it and any replaced "
+                   "primary, and check the standbys",
+                   db->marker.schema);
+}
+
+/* A failure that leaves the connection open is final for all hosts. */
 static vt_status open_on_server(struct vt_db *db, struct vt_err *err)
 {
     struct pg_connection *c = &db->writer;
@@ -132,11 +157,7 @@ static vt_status open_on_server(struct vt_db *db, struct vt_err *err)
     if (!pg_finish(c)) {
         return strcmp(c->sqlstate, "55P03") != 0
                    ? pg_fail_connection(err, db->dir, c)
-                   : pg_fail(err, VT_E_IO, db->dir,
-                             "another node is writing to the schema %s, or a "
-                             "lost session has its lock: stop that node or any "
-                             "replaced primary, and check the standbys",
-                             db->marker.schema);
+                   : refuse_held_lock(db, err);
     }
     status = pg_number(c->rows, 0) != 0 ? take_over(db, err) : create(db, err);
     if (status != VT_OK) {

@@ -56,7 +56,9 @@ def waiting(but: str = "0") -> str:
 class Store:
     """A process with the store open, unless `opened` is an error."""
 
-    def __init__(self, folder: Path, options: dict[str, str]) -> None:
+    def __init__(
+        self, folder: Path, options: dict[str, str], wait: bool = True
+    ) -> None:
         words = [word for option in options.items() for word in option]
         self.process = subprocess.Popen(
             [CONSOLE, folder, *words],
@@ -64,7 +66,7 @@ class Store:
             stdout=subprocess.PIPE,
             text=True,
         )
-        self.opened = self.answer()
+        self.opened = self.answer() if wait else ""
 
     def send(self, line: str) -> None:
         print(line, file=self.process.stdin, flush=True)
@@ -361,6 +363,11 @@ class ReplacedPrimary(Case):
         sql(dump, url_of(self.relay.port))
         sql("ALTER DATABASE readonly SET default_transaction_read_only = on")
 
+    def send_and_let_it_search(self, store: Store, request: str) -> None:
+        self.old.pipelines = 0
+        store.send(request)
+        wait_for(lambda: "tried" * (self.old.pipelines > 10 or store.has_answer()))
+
     def test_a_start_skips_it(self) -> None:
         self.fail_over().close()
         store = self.open(url=self.url)
@@ -371,15 +378,29 @@ class ReplacedPrimary(Case):
         self.started().close()
         self.assertEqual(self.open(url=self.url).opened, "ok")
 
-    def test_a_start_leaves_it_while_a_session_there_keeps_the_lock(self) -> None:
+    def test_a_start_leaves_it_while_a_stuck_session_there_has_the_lock(self) -> None:
         self.started().close()
         sql(self.dump(), url_of(self.old.port))
         holder = self.open(self.copy_folder(), url=url_of(self.old.port))
-        self.assertEqual(holder.opened, "ok")
-        store = self.open(url=self.url, timeout="8s")
-        self.assertEqual(store.opened, "ok")
+        stuck = self.commit_without_standby(holder)
+        holder.process.kill()
+        holder.process.communicate()
+        store = Store(self.folder, {"url": self.url, "timeout": "8s"}, wait=False)
+        self.addCleanup(store.close)
+        # Both databases share a server, so the new one lacks a standby too.
+        wait_for(lambda: "refused" if store.has_answer() else waiting(but=stuck))
+        require_standby("")
+        self.assertEqual(store.answer(), "ok")
         self.put(store, "a", "second")
         self.assertEqual(self.select("number", "head"), 2)
+
+    def test_a_second_node_does_not_escape_to_it(self) -> None:
+        first = self.started()
+        sql(self.dump(), url_of(self.old.port))
+        url = url_of(self.relay.port, self.old.port)
+        second = self.open(self.copy_folder(), url=url, timeout="8s")
+        self.assertIn("another node is writing", second.opened)
+        self.put(first, "a", "still mine")
 
     def test_reads_and_commits_skip_it(self) -> None:
         store = self.fail_over(url=url_of(self.relay.port, self.old.port, PORT))
@@ -392,9 +413,7 @@ class ReplacedPrimary(Case):
         store = self.fail_over(url=url_of(self.relay.port, self.old.port))
         for request, answer in ("get a", "second"), ("put a third", "ok"):
             self.relay.is_down = True
-            self.old.pipelines = 0
-            store.send(request)
-            wait_for(lambda: "tried" * (self.old.pipelines > 10 or store.has_answer()))
+            self.send_and_let_it_search(store, request)
             self.relay.is_down = False
             self.assertEqual(store.answer(), answer)
 
@@ -402,9 +421,7 @@ class ReplacedPrimary(Case):
         store = self.fail_over(url=url_of(self.relay.port, self.old.port))
         self.become_standby(self.dump())
         self.end_sessions()
-        self.old.pipelines = 0
-        store.send("put a third")
-        wait_for(lambda: "tried" * (self.old.pipelines > 10 or store.has_answer()))
+        self.send_and_let_it_search(store, "put a third")
         self.relay.database = b"postgres"
         self.assertEqual(store.answer(), "ok")
 
@@ -462,7 +479,7 @@ class ReplacedPrimary(Case):
         self.assertTrue(waiting())
         self.assertEqual(self.marker.read_bytes(), marker)
         refusal = self.open(timeout="4s").opened
-        self.assertRegex(refusal, "a lost session .* check the standbys$")
+        self.assertRegex(refusal, "waits for a standby .* check the standbys$")
         require_standby("")
         self.end_sessions()
         sql(f"DROP SCHEMA {self.marker.name} CASCADE;\n{replicated}")
