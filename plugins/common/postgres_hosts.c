@@ -285,6 +285,17 @@ static int note_failure(struct attempt *a, const char *cause)
     return note_cause(a, cause);
 }
 
+/* A lost connection, a conflict, a shortage, a held lock or a cancellation says
+ * nothing about the server's data. */
+static int is_passing_failure(const struct pg_connection *c)
+{
+    const char *code = c->sqlstate;
+
+    return code[0] == '\0' || strncmp(code, "40", 2) == 0 ||
+           strncmp(code, "53", 2) == 0 || strncmp(code, "55", 2) == 0 ||
+           strncmp(code, "57", 2) == 0;
+}
+
 /* A standby is asked too, because it may be about to be promoted. */
 static int try_address(struct pg_connection *c, struct attempt *a)
 {
@@ -295,7 +306,7 @@ static int try_address(struct pg_connection *c, struct attempt *a)
     }
     is_preferred =
         !a->needs_preferred || a->target->is_preferred(c, a->target->ctx);
-    if (c->handle == NULL && c->sqlstate[0] == '\0') {
+    if (c->handle == NULL && is_passing_failure(c)) {
         return note_failure(a, c->cause);
     }
     if (is_preferred && !a->is_standby) {
@@ -385,7 +396,9 @@ int pg_connect(struct pg_connection *c, const struct pg_target *target)
     int is_open;
 
     pg_disconnect(c);
-    if (strcmp(option(&a, "load_balance_hosts"), "random") == 0 &&
+    /* A caller that needs the primary chooses the first host itself. */
+    if (!target->needs_primary &&
+        strcmp(option(&a, "load_balance_hosts"), "random") == 0 &&
         clock_gettime(CLOCK_MONOTONIC, &now) == 0) {
         c->host = (size_t)now.tv_nsec / 1000;
     }

@@ -50,10 +50,11 @@ static const char *cure_of(const struct pg_connection *c)
         {"42P01", "", "the store is gone; restore the database"},
         {"53", "", "give the server more disk space or memory"},
         {"XX", "", "restore the database, or run `vtchain db repair`"},
+        {"", "too many", "raise max_connections, or lower readers"},
         {"", "out of date",
-         "start the newest primary, or truncate the marker to accept the loss"},
-        {"", "standby", "check the server's standbys"},
-        {"", "too many", "raise max_connections, or lower readers"}};
+         "make the newest primary answer; only if it is lost, truncate the "
+         "marker"},
+        {"", "standby", "check the server's standbys"}};
 
     for (size_t i = 0; i < sizeof cures / sizeof *cures; i++) {
         if (strstr(c->sqlstate, cures[i].sqlstate) == c->sqlstate &&

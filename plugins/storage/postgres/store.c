@@ -30,7 +30,8 @@ int pg_store_connect(struct vt_db *db, struct pg_connection *c)
                                        .name = name,
                                        .timeout_ms = db->timeout_ms,
                                        .is_read_only = db->is_dry_run,
-                                       .number = db->number};
+                                       .number = db->number,
+                                       .replaced_writer = db->replaced_writer};
 
     if (c != &db->writer) {
         c->host = db->writer_host;

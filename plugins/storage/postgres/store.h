@@ -31,6 +31,7 @@ struct vt_db {
     int timeout_ms;
     uint64_t retry_ms;
     uint64_t token; /* identifies this opening as the store's writer */
+    uint64_t replaced_writer; /* the earlier token; 0 during the start */
 
     _Atomic uint64_t number; /* of the last commit that was acknowledged */
     _Atomic uint64_t reads, retries, resolved;

@@ -12,6 +12,8 @@
 
 #include "batch.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 /* It ends a search among hosts whose answers keep changing. */
@@ -63,6 +65,17 @@ static vt_status create(struct vt_db *db, struct vt_err *err)
     return status;
 }
 
+static void log_accepted_head(const struct vt_db *db)
+{
+    char line[256];
+
+    (void)snprintf(line, sizeof line,
+                   "%.100s: the marker is empty, so commit %" PRIu64
+                   " on host number %zu of url counts as the newest",
+                   db->dir, (uint64_t)db->number, db->writer.host + 1);
+    pg_log(db, VT_LOG_WARN, line);
+}
+
 /* A replaced primary may have a head that no standby has. Recording that could
  * lock this node out of the new primary, so a standby must confirm it first. */
 static vt_status take_over(struct vt_db *db, struct vt_err *err)
@@ -89,6 +102,9 @@ static vt_status take_over(struct vt_db *db, struct vt_err *err)
         return status;
     }
     db->number = pg_number(c->rows, PG_NUMBER);
+    if (db->marker.is_empty && !db->is_dry_run) {
+        log_accepted_head(db);
+    }
     *position = (struct pg_position){writer, db->token, db->number};
     if (db->is_dry_run) {
         db->token = writer;
@@ -121,23 +137,25 @@ static uint64_t find_newest_number(struct vt_db *db)
     return newest;
 }
 
-/* A holder that does not wait for a standby may be a running node. Another host
- * would then give the store two writers, so the connection stays open. */
-static vt_status refuse_held_lock(struct vt_db *db, struct vt_err *err)
+/* A holder that does not wait for a standby may be a running node. Trying
+ * another host could then give the store two writers. */
+static vt_status refuse_held_lock(struct vt_db *db, int *is_final,
+                                  struct vt_err *err)
 {
     struct pg_connection *c = &db->writer;
+    const size_t host = c->host;
 
     (void)pg_store_connect(db, c);
     pg_send(c, PG_LOCK_IS_STUCK, 1,
             (struct vt_view[]){PG_BIGINT(db->marker.id)});
-    if (!pg_finish(c) || pg_number(c->rows, 0) == 0) {
+    *is_final = !pg_finish(c) || c->host != host || pg_number(c->rows, 0) == 0;
+    if (*is_final) {
         return pg_fail(err, VT_E_IO, db->dir,
                        "another node is writing to the schema %s, or a lost "
                        "session has its lock: stop that node, or try again in "
                        "a minute",
                        db->marker.schema);
     }
-    pg_disconnect(c);
     return pg_fail(err, VT_E_IO, db->dir,
                    "a session that waits for a standby has the lock of the "
                    "schema %s: stop any other node on it and any replaced "
@@ -145,21 +163,12 @@ static vt_status refuse_held_lock(struct vt_db *db, struct vt_err *err)
                    db->marker.schema);
 }
 
-/* A failure that leaves the connection open is final for all hosts. */
-static vt_status open_on_server(struct vt_db *db, struct vt_err *err)
+static vt_status claim(struct vt_db *db, struct vt_err *err)
 {
     struct pg_connection *c = &db->writer;
-    vt_status status;
+    const vt_status status =
+        pg_number(c->rows, 0) != 0 ? take_over(db, err) : create(db, err);
 
-    pg_send(c, db->is_dry_run ? PG_AWAIT_UNLOCKED : PG_LOCK, 1,
-            (struct vt_view[]){PG_BIGINT(db->marker.id)});
-    pg_send(c, PG_EXISTS, 0, NULL);
-    if (!pg_finish(c)) {
-        return strcmp(c->sqlstate, "55P03") != 0
-                   ? pg_fail_connection(err, db->dir, c)
-                   : refuse_held_lock(db, err);
-    }
-    status = pg_number(c->rows, 0) != 0 ? take_over(db, err) : create(db, err);
     if (status != VT_OK) {
         return status;
     }
@@ -168,7 +177,32 @@ static vt_status open_on_server(struct vt_db *db, struct vt_err *err)
         return VT_OK;
     }
     pg_send(c, PG_COMMIT, 0, NULL);
-    return pg_finish(c) ? VT_OK : pg_fail_connection(err, db->dir, c);
+    if (!pg_finish(c)) {
+        return pg_fail_connection(err, db->dir, c);
+    }
+    db->replaced_writer = db->marker.position.previous_writer;
+    return VT_OK;
+}
+
+/* Clears *is_final after a failure that another host may not share. */
+static vt_status open_on_server(struct vt_db *db, int *is_final,
+                                struct vt_err *err)
+{
+    struct pg_connection *c = &db->writer;
+    vt_status status;
+
+    pg_send(c, db->is_dry_run ? PG_AWAIT_UNLOCKED : PG_LOCK, 1,
+            (struct vt_view[]){PG_BIGINT(db->marker.id)});
+    pg_send(c, PG_EXISTS, 0, NULL);
+    if (pg_finish(c)) {
+        status = claim(db, err);
+    } else if (strcmp(c->sqlstate, "55P03") == 0) {
+        return refuse_held_lock(db, is_final, err);
+    } else {
+        status = pg_fail_connection(err, db->dir, c);
+    }
+    *is_final = status == VT_OK || c->handle != NULL || !pg_may_retry(c);
+    return status;
 }
 
 /* A replaced primary has no standby, so commits hang there, and their sessions
@@ -176,7 +210,6 @@ static vt_status open_on_server(struct vt_db *db, struct vt_err *err)
 vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
 {
     struct pg_connection *c = &db->writer;
-    vt_status status;
     size_t first;
 
     db->number = db->marker.is_empty ? find_newest_number(db)
@@ -186,9 +219,10 @@ vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
     }
     first = c->host;
     for (int round = 1;; round++) {
-        status = open_on_server(db, err);
-        if (status == VT_OK || c->handle != NULL || !pg_may_retry(c) ||
-            round == SEARCH_ROUNDS_MAX) {
+        int is_final = 1;
+        const vt_status status = open_on_server(db, &is_final, err);
+
+        if (is_final || round == SEARCH_ROUNDS_MAX) {
             return status;
         }
         c->host++;

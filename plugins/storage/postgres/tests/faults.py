@@ -83,6 +83,10 @@ class Store:
         self.send(line)
         return self.answer()
 
+    def kill(self) -> None:
+        self.process.kill()
+        self.process.communicate()
+
     def close(self) -> None:
         if self.process.returncode is None:
             self.process.communicate(timeout=60)
@@ -304,8 +308,7 @@ class BackInTime(Case):
 
     def test_a_start_after_a_kill_notices_until_the_loss_is_accepted(self) -> None:
         store = self.lose_a_commit()
-        store.process.kill()
-        store.process.communicate()
+        store.kill()
         for _ in range(2):
             self.assertRegex(self.open().opened, "back in time.* accept the loss$")
         self.marker.write_bytes(b"")
@@ -383,8 +386,7 @@ class ReplacedPrimary(Case):
         sql(self.dump(), url_of(self.old.port))
         holder = self.open(self.copy_folder(), url=url_of(self.old.port))
         stuck = self.commit_without_standby(holder)
-        holder.process.kill()
-        holder.process.communicate()
+        holder.kill()
         store = Store(self.folder, {"url": self.url, "timeout": "8s"}, wait=False)
         self.addCleanup(store.close)
         # Both databases share a server, so the new one lacks a standby too.
@@ -393,6 +395,41 @@ class ReplacedPrimary(Case):
         self.assertEqual(store.answer(), "ok")
         self.put(store, "a", "second")
         self.assertEqual(self.select("number", "head"), 2)
+
+    def test_a_start_leaves_it_when_its_own_write_finds_no_standby(self) -> None:
+        first = self.started()
+        self.commit_without_standby(first)
+        first.kill()
+        self.end_sessions()
+        sql(f"SET synchronous_commit = local; {self.dump()}", url_of(self.old.port))
+        number = self.select("number", "head")
+        store = Store(self.folder, {"url": self.url, "timeout": "8s"}, wait=False)
+        self.addCleanup(store.close)
+        stuck = wait_for(waiting)
+        wait_for(lambda: waiting(but=stuck))
+        require_standby("")
+        self.assertEqual(store.answer(), "ok")
+        self.put(store, "a", "second")
+        self.assertEqual(self.select("number", "head"), number + 1)
+
+    def test_the_token_from_before_the_start_is_no_rival(self) -> None:
+        self.started().close()
+        sql(self.dump(), url_of(self.old.port))
+        store = self.open(url=url_of(self.relay.port, self.old.port, PORT))
+        self.relay.is_down = True
+        self.assertEqual(store.ask("get a"), "first")
+        self.put(store, "a", "second")
+        self.assertEqual(self.select("number", "head"), 2)
+
+    def test_it_is_no_damage_while_the_new_one_fails_the_query(self) -> None:
+        self.fail_over().close()
+        with subprocess.Popen(["psql", "-Xq", ADMIN], stdin=subprocess.PIPE) as psql:
+            psql.stdin.write(f"BEGIN; LOCK {self.marker.name}.head;\n".encode())
+            psql.stdin.flush()
+            locks = f"pg_locks WHERE relation = '{self.marker.name}.head'::regclass"
+            wait_for(lambda: sql(f"SELECT pid FROM {locks}"))
+            refusal = self.open(url=f"{self.url}&options=-clock_timeout%3D100").opened
+        self.assertRegex(refusal, "^error VT_E_IO .* out of date")
 
     def test_a_second_node_does_not_escape_to_it(self) -> None:
         first = self.started()
@@ -437,7 +474,7 @@ class ReplacedPrimary(Case):
         self.fail_over().close()
         self.relay.is_down = True
         refusal = self.open(url=self.url).opened
-        self.assertRegex(refusal, "^error VT_E_IO .* out of date.* accept the loss$")
+        self.assertRegex(refusal, "^error VT_E_IO .* out of date.* only if it is lost")
         self.relay.is_down = False
         self.assertEqual(self.open(url=self.url).ask("get a"), "second")
 
@@ -472,8 +509,7 @@ class ReplacedPrimary(Case):
         store = self.started()
         self.commit_without_standby(store)
         replicated, marker = self.dump(), self.marker.read_bytes()
-        store.process.kill()
-        store.process.communicate()
+        store.kill()
         self.end_sessions()
         self.assertIn("within the timeout", self.open(timeout="4s").opened)
         self.assertTrue(waiting())
