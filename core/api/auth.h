@@ -18,6 +18,8 @@
 #include "identity/certs.h"
 
 #define VT_GROUPS_MAX 4U /* of one user that have a grant */
+#define VT_CHAIN_OUTAGE_TEXT                                                   \
+    "is closed for now, because its storage is unavailable"
 
 struct vt_auth {
     struct vt_api_node *node;  /* borrowed; set before the first request */
@@ -97,9 +99,13 @@ vt_status vt_auth_identify_user(struct vt_auth *auth, struct vt_view token,
  * without credentials can read it. Thread: loop. */
 void vt_auth_warn_of_open_chains(const struct vt_auth *auth);
 /* The caller's enum vt_right bits on a chain. With 0 the response must be the
- * one for an unknown chain. A chain whose policy is unknown counts as listed.
- */
+ * one for an unknown chain, except in an outage. A chain whose policy is
+ * unknown counts as listed. */
 uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain);
+/* Whether a chain that seems unknown to the caller may only be out of service.
+ * The response must then be VT_CHAIN_OUTAGE_TEXT with a code that invites a
+ * retry, because clients take "not found" for a fact about their payment. */
+int vt_caller_meets_outage(const struct vt_caller *caller, const char *chain);
 int vt_caller_reads(const struct vt_caller *caller, const char *chain);
 /* Whether a grant of its own names the chain, as that of staff does. */
 int vt_caller_is_granted(const struct vt_caller *caller, const char *chain);

@@ -10,11 +10,17 @@
 #include "modules/accounts/accounts.h"
 #include "modules/channels/channels.h"
 #include "net/loop.h"
+#include "net/problems.h"
 
 #include <stdio.h>
 
 /* What a chain's channel policy says about a caller. */
-enum standing { STANDING_EXCLUDED, STANDING_ADMITTED, STANDING_OPEN };
+enum standing {
+    STANDING_UNKNOWN, /* the policy cannot be read; it counts as excluded */
+    STANDING_EXCLUDED,
+    STANDING_ADMITTED,
+    STANDING_OPEN
+};
 
 static int admits(const struct vt_api_chain *chain,
                   const struct vt_tx_channel *policy,
@@ -35,13 +41,13 @@ static int admits(const struct vt_api_chain *chain,
 static enum standing standing_on(struct vt_api_chain *chain,
                                  const struct vt_caller *caller)
 {
-    enum standing standing = STANDING_EXCLUDED;
+    enum standing standing = STANDING_UNKNOWN;
     struct vt_tx_channel policy;
     struct vt_view bytes;
     struct vt_snap snap;
 
     if (chain == NULL) {
-        return STANDING_EXCLUDED;
+        return STANDING_UNKNOWN;
     }
     if (chain->far != NULL) {
         return chain->far_is_open ? STANDING_OPEN : STANDING_EXCLUDED;
@@ -55,6 +61,8 @@ static enum standing standing_on(struct vt_api_chain *chain,
         } else if (caller->has_certificate &&
                    admits(chain, &policy, &caller->certificate)) {
             standing = STANDING_ADMITTED;
+        } else {
+            standing = STANDING_EXCLUDED;
         }
     }
     vt_api_snap_fini(&snap);
@@ -91,12 +99,12 @@ static uint32_t right_of_key(const struct vt_state *state,
                : 0;
 }
 
-static int offers_own(const struct vt_api_chain *chain)
+static int offers_own(const struct vt_api_node *node, const char *chain)
 {
     uint32_t rights = 0;
 
-    return vt_rights_on(chain->node->args.config->api_sign_in_rights,
-                        chain->name, &rights, NULL) == VT_OK &&
+    return vt_rights_on(node->args.config->api_sign_in_rights, chain, &rights,
+                        NULL) == VT_OK &&
            (rights & VT_RIGHT_OWN) != 0;
 }
 
@@ -115,7 +123,7 @@ void vt_auth_warn_of_open_chains(const struct vt_auth *auth)
     }
     for (uint32_t i = 0; i < node->chain_count; i++) {
         struct vt_api_chain *chain = node->chains[i];
-        const int shows = offers_own(chain) &&
+        const int shows = offers_own(node, chain->name) &&
                           standing_on(chain, &anonymous) == STANDING_OPEN;
 
         if (shows && !chain->shows_customers) {
@@ -137,7 +145,8 @@ static uint32_t own_right(const struct vt_caller *caller,
     uint32_t rights = 0;
     struct vt_snap snap;
 
-    if (!caller->is_signed_in || chain == NULL || !offers_own(chain)) {
+    if (!caller->is_signed_in || chain == NULL ||
+        !offers_own(chain->node, chain->name)) {
         return 0;
     }
     vt_api_snap(chain, &snap);
@@ -158,7 +167,7 @@ uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain)
     }
     running = vt_api_chain_find(caller->auth->node, chain);
     standing = standing_on(running, caller);
-    if (caller->has_certificate && standing == STANDING_EXCLUDED) {
+    if (caller->has_certificate && standing <= STANDING_EXCLUDED) {
         /* A grant does not overrule the governors. It can only let the holder
          * start a chain that does not run here yet. */
         return running == NULL && is_granted(caller, chain, &granted)
@@ -173,6 +182,31 @@ uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain)
     }
     return own_right(caller, running) |
            (standing == STANDING_OPEN ? caller->auth->anonymous_rights : 0);
+}
+
+/* Whether the caller would have rights if the chain were open. */
+static int may_have_rights(const struct vt_caller *caller, const char *chain)
+{
+    uint32_t granted = 0;
+
+    if (caller->is_trusted) {
+        return 1;
+    }
+    if (is_granted(caller, chain, &granted)) {
+        return granted != 0;
+    }
+    return (caller->has_certificate && !caller->has_grant) ||
+           (caller->is_signed_in && offers_own(caller->auth->node, chain)) ||
+           caller->auth->anonymous_rights != 0;
+}
+
+int vt_caller_meets_outage(const struct vt_caller *caller, const char *chain)
+{
+    return (vt_problem_exists(VT_CAUSE_STORAGE, chain) ||
+            vt_problem_exists(VT_CAUSE_DISK_MAX, chain)) &&
+           may_have_rights(caller, chain) &&
+           standing_on(vt_api_chain_find(caller->auth->node, chain), caller) ==
+               STANDING_UNKNOWN;
 }
 
 int vt_caller_reads(const struct vt_caller *caller, const char *chain)

@@ -11,7 +11,6 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "base/utf8.h"
-#include "net/problems.h"
 #include "plugin/host.h"
 
 #include <event2/event.h>
@@ -265,16 +264,9 @@ void vt_call_fail_param(struct vt_call *call, const char *name,
 
 void vt_call_fail_no_chain(struct vt_call *call, const char *name)
 {
-    struct vt_problem problems[VT_CAUSE_COUNT];
-
-    /* A chain with a problem leaves the API while it is closed or reopened. */
-    if (name[0] != '\0' && call->batch->caller.is_trusted &&
-        vt_problems_list(name, problems) > 0) {
-        vt_call_fail(
-            call, VT_RPC_NOT_FOUND,
-            "the chain '%.40s' is closed for now, because of the problem %s; "
-            "try again when `vtchain status` no longer lists it",
-            name, vt_cause_name(problems[0].cause));
+    if (vt_caller_meets_outage(&call->batch->caller, name)) {
+        vt_call_fail(call, VT_RPC_BUSY,
+                     "the chain '%.40s' " VT_CHAIN_OUTAGE_TEXT, name);
         return;
     }
     vt_call_fail(

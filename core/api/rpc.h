@@ -106,7 +106,7 @@ void vt_call_begin_fail(struct vt_call *call, struct vt_json_maker *m,
 /* Fails the call for one parameter, or with an empty name for all. */
 void vt_call_fail_param(struct vt_call *call, const char *name,
                         const char *allowed, const char *message);
-/* Fails the call for a chain that is unknown or hidden from the caller. */
+/* Fails the call for a chain that is unknown, hidden or out of service. */
 void vt_call_fail_no_chain(struct vt_call *call, const char *name);
 /* Returns 1 if the caller has a right on a chain; otherwise fails the call. */
 int vt_call_require(struct vt_call *call, uint32_t right, const char *chain);

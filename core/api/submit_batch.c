@@ -148,12 +148,17 @@ static void answer(struct vt_hop *hop)
 }
 
 /* Returns 1 if it has answered the call with a refusal. */
-static int refuses(struct vt_http_call *http, struct vt_api_chain *chain,
-                   uint32_t rights, uint32_t count)
+static int refuses(struct vt_http_call *http, const struct vt_caller *caller,
+                   const char *name, struct vt_api_chain *chain, uint32_t count)
 {
+    const uint32_t rights = vt_caller_rights(caller, name);
+    const int is_missing = chain == NULL || rights == 0;
+
     if (vt_http_method(http) != VT_HTTP_POST) {
         vt_http_answer_text(http, 405, "this path is for POST");
-    } else if (chain == NULL || rights == 0) {
+    } else if (is_missing && vt_caller_meets_outage(caller, name)) {
+        vt_http_answer_text(http, 503, "the chain " VT_CHAIN_OUTAGE_TEXT);
+    } else if (is_missing) {
         vt_http_answer_text(http, 404, "this node has no chain of that name");
     } else if ((rights & VT_RIGHT_SUBMIT) == 0) {
         vt_http_answer_text(http, 403,
@@ -216,8 +221,7 @@ int vt_submit_batch_on_call(struct vt_api_node *node,
     body = vt_http_body(http);
     job.hop.chain = vt_api_chain_find(node, name);
     job.count = vt_submit_batch_count(body);
-    if (!refuses(http, job.hop.chain, vt_caller_rights(caller, name),
-                 job.count)) {
+    if (!refuses(http, caller, name, job.hop.chain, job.count)) {
         send_job(node, caller, &job, body);
     }
     return 1;

@@ -55,7 +55,8 @@ static const struct {
     [VT_CAUSE_STORAGE] =
         {"storage",
          "Check free space (`df -h`), limits (`prlimit --pid PID`) and the "
-         "disk (`dmesg`). The chain resumes when writes succeed."},
+         "disk (`dmesg`), or the database server if the store has one. The "
+         "chain resumes when writes succeed."},
     [VT_CAUSE_HISTORY_GAP] =
         {"history_gap",
          "Connect this node to one that has those blocks in its log or its "
@@ -230,6 +231,16 @@ int vt_problem_resolve(enum vt_cause cause, const char *chain)
            chain[0] == '\0' ? "" : ": ", entry->problem.message);
     vt_free(entry);
     return 1;
+}
+
+int vt_problem_exists(enum vt_cause cause, const char *chain)
+{
+    int exists;
+
+    (void)pthread_mutex_lock(&lock);
+    exists = *find(cause, chain) != NULL;
+    (void)pthread_mutex_unlock(&lock);
+    return exists;
 }
 
 size_t vt_problems_list(const char *chain,

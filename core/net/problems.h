@@ -63,6 +63,7 @@ void vt_problem_report(enum vt_cause cause, const char *chain, const char *fmt,
                        ...) __attribute__((format(printf, 3, 4)));
 /* Returns 1 if there was such a problem. */
 int vt_problem_resolve(enum vt_cause cause, const char *chain);
+int vt_problem_exists(enum vt_cause cause, const char *chain);
 /* Copies the problems of the chain or the node and returns their number. */
 size_t vt_problems_list(const char *chain,
                         struct vt_problem out[VT_CAUSE_COUNT]);

@@ -718,9 +718,15 @@ vt_status vt_unit_reopen(struct vt_unit *unit, struct vt_err *err)
         return status;
     }
     unit->wants_reopen = 0;
-    (void)vt_problem_resolve(VT_CAUSE_STORAGE, vt_unit_name(unit));
-    (void)vt_problem_resolve(VT_CAUSE_DISK_MAX, vt_unit_name(unit));
     return VT_OK;
+}
+
+void vt_unit_end_outage(struct vt_unit *unit)
+{
+    if (!unit->wants_reopen) {
+        (void)vt_problem_resolve(VT_CAUSE_STORAGE, vt_unit_name(unit));
+        (void)vt_problem_resolve(VT_CAUSE_DISK_MAX, vt_unit_name(unit));
+    }
 }
 
 void vt_unit_close(struct vt_unit *unit, const char *why)

@@ -71,6 +71,9 @@ int vt_unit_is_halted(const struct vt_unit *unit);
 /* Replaces chain and runner of a stopped or closed unit with ones recovered
  * from the log. Returns as vt_unit_new; close the unit after a failure. */
 vt_status vt_unit_reopen(struct vt_unit *unit, struct vt_err *err);
+/* Resolves the problems of a reopened unit. Call it once the API has the chain
+ * again, because until then the API answers by those problems. */
+void vt_unit_end_outage(struct vt_unit *unit);
 /* Frees chain and runner of a stopped unit, which then waits for a reopen. */
 void vt_unit_close(struct vt_unit *unit, const char *why);
 /* After a loss, the subchain no longer waits for peers that may not run it. */

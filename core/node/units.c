@@ -456,7 +456,9 @@ static void reopen(struct vt_units *units, struct vt_unit *unit)
                vt_unit_name(unit), err.text);
         vt_unit_close(unit, err.text);
         (void)add_closed(units, unit, NULL);
+        return;
     }
+    vt_unit_end_outage(unit);
 }
 
 /* A subchain waits for a closed parent, from which it reads its anchors. */

@@ -35,6 +35,29 @@ fails_under_load()
     has_problem "$1" storage
 }
 
+http_status()
+{
+    through=$1 path=$2
+    shift 2
+    curl -s -o /dev/null -w '%{http_code}' -m 20 --noproxy '*' "$@" \
+        "http://$(api_of "$through")$path"
+}
+
+# "Not found" would tell a client that its payment does not exist.
+invites_retry()
+{
+    id=$(printf '%064d' 0)
+    for chain in main:-32002 other:-32001; do
+        jq -n --arg chain "${chain%:*}" --arg id "$id" \
+            '{jsonrpc: "2.0", id: 1, method: "tx.get", params: {$chain, $id}}' |
+            curl -s -m 20 --noproxy '*' --json @- "http://$(api_of "$1")/rpc" |
+            satisfies ".error.code == ${chain#*:}" || return
+    done
+    [ "$(http_status "$1" /submit/main -d x)" = 503 ] &&
+        [ "$(http_status "$1" '/events?chain=main')" = 503 ] &&
+        [ "$(http_status "$1" "/files/main/$id")" = 503 ]
+}
+
 # Node 2 is a validator and node 3 follows the chain.
 for engine in $engines; do
     make_fast_chain "$engine" 2 3
@@ -79,6 +102,7 @@ eventually 30 has_problem 2 disk_full
 expect 1 is_ready 2
 expect 1 on_node 2 chain status main
 has "$err" "'main' is closed for now"
+expect 0 invites_retry 2
 # An EventSource is told to come back, since a 404 would close it.
 has "$(curl -sf -m 20 --noproxy '*' -H 'Accept: text/event-stream' \
     "http://$(api_of 2)/events?chain=main")" "retry: 1000"

@@ -285,6 +285,7 @@ static void make_certificate(struct vt_node_config *c)
 
 static void make_node_config(struct solo_node *n)
 {
+    static char anonymous[] = "read+submit+subscribe";
     struct vt_node_config *c = &n->node_config;
     static char listen[128];
     static char none[] = "";
@@ -301,6 +302,7 @@ static void make_node_config(struct solo_node *n)
     c->api_listen = listen;
     c->api_expose = n->args.grants_dir != NULL;
     c->api_grants_dir = n->args.grants_dir;
+    c->api_anonymous = c->api_expose ? anonymous : NULL;
     c->api_body_max_bytes = 4u << 20;
     c->api_deadline_ns = 5000000000u;
     c->api_clients_max = n->args.clients_max == 0 ? 64 : n->args.clients_max;

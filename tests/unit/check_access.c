@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "base/status.h"
+#include "net/problems.h"
 #include "support/rpc_probe.h"
 
 #include <stdio.h>
@@ -203,6 +204,46 @@ START_TEST(every_method_needs_exactly_its_right)
 }
 END_TEST
 
+static void expect_status_of(const char *chain, const char *token,
+                             const char *text)
+{
+    for (size_t i = 0; i < VT_METHOD_COUNT; i++) {
+        if (strcmp(vt_methods[i].name, "chain.status") == 0) {
+            call(&vt_methods[i], chain, token);
+        }
+    }
+    ck_assert_msg(strstr(rpc_text, text) != NULL, "%s: %s", chain, rpc_text);
+}
+
+START_TEST(an_outage_is_not_answered_with_not_found)
+{
+    char dir[] = "/tmp/vt-grants-XXXXXX";
+    const struct solo_args args = {.sections = "[channel]\naccess = listed\n",
+                                   .grants_dir = mkdtemp(dir)};
+    struct vt_grant grant = {
+        .kind = VT_GRANT_TOKEN, .name = "a_b", .rights = "closed:none"};
+    char token[VT_TOKEN_SIZE];
+
+    rpc_node = solo_start(&args);
+    solo_blocks(rpc_node, 2);
+    ck_assert(vt_grant_new_token(&grant, token, NULL) == VT_OK);
+    ck_assert(vt_grant_save(dir, &grant, NULL) == VT_OK);
+    vt_problem_report(VT_CAUSE_STORAGE, "closed", "the disk is full");
+    vt_problem_report(VT_CAUSE_STORAGE, "main", "the disk is full");
+    expect_status_of("closed", NULL, "-32002");
+    expect_status_of("closed", token, "-32001");
+    expect_status_of("other", NULL, "-32001");
+    /* Its policy can still be read, so it stays hidden. */
+    expect_status_of("main", NULL, "-32001");
+    ck_assert(vt_problem_resolve(VT_CAUSE_STORAGE, "closed"));
+    ck_assert(vt_problem_resolve(VT_CAUSE_STORAGE, "main"));
+    expect_status_of("closed", NULL, "-32001");
+    ck_assert(vt_grant_remove(dir, &grant, NULL) == VT_OK);
+    solo_stop(rpc_node);
+    ck_assert_int_eq(rmdir(dir), 0);
+}
+END_TEST
+
 /* ---- grants -------------------------------------------------------------- */
 
 START_TEST(random_grants_read_back_in_any_spelling)
@@ -307,6 +348,7 @@ END_TEST
 int main(void)
 {
     const TTest *const tests[] = {every_method_needs_exactly_its_right,
+                                  an_outage_is_not_answered_with_not_found,
                                   random_grants_read_back_in_any_spelling,
                                   malformed_grants_name_their_line,
                                   rates_are_per_client_and_second,

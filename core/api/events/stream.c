@@ -325,11 +325,14 @@ static struct vt_api_chain *authorize(struct vt_events *events,
     static const char unknown[] = "this node has no chain of that name";
     struct vt_api_chain *chain = vt_api_chain_find(events->node, wish->chain);
     const uint32_t rights = vt_caller_rights(caller, wish->chain);
+    const int is_missing = chain == NULL || rights == 0;
     struct vt_fork fork;
 
-    if ((chain == NULL || rights == 0) && may_open_soon(events->node, wish)) {
+    if (is_missing && vt_caller_meets_outage(caller, wish->chain)) {
+        vt_http_answer_later(http, 503, "the chain " VT_CHAIN_OUTAGE_TEXT);
+    } else if (is_missing && may_open_soon(events->node, wish)) {
         vt_http_answer_later(http, 404, unknown);
-    } else if (chain == NULL || rights == 0) {
+    } else if (is_missing) {
         vt_http_answer_text(http, 404, unknown);
     } else if ((rights & (VT_RIGHT_SUBSCRIBE | VT_RIGHT_OWN)) == 0) {
         vt_http_answer_text(http, 403,

@@ -174,7 +174,9 @@ static int admit(struct vt_api_node *node, const struct vt_caller *caller,
     chain = vt_api_chain_find(node, request->chain);
     rights = vt_caller_rights(caller, request->chain);
     if (chain == NULL || rights == 0) {
-        return refuse(f, 404, "this node has no chain of that name");
+        return vt_caller_meets_outage(caller, request->chain)
+                   ? refuse(f, 503, "the chain " VT_CHAIN_OUTAGE_TEXT)
+                   : refuse(f, 404, "this node has no chain of that name");
     }
     if ((rights & (needed | VT_RIGHT_OWN)) == 0) {
         return refuse(f, 403,
