@@ -285,15 +285,13 @@ static int note_failure(struct attempt *a, const char *cause)
     return note_cause(a, cause);
 }
 
-/* A lost connection, a conflict, a shortage, a held lock or a cancellation says
- * nothing about the server's data. */
+/* A missing or forbidden table (42, 3F) and damage (XX) last. Any other error
+ * may pass, and says nothing about the server's data. */
 static int is_passing_failure(const struct pg_connection *c)
 {
-    const char *code = c->sqlstate;
-
-    return code[0] == '\0' || strncmp(code, "40", 2) == 0 ||
-           strncmp(code, "53", 2) == 0 || strncmp(code, "55", 2) == 0 ||
-           strncmp(code, "57", 2) == 0;
+    return strncmp(c->sqlstate, "42", 2) != 0 &&
+           strncmp(c->sqlstate, "3F", 2) != 0 &&
+           strncmp(c->sqlstate, "XX", 2) != 0;
 }
 
 /* A standby is asked too, because it may be about to be promoted. */

@@ -97,9 +97,9 @@ static int configure(struct pg_connection *c, const struct pg_session *session)
 }
 
 /* A primary that has hung and been replaced accepts writes when it wakes, until
- * its cluster manager demotes it. It lacks the last commit, or this opening's
- * token. A rival's token is accepted, because a node that has lost its store to
- * another must find that out. */
+ * its cluster manager demotes it. It lacks the last commit, or the token
+ * of this opening. A rival that has committed is accepted, because a node that
+ * has lost its store to another must find that out. */
 static int has_last_commit(struct pg_connection *c, const void *ctx)
 {
     const struct pg_session *session = ctx;
@@ -108,8 +108,14 @@ static int has_last_commit(struct pg_connection *c, const void *ctx)
         return 1;
     }
     pg_send_text(c, "SELECT writer, number FROM %s.head", session->schema);
-    return pg_finish(c) && pg_number(c->rows, PG_NUMBER) >= session->number &&
-           pg_number(c->rows, PG_WRITER) != session->replaced_writer;
+    if (!pg_finish(c)) {
+        return 0;
+    }
+    if (pg_number(c->rows, PG_NUMBER) != session->number) {
+        return pg_number(c->rows, PG_NUMBER) > session->number;
+    }
+    return session->writer == 0 ||
+           pg_number(c->rows, PG_WRITER) == session->writer;
 }
 
 int pg_open(struct pg_connection *c, const struct pg_session *session)

@@ -17,7 +17,7 @@ struct pg_session {
     int timeout_ms;
     int is_read_only;
     uint64_t number; /* of the last commit that is known to be stored */
-    uint64_t replaced_writer; /* a token that this store has replaced, or 0 */
+    uint64_t writer; /* the token that is known to be stored, or 0 */
 };
 
 /* Connects to the host of the URL that accepts writes and has that commit. One

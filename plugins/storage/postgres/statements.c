@@ -26,8 +26,8 @@ const char *const pg_statements[PG_STATEMENT_COUNT] = {
         "pg_database d WHERE l.locktype = 'advisory' AND l.granted "
         "AND (l.classid::bigint << 32 | l.objid::bigint) = $1::bigint "
         "AND l.database = d.oid AND d.datname = current_database() "
-        "AND a.wait_event = 'SyncRep' AND a.query_start < "
-        "now() - current_setting('lock_timeout')::interval / 2",
+        "AND a.wait_event = 'SyncRep' AND (a.query_start < now() - "
+        "current_setting('lock_timeout')::interval / 2) IS NOT FALSE",
     [PG_END_SESSIONS] =
         "SELECT pg_terminate_backend(pid) FROM pg_stat_get_activity(NULL) "
         "WHERE application_name = current_setting('application_name') "

@@ -31,7 +31,8 @@ int pg_store_connect(struct vt_db *db, struct pg_connection *c)
                                        .timeout_ms = db->timeout_ms,
                                        .is_read_only = db->is_dry_run,
                                        .number = db->number,
-                                       .replaced_writer = db->replaced_writer};
+                                       .writer =
+                                           db->has_claimed ? db->token : 0};
 
     if (c != &db->writer) {
         c->host = db->writer_host;

@@ -30,8 +30,8 @@ struct vt_db {
     char *dir, *url;
     int timeout_ms;
     uint64_t retry_ms;
-    uint64_t token; /* identifies this opening as the store's writer */
-    uint64_t replaced_writer; /* the earlier token; 0 during the start */
+    uint64_t token;  /* identifies this opening as the store's writer */
+    int has_claimed; /* the database has confirmed that token */
 
     _Atomic uint64_t number; /* of the last commit that was acknowledged */
     _Atomic uint64_t reads, retries, resolved;

@@ -180,7 +180,7 @@ static vt_status claim(struct vt_db *db, struct vt_err *err)
     if (!pg_finish(c)) {
         return pg_fail_connection(err, db->dir, c);
     }
-    db->replaced_writer = db->marker.position.previous_writer;
+    db->has_claimed = 1;
     return VT_OK;
 }
 

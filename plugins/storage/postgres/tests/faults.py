@@ -415,6 +415,7 @@ class ReplacedPrimary(Case):
     def test_the_token_from_before_the_start_is_no_rival(self) -> None:
         self.started().close()
         sql(self.dump(), url_of(self.old.port))
+        self.open().close()
         store = self.open(url=url_of(self.relay.port, self.old.port, PORT))
         self.relay.is_down = True
         self.assertEqual(store.ask("get a"), "first")
