@@ -200,13 +200,17 @@ static int may_have_rights(const struct vt_caller *caller, const char *chain)
            caller->auth->anonymous_rights != 0;
 }
 
+/* A chain that has just been opened is in the API before its policy is. */
 int vt_caller_meets_outage(const struct vt_caller *caller, const char *chain)
 {
-    return (vt_problem_exists(VT_CAUSE_STORAGE, chain) ||
-            vt_problem_exists(VT_CAUSE_DISK_MAX, chain)) &&
-           may_have_rights(caller, chain) &&
-           standing_on(vt_api_chain_find(caller->auth->node, chain), caller) ==
-               STANDING_UNKNOWN;
+    struct vt_api_chain *running = vt_api_chain_find(caller->auth->node, chain);
+
+    if (!may_have_rights(caller, chain)) {
+        return 0;
+    }
+    return running != NULL ? standing_on(running, caller) == STANDING_UNKNOWN
+                           : vt_problem_exists(VT_CAUSE_STORAGE, chain) ||
+                                 vt_problem_exists(VT_CAUSE_DISK_MAX, chain);
 }
 
 int vt_caller_reads(const struct vt_caller *caller, const char *chain)

@@ -183,14 +183,14 @@ static void halt_for_disk(void *arg)
         return; /* for a reason that a reopen may not cure */
     }
     vt_chain_halt(unit->chain, unit->disk.why);
-    report_disk_max(unit);
     unit->wants_reopen = 1;
+    report_disk_max(unit);
 }
 
 static void await_storage(struct vt_unit *unit, const char *why)
 {
-    vt_problem_report(VT_CAUSE_STORAGE, vt_unit_name(unit), "%s", why);
     unit->wants_reopen = 1;
+    vt_problem_report(VT_CAUSE_STORAGE, vt_unit_name(unit), "%s", why);
 }
 
 /* Pruning moves the first height often, and each change is signed and sent. */

@@ -92,6 +92,11 @@ void vt_compute_access_get(struct vt_answer *a, const struct vt_args *args)
     const uint32_t rights =
         chain == NULL ? 0 : vt_caller_rights(caller, chain->name);
 
+    if (args->has_asked_chain && rights == 0 &&
+        vt_caller_meets_outage(caller, args->asked_chain)) {
+        vt_answer_fail(a, VT_RPC_BUSY, "the chain " VT_CHAIN_OUTAGE_TEXT);
+        return;
+    }
     put_rights(&a->json, args->has_asked_chain ? rights : 0);
     vt_json_put_bool(&a->json, "granted",
                      args->has_asked_chain && rights != 0 &&

@@ -174,6 +174,12 @@ static int authorize(const struct request *request)
 }
 
 /* Every request to a service passes here. */
+static int has_rights(const struct vt_mount *mount,
+                      const struct vt_caller *caller)
+{
+    return (vt_caller_rights(caller, mount->chain) & VT_RIGHTS_ALL) != 0;
+}
+
 static void begin(struct request *incoming, struct vt_sv_request *input)
 {
     struct vt_mount *mount = incoming->mount;
@@ -181,6 +187,10 @@ static void begin(struct request *incoming, struct vt_sv_request *input)
     vt_status status;
 
     incoming->endpoint = endpoint_at(mount, input->endpoint);
+    if (!has_rights(mount, &incoming->caller)) {
+        fail(incoming, VT_RPC_BUSY, "the chain " VT_CHAIN_OUTAGE_TEXT);
+        return;
+    }
     if (!authorize(incoming)) {
         return;
     }
@@ -271,10 +281,12 @@ void vt_mount_expire(struct vt_mount *mount)
 
 /* ---- finding an endpoint ------------------------------------------------- */
 
+/* In an outage, `begin` tells a caller without rights to try again. */
 static int is_visible(const struct vt_mount *mount,
                       const struct vt_caller *caller)
 {
-    return (vt_caller_rights(caller, mount->chain) & VT_RIGHTS_ALL) != 0;
+    return has_rights(mount, caller) ||
+           vt_caller_meets_outage(caller, mount->chain);
 }
 
 static int find_endpoint(const struct vt_mount *mount, uint32_t kind,
@@ -411,7 +423,7 @@ void vt_mounts_discover(struct vt_call *call, struct vt_view document)
     VT_LIST_FOR (at, &call->batch->rpc->mounts) {
         const struct vt_mount *mount = VT_CONTAINER(at, struct vt_mount, list);
 
-        if (is_visible(mount, &call->batch->caller)) {
+        if (has_rights(mount, &call->batch->caller)) {
             describe(mount, call->batch, &text);
         }
     }
