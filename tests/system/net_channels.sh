@@ -194,7 +194,8 @@ has_events()
     [ "$(whole | wc -l)" -ge "$1" ]
 }
 
-# listen COUNT: take that many events or a few more, die, and acknowledge them.
+# listen COUNT: take that many events, die, and acknowledge them. Any further
+# events stay unacknowledged, so the next listener must get them again.
 listen()
 {
     : >stream
@@ -206,7 +207,7 @@ listen()
         fail "no $1 events: $(whole | wc -l) $(head -c 300 stream) $(cat curl.err)"
     kill -KILL "$listener"
     wait "$listener" 2>/dev/null
-    whole >taken
+    whole | head -n "$1" >taken
     cut -f 2 taken | jq -r .tx.id >>got
     last=$(tail -n 1 taken | cut -f 1)
     run rpc events.ack "{\"chain\":\"trade\",\"cursor\":\"shop\",\"event\":\"$last\"}"
