@@ -18,11 +18,16 @@ struct pg_session {
     int is_read_only;
     uint64_t number; /* of the last commit that is known to be stored */
     uint64_t writer; /* the token that is known to be stored, or 0 */
+    uint64_t lock;   /* the key of the store's advisory lock */
 };
 
 /* Connects to the host of the URL that accepts writes and has that commit. One
  * that lacks it is used only if all are known to lack it. Returns 1 or 0. */
 int pg_open(struct pg_connection *c, const struct pg_session *session);
+
+/* Asks every primary that answers whether a session of another name holds the
+ * store's lock there. Returns that host's place in the URL, from 1, or 0. */
+size_t pg_find_rival(const struct pg_session *session);
 
 /* The parameters are copied. */
 void pg_send(struct pg_connection *c, enum pg_statement statement, int count,

@@ -21,6 +21,13 @@
 /* The first two columns of every result that is marked with "head". */
 enum pg_column { PG_WRITER, PG_NUMBER, PG_VALUE, PG_KEY };
 
+/* Counts the holders `a` of an advisory lock. The lock's key must follow. */
+#define PG_COUNT_LOCKS                                                         \
+    "SELECT count(*) FROM pg_locks l, pg_stat_get_activity(l.pid) a, "         \
+    "pg_database d WHERE l.locktype = 'advisory' AND l.granted "               \
+    "AND l.database = d.oid AND d.datname = current_database() "               \
+    "AND (l.classid::bigint << 32 | l.objid::bigint) = "
+
 enum pg_statement {
     PG_BEGIN,
     PG_COMMIT,

@@ -11,6 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#define SESSION_NAME_SIZE 48
 #define PAUSE_STEP_MS 25u
 #define PAUSE_MAX_MS 500u
 
@@ -21,29 +22,55 @@ void pg_log(const struct vt_db *db, uint32_t level, const char *text)
     }
 }
 
+/* The result borrows `name`. */
+static struct pg_session session_of(const struct vt_db *db, int is_writer,
+                                    char name[SESSION_NAME_SIZE])
+{
+    if (is_writer) {
+        (void)snprintf(name, SESSION_NAME_SIZE, "vtchain writer %" PRIu64,
+                       db->token);
+    }
+    return (struct pg_session){.url = db->url,
+                               .schema = db->marker.schema,
+                               .name = is_writer ? name : "vtchain reader",
+                               .timeout_ms = db->timeout_ms,
+                               .is_read_only = db->is_dry_run,
+                               .number = db->number,
+                               .writer = db->has_claimed ? db->token : 0,
+                               .lock = db->marker.id};
+}
+
 /* Readers try the writer's host first, as it is the most likely primary. */
 int pg_store_connect(struct vt_db *db, struct pg_connection *c)
 {
-    char name[48] = "vtchain reader";
-    const struct pg_session session = {.url = db->url,
-                                       .schema = db->marker.schema,
-                                       .name = name,
-                                       .timeout_ms = db->timeout_ms,
-                                       .is_read_only = db->is_dry_run,
-                                       .number = db->number,
-                                       .writer =
-                                           db->has_claimed ? db->token : 0};
+    char name[SESSION_NAME_SIZE];
+    const struct pg_session session = session_of(db, c == &db->writer, name);
 
     if (c != &db->writer) {
         c->host = db->writer_host;
         return pg_open(c, &session);
     }
-    (void)snprintf(name, sizeof name, "vtchain writer %" PRIu64, db->token);
     if (!pg_open(c, &session)) {
         return 0;
     }
     db->writer_host = c->host;
     return 1;
+}
+
+vt_status pg_store_exclude_rival(const struct vt_db *db, struct vt_err *err)
+{
+    char name[SESSION_NAME_SIZE];
+    const struct pg_session session = session_of(db, 1, name);
+    const size_t host = pg_find_rival(&session);
+
+    if (host == 0) {
+        return VT_OK;
+    }
+    return pg_fail(err, VT_E_IO, db->dir,
+                   "another node is writing to the schema %s on a second "
+                   "primary, host number %zu of url: stop that node and the "
+                   "replaced primary",
+                   db->marker.schema, host);
 }
 
 static uint64_t now_ms(void)

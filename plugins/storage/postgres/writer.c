@@ -166,9 +166,13 @@ static vt_status refuse_held_lock(struct vt_db *db, int *is_final,
 static vt_status claim(struct vt_db *db, struct vt_err *err)
 {
     struct pg_connection *c = &db->writer;
-    const vt_status status =
-        pg_number(c->rows, 0) != 0 ? take_over(db, err) : create(db, err);
+    const int exists = pg_number(c->rows, 0) != 0;
+    vt_status status =
+        exists && !db->is_dry_run ? pg_store_exclude_rival(db, err) : VT_OK;
 
+    if (status == VT_OK) {
+        status = exists ? take_over(db, err) : create(db, err);
+    }
     if (status != VT_OK) {
         return status;
     }

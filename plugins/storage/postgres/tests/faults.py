@@ -440,6 +440,26 @@ class ReplacedPrimary(Case):
         self.assertIn("another node is writing", second.opened)
         self.put(first, "a", "still mine")
 
+    def test_a_second_node_that_meets_it_first_is_refused(self) -> None:
+        first = self.started()
+        sql(self.dump(), url_of(self.old.port))
+        copy = self.copy_folder()
+        self.put(first, "a", "second")
+        refusal = self.open(copy, url=self.url).opened
+        self.assertRegex(refusal, "^error VT_E_IO .* second primary, host number 2")
+        self.put(first, "a", "still mine")
+
+    def test_a_start_is_refused_while_a_node_still_writes_to_it(self) -> None:
+        self.started().close()
+        sql(self.dump(), url_of(self.old.port))
+        holder = self.open(self.copy_folder(), url=self.url)
+        self.put(holder, "a", "on the replaced primary")
+        url = url_of(self.relay.port, self.old.port)
+        self.assertIn("second primary, host number 2", self.open(url=url).opened)
+        holder.close()
+        wait_for(lambda: "" if sql(f"SELECT pid FROM {WRITERS}") else "gone")
+        self.assertEqual(self.open(url=url).ask("get a"), "first")
+
     def test_reads_and_commits_skip_it(self) -> None:
         store = self.fail_over(url=url_of(self.relay.port, self.old.port, PORT))
         self.relay.is_down = True
