@@ -253,6 +253,10 @@ methods:
         expires_ms: integer When it expires.
         warning crl_warning: string Warnings about the certificate and the CRL, or empty.
       chains: chain_summary[] As in `chain.list`.
+      chains_complete?: bool False while `chains` may lack one, because its storage is unavailable.
+      unavailable_chains?[]:
+        name: string A chain that is missing for that reason, if a grant lets the client read it.
+        problems: problem[] Why it is closed.
       peers: peer[] As in `peer.list`.
       plugins[]:
         kind stem: string The kind and name of a plugin that a chain or the node uses.
@@ -299,7 +303,7 @@ methods:
       asked settled: outer_anchor|null The last block submitted and the last one settled.
       trouble: string|null The current error.
   chain.list:
-    help: Lists the chains of this node that the client may read.
+    help: Lists the open chains of this node that the client may read. `node.status` tells whether one is missing.
     access: public
     compute: loop
     result: chain_summary[]

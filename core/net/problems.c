@@ -109,7 +109,7 @@ static const struct {
 /* There is at most one entry for each cause and chain. */
 struct entry {
     struct entry *next;
-    char chain[33];
+    char chain[VT_PROBLEM_CHAIN_SIZE];
     uint64_t log_at_ns;
     struct vt_problem problem;
 };
@@ -241,6 +241,24 @@ int vt_problem_exists(enum vt_cause cause, const char *chain)
     exists = *find(cause, chain) != NULL;
     (void)pthread_mutex_unlock(&lock);
     return exists;
+}
+
+int vt_problems_next_chain(char chain[VT_PROBLEM_CHAIN_SIZE])
+{
+    const struct entry *next = NULL;
+
+    (void)pthread_mutex_lock(&lock);
+    for (const struct entry *at = entries; at != NULL; at = at->next) {
+        if (strcmp(at->chain, chain) > 0 &&
+            (next == NULL || strcmp(at->chain, next->chain) < 0)) {
+            next = at;
+        }
+    }
+    if (next != NULL) {
+        memcpy(chain, next->chain, sizeof next->chain);
+    }
+    (void)pthread_mutex_unlock(&lock);
+    return next != NULL;
 }
 
 size_t vt_problems_list(const char *chain,

@@ -44,6 +44,7 @@ enum vt_cause {
 
 /* In place of a chain's name. */
 #define VT_WHOLE_NODE ""
+#define VT_PROBLEM_CHAIN_SIZE 33u
 #define VT_PROBLEM_MESSAGE_MAX 512u
 
 struct vt_problem {
@@ -64,6 +65,9 @@ void vt_problem_report(enum vt_cause cause, const char *chain, const char *fmt,
 /* Returns 1 if there was such a problem. */
 int vt_problem_resolve(enum vt_cause cause, const char *chain);
 int vt_problem_exists(enum vt_cause cause, const char *chain);
+/* Replaces `chain` with the next name, in byte order, of a chain that has a
+ * problem. Begin with an empty name. Returns 0 after the last one. */
+int vt_problems_next_chain(char chain[VT_PROBLEM_CHAIN_SIZE]);
 /* Copies the problems of the chain or the node and returns their number. */
 size_t vt_problems_list(const char *chain,
                         struct vt_problem out[VT_CAUSE_COUNT]);

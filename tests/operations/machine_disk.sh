@@ -106,6 +106,9 @@ expect 0 invites_retry 2
 expect 1 on_node 2 rpc access.get '{"chain": "main"}'
 expect 1 on_node 2 account rotate --to bob --key carol --all-chains
 has "$err" "would keep the old key"
+on_node 2 status >status.txt
+has "$(cat status.txt)" "problem main: "
+expect 0 doctor_finds storage "$net/node2/node.ini"
 # An EventSource is told to come back, since a 404 would close it.
 has "$(curl -sf -m 20 --noproxy '*' -H 'Accept: text/event-stream' \
     "http://$(api_of 2)/events?chain=main")" "retry: 1000"

@@ -204,11 +204,11 @@ START_TEST(every_method_needs_exactly_its_right)
 }
 END_TEST
 
-static void expect_status_of(const char *chain, const char *token,
-                             const char *text)
+static void expect_answer(const char *method, const char *chain,
+                          const char *token, const char *text)
 {
     for (size_t i = 0; i < VT_METHOD_COUNT; i++) {
-        if (strcmp(vt_methods[i].name, "chain.status") == 0) {
+        if (strcmp(vt_methods[i].name, method) == 0) {
             call(&vt_methods[i], chain, token);
         }
     }
@@ -230,15 +230,54 @@ START_TEST(an_outage_is_not_answered_with_not_found)
     ck_assert(vt_grant_save(dir, &grant, NULL) == VT_OK);
     vt_problem_report(VT_CAUSE_STORAGE, "closed", "the disk is full");
     vt_problem_report(VT_CAUSE_STORAGE, "main", "the disk is full");
-    expect_status_of("closed", NULL, "-32002");
-    expect_status_of("closed", token, "-32001");
-    expect_status_of("other", NULL, "-32001");
+    expect_answer("chain.status", "closed", NULL, "-32002");
+    expect_answer("chain.status", "closed", token, "-32001");
+    expect_answer("chain.status", "other", NULL, "-32001");
     /* Its policy can still be read, so it stays hidden. */
-    expect_status_of("main", NULL, "-32001");
+    expect_answer("chain.status", "main", NULL, "-32001");
     ck_assert(vt_problem_resolve(VT_CAUSE_STORAGE, "closed"));
     ck_assert(vt_problem_resolve(VT_CAUSE_STORAGE, "main"));
-    expect_status_of("closed", NULL, "-32001");
+    expect_answer("chain.status", "closed", NULL, "-32001");
     ck_assert(vt_grant_remove(dir, &grant, NULL) == VT_OK);
+    solo_stop(rpc_node);
+    ck_assert_int_eq(rmdir(dir), 0);
+}
+END_TEST
+
+static void expect_listing(const char *token, int is_complete, int has_name)
+{
+    expect_answer("node.status", "main", token,
+                  is_complete ? "\"chains_complete\":true"
+                              : "\"chains_complete\":false");
+    ck_assert_int_eq(strstr(rpc_text, "vault") != NULL, has_name);
+    ck_assert_int_eq(strstr(rpc_text, "the disk is full") != NULL, has_name);
+}
+
+START_TEST(the_status_tells_of_a_missing_chain)
+{
+    char dir[] = "/tmp/vt-grants-XXXXXX";
+    const struct solo_args args = {.grants_dir = mkdtemp(dir)};
+    struct vt_grant grants[] = {
+        {.kind = VT_GRANT_TOKEN, .name = "reader", .rights = "vault:read"},
+        {.kind = VT_GRANT_TOKEN, .name = "barred", .rights = "vault:none"}};
+    char tokens[2][VT_TOKEN_SIZE];
+
+    rpc_node = solo_start(&args);
+    solo_blocks(rpc_node, 2);
+    for (size_t i = 0; i < 2; i++) {
+        ck_assert(vt_grant_new_token(&grants[i], tokens[i], NULL) == VT_OK);
+        ck_assert(vt_grant_save(dir, &grants[i], NULL) == VT_OK);
+    }
+    vt_problem_report(VT_CAUSE_STORAGE, "vault", "the disk is full");
+    expect_listing(tokens[0], 0, 1);
+    expect_listing(tokens[1], 1, 0);
+    expect_listing(NULL, 0, 0);
+    ck_assert(vt_problem_resolve(VT_CAUSE_STORAGE, "vault"));
+    expect_listing(tokens[0], 1, 0);
+    expect_listing(NULL, 1, 0);
+    for (size_t i = 0; i < 2; i++) {
+        ck_assert(vt_grant_remove(dir, &grants[i], NULL) == VT_OK);
+    }
     solo_stop(rpc_node);
     ck_assert_int_eq(rmdir(dir), 0);
 }
@@ -349,6 +388,7 @@ int main(void)
 {
     const TTest *const tests[] = {every_method_needs_exactly_its_right,
                                   an_outage_is_not_answered_with_not_found,
+                                  the_status_tells_of_a_missing_chain,
                                   random_grants_read_back_in_any_spelling,
                                   malformed_grants_name_their_line,
                                   rates_are_per_client_and_second,

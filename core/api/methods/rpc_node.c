@@ -152,6 +152,38 @@ void vt_compute_chain_list(struct vt_answer *a, const struct vt_args *args)
     }
 }
 
+/* A chain's policy cannot be read during its outage. So only a caller whose
+ * rights need no policy learns the name; others learn that one is missing. */
+static void put_unavailable(struct vt_api_node *node,
+                            const struct vt_caller *caller,
+                            struct vt_json_maker *m)
+{
+    char name[VT_PROBLEM_CHAIN_SIZE] = "";
+    int is_complete = 1;
+
+    vt_json_open_array(m, "unavailable_chains");
+    while (vt_problems_next_chain(name)) {
+        if (vt_api_chain_find(node, name) != NULL ||
+            !vt_caller_meets_outage(caller, name)) {
+            continue;
+        }
+        is_complete = 0;
+        if (vt_caller_sees(caller, name)) {
+            vt_json_open_object(m, NULL);
+            vt_json_put_text(m, "name", name);
+            put_problems(m, name);
+            vt_json_close(m);
+        }
+    }
+    vt_json_close(m);
+    /* One that has just been opened is hidden until its policy is read. */
+    for (uint32_t i = 0; i < node->chain_count && is_complete; i++) {
+        is_complete = !vt_caller_meets_outage(caller, node->chains[i]->name) ||
+                      vt_caller_sees(caller, node->chains[i]->name);
+    }
+    vt_json_put_bool(m, "chains_complete", is_complete);
+}
+
 /* ---- the node ------------------------------------------------------------ */
 
 struct plugin_row {
@@ -307,6 +339,8 @@ void vt_compute_node_status(struct vt_answer *a, const struct vt_args *args)
         put_problems(m, VT_WHOLE_NODE);
     }
     put_certificate(node, m);
+    /* Before the list, so that a chain that opens meanwhile is not missed. */
+    put_unavailable(node, caller, m);
     vt_json_open_array(m, "chains");
     vt_compute_chain_list(a, args);
     vt_json_close(m);

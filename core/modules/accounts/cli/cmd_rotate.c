@@ -11,40 +11,27 @@
 
 #define CHAIN_LIST_MAX 16384u
 
-/* The list of chains leaves out a closed one. */
-static int has_closed_chain(struct vt_cli *cli)
-{
-    SCOPED_JSON node = vt_cli_ask(cli, "node.status", NULL);
-
-    VT_JSON_FOR (problem, vt_json_at(node, "problems")) {
-        if (vt_json_text_is(problem, "cause", "chain_closed")) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
 /* Runs the command again for each chain of the node. */
 static int run_on_all_chains(struct vt_cli *cli)
 {
     SCOPED_BUF names = VT_BUF_INIT(CHAIN_LIST_MAX);
     struct vt_err err = VT_ERR_INIT;
-    SCOPED_JSON chains = NULL;
+    SCOPED_JSON node = NULL;
 
     if (vt_cli_given(cli, "chain") || vt_cli_given(cli, "unsigned") ||
         vt_cli_given(cli, "nonce")) {
         return vt_cli_usage(cli, "--all-chains excludes --chain, --unsigned "
                                  "and --nonce, which are for one chain");
     }
-    if (has_closed_chain(cli)) {
+    if (vt_cli_call(cli, "node.status", NULL, 0, &node) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_cli_lacks_chain(node)) {
         return vt_cli_failed(
             cli, "a chain of the node is closed, and would keep the old key; "
                  "use another node, or name the other chains with --chain");
     }
-    if (vt_cli_call(cli, "chain.list", NULL, 0, &chains) != 0) {
-        return cli->exit_code;
-    }
-    VT_JSON_FOR (chain, chains) {
+    VT_JSON_FOR (chain, vt_json_at(node, "chains")) {
         (void)vt_buf_printf(&names, "%s%s", names.len > 0 ? "," : "",
                             vt_json_text_or(chain, "name", ""));
     }

@@ -312,19 +312,15 @@ void vt_running_end(struct vt_running_chain *chain)
 /* A backup of all chains must not silently lack one. */
 static vt_status check_complete(const struct vt_json *node, struct vt_err *err)
 {
-    const struct vt_json *problems = vt_json_at(node, "problems");
-
-    if (problems == NULL) {
+    if (vt_json_at(node, "problems") == NULL) {
         return vt_err_set(err, VT_E_DENIED,
                           "the node may hide chains from this client; use a "
                           "token with *:read+administer, or --chain");
     }
-    VT_JSON_FOR (problem, problems) {
-        if (vt_json_text_is(problem, "cause", "chain_closed")) {
-            return vt_err_set(err, VT_E_STATE,
-                              "a chain of the node is closed; see `vtchain "
-                              "doctor`, or name another one with --chain");
-        }
+    if (vt_cli_lacks_chain(node)) {
+        return vt_err_set(err, VT_E_STATE,
+                          "a chain of the node is closed; see `vtchain "
+                          "doctor`, or name another one with --chain");
     }
     return VT_OK;
 }

@@ -76,6 +76,9 @@ static void print_problems(const struct vt_json *owner)
     VT_JSON_FOR (chain, vt_json_at(owner, "chains")) {
         print_problems(chain);
     }
+    VT_JSON_FOR (chain, vt_json_at(owner, "unavailable_chains")) {
+        print_problems(chain);
+    }
 }
 
 static void print_compilers(const struct vt_json *chains)

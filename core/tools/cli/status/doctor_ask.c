@@ -328,6 +328,9 @@ int vt_doctor_ask_node(struct vt_doctor *doctor)
         return code;
     }
     add_problems(doctor, node, NULL);
+    VT_JSON_FOR (chain, vt_json_at(node, "unavailable_chains")) {
+        add_problems(doctor, chain, vt_json_text_or(chain, "name", ""));
+    }
     vt_doctor_add_certificates(
         doctor, vt_json_text_or(node, "certificate.warning", ""),
         vt_json_text_or(node, "certificate.crl_warning", ""));
