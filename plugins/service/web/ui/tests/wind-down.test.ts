@@ -146,8 +146,8 @@ test('wallet: checks, a free send and claims when subchains close', async (sessi
   await network.cli('exit', 'save', 'gone', saver, '--out', 'saver.exit');
   const saved = JSON.parse(readFileSync('saver.exit', 'utf8'));
   const { claims } = saved.accounts[0];
-  restore = await editAnswers<{ name: string }[]>(page, 'chain.list',
-    (chains) => chains.filter(({ name }) => name !== 'gone'));
+  restore = await editAnswers<{ chains: { name: string }[] }>(page, 'node.status',
+    (node) => ({ ...node, chains: node.chains.filter(({ name }) => name !== 'gone') }));
   await addAccount(page, 'Watch an address', 'saver', (form) =>
     form.getByLabel('Address', { exact: true }).fill(saver));
   await go(page, 'Overview');

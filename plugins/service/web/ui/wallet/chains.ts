@@ -41,9 +41,13 @@ void fetch('/config.json')
   })
   .catch(() => undefined);
 
+/** Whether the last list of chains lacked one whose storage is unavailable. */
+export const lacksChain = new Store(false);
+
 /** The main chain comes first. */
 export async function loadChains(): Promise<Chain[]> {
-  const chains = await client().call('chain.list', {});
+  const { chains, chains_complete: isComplete } = await client().call('node.status', {});
+  lacksChain.set(isComplete === false);
   return chains.toSorted((a, b) => Number(a.parent !== '') - Number(b.parent !== ''));
 }
 

@@ -24,6 +24,7 @@ import { HistoryView } from './history.js';
 import { KeysView, RecoveryWarnings } from './keys.js';
 import { asked, isLinked } from './link.js';
 import { Notices } from './notices.js';
+import { AvailableChains, OutageWarning, useChoiceIsUnavailable } from './outage.js';
 import { Overview } from './overview.js';
 import type { ViewProps } from './parts.js';
 import { PendingList } from './pending.js';
@@ -59,6 +60,7 @@ const STAFF_VIEWS: FunctionComponent<ViewProps>[] = [GovernanceView];
 
 function ChainView(props: ViewProps & { View: FunctionComponent<ViewProps>; readable?: Chain[] }) {
   const { View, account, chains, readable } = props;
+  if (useChoiceIsUnavailable(chains)) return <AvailableChains chains={chains} />;
   if (chains.length === 0) return <Notice>{t('noChains')}</Notice>;
   if (!STAFF_VIEWS.includes(View)) return <View account={account} chains={chains} />;
   if (!readable) return <Loading />;
@@ -104,6 +106,7 @@ function Unlocked({ wallet }: { wallet: Contents }) {
   if (isLinked) {
     return (
       <Frame name={t('wallet')} width="narrow" withToken>
+        <OutageWarning />
         <Loaded query={chains}>
           {(list) => <RequestsView chains={list} readable={readable} />}
         </Loaded>
@@ -113,6 +116,7 @@ function Unlocked({ wallet }: { wallet: Contents }) {
   return (
     <Frame name={t('wallet')} nav={nav} withToken
       tools={<Tools wallet={wallet} chains={chains.data ?? []} />}>
+      <OutageWarning />
       <RecoveryWarnings chains={chains.data ?? []} />
       <PendingList chains={chains.data ?? []} />
       {/* Keys can be backed up without a node. */}

@@ -4,6 +4,7 @@ import { Notice, useQuery, useStore, type AnyAction } from '../common/index.js';
 import { canonical, isSomebody } from './accounts.js';
 import { addressOn, clock, type Chain } from './chains.js';
 import { oldKeyRecipients } from './move-checks.js';
+import { OutageWarning } from './outage.js';
 import { fill, Party } from './parts.js';
 import { recipientsOf } from './recipients.js';
 import { loadKeys } from './signers.js';
@@ -92,6 +93,7 @@ export function OldKeyWarnings(props: Place & { sender: string; actions: AnyActi
           })}
         </Notice>
       ))}
+      {newKeys.some(isSomebody) && <OutageWarning />}
       {newKeys.filter(isSomebody).map((newKey) => (
         <OldKeyWarning {...{ chain, chains, newKey }} account={sender} />
       ))}

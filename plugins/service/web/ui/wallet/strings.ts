@@ -37,6 +37,14 @@ export const t = catalogue({
   status: ['Status', '状态'],
   full: ['The limit is {max}.', '数量上限为 {max}。'],
   tickFirst: ['Tick the box to confirm.', '请先勾选确认框。'],
+  chainUnavailable: ['A chain is unavailable', '有链暂时不可用'],
+  chainUnavailableHelp: [
+    'The node cannot open the storage of a chain. Balances, payments and keys on that chain are '
+      + 'not shown until it can. Do not discard an old key meanwhile, because it may still rule '
+      + 'the account there.',
+    '节点暂时无法打开某条链的存储。恢复之前，该链上的余额、付款和密钥不会显示。在此期间请勿丢弃旧密钥，它可能仍控制着该链上的账户。',
+  ],
+  availableChains: ['Continue on another chain', '改用其他链'],
   noChains: [
     'The node shows no chains to this account. If its key was replaced, add the new one under '
       + 'Accounts. Otherwise enter an access token with the key button above.',
