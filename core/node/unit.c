@@ -541,7 +541,8 @@ vt_status vt_unit_new(const struct vt_unit_args *args, struct vt_unit **out,
         unit->disk.max_bytes = unit->setup->config->disk_max_bytes;
         status = open_or_heal(unit, err);
         vt_sections_log_warnings(&unit->setup->config->sections);
-        if (status == VT_E_IO && args->may_wait && lacks_resources(unit)) {
+        if (status == VT_E_IO && args->may_wait &&
+            (args->awaits_storage || lacks_resources(unit))) {
             vt_unit_close(unit, err->text);
             status = VT_OK;
         }

@@ -38,6 +38,7 @@ struct vt_unit_args {
     uint64_t memory_bytes;           /* see struct vt_setup_args */
     uint32_t miners;
     int may_wait;       /* without disk space or descriptors, begin closed */
+    int awaits_storage; /* with may_wait: begin closed after any I/O error */
     int is_dry_run;     /* data_dir is a copy, and nothing else may change */
     int keeps_history;  /* a coordinator's chains */
     int keeps_postings; /* a data node, or one with a service */

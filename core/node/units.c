@@ -29,13 +29,21 @@ void vt_units_init(struct vt_units *units, const struct vt_units_args *args)
     (void)pthread_mutex_init(&units->changing, NULL);
 }
 
+/* Where a chain comes from: the node's INI, an earlier run, or a request. */
+enum origin { CONFIGURED, HOSTED, JOINING };
+
 static vt_status new_unit(struct vt_units *units,
-                          const struct vt_chain_entry *entry, int is_hosted,
-                          struct vt_unit **out, struct vt_err *err)
+                          const struct vt_chain_entry *entry,
+                          enum origin origin, struct vt_unit **out,
+                          struct vt_err *err)
 {
+    const int is_hosted = origin != CONFIGURED;
     struct vt_unit_args args = units->args.unit;
     vt_status status;
 
+    /* The others report a failure to whoever starts the node or asks for them.
+     * This one would only be missing. */
+    args.awaits_storage = origin == HOSTED;
     args.name = entry->name;
     args.recoveries = units->args.config->recoveries;
     args.monitor = &units->args.config->monitor;
@@ -127,7 +135,8 @@ vt_status vt_units_make(struct vt_units *units,
                         struct vt_err *err)
 {
     struct vt_unit *unit;
-    vt_status status = new_unit(units, entry, is_hosted, &unit, err);
+    vt_status status =
+        new_unit(units, entry, is_hosted ? HOSTED : CONFIGURED, &unit, err);
 
     if (status == VT_OK && vt_unit_chain(unit) == NULL) {
         return add_closed(units, unit, err);
@@ -313,7 +322,7 @@ static vt_status open_unit(struct vt_units *units,
 
     /* Or buffers that plugins never fill would keep used pages resident. */
     vt_alloc_trim();
-    status = new_unit(units, entry, 1, &unit, err);
+    status = new_unit(units, entry, JOINING, &unit, err);
     if (status != VT_OK) {
         return status;
     }
