@@ -119,49 +119,60 @@ static int has_last_commit(struct pg_connection *c, const void *ctx)
            pg_number(c->rows, PG_WRITER) == session->writer;
 }
 
-static struct pg_target target_of(const struct pg_session *session,
-                                  int (*is_preferred)(struct pg_connection *c,
-                                                      const void *ctx))
+static struct pg_target target_of(const struct pg_session *session)
 {
     return (struct pg_target){.url = session->url,
                               .sslmode = "verify-full",
                               .connect_timeout_ms = CONNECT_TIMEOUT_MS,
                               .needs_primary = 1,
                               .needs_session = 1,
-                              .is_preferred = is_preferred,
+                              .is_preferred = has_last_commit,
                               .ctx = session};
 }
 
 int pg_open(struct pg_connection *c, const struct pg_session *session)
 {
-    const struct pg_target target = target_of(session, has_last_commit);
+    const struct pg_target target = target_of(session);
 
     c->timeout_ms = session->timeout_ms;
     return pg_connect(c, &target) && configure(c, session);
 }
 
-/* A holder that waits for a standby cannot commit, and so is no rival. */
+struct search {
+    const struct pg_session *session;
+    int *is_found;
+};
+
+/* A holder that has waited long for a standby cannot commit, and is no rival.
+ */
 static int has_rival(struct pg_connection *c, const void *ctx)
 {
-    const struct pg_session *session = ctx;
+    const struct search *search = ctx;
 
     pg_send_text(c,
-                 PG_COUNT_LOCKS "%" PRId64 " AND a.application_name <> '%s' "
-                                "AND a.wait_event IS DISTINCT FROM 'SyncRep'",
-                 (int64_t)session->lock, session->name);
-    return pg_finish(c) && pg_number(c->rows, 0) != 0;
+                 PG_COUNT_LOCKS
+                 "%" PRId64 " AND a.application_name <> '%s' "
+                 "AND (a.wait_event = 'SyncRep' AND a.query_start < now() - "
+                 "interval '1 s') IS NOT TRUE",
+                 (int64_t)search->session->lock, search->session->name);
+    *search->is_found = pg_finish(c) && pg_number(c->rows, 0) != 0;
+    return *search->is_found;
 }
 
 size_t pg_find_rival(const struct pg_session *session)
 {
-    struct pg_target target = target_of(session, has_rival);
+    int is_found = 0;
+    const struct search search = {session, &is_found};
+    struct pg_target target = target_of(session);
     struct pg_connection c = {.timeout_ms = session->timeout_ms};
-    int is_found;
+    int is_open;
 
     target.needs_session = 0;
-    is_found = pg_connect(&c, &target) && has_rival(&c, session);
+    target.is_preferred = has_rival;
+    target.ctx = &search;
+    is_open = pg_connect(&c, &target);
     pg_disconnect(&c);
-    return is_found ? c.host + 1 : 0;
+    return is_open && is_found ? c.host + 1 : 0;
 }
 
 struct vt_view pg_bigint(uint8_t bytes[8], uint64_t value)

@@ -31,6 +31,8 @@ const char *const pg_statements[PG_STATEMENT_COUNT] = {
     [PG_HEAD] = "SELECT writer, number FROM head",
     [PG_CLAIM] = "UPDATE head SET writer = $1::bigint",
     [PG_CONFIRM] = "UPDATE head SET number = number RETURNING writer, number",
+    [PG_RESTART] = "UPDATE head SET writer = $1::bigint, number = "
+                   "greatest(number + 1, $2::bigint) RETURNING writer, number",
     /* The column refuses NULL, and that error aborts the whole pipeline. */
     [PG_ADVANCE] = "UPDATE head SET number = CASE WHEN writer = $1::bigint "
                    "AND number + 1 = $2::bigint THEN $2::bigint END",

@@ -39,6 +39,7 @@ enum pg_statement {
     PG_HEAD,           /* -> head */
     PG_CLAIM,          /* (writer) */
     PG_CONFIRM,        /* -> head, which is durable once the pipeline ends */
+    PG_RESTART,        /* (writer, least number) -> head, like PG_CONFIRM */
     PG_ADVANCE, /* (writer, number); fails unless it is the next commit */
     PG_INSERT,  /* (number, part, keys, values) */
     PG_COLLECT, /* (number of the oldest snapshot) */

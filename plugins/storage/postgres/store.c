@@ -57,20 +57,21 @@ int pg_store_connect(struct vt_db *db, struct pg_connection *c)
     return 1;
 }
 
-vt_status pg_store_exclude_rival(const struct vt_db *db, struct vt_err *err)
+int pg_store_exclude_rival(struct vt_db *db)
 {
     char name[SESSION_NAME_SIZE];
     const struct pg_session session = session_of(db, 1, name);
     const size_t host = pg_find_rival(&session);
+    char cause[160];
 
     if (host == 0) {
-        return VT_OK;
+        return 1;
     }
-    return pg_fail(err, VT_E_IO, db->dir,
-                   "another node is writing to the schema %s on a second "
-                   "primary, host number %zu of url: stop that node and the "
-                   "replaced primary",
-                   db->marker.schema, host);
+    (void)snprintf(cause, sizeof cause,
+                   "another node or a lost session has it on a second primary, "
+                   "host number %zu",
+                   host);
+    return pg_drop(&db->writer, cause);
 }
 
 static uint64_t now_ms(void)

@@ -66,9 +66,10 @@ void pg_log(const struct vt_db *db, uint32_t level, const char *text);
 int pg_store_connect(struct vt_db *db, struct pg_connection *c);
 
 /* Each primary has its own locks, and without synchronous replication two can
- * commit at once. Call it with the lock held, so that of two nodes that start
- * together at least one sees the other. Returns VT_OK or VT_E_IO. */
-vt_status pg_store_exclude_rival(const struct vt_db *db, struct vt_err *err);
+ * commit at once. Call it with the lock held, so that of two nodes that connect
+ * together at least one sees the other. Returns 1, or 0 after dropping the
+ * writer's connection. */
+int pg_store_exclude_rival(struct vt_db *db);
 
 /* After a failure of c: pauses and returns 1, or returns 0 to give up. */
 int pg_store_retry(struct vt_db *db, const struct pg_connection *c,

@@ -15,6 +15,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 /* It ends a search among hosts whose answers keep changing. */
 #define SEARCH_ROUNDS_MAX 8
@@ -76,16 +77,35 @@ static void log_accepted_head(const struct vt_db *db)
     pg_log(db, VT_LOG_WARN, line);
 }
 
+/* Accepting a loss abandons commits that a replaced primary may still have. The
+ * numbers then go on from the time in microseconds, which no count of commits
+ * overtakes, so that such a primary stays out of date for ever. */
+static void send_restart(struct vt_db *db)
+{
+    struct timespec now = {0};
+
+    (void)clock_gettime(CLOCK_REALTIME, &now);
+    pg_send(&db->writer, PG_RESTART, 2,
+            (struct vt_view[]){PG_BIGINT(db->token),
+                               PG_BIGINT((uint64_t)now.tv_sec * 1000000 +
+                                         (uint64_t)now.tv_nsec / 1000)});
+}
+
 /* A replaced primary may have a head that no standby has. Recording that could
  * lock this node out of the new primary, so a standby must confirm it first. */
 static vt_status take_over(struct vt_db *db, struct vt_err *err)
 {
     struct pg_connection *c = &db->writer;
     struct pg_position *position = &db->marker.position;
+    const int restarts = db->marker.is_empty && !db->is_dry_run;
     uint64_t writer;
     vt_status status;
 
-    pg_send(c, db->is_dry_run ? PG_HEAD : PG_CONFIRM, 0, NULL);
+    if (restarts) {
+        send_restart(db);
+    } else {
+        pg_send(c, db->is_dry_run ? PG_HEAD : PG_CONFIRM, 0, NULL);
+    }
     if (!pg_finish(c)) {
         return pg_fail_connection(err, db->dir, c);
     }
@@ -101,10 +121,10 @@ static vt_status take_over(struct vt_db *db, struct vt_err *err)
     if (status != VT_OK) {
         return status;
     }
-    db->number = pg_number(c->rows, PG_NUMBER);
-    if (db->marker.is_empty && !db->is_dry_run) {
+    if (restarts) {
         log_accepted_head(db);
     }
+    db->number = pg_number(c->rows, PG_NUMBER);
     *position = (struct pg_position){writer, db->token, db->number};
     if (db->is_dry_run) {
         db->token = writer;
@@ -166,13 +186,9 @@ static vt_status refuse_held_lock(struct vt_db *db, int *is_final,
 static vt_status claim(struct vt_db *db, struct vt_err *err)
 {
     struct pg_connection *c = &db->writer;
-    const int exists = pg_number(c->rows, 0) != 0;
-    vt_status status =
-        exists && !db->is_dry_run ? pg_store_exclude_rival(db, err) : VT_OK;
+    const vt_status status =
+        pg_number(c->rows, 0) != 0 ? take_over(db, err) : create(db, err);
 
-    if (status == VT_OK) {
-        status = exists ? take_over(db, err) : create(db, err);
-    }
     if (status != VT_OK) {
         return status;
     }
@@ -199,6 +215,9 @@ static vt_status open_on_server(struct vt_db *db, int *is_final,
             (struct vt_view[]){PG_BIGINT(db->marker.id)});
     pg_send(c, PG_EXISTS, 0, NULL);
     if (pg_finish(c)) {
+        if (!db->is_dry_run && !pg_store_exclude_rival(db)) {
+            return pg_fail_connection(err, db->dir, c);
+        }
         status = claim(db, err);
     } else if (strcmp(c->sqlstate, "55P03") == 0) {
         return refuse_held_lock(db, is_final, err);
@@ -282,7 +301,7 @@ static enum outcome reconnect(struct vt_db *db, enum outcome outcome,
         c->host++;
         return outcome;
     }
-    if (outcome != UNKNOWN) {
+    if (!pg_store_exclude_rival(db) || outcome != UNKNOWN) {
         return outcome;
     }
     db->resolved++;

@@ -460,6 +460,18 @@ class ReplacedPrimary(Case):
         wait_for(lambda: "" if sql(f"SELECT pid FROM {WRITERS}") else "gone")
         self.assertEqual(self.open(url=url).ask("get a"), "first")
 
+    def test_a_commit_waits_while_a_second_node_writes_to_it(self) -> None:
+        first = self.started(url=url_of(self.relay.port, self.old.port))
+        sql(self.dump(), url_of(self.old.port))
+        self.end_sessions()
+        second = self.open(self.copy_folder(), url=self.url)
+        self.put(second, "a", "by the second")
+        self.send_and_let_it_search(first, "put a second")
+        self.assertFalse(first.has_answer())
+        self.assertEqual(self.select("number", "head"), 1)
+        second.close()
+        self.assertEqual(first.answer(), "ok")
+
     def test_reads_and_commits_skip_it(self) -> None:
         store = self.fail_over(url=url_of(self.relay.port, self.old.port, PORT))
         self.relay.is_down = True
@@ -515,6 +527,23 @@ class ReplacedPrimary(Case):
         self.relay.is_down = True
         self.marker.write_bytes(b"")
         self.assertEqual(self.open(url=self.url).ask("get a"), "first")
+
+    def test_commits_that_were_given_up_never_come_back(self) -> None:
+        self.fail_over().close()
+        self.marker.write_bytes(b"")
+        store = self.open(url=url_of(self.old.port))
+        self.put(store, "a", "kept")
+        store.close()
+        url = url_of(self.relay.port, self.old.port)
+        self.old.is_down = True
+        self.assertIn("out of date", self.open(url=url).opened)
+        self.old.is_down = False
+        for is_truncated in False, False, True:
+            if is_truncated:
+                self.marker.write_bytes(b"")
+            store = self.open(url=url)
+            self.assertEqual(store.ask("get a"), "kept")
+            store.close()
 
     def test_an_empty_marker_takes_the_primary_with_most_commits(self) -> None:
         self.fail_over().close()
