@@ -102,6 +102,9 @@ void vt_auth_warn_of_open_chains(const struct vt_auth *auth);
  * one for an unknown chain, except in an outage. A chain whose policy is
  * unknown counts as listed. */
 uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain);
+/* Whether the caller would have rights if the chain ran and were open. */
+int vt_caller_may_have_rights(const struct vt_caller *caller,
+                              const char *chain);
 /* Whether a chain that seems unknown to the caller may only be out of service.
  * The response must then be VT_CHAIN_OUTAGE_TEXT with a code that invites a
  * retry, because clients take "not found" for a fact about their payment. */

@@ -253,9 +253,9 @@ methods:
         expires_ms: integer When it expires.
         warning crl_warning: string Warnings about the certificate and the CRL, or empty.
       chains: chain_summary[] As in `chain.list`.
-      chains_complete?: bool False while `chains` may lack one, because its storage is unavailable.
+      chains_complete?: bool False while `chains` may lack one that the node cannot open.
       unavailable_chains?[]:
-        name: string A chain that is missing for that reason, if a grant lets the client read it.
+        name: string A chain whose storage is unavailable, if a token's grant lets the client read it.
         problems: problem[] Why it is closed.
       peers: peer[] As in `peer.list`.
       plugins[]:

@@ -184,8 +184,7 @@ uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain)
            (standing == STANDING_OPEN ? caller->auth->anonymous_rights : 0);
 }
 
-/* Whether the caller would have rights if the chain were open. */
-static int may_have_rights(const struct vt_caller *caller, const char *chain)
+int vt_caller_may_have_rights(const struct vt_caller *caller, const char *chain)
 {
     uint32_t granted = 0;
 
@@ -205,7 +204,7 @@ int vt_caller_meets_outage(const struct vt_caller *caller, const char *chain)
 {
     struct vt_api_chain *running = vt_api_chain_find(caller->auth->node, chain);
 
-    if (!may_have_rights(caller, chain)) {
+    if (!vt_caller_may_have_rights(caller, chain)) {
         return 0;
     }
     return running != NULL ? standing_on(running, caller) == STANDING_UNKNOWN

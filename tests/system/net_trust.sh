@@ -74,6 +74,9 @@ why()
     expect 0 vtchain status --node "$(api_of "$n")" --json
     same "$(json '[.chains[].name] | join(" ")')" main "chains of node$n"
     has "$(json .reason)" "chain trade does not run here: " "$@"
+    expect 1 vtchain account rotate --to bob --key carol --all-chains \
+        --node "$(api_of "$n")"
+    has "$err" "would keep the old key"
 }
 
 # final CHAIN N: a transfer there is final on node N

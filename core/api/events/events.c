@@ -234,7 +234,8 @@ void vt_events_remove_chain(struct vt_events *events,
         struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);
 
         if (sub->chain == chain) {
-            vt_sub_evict(sub, "this node does not run the chain any more");
+            vt_sub_evict(sub, "the chain was closed on this node; subscribe "
+                              "again to learn whether it is back");
         }
     }
     vt_seen_remove_chain(events, chain);

@@ -152,6 +152,27 @@ void vt_compute_chain_list(struct vt_answer *a, const struct vt_args *args)
     }
 }
 
+/* A chain that has just been opened is hidden until its policy is read, and
+ * one whose plugin was refused does not run until a restart. */
+static int lacks_other_chain(struct vt_api_node *node,
+                             const struct vt_caller *caller)
+{
+    for (uint32_t i = 0; i < node->chain_count; i++) {
+        const char *name = node->chains[i]->name;
+
+        if (!vt_caller_sees(caller, name) &&
+            vt_caller_meets_outage(caller, name)) {
+            return 1;
+        }
+    }
+    for (size_t i = 0; i < node->refused_count; i++) {
+        if (vt_caller_may_have_rights(caller, node->refused[i].name)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 /* A chain's policy cannot be read during its outage. So only a caller whose
  * rights need no policy learns the name; others learn that one is missing. */
 static void put_unavailable(struct vt_api_node *node,
@@ -176,12 +197,8 @@ static void put_unavailable(struct vt_api_node *node,
         }
     }
     vt_json_close(m);
-    /* One that has just been opened is hidden until its policy is read. */
-    for (uint32_t i = 0; i < node->chain_count && is_complete; i++) {
-        is_complete = !vt_caller_meets_outage(caller, node->chains[i]->name) ||
-                      vt_caller_sees(caller, node->chains[i]->name);
-    }
-    vt_json_put_bool(m, "chains_complete", is_complete);
+    vt_json_put_bool(m, "chains_complete",
+                     is_complete && !lacks_other_chain(node, caller));
 }
 
 /* ---- the node ------------------------------------------------------------ */

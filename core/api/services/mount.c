@@ -173,13 +173,13 @@ static int authorize(const struct request *request)
     return 0;
 }
 
-/* Every request to a service passes here. */
 static int has_rights(const struct vt_mount *mount,
                       const struct vt_caller *caller)
 {
     return (vt_caller_rights(caller, mount->chain) & VT_RIGHTS_ALL) != 0;
 }
 
+/* Every request to a service passes here. */
 static void begin(struct request *incoming, struct vt_sv_request *input)
 {
     struct vt_mount *mount = incoming->mount;

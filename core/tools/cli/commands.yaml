@@ -2,7 +2,6 @@
 #
 # Declared commands that belong to no module. docs/modules.md has the format.
 peers: {call: peer.list, print: vt_cli_print_peers, chain: none, help: list the peers of a node}
-chain list: {call: chain.list, print: vt_cli_print_chains, chain: none, help: list the chains of a node}
 chain status:
   call: chain.status
   print: vt_cli_print_chain

@@ -522,12 +522,13 @@ struct vt_json *vt_cli_ask_chain(struct vt_cli *cli, const char *method)
 }
 
 /* A node of release 0.2.0 reports only the problem. */
-int vt_cli_lacks_chain(const struct vt_json *status)
+int vt_cli_has_closed_chain(const struct vt_json *status)
 {
     int has_problem = 0;
 
     VT_JSON_FOR (problem, vt_json_at(status, "problems")) {
         has_problem |= vt_json_text_is(problem, "cause", "chain_closed");
     }
-    return has_problem || !vt_json_bool_or(status, "chains_complete", 1);
+    return has_problem ||
+           vt_json_count(vt_json_at(status, "unavailable_chains")) > 0;
 }

@@ -30,7 +30,7 @@ static const struct vt_column peer_columns[] = {
 
 /* ---- status, peers, chain list ------------------------------------------- */
 
-void vt_cli_print_chains(const struct vt_json *answer)
+static void print_chains(const struct vt_json *answer)
 {
     (void)vt_table_array(answer, VT_COLUMNS(chain_columns), "no chains",
                          stdout);
@@ -123,7 +123,7 @@ static void print_status(const struct vt_json *status)
         print_alert("plugin", vt_json_at(plugin, "trouble"));
     }
     (void)printf("\n");
-    vt_cli_print_chains(vt_json_at(status, "chains"));
+    print_chains(vt_json_at(status, "chains"));
     (void)printf("\n");
     vt_cli_print_peers(vt_json_at(status, "peers"));
 }
@@ -134,6 +134,22 @@ static int vt_cmd_status(struct vt_cli *cli)
         return vt_cmd_status_plugins(cli);
     }
     return vt_cli_show(cli, vt_cli_ask(cli, "node.status", NULL), print_status);
+}
+
+static int list_chains(struct vt_cli *cli)
+{
+    SCOPED_JSON node = NULL;
+    struct vt_client *client;
+
+    if (vt_cli_client(cli, &client) != 0) {
+        return cli->exit_code;
+    }
+    (void)vt_client_call(client, "node.status", NULL, 0, &node, NULL);
+    if (!vt_json_bool_or(node, "chains_complete", 1)) {
+        vt_cli_note(cli, "warning: the node cannot open one of its chains, so "
+                         "this list lacks it; see `vtchain status`");
+    }
+    return vt_cli_show(cli, vt_cli_ask(cli, "chain.list", NULL), print_chains);
 }
 
 /* ---- chain status -------------------------------------------------------- */
@@ -398,6 +414,11 @@ const struct vt_cli_command vt_cli_status_commands[] = {
     {0}};
 
 const struct vt_cli_command vt_cli_chain_commands[] = {
+    {.path = "chain list",
+     .summary = "list the chains of a node",
+     .example = "vtchain chain list",
+     .run = list_chains,
+     .flags = VT_CLI_NEEDS_NODE},
     {.path = "block show",
      .summary = "show a final block",
      .args = {OPTIONAL_ARG("BLOCK", "height or id; the latest by default")},
