@@ -123,6 +123,17 @@ async function find(chain: string, text: string, signal: AbortSignal): Promise<M
     hash ? byHash(one, hash, signal) : byName(one, text, signal)))).flat();
 }
 
+/** What is sought may be on a chain that the node cannot open. */
+function NoMatch({ help }: { help: string }) {
+  const query = useQuery((signal) => client().call('node.status', {}, { signal }), []);
+  return (
+    <Loaded query={query}>{(node) => node.chains_complete === false
+      ? <Notice tone="warning" title={t('notSearched')}>{t('notSearchedHelp')}</Notice>
+      : <Notice title={t('noMatch')}>{help}</Notice>}
+    </Loaded>
+  );
+}
+
 export function Search({ chain }: ChainProps) {
   const text = (useRoute().query.get('q') ?? '').trim().slice(0, TEXT_MAX);
   const query = useQuery(async (signal) => (text ? find(chain, text, signal) : []), [chain, text]);
@@ -134,7 +145,7 @@ export function Search({ chain }: ChainProps) {
     <>
       <Heading title={t('search')} subtitle={<UserText text={text} />} />
       <Loaded query={query}>{(matches) => matches.length === 0
-        ? <Notice title={t('noMatch')}>{help}</Notice>
+        ? <NoMatch help={help} />
         : (
           <Card flush>
             <Table label={t('search')} rows={matches} columns={[

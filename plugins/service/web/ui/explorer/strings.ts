@@ -402,6 +402,11 @@ export const t = catalogue({
   match: ['Match', '匹配项'],
   document: ['Notarised document', '存证文件'],
   noMatch: ['Nothing was found', '未找到结果'],
+  notSearched: ['A chain could not be searched', '有链无法搜索'],
+  notSearchedHelp: [
+    'The node cannot open one of its chains, and the others have no match. Try again later.',
+    '节点暂时无法打开某条链，其他链上没有匹配项。请稍后重试。',
+  ],
   searchHelp: [
     'Enter an address, a block height, the name of an asset, application or chain, or the ID '
       + 'of a transaction, block, asset or notarised document.',

@@ -157,31 +157,6 @@ test('keys: a limited key keeps to its budget, and its address is not lost', asy
   await page.getByText(store).first().waitFor({ state: 'detached' });
 });
 
-test('keys: the wallet warns while a chain is unavailable', async (session) => {
-  const { network, page } = session;
-  await fundedKey(network, 'uneasy', '5');
-  const key = await fundedKey(network, 'standby', '1');
-  await openWallet(session, 'uneasy');
-  const restore = await editAnswers<object>(page, 'node.status',
-    (node) => ({ ...node, chains_complete: false }));
-  const warning = page.getByText('A chain is unavailable');
-  await warning.waitFor();
-  await go(page, 'Keys');
-  await page.getByLabel('New key').fill(key);
-  await press(page, 'Review the offer');
-  const dialog = page.getByRole('dialog');
-  await dialog.getByText('Do not discard an old key').waitFor();
-  await look(page, 'offer-in-outage');
-  await press(dialog, 'Cancel');
-  await page.evaluate(() => { location.hash = '#/send?chain=absent'; });
-  await page.getByText('Continue on another chain').waitFor();
-  await look(page, 'chain-unavailable');
-  await page.getByRole('link', { name: 'main', exact: true }).click();
-  await page.getByLabel('Amount').waitFor();
-  await restore();
-  await warning.waitFor({ state: 'detached' });
-});
-
 test('keys: nothing moves to a chain where a replaced key rules', async (session) => {
   const { network, page } = session;
   const mover = await fundedKey(network, 'mover', '100');

@@ -41,14 +41,20 @@ void fetch('/config.json')
   })
   .catch(() => undefined);
 
-/** Whether the last list of chains lacked one whose storage is unavailable. */
+/** Whether the list that the views show lacks a chain that the node cannot open. */
 export const lacksChain = new Store(false);
 
 /** The main chain comes first. */
+export async function loadChainList(): Promise<{ chains: Chain[]; isComplete: boolean }> {
+  const node = await client().call('node.status', {});
+  return {
+    chains: node.chains.toSorted((a, b) => Number(a.parent !== '') - Number(b.parent !== '')),
+    isComplete: node.chains_complete !== false,
+  };
+}
+
 export async function loadChains(): Promise<Chain[]> {
-  const { chains, chains_complete: isComplete } = await client().call('node.status', {});
-  lacksChain.set(isComplete === false);
-  return chains.toSorted((a, b) => Number(a.parent !== '') - Number(b.parent !== ''));
+  return (await loadChainList()).chains;
 }
 
 export function prefixOf(chain: Chain): Prefix {

@@ -13,7 +13,7 @@ import {
   useStore,
 } from '../common/index.js';
 import { currentAccount } from './accounts.js';
-import { clock, loadChains, type Chain } from './chains.js';
+import { clock, lacksChain, loadChainList, type Chain } from './chains.js';
 import { ContactsView } from './contacts.js';
 import { CosignView } from './cosign.js';
 import { InvoicesView } from './gateway/invoices.js';
@@ -86,9 +86,15 @@ function Tools({ wallet, chains }: { wallet: Contents; chains: Chain[] }) {
   );
 }
 
+async function loadShownChains(): Promise<Chain[]> {
+  const { chains, isComplete } = await loadChainList();
+  lacksChain.set(!isComplete);
+  return chains;
+}
+
 function Unlocked({ wallet }: { wallet: Contents }) {
   const { path, query } = useRoute();
-  const chains = useQuery(loadChains, [], useStore(clock) >> 2);
+  const chains = useQuery(loadShownChains, [], useStore(clock) >> 2);
   const readable = useReadable(chains.data);
   const isShown = (item: keyof typeof VIEWS) =>
     readable?.length !== 0 || !STAFF_VIEWS.includes(VIEWS[item]);

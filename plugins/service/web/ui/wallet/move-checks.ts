@@ -4,7 +4,7 @@ import { InputError, parseAddress, PASSKEY_SCHEME, type records } from '@vtchain
 import { client, type AnyAction } from '../common/index.js';
 import { canonical } from './accounts.js';
 import {
-  isDeadAddress, itemsOf, loadChains, loadRules, unlessRefused, type Chain,
+  isDeadAddress, itemsOf, loadChainList, loadRules, unlessRefused, type Chain,
 } from './chains.js';
 import { loadExit } from './exits.js';
 import { checkControls } from './move-controls.js';
@@ -83,7 +83,9 @@ export async function oldKeyRecipients(parent: Chain, subchain: Chain, recipient
 }
 
 async function checkMove(from: Chain, sender: string, send: Send): Promise<Doubt[]> {
-  const to = (await loadChains()).find(({ id }) => id === send.chain);
+  const { chains, isComplete } = await loadChainList();
+  const to = chains.find(({ id }) => id === send.chain);
+  if (!to && !isComplete) throw new InputError(t('destinationUnavailable'));
   const recipient = canonical(send.to);
   if (!to) {
     if ((await ownerKey(from, recipient)) === recipient) return [];

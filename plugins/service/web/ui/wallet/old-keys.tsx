@@ -2,7 +2,7 @@
 // Warns of a key that is replaced on one chain and still rules the account on another.
 import { Notice, useQuery, useStore, type AnyAction } from '../common/index.js';
 import { canonical, isSomebody } from './accounts.js';
-import { addressOn, clock, type Chain } from './chains.js';
+import { addressOn, clock, lacksChain, type Chain } from './chains.js';
 import { oldKeyRecipients } from './move-checks.js';
 import { OutageWarning } from './outage.js';
 import { fill, Party } from './parts.js';
@@ -77,11 +77,12 @@ export function OldKeyWarnings(props: Place & { sender: string; actions: AnyActi
     .flatMap(({ to, chainId }) => (chainId ? [] : [canonical(to)])))];
   const exposed = useQuery(async () => (parent ? oldKeyRecipients(parent, chain, recipients) : []),
     [chain.id, parent?.id, ...recipients]);
+  const lacksParent = useStore(lacksChain) && chain.parent !== '' && !parent;
   const newKeys = actions.flatMap((action) =>
     action.kind === 'key_offer' || action.kind === 'key_accept' ? [action.payload.key] : []);
   return (
     <>
-      {exposed.error !== undefined && (
+      {(exposed.error !== undefined || (lacksParent && recipients.length > 0)) && (
         <Notice tone="warning">{t('keysUnread', { parent: chain.parent })}</Notice>
       )}
       {exposed.data?.map((address) => (

@@ -3,7 +3,7 @@
 import { InputError, TOKEN, type Action } from '@vtchain/client';
 import { utf8 } from '@vtchain/client/bytes';
 import { layouts } from '@vtchain/client/generated/records';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import {
   assetInfo,
   Card,
@@ -72,12 +72,17 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
   const held = listed.find(({ asset }) => asset === values.asset) ?? listed[0];
   const destination = neighbours.find(({ name }) => name === values.target) ?? chain;
   const isMove = destination !== chain;
+  // A destination that has left the list stays chosen, or the payment would go to this chain.
+  const target = values.target || chain.name;
+  const targets = new Set([chain.name, ...neighbours.map(({ name }) => name), target]);
+  useEffect(() => bind('target').onValue(''), [chain.id]);
   const wanted = choices.find((choice) => choice === held);
   const canConvert = wanted && !isMove && markets.length > 0;
   const others = choices.filter((other) => canConvert && other !== held && Number(other.balance));
   const spent = others.find(({ asset }) => asset === values.payWith);
   const quote = useQuote(chain, account.address, values.amount, wanted, spent);
   const review = async () => {
+    if (target !== destination.name) throw new InputError(t('destinationUnavailable'));
     const typed = { ...values, asset: held?.asset ?? values.asset };
     const plain = await actionOf(chain, destination, typed);
     if (!spent || plain.kind !== 'transfer') return setAction(plain);
@@ -92,13 +97,13 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
     <>
       <TaskForm submit={t('review')} onSubmit={review}>
         <div class="grid pair">
-          <ChainField chains={chains} label={t(neighbours.length > 0 ? 'fromChain' : 'chain')} />
-          {neighbours.length > 0 && (
+          <ChainField chains={chains} label={t(targets.size > 1 ? 'fromChain' : 'chain')} />
+          {targets.size > 1 && (
             <Field
               label={t('toChain')}
               {...bind('target')}
-              value={destination.name}
-              options={[chain, ...neighbours].map(({ name }) => [name, name])}
+              value={target}
+              options={[...targets].map((name) => [name, name])}
             />
           )}
         </div>

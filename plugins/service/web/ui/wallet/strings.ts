@@ -39,10 +39,14 @@ export const t = catalogue({
   tickFirst: ['Tick the box to confirm.', '请先勾选确认框。'],
   chainUnavailable: ['A chain is unavailable', '有链暂时不可用'],
   chainUnavailableHelp: [
-    'The node cannot open the storage of a chain. Balances, payments and keys on that chain are '
+    'The node cannot open one of its chains. Balances, payments and keys on that chain are '
       + 'not shown until it can. Do not discard an old key meanwhile, because it may still rule '
       + 'the account there.',
-    '节点暂时无法打开某条链的存储。恢复之前，该链上的余额、付款和密钥不会显示。在此期间请勿丢弃旧密钥，它可能仍控制着该链上的账户。',
+    '节点暂时无法打开某条链。恢复之前，该链上的余额、付款和密钥不会显示。在此期间请勿丢弃旧密钥，它可能仍控制着该链上的账户。',
+  ],
+  destinationUnavailable: [
+    'The node cannot check the destination chain now. Try again later, or choose another chain.',
+    '节点目前无法核对目标链。请稍后重试，或选择其他链。',
   ],
   availableChains: ['Continue on another chain', '改用其他链'],
   noChains: [
