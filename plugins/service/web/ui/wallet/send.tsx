@@ -71,9 +71,9 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
   const [action, setAction] = useState<Action>();
   const held = listed.find(({ asset }) => asset === values.asset) ?? listed[0];
   const destination = neighbours.find(({ name }) => name === values.target) ?? chain;
-  const isMove = destination !== chain;
   // A destination that has left the list stays chosen, or the payment would go to this chain.
   const target = values.target || chain.name;
+  const isMove = target !== chain.name;
   const targets = new Set([chain.name, ...neighbours.map(({ name }) => name), target]);
   useEffect(() => bind('target').onValue(''), [chain.id]);
   const wanted = choices.find((choice) => choice === held);
