@@ -143,8 +143,7 @@ struct search {
     int *is_found;
 };
 
-/* A holder that has waited long for a standby cannot commit, and is no rival.
- */
+/* A holder that has waited long for a standby cannot commit any more. */
 static int has_rival(struct pg_connection *c, const void *ctx)
 {
     const struct search *search = ctx;
