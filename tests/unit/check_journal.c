@@ -28,6 +28,7 @@ struct fixture {
     size_t ran_count, dropped;
     uint8_t sig[64];
     size_t sig_len;
+    uint64_t now_ns;
 };
 
 static struct fixture f;
@@ -42,7 +43,13 @@ static vt_status run(struct vt_world *world, enum vt_lane lane,
     return VT_OK;
 }
 
-static const struct vt_world_ops ops = {.run = run};
+static uint64_t now_ns(struct vt_world *world)
+{
+    (void)world;
+    return f.now_ns;
+}
+
+static const struct vt_world_ops ops = {.now_ns = now_ns, .run = run};
 
 static void on_failure(void *ctx, const struct vt_err *err)
 {
@@ -167,10 +174,14 @@ END_TEST
 START_TEST(waits_for_a_commit_that_is_under_way)
 {
     put(1);
+    f.now_ns = 100;
     vt_journal_flush(f.journal);
     then(1);
     ck_assert_uint_eq(f.ran_count, 0);
+    f.now_ns = 130;
+    ck_assert_uint_eq(vt_journal_waited_ns(f.journal), 30);
     finish();
+    ck_assert_uint_eq(vt_journal_waited_ns(f.journal), 0);
     ck_assert_uint_eq(f.ran_count, 1);
 }
 END_TEST

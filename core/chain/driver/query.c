@@ -14,8 +14,11 @@
 #include "modules/moves/moves.h"
 #include "wire/request_queue.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+
+#define STALLED_WRITE_S 10u
 
 static void count_money(const struct vt_chain *chain,
                         struct vt_chain_status *out)
@@ -73,6 +76,27 @@ static void tell_switch(const struct vt_chain *chain,
     tell_rival(chain, out);
 }
 
+/* A store may wait minutes for its server before it reports a failure. */
+static void describe_pause(const struct vt_chain *chain,
+                           char out[VT_PAUSE_TEXT])
+{
+    const uint64_t waited_s =
+        vt_journal_waited_ns(chain->disk.journal) / 1000000000u;
+
+    vt_rejoin_describe(chain, out);
+    if (waited_s >= STALLED_WRITE_S) {
+        (void)snprintf(out, VT_PAUSE_TEXT,
+                       "a write to the log has waited for %" PRIu64
+                       " s; check the disk or the database server, and read "
+                       "the node's log",
+                       waited_s);
+    } else if (out[0] == '\0' && chain->ctx.signing.is_stalled) {
+        (void)snprintf(out, VT_PAUSE_TEXT,
+                       "this validator does not vote while its signer is "
+                       "unavailable; `vtchain status` shows the cause");
+    }
+}
+
 void vt_chain_get_status(const struct vt_chain *chain,
                          struct vt_chain_status *out)
 {
@@ -110,12 +134,7 @@ void vt_chain_get_status(const struct vt_chain *chain,
     out->member_count = chain->engine.epoch.members.count;
     out->self = chain->engine.self;
     vt_quorum_status(&chain->sync, out);
-    vt_rejoin_describe(chain, out->voting_paused);
-    if (out->voting_paused[0] == '\0' && chain->ctx.signing.is_stalled) {
-        (void)snprintf(out->voting_paused, sizeof out->voting_paused,
-                       "this validator does not vote while its signer is "
-                       "unavailable; `vtchain status` shows the cause");
-    }
+    describe_pause(chain, out->voting_paused);
     (void)snprintf(out->switch_obstacle, sizeof out->switch_obstacle, "%s",
                    chain->duties.readiness.obstacle.text);
     count_money(chain, out);

@@ -62,8 +62,14 @@ struct vt_journal {
     struct batch *flying;
     struct batch *telling; /* committed, those who wait are being told */
     uint64_t bytes;
+    uint64_t flying_since_ns;
     int failed, closed;
 };
+
+static uint64_t now_ns(const struct vt_journal *journal)
+{
+    return journal->args.world->ops->now_ns(journal->args.world);
+}
 
 struct vt_journal *vt_journal_new(const struct vt_journal_args *args)
 {
@@ -407,6 +413,7 @@ void vt_journal_flush(struct vt_journal *journal)
     b->job.done = batch_done;
     b->job.stage = VT_STAGE_STORE;
     journal->flying = b;
+    journal->flying_since_ns = now_ns(journal);
     if (!vt_chain_rule_waits()) {
         run_waiting(b);
     }
@@ -414,6 +421,12 @@ void vt_journal_flush(struct vt_journal *journal)
                                       &b->job) != VT_OK) {
         journal->flying = NULL; /* the lane is full: the next flush tries */
     }
+}
+
+uint64_t vt_journal_waited_ns(const struct vt_journal *journal)
+{
+    return journal->flying == NULL ? 0
+                                   : now_ns(journal) - journal->flying_since_ns;
 }
 
 int vt_journal_busy(const struct vt_journal *journal)

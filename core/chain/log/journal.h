@@ -69,6 +69,8 @@ void vt_journal_flush(struct vt_journal *journal);
 /* Returns 1 while a commit is under way, and until all that waited for it has
  * run: to whoever is told in the middle of that, too. */
 int vt_journal_busy(const struct vt_journal *journal);
+/* How long the commit that is under way has taken, or 0 if there is none. */
+uint64_t vt_journal_waited_ns(const struct vt_journal *journal);
 /* Nothing new is committed from now on; what is under way finishes. */
 void vt_journal_close(struct vt_journal *journal);
 

@@ -145,8 +145,8 @@ static void check_validators(struct vt_doctor *doctor, const char *chain,
         chain, has_quorum};
     const struct vt_finding not_voting = {
         "voting_paused",
-        "Keep the node connected to the other validators, and never run a "
-        "second node with its key.",
+        "Unless the message names another cure, keep the node connected to the "
+        "other validators. Never run a second node with its key.",
         chain, 0};
     char names[512];
 

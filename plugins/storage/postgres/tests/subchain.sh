@@ -9,7 +9,7 @@
 start_postgresql -c fsync=off
 nodes=1
 make_net
-printf '%s\n' '' '[subchains]' 'storage = postgres' \
+printf '%s\n' '' '[subchains]' 'log_storage = postgres' \
     '[subchains.storage.postgres]' "url = $pg_url" >>"$net/node1/node.ini"
 sed -i 's/^accept .*/accept = auto/' "$net/node1/node.ini"
 mkdir -p "$XDG_DATA_HOME/vtchain"
@@ -42,4 +42,16 @@ start_postgresql -c fsync=off
 soon vtchain chain status gold
 expect 0 vtchain status --json
 same "$(json .chains_complete)" true "the list after the outage"
+
+# Within `retry`, the chain only waits for the server, but not in silence.
+pause_matches()
+{
+    vtchain chain status gold --json | jq -e ".voting_paused | $1"
+}
+
+kill_postgresql
+run vtchain notary add "$VT_TEST_SRC_DIR/COPYING" --chain gold --key alice --timeout 1s
+soon pause_matches 'test("a write to the log has waited")'
+start_postgresql -c fsync=off
+soon pause_matches '. == null'
 finish
