@@ -168,7 +168,7 @@ pay 2
 
 # The index of a chain that the node has left is not a problem, and continues.
 expect 0 vtchain chain leave gold
-expect 0 until_true 60 grep 'does not run the chain' "$net/node1/node.log"
+expect 0 until_true 60 grep 'the chain was closed on this node' "$net/node1/node.log"
 sleep 2 # The node gathers its services' failures once a second.
 expect 0 vtchain status --json
 same "$(json '[.problems[] | select(.cause == "service").message] | join("; ")')" "" \
