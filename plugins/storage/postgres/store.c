@@ -14,6 +14,7 @@
 #define SESSION_NAME_SIZE 48
 #define PAUSE_STEP_MS 25u
 #define PAUSE_MAX_MS 500u
+#define RIVAL_WAIT_MS 3000u
 
 void pg_log(const struct vt_db *db, uint32_t level, const char *text)
 {
@@ -57,13 +58,27 @@ int pg_store_connect(struct vt_db *db, struct pg_connection *c)
     return 1;
 }
 
+static uint64_t now_ms(void)
+{
+    struct timespec now = {0};
+
+    (void)clock_gettime(CLOCK_MONOTONIC, &now);
+    return (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000;
+}
+
+/* The session of this node's last run gets time to end, or to prove stuck. */
 int pg_store_exclude_rival(struct vt_db *db)
 {
     char name[SESSION_NAME_SIZE];
     const struct pg_session session = session_of(db, 1, name);
-    const size_t host = pg_find_rival(&session);
+    size_t host = pg_find_rival(&session);
+    const uint64_t deadline_ms = now_ms() + RIVAL_WAIT_MS;
     char cause[160];
 
+    while (host != 0 && now_ms() < deadline_ms) {
+        (void)poll(NULL, 0, PAUSE_MAX_MS);
+        host = pg_find_rival(&session);
+    }
     if (host == 0) {
         return 1;
     }
@@ -72,14 +87,6 @@ int pg_store_exclude_rival(struct vt_db *db)
                    "host number %zu",
                    host);
     return pg_drop(&db->writer, cause);
-}
-
-static uint64_t now_ms(void)
-{
-    struct timespec now = {0};
-
-    (void)clock_gettime(CLOCK_MONOTONIC, &now);
-    return (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000;
 }
 
 int pg_store_retry(struct vt_db *db, const struct pg_connection *c,

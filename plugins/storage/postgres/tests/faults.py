@@ -460,6 +460,19 @@ class ReplacedPrimary(Case):
         wait_for(lambda: "" if sql(f"SELECT pid FROM {WRITERS}") else "gone")
         self.assertEqual(self.open(url=url).ask("get a"), "first")
 
+    def test_a_start_waits_for_a_session_there_that_is_ending(self) -> None:
+        self.started().close()
+        sql(self.dump(), url_of(self.old.port))
+        holder = self.open(self.copy_folder(), url=self.url)
+        spy = Relay(self.old.port)
+        self.addCleanup(spy.close)
+        url = url_of(self.relay.port, spy.port)
+        store = Store(self.folder, {"url": url}, wait=False)
+        self.addCleanup(store.close)
+        wait_for(lambda: "asked" * (spy.pipelines > 2 or store.has_answer()))
+        holder.kill()
+        self.assertEqual(store.answer(), "ok")
+
     def test_a_commit_waits_while_a_second_node_writes_to_it(self) -> None:
         first = self.started(url=url_of(self.relay.port, self.old.port))
         sql(self.dump(), url_of(self.old.port))

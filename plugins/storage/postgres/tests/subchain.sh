@@ -44,6 +44,7 @@ expect 0 vtchain status --json
 same "$(json .chains_complete)" true "the list after the outage"
 
 # Within `retry`, the chain only waits for the server, but not in silence.
+# shellcheck disable=SC2317
 pause_matches()
 {
     vtchain chain status gold --json | jq -e ".voting_paused | $1"
