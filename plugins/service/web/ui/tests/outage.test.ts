@@ -23,8 +23,8 @@ test('outage: a payment stays on its route, and a key change warns', async (sess
   const dialog = page.getByRole('dialog');
   const address = await fundedKey(network, 'uneasy', '50');
   const payee = await fundedKey(network, 'standby', '1');
-  await createSubchain(network, 'annex');
-  await network.cli('move', 'send', address, '30', '--to-chain', 'annex', '--key', 'alice');
+  await createSubchain(network, 'slow');
+  await network.cli('tx', 'send', address, '2', '--chain', 'slow', '--key', 'alice');
   await openWallet(session, 'uneasy');
   const fillPayment = async () => {
     await page.getByLabel('Recipient').fill(payee);
@@ -32,9 +32,9 @@ test('outage: a payment stays on its route, and a key change warns', async (sess
   };
 
   await go(page, 'Send');
-  await page.getByLabel('To chain').selectOption('annex');
+  await page.getByLabel('To chain').selectOption('slow');
   await fillPayment();
-  let restore = await closeChain(page, 'annex');
+  let restore = await closeChain(page, 'slow');
   await press(page, 'Review');
   await page.getByText('The node cannot check the destination chain now').waitFor();
   await look(page, 'destination-unavailable');
@@ -51,7 +51,7 @@ test('outage: a payment stays on its route, and a key change warns', async (sess
   restore = await closeChain(page, 'main');
   await page.getByText('Continue on another chain').waitFor();
   await look(page, 'chain-unavailable');
-  await page.getByRole('link', { name: 'annex', exact: true }).click();
+  await page.getByRole('link', { name: 'slow', exact: true }).click();
   await fillPayment();
   await press(page, 'Review');
   await dialog.getByText(/could not tell whether a recipient has replaced its key/).waitFor();
