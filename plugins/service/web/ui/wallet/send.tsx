@@ -3,7 +3,7 @@
 import { InputError, TOKEN, type Action } from '@vtchain/client';
 import { utf8 } from '@vtchain/client/bytes';
 import { layouts } from '@vtchain/client/generated/records';
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import {
   assetInfo,
   Card,
@@ -53,9 +53,11 @@ interface FormProps {
   chains: Chain[];
   /** The other chains that an asset can move to. */
   neighbours: Chain[];
+  /** False while the neighbours are not known. */
+  hasLinks: boolean;
 }
 
-function SendForm({ account, chain, chains, neighbours }: FormProps) {
+function SendForm({ account, chain, chains, neighbours, hasLinks }: FormProps) {
   const { query } = useRoute();
   const { accounts, contacts } = useContents();
   const { data } = useChoices(chain, account.address);
@@ -71,11 +73,11 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
   const [action, setAction] = useState<Action>();
   const held = listed.find(({ asset }) => asset === values.asset) ?? listed[0];
   const destination = neighbours.find(({ name }) => name === values.target) ?? chain;
-  // A destination that has left the list stays chosen, or the payment would go to this chain.
-  const target = values.target || chain.name;
+  // A destination that is unavailable stays chosen, or the payment would go to this chain.
+  const isKnown = hasLinks && chains.some(({ name }) => name === values.target);
+  const target = isKnown || !values.target ? destination.name : values.target;
   const isMove = target !== chain.name;
   const targets = new Set([chain.name, ...neighbours.map(({ name }) => name), target]);
-  useEffect(() => bind('target').onValue(''), [chain.id]);
   const wanted = choices.find((choice) => choice === held);
   const canConvert = wanted && !isMove && markets.length > 0;
   const others = choices.filter((other) => canConvert && other !== held && Number(other.balance));
@@ -178,11 +180,8 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
 
 export function SendView({ account, chains }: ViewProps) {
   const chain = useChain(chains);
-  const links =
-    useQuery(
-      () => loadLinks(chains),
-      chains.map(({ id }) => id),
-    ).data ?? [];
+  const { data } = useQuery(() => loadLinks(chains), chains.map(({ id }) => id));
+  const links = data ?? [];
   const neighbours = links.filter(([from]) => from.id === chain.id).map(([, to]) => to);
   return (
     <div class="stack column">
@@ -191,7 +190,7 @@ export function SendView({ account, chains }: ViewProps) {
         <WatchOnly />
       ) : (
         <Card>
-          <SendForm account={account} chain={chain} chains={chains} neighbours={neighbours} />
+          <SendForm {...{ account, chain, chains, neighbours }} hasLinks={data !== undefined} />
         </Card>
       )}
       <MoveList links={links} address={account.address} />
