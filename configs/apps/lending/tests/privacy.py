@@ -81,8 +81,14 @@ def concerns_others(params: Json) -> bool:
             and any(one in SAMPLES["address"] for one in args))
 
 
+def is_public(event: Json) -> bool:
+    """Whether the auction shows the event to all customers, with the buyer's address."""
+    return (event["contract"] == ADDRESSES["auction"]
+            and event["name"] in ("BidPlaced", "BestBid", "Sold", "Titled"))
+
+
 def check_events(markers: list[str]) -> None:
-    """Replays what wei is told, until his default and the sample's last request."""
+    """Replays what wei is told, until his default, the last request and lina's bid."""
     stream = HTTPConnection(sys.argv[1], timeout=60)
     token = Path("wei.token").read_text().strip()
     stream.request("GET", "/events?chain=lending&types=contract&from=1",
@@ -90,12 +96,15 @@ def check_events(markers: list[str]) -> None:
     response = stream.getresponse()
     assert response.status == 200, response.read()
     told = set()
-    while not told >= {("Defaulted", 1), ("Listed", 4)}:
+    while not told >= {("Defaulted", 1), ("Listed", 4), ("Sold", 1)}:
         line = response.readline().decode()
-        assert line and not any(marker in line for marker in markers), line
+        assert line, told
         if line.startswith("data:"):
-            events = json.loads(line.removeprefix("data:")).get("events", [])
+            message = json.loads(line.removeprefix("data:"))
+            events = message.get("events", [])
             told |= {(event["name"], event["fields"].get("id")) for event in events}
+            line = json.dumps(message | {"events": [e for e in events if not is_public(e)]})
+        assert not any(marker in line for marker in markers), line
     for name in ("QuoteReceived", "PaidOut", "InstalmentDue", "InstalmentLate"):
         assert (name, 1) in told, (name, told)
     assert {name for name, number in told if number in (2, 3, 4)} == {"Listed"}, told

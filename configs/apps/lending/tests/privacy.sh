@@ -76,6 +76,8 @@ for contract in market records scoring; do
     run vtchain contract show "$app/contracts/$contract" --chain lending --json
     echo "$contract $(json .contract)"
 done >addresses
+run vtchain contract show $house --chain lending --json
+echo "auction $(json .contract)" >>addresses
 for key in lina wei harbour pine bureau auditor alice; do
     echo "$key $(address $key)"
 done >>addresses
