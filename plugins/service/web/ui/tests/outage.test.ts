@@ -36,7 +36,7 @@ test('outage: a payment stays on its route, and a key change warns', async (sess
   await fillPayment();
   let restore = await closeChain(page, 'slow');
   await press(page, 'Review');
-  await page.getByText('The node cannot check the destination chain now').waitFor();
+  await page.getByText('The destination chain cannot be reached').waitFor();
   await look(page, 'destination-unavailable');
 
   await go(page, 'Keys');
@@ -64,6 +64,6 @@ test('outage: the explorer does not say that a payment is unknown', async ({ net
   await page.goto(`${network.urls.explorer}#/main/search?q=${'5'.repeat(64)}`);
   await page.getByText('A chain could not be searched').waitFor();
   await restore();
-  await page.reload();
+  await page.goto(`${network.urls.explorer}#/main/search?q=${'6'.repeat(64)}`);
   await page.getByText('Nothing was found').waitFor();
 });

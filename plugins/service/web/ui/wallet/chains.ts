@@ -44,17 +44,17 @@ void fetch('/config.json')
 /** Whether the list that the views show lacks a chain that the node cannot open. */
 export const lacksChain = new Store(false);
 
-/** The main chain comes first. */
+function mainFirst(chains: Chain[]): Chain[] {
+  return chains.toSorted((a, b) => Number(a.parent !== '') - Number(b.parent !== ''));
+}
+
 export async function loadChainList(): Promise<{ chains: Chain[]; isComplete: boolean }> {
   const node = await client().call('node.status', {});
-  return {
-    chains: node.chains.toSorted((a, b) => Number(a.parent !== '') - Number(b.parent !== '')),
-    isComplete: node.chains_complete !== false,
-  };
+  return { chains: mainFirst(node.chains), isComplete: node.chains_complete !== false };
 }
 
 export async function loadChains(): Promise<Chain[]> {
-  return (await loadChainList()).chains;
+  return mainFirst(await client().call('chain.list', {}));
 }
 
 export function prefixOf(chain: Chain): Prefix {

@@ -53,11 +53,9 @@ interface FormProps {
   chains: Chain[];
   /** The other chains that an asset can move to. */
   neighbours: Chain[];
-  /** False while the neighbours are not known. */
-  hasLinks: boolean;
 }
 
-function SendForm({ account, chain, chains, neighbours, hasLinks }: FormProps) {
+function SendForm({ account, chain, chains, neighbours }: FormProps) {
   const { query } = useRoute();
   const { accounts, contacts } = useContents();
   const { data } = useChoices(chain, account.address);
@@ -74,8 +72,7 @@ function SendForm({ account, chain, chains, neighbours, hasLinks }: FormProps) {
   const held = listed.find(({ asset }) => asset === values.asset) ?? listed[0];
   const destination = neighbours.find(({ name }) => name === values.target) ?? chain;
   // A destination that is unavailable stays chosen, or the payment would go to this chain.
-  const isKnown = hasLinks && chains.some(({ name }) => name === values.target);
-  const target = isKnown || !values.target ? destination.name : values.target;
+  const target = values.target || chain.name;
   const isMove = target !== chain.name;
   const targets = new Set([chain.name, ...neighbours.map(({ name }) => name), target]);
   const wanted = choices.find((choice) => choice === held);
@@ -180,8 +177,7 @@ function SendForm({ account, chain, chains, neighbours, hasLinks }: FormProps) {
 
 export function SendView({ account, chains }: ViewProps) {
   const chain = useChain(chains);
-  const { data } = useQuery(() => loadLinks(chains), chains.map(({ id }) => id));
-  const links = data ?? [];
+  const links = useQuery(() => loadLinks(chains), chains.map(({ id }) => id)).data ?? [];
   const neighbours = links.filter(([from]) => from.id === chain.id).map(([, to]) => to);
   return (
     <div class="stack column">
@@ -190,7 +186,7 @@ export function SendView({ account, chains }: ViewProps) {
         <WatchOnly />
       ) : (
         <Card>
-          <SendForm {...{ account, chain, chains, neighbours }} hasLinks={data !== undefined} />
+          <SendForm account={account} chain={chain} chains={chains} neighbours={neighbours} />
         </Card>
       )}
       <MoveList links={links} address={account.address} />

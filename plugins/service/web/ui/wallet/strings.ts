@@ -45,8 +45,9 @@ export const t = catalogue({
     '节点暂时无法打开某条链。恢复之前，该链上的余额、付款和密钥不会显示。在此期间请勿丢弃旧密钥，它可能仍控制着该链上的账户。',
   ],
   destinationUnavailable: [
-    'The node cannot check the destination chain now. Try again later, or choose another chain.',
-    '节点目前无法核对目标链。请稍后重试，或选择其他链。',
+    'The destination chain cannot be reached from this chain now. Try again later, or choose '
+      + 'another chain.',
+    '目前无法从本链转往目标链。请稍后重试，或选择其他链。',
   ],
   availableChains: ['Continue on another chain', '改用其他链'],
   noChains: [
