@@ -82,7 +82,7 @@ def concerns_others(params: Json) -> bool:
 
 
 def is_public(event: Json) -> bool:
-    """Whether the auction shows the event to all customers, with the buyer's address."""
+    """Whether the auction shows the event, and so the buyer, to all customers."""
     return (event["contract"] == ADDRESSES["auction"]
             and event["name"] in ("BidPlaced", "BestBid", "Sold", "Titled"))
 
@@ -103,7 +103,8 @@ def check_events(markers: list[str]) -> None:
             message = json.loads(line.removeprefix("data:"))
             events = message.get("events", [])
             told |= {(event["name"], event["fields"].get("id")) for event in events}
-            line = json.dumps(message | {"events": [e for e in events if not is_public(e)]})
+            private = [event for event in events if not is_public(event)]
+            line = json.dumps(message | {"events": private})
         assert not any(marker in line for marker in markers), line
     for name in ("QuoteReceived", "PaidOut", "InstalmentDue", "InstalmentLate"):
         assert (name, 1) in told, (name, told)
