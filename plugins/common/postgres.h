@@ -23,8 +23,9 @@ struct pg_target {
     int connect_timeout_ms; /* for each address, unless the URL has one */
     int needs_primary;      /* skips a server that accepts no writes */
     int needs_session;      /* skips a pooler that shares server sessions */
-    /* May be NULL. It can query a new session. A server for which it returns 0
-     * is used only if every address has answered, and it returned 0 for all. */
+    /* May be NULL. It can query a new session, which is on c->host. A server
+     * for which it returns 0 is used only if every address has answered, and it
+     * returned 0 for all. */
     int (*is_preferred)(struct pg_connection *c, const void *ctx);
     const void *ctx;
 };

@@ -359,16 +359,16 @@ static int try_hosts(struct pg_connection *c, struct attempt *a)
     const size_t names = count_items(option(a, "host"));
     const size_t addresses = count_items(option(a, "hostaddr"));
     const size_t count = names > addresses ? names : addresses;
+    const size_t first = c->host;
 
     a->causes[0] = '\0';
     for (size_t i = 0; i < count; i++) {
-        const size_t index = (c->host + i) % count;
-
-        if (try_host(c, a, index)) {
-            c->host = index;
+        c->host = (first + i) % count;
+        if (try_host(c, a, c->host)) {
             return 1;
         }
     }
+    c->host = first;
     return 0;
 }
 

@@ -141,6 +141,7 @@ int pg_open(struct pg_connection *c, const struct pg_session *session)
 struct search {
     const struct pg_session *session;
     int *is_found;
+    size_t *suspect; /* becomes 0 when that host answers */
 };
 
 /* A holder that has waited long for a standby cannot commit any more. */
@@ -154,14 +155,21 @@ static int has_rival(struct pg_connection *c, const void *ctx)
                  "AND (a.wait_event = 'SyncRep' AND a.query_start < now() - "
                  "interval '1 s') IS NOT TRUE",
                  (int64_t)search->session->lock, search->session->name);
-    *search->is_found = pg_finish(c) && pg_number(c->rows, 0) != 0;
+    *search->is_found = 0;
+    if (!pg_finish(c)) {
+        return 0;
+    }
+    if (*search->suspect == c->host + 1) {
+        *search->suspect = 0;
+    }
+    *search->is_found = pg_number(c->rows, 0) != 0;
     return *search->is_found;
 }
 
-size_t pg_find_rival(const struct pg_session *session)
+size_t pg_find_rival(const struct pg_session *session, size_t suspect)
 {
     int is_found = 0;
-    const struct search search = {session, &is_found};
+    const struct search search = {session, &is_found, &suspect};
     struct pg_target target = target_of(session);
     struct pg_connection c = {.timeout_ms = session->timeout_ms};
     int is_open;
@@ -171,7 +179,7 @@ size_t pg_find_rival(const struct pg_session *session)
     target.ctx = &search;
     is_open = pg_connect(&c, &target);
     pg_disconnect(&c);
-    return is_open && is_found ? c.host + 1 : 0;
+    return suspect == 0 && is_open && is_found ? c.host + 1 : suspect;
 }
 
 struct vt_view pg_bigint(uint8_t bytes[8], uint64_t value)

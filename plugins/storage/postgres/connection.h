@@ -26,8 +26,9 @@ struct pg_session {
 int pg_open(struct pg_connection *c, const struct pg_session *session);
 
 /* Asks every primary that answers whether a session of another name holds the
- * store's lock there. Returns that host's place in the URL, from 1, or 0. */
-size_t pg_find_rival(const struct pg_session *session);
+ * store's lock there. Returns that host's place in the URL, from 1, or 0.
+ * `suspect` is the last result, which stands until that host answers again. */
+size_t pg_find_rival(const struct pg_session *session, size_t suspect);
 
 /* The parameters are copied. */
 void pg_send(struct pg_connection *c, enum pg_statement statement, int count,

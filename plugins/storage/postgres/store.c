@@ -66,25 +66,27 @@ static uint64_t now_ms(void)
     return (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000;
 }
 
-/* The session of this node's last run gets time to end, or to prove stuck. */
+/* A holder may be a session of this node's last run. At a start as at a
+ * reconnection, it gets time to end, or to prove stuck. */
 int pg_store_exclude_rival(struct vt_db *db)
 {
     char name[SESSION_NAME_SIZE];
     const struct pg_session session = session_of(db, 1, name);
-    size_t host = pg_find_rival(&session);
+    size_t host = pg_find_rival(&session, db->rival_host);
     const uint64_t deadline_ms = now_ms() + RIVAL_WAIT_MS;
     char cause[160];
 
     while (host != 0 && now_ms() < deadline_ms) {
         (void)poll(NULL, 0, PAUSE_MAX_MS);
-        host = pg_find_rival(&session);
+        host = pg_find_rival(&session, host);
     }
+    db->rival_host = host;
     if (host == 0) {
         return 1;
     }
     (void)snprintf(cause, sizeof cause,
-                   "another node or a lost session has it on a second primary, "
-                   "host number %zu",
+                   "another node or a lost session had it on a second primary, "
+                   "host number %zu, when that last answered",
                    host);
     return pg_drop(&db->writer, cause);
 }

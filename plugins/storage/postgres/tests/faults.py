@@ -473,16 +473,38 @@ class ReplacedPrimary(Case):
         holder.kill()
         self.assertEqual(store.answer(), "ok")
 
-    def test_a_commit_waits_while_a_second_node_writes_to_it(self) -> None:
-        first = self.started(url=url_of(self.relay.port, self.old.port))
+    def start_second_node(self) -> Store:
         sql(self.dump(), url_of(self.old.port))
         self.end_sessions()
         second = self.open(self.copy_folder(), url=self.url)
         self.put(second, "a", "by the second")
+        return second
+
+    def test_a_commit_waits_while_a_second_node_writes_to_it(self) -> None:
+        first = self.started(url=url_of(self.relay.port, self.old.port))
+        second = self.start_second_node()
         self.send_and_let_it_search(first, "put a second")
         self.assertFalse(first.has_answer())
         self.assertEqual(self.select("number", "head"), 1)
         second.close()
+        self.assertEqual(first.answer(), "ok")
+
+    def test_a_node_seen_there_counts_until_that_host_answers_again(self) -> None:
+        spy = Relay(self.old.port)
+        self.addCleanup(spy.close)
+        first = self.started(url=url_of(self.relay.port, spy.port))
+        second = self.start_second_node()
+        spy.pipelines = 0
+        first.send("put a second")
+        wait_for(lambda: "seen" * (spy.pipelines > 2))
+        spy.is_down = True
+        # So many requests last into the next reconnection.
+        self.relay.pipelines = 0
+        wait_for(lambda: "tried" * (self.relay.pipelines > 30 or first.has_answer()))
+        self.assertFalse(first.has_answer())
+        self.assertEqual(self.select("number", "head"), 1)
+        second.close()
+        spy.is_down = False
         self.assertEqual(first.answer(), "ok")
 
     def test_reads_and_commits_skip_it(self) -> None:
