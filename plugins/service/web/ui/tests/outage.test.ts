@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The wallet and the explorer while the node cannot open one of its chains.
-import type { ApiChainSummary } from '@vtchain/client';
+// The wallet and the explorer while the node is slow, fails, or cannot open one of its chains.
+import assert from 'node:assert/strict';
+import { rpcCodes, TOKEN, type ApiChainSummary } from '@vtchain/client';
 import type { Page } from 'playwright-core';
-import { test } from './support/index.js';
-import { createSubchain, editAnswers, fundedKey, go, look, openWallet, press } from './wallet.js';
+import { test, until } from './support/index.js';
+import {
+  createSubchain, editAnswers, fundedKey, go, look, openWallet, press, reviewMove, reviewPayment,
+} from './wallet.js';
 
 const warningOf = (page: Page) => page.getByText('A chain is unavailable');
 
@@ -17,6 +20,93 @@ async function closeChain(page: Page, closed: string) {
   await warningOf(page).waitFor();
   return restore;
 }
+
+/** Holds back all requests to the node while `act` runs. */
+async function whileSlow(page: Page, act: () => Promise<unknown>) {
+  let release = () => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/rpc', (route) => released.then(() => route.fallback()).catch(() => {}));
+  await act();
+  release();
+  await page.unrouteAll({ behavior: 'wait' });
+}
+
+test('outage: a review is dropped when its chains change', async (session) => {
+  const { network, page } = session;
+  const dialog = page.getByRole('dialog');
+  await fundedKey(network, 'hasty', '50');
+  const payee = await fundedKey(network, 'patient', '1');
+  await createSubchain(network, 'slow');
+  await openWallet(session, 'hasty');
+
+  for (const [field, chain] of [['To chain', 'main'], ['From chain', 'slow']] as const) {
+    await reviewMove(page, 'main', 'slow', TOKEN, payee);
+    await dialog.getByRole('button', { name: 'Sign and send' }).waitFor();
+    await press(dialog, 'Cancel');
+    await whileSlow(page, async () => {
+      await press(page, 'Review');
+      await page.locator('button[aria-busy=true]').waitFor();
+      await page.getByLabel(field).selectOption(chain);
+    });
+    await page.locator('button[aria-busy=true]').waitFor({ state: 'detached' });
+    assert.equal(await dialog.count(), 0, field);
+  }
+
+  // The browser's history changes the chain behind an open dialog.
+  await page.goto(`${network.urls.wallet}#/keys?chain=slow`);
+  await page.goto(`${network.urls.wallet}#/keys?chain=main`);
+  await page.getByLabel('New key').fill(payee);
+  await press(page, 'Review the offer');
+  await dialog.waitFor();
+  await page.goBack();
+  await dialog.waitFor({ state: 'detached' });
+
+  // A payment that was sent must not stay in the form.
+  await page.goto(`${network.urls.wallet}#/send?chain=slow`);
+  await page.goto(`${network.urls.wallet}#/send?chain=main`);
+  await reviewPayment(page, payee, '1');
+  await press(dialog, 'Sign and send');
+  await dialog.getByText('Final in block').waitFor();
+  await page.goBack();
+  await dialog.waitFor({ state: 'detached' });
+  await until('the form is empty', async () => !(await page.getByLabel('Amount').inputValue()));
+});
+
+test('outage: the send form follows the links between chains', async (session) => {
+  const { network, page } = session;
+  const payee = await fundedKey(network, 'distant', '1');
+  await createSubchain(network, 'slow');
+  await openWallet(session);
+  const to = page.getByLabel('To chain');
+
+  for (const method of ['subchain.list', 'move.list']) {
+    const error = { code: rpcCodes.params, message: `${method} is broken` };
+    await page.route('**/rpc', (route) => {
+      const { id, method: asked } = route.request().postDataJSON();
+      if (asked !== method) return route.fallback();
+      return route.fulfill({ json: { jsonrpc: '2.0', id, error } });
+    });
+    await go(page, 'Send');
+    await page.getByText(error.message).waitFor();
+    await look(page, `failed-${method}`);
+    await page.unrouteAll({ behavior: 'wait' });
+    await page.getByText(error.message).waitFor({ state: 'detached' });
+  }
+
+  await to.selectOption('slow');
+  await page.getByLabel('Recipient').fill(payee);
+  await page.getByLabel('Amount').fill('1');
+  let answers = 0;
+  const restore = await editAnswers<object[]>(page, 'subchain.list', (entries) => {
+    answers++;
+    return entries.map((entry) => ({ ...entry, archived: true }));
+  });
+  await until('the wallet has used an answer, and asks again', () => answers > 1);
+  await press(page, 'Review');
+  await page.getByText('The destination chain cannot be reached').waitFor();
+  assert.equal(await to.inputValue(), 'slow');
+  await restore();
+});
 
 test('outage: a payment stays on its route, and a key change warns', async (session) => {
   const { network, page } = session;

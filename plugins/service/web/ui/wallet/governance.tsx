@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Governors propose and approve changes of a chain.
 import { InputError, type Action } from '@vtchain/client';
-import { useState } from 'preact/hooks';
 import {
   Address,
   Badge,
@@ -35,7 +34,7 @@ import {
   type Proposal,
   type RecordedProposal,
 } from './proposals.js';
-import { ReviewDialog } from './review.js';
+import { ReviewDialog, useReview } from './review.js';
 import { t } from './strings.js';
 import { ActionSummary } from './summary.js';
 
@@ -314,7 +313,7 @@ export function GovernanceView({ account, chains }: ViewProps) {
   const chain = useChain(chains);
   const load = () => loadGovernance(chain.name, prefixOf(chain));
   const governance = useQuery(load, [chain.id], useStore(clock));
-  const [action, setAction] = useState<Action>();
+  const [action, setAction] = useReview<Action>(chain.id);
   const mayGovern = ({ governors }: Governance) =>
     account.kind !== 'watch' &&
     (governors.length === 0 || governors.some(({ address }) => address === account.address));

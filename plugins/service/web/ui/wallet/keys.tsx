@@ -15,7 +15,7 @@ import { fold, readKey, readRecipient } from './input.js';
 import { keyParty, NOBODY, party } from './key-wording.js';
 import { OldKeyWarning } from './old-keys.js';
 import { ChainField, fill, Party, TaskForm, useChain, useFields, type ViewProps } from './parts.js';
-import { ReviewDialog } from './review.js';
+import { ReviewDialog, useReview } from './review.js';
 import { loadKeys } from './signers.js';
 import { t } from './strings.js';
 import { useContents } from './vault.js';
@@ -209,7 +209,7 @@ function KeyActions(props: { account: Spender; chain: Chain; keys: Keys; ask: As
 export function KeysView({ account, chains }: ViewProps) {
   const chain = useChain(chains);
   const query = useQuery(() => loadKeys(chain, account.address), [chain.id], useStore(clock));
-  const [action, setAction] = useState<Action>();
+  const [action, setAction] = useReview<Action>(chain.id);
   return (
     <>
       <Heading title={t('keys')} subtitle={t('keysHelp')}><ChainField chains={chains} /></Heading>

@@ -17,7 +17,7 @@ import {
   useTask,
 } from '../common/index.js';
 import { canonical, signsAlone } from './accounts.js';
-import { clock, refresh, type Chain } from './chains.js';
+import { clock, refresh, unlessRefused, type Chain } from './chains.js';
 import {
   attestationRequest, finishMove, isOver, loadMoves, type Move, type MoveState,
 } from './moves.js';
@@ -156,27 +156,15 @@ function FinishDialog({ move, address, onClose }: FinishProps) {
   );
 }
 
-export function MoveList({ links, address }: { links: [Chain, Chain][]; address: string }) {
-  const moves =
-    useQuery(
-      async () => {
-        const lists = await Promise.all(links.map(([from, to]) => loadMoves(from, to, address)));
-        return lists.flat().sort((a, b) => Number(b.until_ms) - Number(a.until_ms));
-      },
-      [address, links.length],
-      useStore(clock),
-    ).data ?? [];
-  const [chosen, choose] = useState<Move>();
+function MoveTable({ moves, onChoose }: { moves: Move[]; onChoose: (move: Move) => void }) {
   const state = (move: Move) => (
     <div class="row end">
       <Badge tone={TONES[move.state]}>{t(move.state)}</Badge>
-      {!isOver(move.state) && <Button onClick={() => choose(move)}>{verbOf(move)}</Button>}
+      {!isOver(move.state) && <Button onClick={() => onChoose(move)}>{verbOf(move)}</Button>}
     </div>
   );
-  if (moves.length === 0) return null;
   return (
     <Card flush title={t('moves')}>
-      {chosen && <FinishDialog move={chosen} address={address} onClose={() => choose(undefined)} />}
       <Table
         label={t('moves')}
         rows={moves}
@@ -196,5 +184,23 @@ export function MoveList({ links, address }: { links: [Chain, Chain][]; address:
         ]}
       />
     </Card>
+  );
+}
+
+export function MoveList({ links, address }: { links: [Chain, Chain][]; address: string }) {
+  const load = async () => {
+    const lists = await Promise.all(
+      links.map(async ([from, to]) => (await unlessRefused(loadMoves(from, to, address))) ?? []),
+    );
+    return lists.flat().sort((a, b) => Number(b.until_ms) - Number(a.until_ms));
+  };
+  const { data: moves = [], error } = useQuery(load, [address, links.length], useStore(clock));
+  const [chosen, choose] = useState<Move>();
+  return (
+    <>
+      <Problem error={error} />
+      {moves.length > 0 && <MoveTable moves={moves} onChoose={choose} />}
+      {chosen && <FinishDialog move={chosen} address={address} onClose={() => choose(undefined)} />}
+    </>
   );
 }

@@ -10,7 +10,7 @@ import {
 import { sleep } from '@vtchain/client/transport';
 import { client, isNotFound, isRefusal, receiptLabel } from '../common/index.js';
 import { canonical } from './accounts.js';
-import { itemsOf, type Chain } from './chains.js';
+import { itemsOf, unlessRefused, type Chain } from './chains.js';
 import { canLift, loadCopy, proveControls } from './move-controls.js';
 import { courierFor } from './signers.js';
 import { t } from './strings.js';
@@ -54,7 +54,8 @@ export async function loadLinks(chains: Chain[]): Promise<[Chain, Chain][]> {
   const parents = chains.filter(({ name }) => chains.some(({ parent }) => parent === name));
   const pairs = await Promise.all(
     parents.map(async (parent) => {
-      const registered = itemsOf(await client(parent.name).call('subchain.list', {}));
+      const listed = await unlessRefused(client(parent.name).call('subchain.list', {}));
+      const registered = itemsOf(listed ?? []);
       return chains
         .filter(({ id }) => registered.some((entry) => entry.id === id && !entry.archived))
         .flatMap((child): [Chain, Chain][] => [

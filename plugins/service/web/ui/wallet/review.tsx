@@ -2,7 +2,7 @@
 // The dialog in which the user reviews, signs and sends one of the wallet's own transactions.
 import { compound, MultisigAccount, type Action } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Button, Dialog, href, Loading, navigate, useQuery } from '../common/index.js';
 import { encodeAction, type LinkTransaction } from '../common/wallet-link.js';
 import { signsAlone } from './accounts.js';
@@ -56,6 +56,21 @@ export function CloseButton({ label, onClick }: { label: string; onClick: () => 
   );
 }
 
+/**
+ * The state of what is under review. It was prepared for these chains, so it is dropped when they
+ * change, also if its preparation ends only afterwards.
+ */
+export function useReview<T>(...chains: string[]) {
+  const route = useMemo(() => ({}), chains);
+  const latest = useRef(route);
+  const [state, setState] = useState<{ route: object; value?: T }>();
+  latest.current = route;
+  const set = (value?: T) => {
+    if (route === latest.current) setState({ route, value });
+  };
+  return [state?.route === route ? state.value : undefined, set] as const;
+}
+
 interface ReviewProps {
   chain: Chain;
   chains: Chain[];
@@ -97,7 +112,15 @@ export function ReviewDialog({
   const sending = useSending(data?.drafts[0]!.decoded.id);
   const { equal } = useConflicts(chain, data?.drafts ?? []);
   const { entry } = sending;
-  const close = () => onClose(entry ? ['pending', 'final'].includes(entry.state) : sending.isBusy);
+  const wasSent = entry ? ['pending', 'final'].includes(entry.state) : sending.isBusy;
+  // A dialog that is dropped after sending closes too, as a full form invites a second payment.
+  const onDrop = useRef<() => void>();
+  const close = () => {
+    onDrop.current = undefined;
+    onClose(wasSent);
+  };
+  onDrop.current = wasSent ? close : undefined;
+  useEffect(() => () => onDrop.current?.(), []);
   if (entry) {
     const isFinal = entry.state === 'final';
     // The amount of a transfer between chains may still come back.

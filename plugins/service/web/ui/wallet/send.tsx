@@ -3,17 +3,18 @@
 import { InputError, TOKEN, type Action } from '@vtchain/client';
 import { utf8 } from '@vtchain/client/bytes';
 import { layouts } from '@vtchain/client/generated/records';
-import { useState } from 'preact/hooks';
 import {
   assetInfo,
   Card,
+  ErrorNotice,
   Field,
   formatNumber,
   Heading,
   useQuery,
   useRoute,
+  useStore,
 } from '../common/index.js';
-import { isDeadAddress, type Chain } from './chains.js';
+import { clock, isDeadAddress, type Chain } from './chains.js';
 import type { Spender } from './draft.js';
 import { optionsOf, useChoices } from './gateway/data.js';
 import { availableOf } from './gateway/parts.js';
@@ -24,8 +25,8 @@ import { chooseAct } from './move-checks.js';
 import { MoveList, MoveSequel } from './move-list.js';
 import { loadLinks, MOVE_DEADLINE_MS } from './moves.js';
 import { ChainField, TaskForm, useChain, useFields, WatchOnly, type ViewProps } from './parts.js';
-import { doubtOfTyped } from './recipients.js';
-import { ReviewDialog } from './review.js';
+import { doubtOfTyped, type Doubt } from './recipients.js';
+import { ReviewDialog, useReview } from './review.js';
 import { t } from './strings.js';
 import { useContents } from './vault.js';
 
@@ -45,6 +46,13 @@ async function actionOf(chain: Chain, destination: Chain, typed: Typed): Promise
   if (await isDeadAddress(chain, to)) throw new InputError(t('deadRecipient'));
   if (utf8(memo).length > MEMO_MAX) throw new InputError(t('memoTooLong', { max: MEMO_MAX }));
   return { kind: 'transfer', payload: { to, asset, amount, memo } };
+}
+
+/** The form and the links between the chains can change while this is under review. */
+interface Payment {
+  action: Action;
+  destination: Chain;
+  doubt?: Doubt;
 }
 
 interface FormProps {
@@ -68,11 +76,10 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
     target: '',
     payWith: '',
   });
-  const [action, setAction] = useState<Action>();
   const held = listed.find(({ asset }) => asset === values.asset) ?? listed[0];
-  const destination = neighbours.find(({ name }) => name === values.target) ?? chain;
   // A destination that is unavailable stays chosen, or the payment would go to this chain.
   const target = values.target || chain.name;
+  const [payment, setPayment] = useReview<Payment>(chain.id, target);
   const isMove = target !== chain.name;
   const targets = new Set([chain.name, ...neighbours.map(({ name }) => name), target]);
   const wanted = choices.find((choice) => choice === held);
@@ -81,15 +88,18 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
   const spent = others.find(({ asset }) => asset === values.payWith);
   const quote = useQuote(chain, account.address, values.amount, wanted, spent);
   const review = async () => {
-    if (target !== destination.name) throw new InputError(t('destinationUnavailable'));
+    const destination = [chain, ...neighbours].find(({ name }) => name === target);
+    if (!destination) throw new InputError(t('destinationUnavailable'));
     const typed = { ...values, asset: held?.asset ?? values.asset };
     const plain = await actionOf(chain, destination, typed);
-    if (!spent || plain.kind !== 'transfer') return setAction(plain);
+    const show = (action: Action) =>
+      setPayment({ action, destination, doubt: doubtOfTyped(destination, fold(values.to)) });
+    if (!spent || plain.kind !== 'transfer') return show(plain);
     const limit = await quote.limit(plain.payload.amount, plain.payload.to);
-    setAction({ kind: 'pay', payload: { ...plain.payload, limit } });
+    show({ kind: 'pay', payload: { ...plain.payload, limit } });
   };
   const close = (wasSent: boolean) => {
-    setAction(undefined);
+    setPayment(undefined);
     if (wasSent) reset();
   };
   return (
@@ -148,24 +158,24 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
         {quote.view}
         {!isMove && <Field label={t('memo')} help={t('memoHelp')} {...bind('memo')} />}
       </TaskForm>
-      {action && (
+      {payment && (
         <ReviewDialog
           chain={chain}
           chains={chains}
           account={account}
-          action={action}
+          action={payment.action}
           onClose={close}
-          doubt={doubtOfTyped(destination, fold(values.to))}
+          doubt={payment.doubt}
           note={isMove ? t('moveNote') : undefined}
           sequel={
-            action.kind === 'move' &&
-            'to' in action.payload && (
+            payment.action.kind === 'move' &&
+            'to' in payment.action.payload && (
               <MoveSequel
                 from={chain}
-                destination={destination}
+                destination={payment.destination}
                 address={account.address}
                 sender={account.address}
-                deadline={Number(action.payload.until_ms)}
+                deadline={Number(payment.action.payload.until_ms)}
               />
             )
           }
@@ -177,11 +187,13 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
 
 export function SendView({ account, chains }: ViewProps) {
   const chain = useChain(chains);
-  const links = useQuery(() => loadLinks(chains), chains.map(({ id }) => id)).data ?? [];
+  const { data: links = [], error, reload } =
+    useQuery(() => loadLinks(chains), chains.map(({ id }) => id), useStore(clock) >> 2);
   const neighbours = links.filter(([from]) => from.id === chain.id).map(([, to]) => to);
   return (
     <div class="stack column">
       <Heading title={t('send')} />
+      <ErrorNotice error={error} onRetry={reload} />
       {account.kind === 'watch' ? (
         <WatchOnly />
       ) : (

@@ -6,7 +6,6 @@ import {
   type Action,
   type ApiStakeCandidatesResultItem as Candidate,
 } from '@vtchain/client';
-import { useState } from 'preact/hooks';
 import {
   Address,
   Amount,
@@ -36,7 +35,7 @@ import {
   WatchOnly,
   type ViewProps,
 } from './parts.js';
-import { ReviewDialog } from './review.js';
+import { ReviewDialog, useReview } from './review.js';
 import { t } from './strings.js';
 
 const NOBODY = formatAddress(new Uint8Array(21));
@@ -187,7 +186,7 @@ function Candidates({ stake, symbol, candidates, ask }: Props) {
 export function StakingView({ account, chains }: ViewProps) {
   const chain = useChain(chains);
   const staking = useQuery(() => loadStaking(chain, account.address), [chain.id], useStore(clock));
-  const [action, setAction] = useState<Action>();
+  const [action, setAction] = useReview<Action>(chain.id);
   const ask = account.kind === 'watch' ? undefined : setAction;
   return (
     <>

@@ -2,7 +2,6 @@
 // Small pieces that several views of the gateway share.
 import { InputError, type Action } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
 import {
   Field,
   formatNumber,
@@ -16,7 +15,7 @@ import {
 import type { Chain } from '../chains.js';
 import { fold } from '../input.js';
 import { useChain, type ViewProps } from '../parts.js';
-import { ReviewDialog } from '../review.js';
+import { ReviewDialog, useReview } from '../review.js';
 import type { Account } from '../vault.js';
 import { VaultChecks } from './checks.js';
 import { loadOutside, useLive, type Choice, type Ledger, type Outside } from './data.js';
@@ -36,7 +35,7 @@ export interface PageProps {
 export function Signing(props: ViewProps & { children: (page: PageProps) => ComponentChildren }) {
   const { account, chains, children } = props;
   const chain = useChain(chains);
-  const [asked, setAsked] = useState<Parameters<Ask>>();
+  const [asked, setAsked] = useReview<Parameters<Ask>>(chain.id);
   const close = (wasSent: boolean) => {
     setAsked(undefined);
     if (wasSent) asked?.[1]?.();
