@@ -29,7 +29,14 @@ static void throw_away(struct vt_gate_conn *conn, struct evbuffer *in)
 
     (void)evbuffer_drain(in, len);
     conn->thrown_away += len;
-    if (conn->thrown_away > VT_GATE_LINGER_MAX) {
+    if (conn->thrown_away <= VT_GATE_LINGER_MAX) {
+        return;
+    }
+    if (conn->state == VT_CONN_LINGER) {
+        /* The timer closes it. A reset now could fail the client's write
+         * before it has read the reason. */
+        (void)bufferevent_disable(conn->socket, EV_READ);
+    } else {
         vt_gate_cut(conn);
     }
 }
