@@ -211,19 +211,19 @@ test('keys: nothing moves to a chain where a replaced key rules', async (session
   await reviewMove(page, 'annex', 'annex', 'BVC@main', mover);
   await dialog.getByText('could not tell whether a recipient has replaced its key').waitFor();
   await press(dialog, 'Cancel');
-  await page.unrouteAll({ behavior: 'wait' });
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
   // A node that does not tell the keys does not stop the payment.
   await refuse(page, /^accounts\.get$/, rpcCodes.method);
   await reviewMove(page, 'annex', 'annex', 'BVC@main', mover);
   await confirm(page, 'Pay 10 BVC@main');
-  await page.unrouteAll({ behavior: 'wait' });
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
 
   // Nor does one that denies a question which the wallet can do without.
   await refuse(page, /^moves\.key$/, rpcCodes.denied);
   await reviewMove(page, 'main', 'annex', 'BVC', returner);
   await dialog.getByRole('button', { name: 'Sign and send' }).click({ trial: true });
   await press(dialog, 'Cancel');
-  await page.unrouteAll({ behavior: 'wait' });
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
 
   // This recipient is back on its original key on the source, but not on the destination.
   await network.cli('key', 'new', 'returners-next', '--no-password');

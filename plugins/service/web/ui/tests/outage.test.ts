@@ -28,7 +28,7 @@ async function whileSlow(page: Page, act: () => Promise<unknown>) {
   await page.route('**/rpc', (route) => released.then(() => route.fallback()).catch(() => {}));
   await act();
   release();
-  await page.unrouteAll({ behavior: 'wait' });
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
 }
 
 test('outage: a review is dropped when its chains change', async (session) => {
@@ -89,7 +89,7 @@ test('outage: the send form follows the links between chains', async (session) =
     await go(page, 'Send');
     await page.getByText(error.message).waitFor();
     await look(page, `failed-${method}`);
-    await page.unrouteAll({ behavior: 'wait' });
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
     await page.getByText(error.message).waitFor({ state: 'detached' });
   }
 

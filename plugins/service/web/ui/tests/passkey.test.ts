@@ -137,12 +137,12 @@ if (PAYMENTS === 0) {
     await refuse(page, /^move\.proof$/, rpcCodes.denied);
     await reviewMove(page, 'main', 'branch', 'BVC', bob);
     await confirm(page, 'Move 10 BVC', 'The node refused access');
-    await page.unrouteAll({ behavior: 'wait' });
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
     // A restarted node has no state to prove, which ends the wait early.
     await refuse(page, /^move\.proof$/, rpcCodes.not_found);
     await press(page, 'Complete');
     await confirm(page, 'Ask the validators', 'The transfer has not arrived yet');
-    await page.unrouteAll({ behavior: 'wait' });
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
     await reviewAttestation(page, 'Complete');
     await dialog.getByText(phone).first().waitFor();
     await confirm(page, 'Ask the validators', 'It has arrived on branch');

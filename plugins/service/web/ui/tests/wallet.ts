@@ -210,7 +210,7 @@ export async function editAnswers<T>(page: Page, method: string, edit: (result: 
     await route.fulfill({ json: { ...json, result: edit(json.result) } }).catch(() => {});
   };
   await page.route('**/rpc', handler);
-  return () => page.unrouteAll({ behavior: 'wait' });
+  return () => page.unrouteAll({ behavior: 'ignoreErrors' });
 }
 
 /** Completes the listed transfer with an existing attestation, so that there is no review. */
