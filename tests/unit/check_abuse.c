@@ -9,8 +9,10 @@
 #include "base/rng.h"
 #include "support/http_probe.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #define GET "GET /echo HTTP/1.1\r\n"
@@ -340,6 +342,24 @@ START_TEST(heads_have_a_size)
 }
 END_TEST
 
+/* A client whose write fails may never read the refusal. */
+START_TEST(a_client_that_goes_on_sending_has_time_to_read_its_refusal)
+{
+    static const char block[65536];
+    const uint64_t start = probe_now_ms();
+    const int fd = probe_connect(probe_endpoint(server));
+    char answer[1024];
+
+    probe_send_text(fd, POST HOST "Content-Length: 999999999\r\n" END);
+    ck_assert_int_eq(probe_answer(fd, answer, sizeof answer, 30000), 413);
+    while (send(fd, block, sizeof block, MSG_NOSIGNAL) > 0) {
+    }
+    ck_assert(errno == ECONNRESET || errno == EPIPE);
+    ck_assert_uint_ge(probe_now_ms() - start, VT_GATE_LINGER_MS / 2);
+    (void)close(fd);
+}
+END_TEST
+
 START_TEST(random_bytes_do_no_harm)
 {
     struct vt_rng rng;
@@ -391,6 +411,8 @@ int main(void)
     tcase_add_loop_test(tcase, pieces_give_the_same_answer, 0,
                         (int)(sizeof bad / sizeof bad[0]));
     tcase_add_test(tcase, heads_have_a_size);
+    tcase_add_test(tcase,
+                   a_client_that_goes_on_sending_has_time_to_read_its_refusal);
     tcase_add_test(tcase, random_bytes_do_no_harm);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);

@@ -318,24 +318,6 @@ START_TEST(who_does_not_take_its_answer_is_cut_off)
 }
 END_TEST
 
-/* A client whose write fails may never read the refusal. */
-START_TEST(a_client_that_goes_on_sending_has_time_to_read_its_refusal)
-{
-    static const char block[65536];
-    const uint64_t start = probe_now_ms();
-    int fd = client();
-
-    ck_assert_int_eq(ask(fd, "POST /echo HTTP/1.1\r\nHost: localhost\r\n"
-                             "Content-Length: 999999999\r\n\r\n"),
-                     413);
-    while (send(fd, block, sizeof block, MSG_NOSIGNAL) > 0) {
-    }
-    ck_assert(errno == ECONNRESET || errno == EPIPE);
-    ck_assert_uint_ge(probe_now_ms() - start, VT_GATE_LINGER_MS / 2);
-    (void)close(fd);
-}
-END_TEST
-
 START_TEST(a_client_may_close_its_half_after_asking)
 {
     int fd = client();
@@ -773,7 +755,6 @@ int main(void)
         who_asks_for_close_gets_all_and_then_the_end,
         a_long_answer_arrives_whole_before_the_close,
         who_does_not_take_its_answer_is_cut_off,
-        a_client_that_goes_on_sending_has_time_to_read_its_refusal,
         a_client_may_close_its_half_after_asking,
         a_closed_half_cuts_no_late_or_long_answer_short,
         a_query_is_split_and_decoded,
