@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { rpcCodes, TOKEN, type ApiChainSummary } from '@vtchain/client';
 import type { Page } from 'playwright-core';
+import { refuse } from './explorer/helpers.js';
 import { test, until } from './support/index.js';
 import {
   createSubchain, editAnswers, fundedKey, go, look, openWallet, press, reviewMove, reviewPayment,
@@ -80,17 +81,13 @@ test('outage: the send form follows the links between chains', async (session) =
   const to = page.getByLabel('To chain');
 
   for (const method of ['subchain.list', 'move.list']) {
-    const error = { code: rpcCodes.params, message: `${method} is broken` };
-    await page.route('**/rpc', (route) => {
-      const { id, method: asked } = route.request().postDataJSON();
-      if (asked !== method) return route.fallback();
-      return route.fulfill({ json: { jsonrpc: '2.0', id, error } });
-    });
+    const message = `${method} is broken`;
+    await refuse(page, new RegExp(`^${method}$`), rpcCodes.params, message);
     await go(page, 'Send');
-    await page.getByText(error.message).waitFor();
+    await page.getByText(message).waitFor();
     await look(page, `failed-${method}`);
     await page.unrouteAll({ behavior: 'ignoreErrors' });
-    await page.getByText(error.message).waitFor({ state: 'detached' });
+    await page.getByText(message).waitFor({ state: 'detached' });
   }
 
   await to.selectOption('slow');

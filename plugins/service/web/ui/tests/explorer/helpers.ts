@@ -36,11 +36,11 @@ export async function falsify<T>(page: Page, method: string, edit: (result: T) =
 }
 
 /** Makes the node answer some methods with an error. */
-export async function refuse(page: Page, methods: RegExp, code: number): Promise<void> {
+export async function refuse(page: Page, methods: RegExp, code: number, message = 'refused') {
   await page.route('**/rpc', (route) => {
     const { id, method } = route.request().postDataJSON();
     if (!methods.test(method)) return route.fallback();
-    return route.fulfill({ json: { jsonrpc: '2.0', id, error: { code, message: 'refused' } } });
+    return route.fulfill({ json: { jsonrpc: '2.0', id, error: { code, message } } });
   });
 }
 
