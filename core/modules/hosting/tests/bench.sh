@@ -11,7 +11,10 @@
 mib=${1:-1024}
 "$vtchain" dev --no-web --keep "$net" --nodes 2 --engines '' --json \
     >dev.json 2>dev.log &
-until_true 60 grep -q accounts dev.json || fail "no network: $(cat dev.log)"
+if ! until_true 60 grep -q accounts dev.json; then
+    fail "no network: $(cat dev.log)"
+    finish
+fi
 
 # timed NAME COMMAND...: its seconds and its peak memory in KiB go to NAME.used.
 timed()

@@ -10,7 +10,10 @@
 
 "$vtchain" dev --no-web --keep "$net" --nodes 2 --engines '' --json \
     --port "$(reserve_ports)" >dev.json 2>dev.log &
-until_true 60 grep -q accounts dev.json || fail "no network: $(cat dev.log)"
+if ! until_true 60 grep -q accounts dev.json; then
+    fail "no network: $(cat dev.log)"
+    finish
+fi
 api=$(jq -r '.nodes[0].api' dev.json)
 
 # http STATUS PATH [CURL OPTIONS]: the body goes to the file `body`.
@@ -73,7 +76,8 @@ before=$(served)
 expect 0 vtchain file get "$id" resumed.pdf
 expect 0 cmp report.pdf resumed.pdf
 same $(($(served) - before)) 1048576 "bytes fetched on resuming"
-expect 0 sh -c "vtchain file get $id - | cmp - report.pdf"
+# shellcheck disable=SC2016
+expect 0 sh -c 'vtchain file get "$1" - | cmp - report.pdf' sh "$id"
 expect 4 vtchain file get "$id" copy.pdf
 has "$err" --force
 expect 0 vtchain file get "$id" copy.pdf --force
