@@ -141,8 +141,28 @@ int pg_open(struct pg_connection *c, const struct pg_session *session)
 struct search {
     const struct pg_session *session;
     int *is_found;
-    size_t *suspect; /* becomes 0 when that host answers */
+    struct pg_rivals *rivals;
 };
+
+static struct pg_server server_of(const struct pg_connection *c)
+{
+    struct pg_server server = {.host = c->host};
+
+    (void)snprintf(server.address, sizeof server.address, "%s",
+                   PQhostaddr(c->handle));
+    return server;
+}
+
+static void forget_rival(struct pg_rivals *rivals, struct pg_server server)
+{
+    for (size_t i = 0; i < rivals->count; i++) {
+        if (rivals->servers[i].host == server.host &&
+            strcmp(rivals->servers[i].address, server.address) == 0) {
+            rivals->servers[i] = rivals->servers[--rivals->count];
+            return;
+        }
+    }
+}
 
 /* A holder that has waited long for a standby cannot commit any more. */
 static int has_rival(struct pg_connection *c, const void *ctx)
@@ -159,27 +179,25 @@ static int has_rival(struct pg_connection *c, const void *ctx)
     if (!pg_finish(c)) {
         return 0;
     }
-    if (*search->suspect == c->host + 1) {
-        *search->suspect = 0;
-    }
+    forget_rival(search->rivals, server_of(c));
     *search->is_found = pg_number(c->rows, 0) != 0;
     return *search->is_found;
 }
 
-size_t pg_find_rival(const struct pg_session *session, size_t suspect)
+void pg_find_rivals(const struct pg_session *session, struct pg_rivals *rivals)
 {
     int is_found = 0;
-    const struct search search = {session, &is_found, &suspect};
+    const struct search search = {session, &is_found, rivals};
     struct pg_target target = target_of(session);
     struct pg_connection c = {.timeout_ms = session->timeout_ms};
-    int is_open;
 
     target.needs_session = 0;
     target.is_preferred = has_rival;
     target.ctx = &search;
-    is_open = pg_connect(&c, &target);
+    if (pg_connect(&c, &target) && is_found && rivals->count < PG_RIVALS_MAX) {
+        rivals->servers[rivals->count++] = server_of(&c);
+    }
     pg_disconnect(&c);
-    return suspect == 0 && is_open && is_found ? c.host + 1 : suspect;
 }
 
 struct vt_view pg_bigint(uint8_t bytes[8], uint64_t value)

@@ -72,22 +72,22 @@ int pg_store_exclude_rival(struct vt_db *db)
 {
     char name[SESSION_NAME_SIZE];
     const struct pg_session session = session_of(db, 1, name);
-    size_t host = pg_find_rival(&session, db->rival_host);
-    const uint64_t deadline_ms = now_ms() + RIVAL_WAIT_MS;
+    uint64_t deadline_ms;
     char cause[160];
 
-    while (host != 0 && now_ms() < deadline_ms) {
+    pg_find_rivals(&session, &db->rivals);
+    deadline_ms = now_ms() + RIVAL_WAIT_MS;
+    while (db->rivals.count > 0 && now_ms() < deadline_ms) {
         (void)poll(NULL, 0, PAUSE_MAX_MS);
-        host = pg_find_rival(&session, host);
+        pg_find_rivals(&session, &db->rivals);
     }
-    db->rival_host = host;
-    if (host == 0) {
+    if (db->rivals.count == 0) {
         return 1;
     }
     (void)snprintf(cause, sizeof cause,
                    "another node or a lost session had it on a second primary, "
                    "host number %zu, when that last answered",
-                   host);
+                   db->rivals.servers[0].host + 1);
     return pg_drop(&db->writer, cause);
 }
 

@@ -40,7 +40,7 @@ struct vt_db {
     /* Only the owner of the write transaction changes these. */
     struct pg_connection writer;
     struct pg_marker marker;
-    size_t rival_host; /* the last result of pg_find_rival */
+    struct pg_rivals rivals;
 
     /* A dry run has only read-only sessions, and no writer. A schema that it
      * would have created counts as empty. */

@@ -12,6 +12,7 @@ import time
 import unittest
 from pathlib import Path
 from typing import Callable
+from unittest import mock
 
 from relay import Relay, cut_after, drain, fall_silent, lose_answer
 
@@ -492,7 +493,20 @@ class ReplacedPrimary(Case):
     def test_a_node_seen_there_counts_until_that_host_answers_again(self) -> None:
         spy = Relay(self.old.port)
         self.addCleanup(spy.close)
-        first = self.started(url=url_of(self.relay.port, spy.port))
+        self.silence_rival(self.started(url=url_of(self.relay.port, spy.port)), spy)
+
+    def test_a_node_seen_there_counts_although_its_host_name_answers(self) -> None:
+        spy = Relay(self.old.port, ("127.0.0.2", self.relay.port))
+        self.addCleanup(spy.close)
+        url = url_of(self.relay.port).replace("127.0.0.1", "pair.test")
+        sanitizer = os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"
+        resolver = os.environ["PAIR_RESOLVER"]
+        with mock.patch.dict(os.environ, LD_PRELOAD=resolver, ASAN_OPTIONS=sanitizer):
+            first = self.started(url=url)
+        self.silence_rival(first, spy)
+
+    def silence_rival(self, first: Store, spy: Relay) -> None:
+        """The first node sees a second through `spy`, which then stops answering."""
         second = self.start_second_node()
         spy.pipelines = 0
         first.send("put a second")

@@ -17,8 +17,11 @@ pg_url="$pg_url&port=$port"
 start_postgresql -c fsync=off -c listen_addresses=127.0.0.1 -p "$port" -c ssl=on \
     -c ssl_cert_file="$pg_dir/server.crt" -c ssl_key_file="$pg_dir/server.key"
 start_pgbouncer "$port"
+$VT_TEST_CC -D_GNU_SOURCE -O1 -shared -fPIC -o pair.so \
+    "$VT_TEST_SRC_DIR/plugins/storage/postgres/tests/pair_resolver.c" ||
+    fail "cannot compile the resolver"
 PYTHONDONTWRITEBYTECODE=1 PG_URL=$pg_url PG_PORT=$port PG_PASSWORD=$password \
-    PG_FOLDER=$pg_dir PG_POOLED_URL=$(pooled_url MODE) \
+    PG_FOLDER=$pg_dir PG_POOLED_URL=$(pooled_url MODE) PAIR_RESOLVER=$PWD/pair.so \
     python3 "$VT_TEST_SRC_DIR/plugins/storage/postgres/tests/faults.py" "$@" ||
     fail "faults.py: $(tail -n 5 pg.log)"
 finish
