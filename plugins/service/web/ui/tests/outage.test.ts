@@ -32,6 +32,12 @@ async function whileSlow(page: Page, act: () => Promise<unknown>) {
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 }
 
+/** The payload of the next transaction that the page asks the node to simulate. */
+async function simulation(page: Page): Promise<string> {
+  const request = await page.waitForRequest((sent) => /tx\.simulate/.test(sent.postData() ?? ''));
+  return request.postDataJSON().params.payload;
+}
+
 test('outage: a review is dropped when its chains change', async (session) => {
   const { network, page } = session;
   const dialog = page.getByRole('dialog');
@@ -71,6 +77,29 @@ test('outage: a review is dropped when its chains change', async (session) => {
   await page.goBack();
   await dialog.waitFor({ state: 'detached' });
   await until('the form is empty', async () => !(await page.getByLabel('Amount').inputValue()));
+});
+
+test('outage: a late request does not replace the open review', async (session) => {
+  const { network, page } = session;
+  const dialog = page.getByRole('dialog');
+  const payee = await fundedKey(network, 'constant', '1');
+  await page.clock.install();
+  await openWallet(session);
+  await go(page, 'Send');
+  const original = simulation(page);
+  await reviewPayment(page, payee, '1.25');
+  await dialog.getByText('1.25').first().waitFor();
+
+  // The form behind the dialog stands in for a second form whose node answers late.
+  const amount = page.getByLabel('Amount');
+  await amount.evaluate((input: HTMLInputElement) => (input.value = '7.75'));
+  await amount.dispatchEvent('input');
+  await amount.evaluate((input: HTMLInputElement) => input.form!.requestSubmit());
+
+  // A review that stays open is built again from its action.
+  const renewal = simulation(page);
+  await page.clock.fastForward('04:31');
+  assert.equal(await renewal, await original);
 });
 
 test('outage: the send form follows the links between chains', async (session) => {

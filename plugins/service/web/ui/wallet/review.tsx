@@ -58,7 +58,8 @@ export function CloseButton({ label, onClick }: { label: string; onClick: () => 
 
 /**
  * The state of what is under review. It was prepared for these chains, so it is dropped when they
- * change, also if its preparation ends only afterwards.
+ * change, also if its preparation ends only afterwards. An open review is never replaced by one
+ * whose preparation ends later.
  */
 export function useReview<T>(...chains: string[]) {
   const route = useMemo(() => ({}), chains);
@@ -66,7 +67,8 @@ export function useReview<T>(...chains: string[]) {
   const [state, setState] = useState<{ route: object; value?: T }>();
   latest.current = route;
   const set = (value?: T) => {
-    if (route === latest.current) setState({ route, value });
+    if (route !== latest.current) return;
+    setState((open) => (value && open?.value && open.route === route ? open : { route, value }));
   };
   return [state?.route === route ? state.value : undefined, set] as const;
 }
