@@ -61,6 +61,9 @@ class Ledger:
             return condition()
         return self.network.mine_until(what, is_met)
 
+    def is_paused(self):
+        return self.chain.asset(self.symbol)["paused"] != "no"
+
     def resume(self):
         self.chain.run("settlement", "resume", self.symbol, "--rescan", 5 * DEPTH,
                        key="alice")
@@ -111,11 +114,16 @@ class Ledger:
     def deep_reorganisation(self):
         """The governor only ends what can never be mined, and resumes."""
         self.catch_up()
+        # The depth counts from the tip, which catching up has moved on. Blocks that
+        # fewer than k operators have read can be replaced without a pause.
+        wait_until("all final blocks are read", lambda: (
+            self.network.entry()["height"] + DEPTH >= self.tip()
+            or self.is_paused()))
         self.network.stop()
         depth = rng.randrange(3 * DEPTH, 5 * DEPTH)
         self.lose_blocks(min(self.tip() - self.floor, depth))
         self.network.start_all()
-        wait_until("the pause", lambda: self.chain.asset(self.symbol)["paused"] != "no")
+        wait_until("the pause", self.is_paused)
         self.end_dead_payouts()
         since = time.time() * 1000
         self.network.mine_until("nothing is missing", lambda: (
