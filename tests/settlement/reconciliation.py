@@ -148,6 +148,24 @@ def batch_after_restore(network):
     network.stop()
 
 
+def ether_read_by_one(network):
+    print("== an operator that alone has read undone blocks stops, and names the cure")
+    chain, node = network.chain, network.node
+    network.stop()
+    network.work()
+    node.mine(20)
+    assert network.operate_once("op1") == ""
+    node.call("anvil_reorg", 10, [])
+    node.mine(1)
+    network.work()
+    assert "`settlement pause` must come first" in network.operate_once("op1")
+    assert chain.asset("ETH")["paused"] == "no"
+    chain.run("settlement", "pause", "ETH", key="alice")
+    chain.run("settlement", "resume", "ETH", key="alice")
+    assert network.operate_once("op1") == ""
+    network.start_all()
+
+
 def ether_after_reorganisation(network):
     print("== on Ethereum, a payout is sent again, and deposits are undone and found")
     chain, node = network.chain, network.node
@@ -197,5 +215,6 @@ with Chain() as chain:
     batch_after_restore(coins)
     ether = Network(chain, Anvil())
     ether.add_asset("ETH", 18, minimum="0.001", fee="0.001")
+    ether_read_by_one(ether)
     ether_after_reorganisation(ether)
     ether_found_late(ether)

@@ -52,7 +52,8 @@ static void raise_alarm(struct vt_operator *op, uint64_t height)
     vt_operator_warn(op,
                      "outside block %" PRIu64 " was final and is gone; nothing "
                      "is signed until the governors run `vtchain settlement "
-                     "resume`",
+                     "resume`; if the asset stays open, too few operators have "
+                     "read that block, and `settlement pause` must come first",
                      height);
     VT_JSON_FOR (asset, op->now.assets) {
         const struct vt_tx_custody_pause p = {
