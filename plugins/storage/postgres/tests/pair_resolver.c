@@ -6,8 +6,9 @@
 #include <netdb.h>
 #include <string.h>
 
+/* The parameters are named as in the declaration in netdb.h. */
 int getaddrinfo(const char *name, const char *service,
-                const struct addrinfo *hints, struct addrinfo **found)
+                const struct addrinfo *req, struct addrinfo **pai)
 {
     int (*resolve)(const char *, const char *, const struct addrinfo *,
                    struct addrinfo **);
@@ -16,10 +17,9 @@ int getaddrinfo(const char *name, const char *service,
 
     memcpy(&resolve, &symbol, sizeof resolve);
     if (name == NULL || strcmp(name, "pair.test") != 0) {
-        return resolve(name, service, hints, found);
+        return resolve(name, service, req, pai);
     }
-    error = resolve("127.0.0.1", service, hints, found);
-    return error != 0
-               ? error
-               : resolve("127.0.0.2", service, hints, &(*found)->ai_next);
+    error = resolve("127.0.0.1", service, req, pai);
+    return error != 0 ? error
+                      : resolve("127.0.0.2", service, req, &(*pai)->ai_next);
 }
