@@ -72,8 +72,9 @@ int pg_store_exclude_rival(struct vt_db *db)
 {
     char name[SESSION_NAME_SIZE];
     const struct pg_session session = session_of(db, 1, name);
+    const struct pg_server *rival = &db->rivals.servers[0];
     uint64_t deadline_ms;
-    char cause[160];
+    char cause[sizeof db->writer.cause];
 
     pg_find_rivals(&session, &db->rivals);
     deadline_ms = now_ms() + RIVAL_WAIT_MS;
@@ -86,8 +87,9 @@ int pg_store_exclude_rival(struct vt_db *db)
     }
     (void)snprintf(cause, sizeof cause,
                    "another node or a lost session had it on a second primary, "
-                   "host number %zu, when that last answered",
-                   db->rivals.servers[0].host + 1);
+                   "host number %zu at %s, when that last answered",
+                   rival->host + 1,
+                   rival->address[0] != '\0' ? rival->address : "its socket");
     return pg_drop(&db->writer, cause);
 }
 

@@ -456,7 +456,7 @@ class ReplacedPrimary(Case):
         holder = self.open(self.copy_folder(), url=self.url)
         self.put(holder, "a", "on the replaced primary")
         url = url_of(self.relay.port, self.old.port)
-        self.assertIn("second primary, host number 2", self.open(url=url).opened)
+        self.assertIn("primary, host number 2 at 127.0.0.1,", self.open(url=url).opened)
         holder.close()
         wait_for(lambda: "" if sql(f"SELECT pid FROM {WRITERS}") else "gone")
         self.assertEqual(self.open(url=url).ask("get a"), "first")
