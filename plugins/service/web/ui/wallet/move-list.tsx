@@ -16,10 +16,10 @@ import {
   useStore,
   useTask,
 } from '../common/index.js';
-import { canonical, signsAlone } from './accounts.js';
-import { clock, refresh, unlessRefused, type Chain } from './chains.js';
+import { signsAlone } from './accounts.js';
+import { clock, refresh, type Chain } from './chains.js';
 import {
-  attestationRequest, finishMove, isOver, loadMoves, type Move, type MoveState,
+  attestationRequest, findMove, finishMove, isOver, loadMoves, type Move, type MoveState,
 } from './moves.js';
 import { Party, Problem } from './parts.js';
 import { CloseButton, ReviewDialog } from './review.js';
@@ -38,9 +38,6 @@ const TONES = {
 interface SequelProps {
   from: Chain;
   destination: Chain;
-  /** The wallet's account that sends or gets it. */
-  address: string;
-  /** The sender and the deadline tell this transfer from others. */
   sender: string;
   deadline: number;
 }
@@ -75,21 +72,26 @@ function Outcome({ from, destination, state, error }: OutcomeProps) {
   return (
     <>
       <Problem error={error} />
-      <Notice tone="warning" title={t('moveSlow')}>{t('moveUnfinished')}</Notice>
+      <Notice tone="warning" title={t(state ? 'moveSlow' : 'moveUnknown')}>
+        {t('moveUnfinished')}
+      </Notice>
     </>
   );
 }
 
-/** Finishes a transfer once the validators have been asked to attest it. */
-export function MoveSequel({ from, destination, address, sender, deadline }: SequelProps) {
+/** Finishes a transfer that the wallet has just sent. */
+export function MoveSequel({ from, destination, sender, deadline }: SequelProps) {
   const result = useFinish(async () => {
-    const moves = await loadMoves(from, destination, sender);
-    const move = moves.find(
-      (each) => Number(each.until_ms) === deadline && canonical(each.sender) === sender,
-    );
-    return move ? finishMove(move, address) : 'pending';
+    const move = await findMove(from, destination, sender, deadline);
+    return move ? finishMove(move, sender) : 'pending';
   });
   return <Outcome {...{ from, destination }} {...result} />;
+}
+
+/** Finishes a listed transfer once the validators have been asked to attest it. */
+function AttestationSequel({ move, address }: { move: Move; address: string }) {
+  const result = useFinish(() => finishMove(move, address));
+  return <Outcome from={move.from} destination={move.destination} {...result} />;
 }
 
 /** The account pays for its own transfer. Another one steps in only if it cannot sign there. */
@@ -110,7 +112,7 @@ interface FinishProps {
 const verbOf = ({ state }: Move) => t(state === 'overdue' ? 'refund' : 'complete');
 
 function AttestationDialog({ move, address, onClose }: FinishProps) {
-  const { from, destination, sender, until_ms, state } = move;
+  const { from, destination, state } = move;
   const { accounts } = useContents();
   const request = attestationRequest(move);
   const { data: payer, error } = useQuery(() => findPayer(request.chain, accounts, address), []);
@@ -121,13 +123,6 @@ function AttestationDialog({ move, address, onClose }: FinishProps) {
       </Dialog>
     );
   }
-  const sequel = (
-    <MoveSequel
-      {...{ from, destination, address }}
-      sender={canonical(sender)}
-      deadline={Number(until_ms)}
-    />
-  );
   const note = t(state === 'overdue' ? 'refundNote' : 'moveNote');
   const names = { name: payer.name, chain: request.chain.name };
   return (
@@ -136,7 +131,7 @@ function AttestationDialog({ move, address, onClose }: FinishProps) {
       chains={[from, destination]}
       account={payer}
       note={payer.address === address ? note : `${t('otherPayer', names)} ${note}`}
-      sequel={sequel}
+      sequel={<AttestationSequel {...{ move, address }} />}
       onClose={onClose}
     />
   );
@@ -188,18 +183,15 @@ function MoveTable({ moves, onChoose }: { moves: Move[]; onChoose: (move: Move) 
 }
 
 export function MoveList({ links, address }: { links: [Chain, Chain][]; address: string }) {
-  const load = async () => {
-    const lists = await Promise.all(
-      links.map(async ([from, to]) => (await unlessRefused(loadMoves(from, to, address))) ?? []),
-    );
-    return lists.flat().sort((a, b) => Number(b.until_ms) - Number(a.until_ms));
-  };
-  const { data: moves = [], error } = useQuery(load, [address, links.length], useStore(clock));
+  const load = (signal: AbortSignal) => loadMoves(links, address, signal);
+  const { data, error } = useQuery(load, [address, links.length], useStore(clock));
+  const { moves = [], isComplete = true } = data ?? {};
   const [chosen, choose] = useState<Move>();
   return (
     <>
       <Problem error={error} />
       {moves.length > 0 && <MoveTable moves={moves} onChoose={choose} />}
+      {!isComplete && <Notice>{t('moreMoves')}</Notice>}
       {chosen && <FinishDialog move={chosen} address={address} onClose={() => choose(undefined)} />}
     </>
   );

@@ -5,10 +5,11 @@ import {
   InputError,
   OutcomeUnknownError,
   type Action,
+  type ApiHold,
   type ApiMoveListResult1Item,
 } from '@vtchain/client';
 import { sleep } from '@vtchain/client/transport';
-import { client, isNotFound, isRefusal, receiptLabel } from '../common/index.js';
+import { client, isNotFound, isRefusal, loadHolds, receiptLabel } from '../common/index.js';
 import { canonical } from './accounts.js';
 import { itemsOf, unlessRefused, type Chain } from './chains.js';
 import { canLift, loadCopy, proveControls } from './move-controls.js';
@@ -76,24 +77,61 @@ async function withState(from: Chain, destination: Chain, row: ApiMoveListResult
   return { ...row, from, destination, state } satisfies Move;
 }
 
-/** The account's latest transfers in one direction, newest first. */
-export async function loadMoves(from: Chain, destination: Chain, address: string): Promise<Move[]> {
-  const asked = { id: destination.id, count: MOVES_SEARCHED };
-  const rows = itemsOf(await client(from.name).call('move.list', asked)).filter(({ sender, to }) =>
-    [sender, to].map(canonical).includes(address),
-  );
-  return Promise.all(
-    rows
-      .slice(-MOVES_SHOWN)
-      .reverse()
-      .map((row) => withState(from, destination, row)),
-  );
+async function loadRow(from: Chain, destination: Chain, number: number) {
+  const asked = { id: destination.id, before: number + 1, count: 1 };
+  return itemsOf(await client(from.name).call('move.list', asked))[0]!;
 }
 
 async function reload({ from, destination, number }: Move): Promise<Move> {
-  const asked = { id: destination.id, before: Number(number) + 1, count: 1 };
-  const [row] = itemsOf(await client(from.name).call('move.list', asked));
-  return withState(from, destination, row!);
+  return withState(from, destination, await loadRow(from, destination, Number(number)));
+}
+
+/** The account's transfers among the latest in one direction, oldest first. */
+async function loadRecent(from: Chain, destination: Chain, address: string) {
+  const asked = { id: destination.id, count: MOVES_SEARCHED };
+  return itemsOf(await client(from.name).call('move.list', asked)).filter(({ sender, to }) =>
+    [sender, to].map(canonical).includes(address),
+  );
+}
+
+/** The deadline tells a transfer that was just sent from the sender's others. */
+export async function findMove(from: Chain, destination: Chain, sender: string, deadline: number) {
+  const row = (await loadRecent(from, destination, sender)).findLast(
+    (each) => Number(each.until_ms) === deadline && canonical(each.sender) === sender,
+  );
+  return row && withState(from, destination, row);
+}
+
+/** The list is incomplete if too many older ones are unfinished. It then has the oldest. */
+async function loadDirection([from, to]: [Chain, Chain], address: string, holds: ApiHold[]) {
+  const latest = ((await unlessRefused(loadRecent(from, to, address))) ?? []).slice(-MOVES_SHOWN);
+  const older = holds
+    .filter(({ kind, to_chain }) => kind === 'move' && to_chain === to.name)
+    .map(({ id }) => Number(id))
+    .filter((number) => !latest.some((row) => Number(row.number) === number))
+    .sort((a, b) => a - b);
+  const rows = await Promise.all(older.slice(0, MOVES_SHOWN).map((n) => loadRow(from, to, n)));
+  const moves = [...rows, ...latest].reverse().map((row) => withState(from, to, row));
+  return { moves: await Promise.all(moves), isComplete: rows.length === older.length };
+}
+
+/**
+ * The account's latest transfers, and the older ones that it has sent and that are unfinished. The
+ * node lists the latter as held funds. If that search ends early, the list is marked incomplete.
+ */
+export async function loadMoves(links: [Chain, Chain][], address: string, signal: AbortSignal) {
+  const sources = [...new Set(links.map(([from]) => from.name))].map(async (name) => {
+    const holds = await unlessRefused(loadHolds(name, address, signal));
+    const directions = links.filter(([from]) => from.name === name);
+    const lists = directions.map((link) => loadDirection(link, address, holds?.items ?? []));
+    return [{ moves: [], isComplete: holds?.isComplete ?? true }, ...(await Promise.all(lists))];
+  });
+  const lists = (await Promise.all(sources)).flat();
+  const moves = lists.flatMap((list) => list.moves);
+  return {
+    moves: moves.sort((a, b) => Number(b.until_ms) - Number(a.until_ms)),
+    isComplete: lists.every((list) => list.isComplete),
+  };
 }
 
 /** The chain whose state must be proven, and the chain that gets the proof. */

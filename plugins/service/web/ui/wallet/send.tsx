@@ -173,7 +173,6 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
               <MoveSequel
                 from={chain}
                 destination={payment.destination}
-                address={account.address}
                 sender={account.address}
                 deadline={Number(payment.action.payload.until_ms)}
               />

@@ -262,6 +262,10 @@ export const t = catalogue({
 
   // Transfers between chains
   moves: ['Transfers between chains', '跨链转账'],
+  moreMoves: [
+    'Older transfers may be missing here. “vtchain account holds” lists all that are under way.',
+    '较早的转账可能未在此列出。“vtchain account holds”会列出所有进行中的转账。',
+  ],
   route: ['Route', '路径'],
   moveNote: [
     'The wallet then delivers it with a free transaction on the other chain. What you move is as '
@@ -276,6 +280,7 @@ export const t = catalogue({
   delivering: ['Waiting for the validators to confirm it…', '正在等待验证者确认…'],
   arrivedOn: ['It has arrived on {chain}', '已到达 {chain} 链'],
   moveSlow: ['The transfer has not arrived yet', '转账尚未到达'],
+  moveUnknown: ['The transfer may not have arrived yet', '转账可能尚未到达'],
   moveRefused: ['{chain} has not paid the amount out: {reason}.', '{chain} 链未能入账：{reason}。'],
   moveUnfinished: [
     'The amount has left the sender’s account, so do not send it again. In the list on the Send '
