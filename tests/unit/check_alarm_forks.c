@@ -188,12 +188,14 @@ START_TEST(a_peer_that_lacks_the_block_is_asked_again)
 }
 END_TEST
 
-static void await_halts(struct reader *subscriber, unsigned count)
+/* A stream that opens just as the chain halts may get that event twice, so the
+ * cause tells the events apart, and not their count. */
+static void await_halt(struct reader *subscriber, const char *cause)
 {
-    while (subscriber->halted < count) {
+    while (strstr(subscriber->text, cause) == NULL) {
         ck_assert(reader_listen(subscriber, 10));
     }
-    ck_assert_uint_eq(subscriber->halted, count);
+    ck_assert_uint_gt(subscriber->halted, 0);
 }
 
 static void await_alarm(struct reader *subscriber, const struct side *side)
@@ -201,8 +203,7 @@ static void await_alarm(struct reader *subscriber, const struct side *side)
     ck_assert_int_eq(reader_open(subscriber, solo_endpoint(side->node),
                                  "chain=main&types=halted", ""),
                      200);
-    await_halts(subscriber, 1);
-    ck_assert_ptr_nonnull(strstr(subscriber->text, "raised an alarm"));
+    await_halt(subscriber, "raised an alarm");
 }
 
 /* In the second case the peer cannot show a block of that height. */
@@ -231,9 +232,7 @@ START_TEST(a_subscriber_learns_that_the_alarm_was_a_fork)
     await_alarm(&subscriber, &sides[1]);
     meet();
     await_fork(&sides[1]);
-    await_halts(&subscriber, 2);
-    ck_assert_ptr_nonnull(
-        strstr(subscriber.text, "fork: two different blocks"));
+    await_halt(&subscriber, "fork: two different blocks");
     reader_close(&subscriber);
     tear_down();
 }
