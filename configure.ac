@@ -20,7 +20,7 @@ VT_LEAVE_CORE([_AM_PROG_CC_C_O])
 # ---- version -------------------------------------------------------------------
 # The package's version and the ABI's are apart: the ABI's lives in
 # abi/vt/abi.h, changes only by its own rules and is read from there.
-AC_INIT([vtchain], [0.3.0], [], [vtchain])
+AC_INIT([vtchain], [0.4.0], [], [vtchain])
 AC_CONFIG_SRCDIR([abi/vt/abi.h])
 AC_CONFIG_AUX_DIR([packaging/autotools/aux])
 AC_CONFIG_MACRO_DIRS([packaging/autotools/m4])

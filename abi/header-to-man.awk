@@ -2,7 +2,7 @@
 #
 # A header of the ABI as a manual page: its comments are the text, what is
 # between them is shown as it stands. -v page=vt_storage -v header=storage.h
-# -v release=0.3.0 -v pages="vt_abi vt_consensus ..."
+# -v release=0.4.0 -v pages="vt_abi vt_consensus ..."
 #
 # In a comment "name   text" is an entry, "- text" a point, a line that begins
 # with blanks a drawing, `x` a word of C, and "---- x ----" a heading.

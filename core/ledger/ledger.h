@@ -12,7 +12,7 @@
 #include "wire/block.h"
 
 /* The newest rule version that this build can execute. */
-#define VT_RULES_NEWEST 3u
+#define VT_RULES_NEWEST 4u
 
 /* Who the members are in the epoch a block belongs to. */
 struct vt_judge;

@@ -7,7 +7,7 @@
 name: vtchain
 
 x-node: &node
-  image: ${VTCHAIN_IMAGE:-vtchain:0.3.0}
+  image: ${VTCHAIN_IMAGE:-vtchain:0.4.0}
   # The keys in net/ are readable only for the user who made them.
   user: ${VTCHAIN_USER:?set it to the UID:GID of the folder net}
   read_only: true

@@ -12,7 +12,7 @@
 %global __provides_exclude_from ^%{plugindir}/.*$
 
 Name:           vtchain
-Version:        0.3.0
+Version:        0.4.0
 Release:        1%{?dist}
 Summary:        Blockchains whose consensus is a plugin - command
 License:        Apache-2.0
@@ -234,6 +234,9 @@ build/vtchain --version
 %{_docdir}/vtchain/site
 
 %changelog
+* Tue Jan 05 2027 VTChain maintainers <maintainers@vtchain.example> - 0.4.0-1
+- New upstream release, with rule version 4.
+
 * Mon Dec 28 2026 VTChain maintainers <maintainers@vtchain.example> - 0.3.0-1
 - New upstream release, with rule version 3.
 

@@ -22,7 +22,7 @@ from networks import (Failed, Tool, call, cpu_seconds, say, status,
 GENESIS = """[chain]
 name = template
 parent = main
-rules = 3
+rules = 4
 genesis_time = {now}000
 engines = wasm
 consensus = {consensus}

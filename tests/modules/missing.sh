@@ -19,7 +19,6 @@ start_minimal()
 }
 
 make_chain raft 1 2
-set_option "$net/main.ini" chain rules 3
 start_node 1
 start_minimal
 ready 1 2

@@ -17,7 +17,6 @@ done
 node -e 'require("eventsource")' || { echo "no node-eventsource: skipped"; exit 77; }
 
 make_chain universal 1
-set_option "$net/main.ini" chain rules 2
 set_option "$net/main.ini" chain engines wasm
 url=http://$(api_of 1)
 set_option "$ini" api body_max 256KiB

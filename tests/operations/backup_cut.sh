@@ -49,10 +49,9 @@ held()
 make_chain pbft 1
 set_option "$ini" subchains accept auto
 set_option "$ini" hosting url "http://$(api_of 1)"
-set_option "$net/main.ini" chain rules 3
 set_option "$net/main.ini" registrars alice "$alice"
 printf '%s\n' '[chain]' 'name = gold' 'parent = main' 'consensus = pbft' \
-    'rules = 3' 'anchor_every = 1' 'anchor_depth = 0' "genesis_time = $(($(date +%s) - 60))000" \
+    'rules = 4' 'anchor_every = 1' 'anchor_depth = 0' "genesis_time = $(($(date +%s) - 60))000" \
     '[governors]' "alice = $alice" '[genesis]' "$alice = 1000 GLD" \
     '[economy]' 'token = GLD' 'token_supply = 1000' >gold.ini
 start_all

@@ -100,6 +100,7 @@ make_chain()
         eval "$name=$(vtchain key address "$name")"
     done
     printf '%s\n' '[chain]' 'name = main' "consensus = $1" \
+        "rules = $(vtchain version --json | jq .rules)" \
         "genesis_time = $(($(date +%s) - 60))000" \
         '[economy]' 'token_supply = 2000000' 'burn_rate = 0' \
         '[governors]' "alice = $alice" \

@@ -24,7 +24,6 @@ vtchain=$work/pod
 
 make_chain pbft 1
 node=$net/node1
-set_option "$net/main.ini" chain rules 2
 set_option "$net/main.ini" chain engines wasm
 secrets="node.key tls.key password"
 echo 'a long enough password' >"$node/password"

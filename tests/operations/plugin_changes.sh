@@ -77,7 +77,6 @@ old=$(vtchain plugin publisher old --no-password --json | jq -r '.[0].key')
 new=$(vtchain plugin publisher new --no-password --json | jq -r '.[0].key')
 require vtchain plugin trust add ./old.pub --trusted trusted
 require vtchain plugin trust add ./new.pub --trusted trusted
-set_option "$net/main.ini" chain rules 3
 set_option "$net/main.ini" chain settlements bitcoin
 {
     echo '[publishers]'

@@ -35,7 +35,6 @@ restores()
 
 make_chain pbft 1 2
 alone=$net/node1/alone.ini
-set_option "$net/main.ini" chain rules 3
 set_option "$net/main.ini" chain switch_freeze 16
 set_option "$net/main.ini" chain retain '100000 blocks'
 for n in 1 2; do
@@ -45,7 +44,7 @@ sed '/^node2 = /d' "$ini" >"$alone"
 set_option "$ini" archive folder "$work/archive"
 # The interval is never reached, so only this size and attestations end segments.
 set_option "$ini" archive segment_size 4KiB
-printf '%s\n' '[chain]' 'name = gold' 'parent = main' 'consensus = pbft' 'rules = 3' \
+printf '%s\n' '[chain]' 'name = gold' 'parent = main' 'consensus = pbft' 'rules = 4' \
     "genesis_time = $(($(date +%s) - 60))000" '[governors]' "alice = $alice" \
     '[economy]' 'token = GLD' 'token_supply = 1000' \
     '[genesis]' "$alice = 1000 GLD" >gold.ini

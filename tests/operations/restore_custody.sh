@@ -38,7 +38,6 @@ damage_log()
 # The second node never runs.
 make_chain raft 1 2
 alone=$net/node1/alone.ini
-set_option "$net/main.ini" chain rules 3
 set_option "$net/main.ini" storage.segment segment_size 64KiB
 sed '/^node2 = /d' "$ini" >"$alone"
 start_node 1

@@ -10,7 +10,6 @@
 vote_with()
 {
     make_chain universal 2
-    set_option "$net/main.ini" chain rules 3
     set_option "$net/main.ini" chain signatures "$1, $2"
     for n in 1 2; do
         rm "$net/node$n/node.key"

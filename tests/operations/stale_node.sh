@@ -61,7 +61,6 @@ ready 1 4
 
 echo "== a waiting transaction is found by its request id"
 make_chain raft 1 2
-sed -i 's/^name = main$/&\nrules = 3/' "$net/main.ini"
 start_all
 ready 1 2
 require on_node 2 tx send "$bob" 1 --key alice --request-id order --json

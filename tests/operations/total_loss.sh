@@ -40,7 +40,6 @@ is_archived()
 }
 
 make_chain pbft 2
-set_option "$net/main.ini" chain rules 3
 set_option "$net/main.ini" chain engines wasm
 set_option "$net/main.ini" chain retain '100000 blocks'
 set_option "$net/main.ini" registrars alice "$alice"

@@ -86,7 +86,7 @@ expect 0 vtchain ca issue two --ca old-ca --plain-key --password-file saved
 has "$err" "raw bytes" "byte-order mark"
 
 echo "== amounts, addresses and ids"
-start_single_node 3
+start_single_node
 expect 0 vtchain tx send "$nbsp$bob " "１，２５０。５" bvc --key alice \
     --wait FINAL --json
 id=$(json .id)

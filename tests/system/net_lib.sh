@@ -193,7 +193,7 @@ start_single_node()
 {
     nodes=1
     make_net
-    sed -i "/^rules /d; s/^\[chain\]\$/&\nrules = $1/" "$net/chains/main.ini"
+    [ -z "${1:-}" ] || sed -i "s/^rules .*/rules = $1/" "$net/chains/main.ini"
     rm -rf "$net/node1/data"
     cp "$net/chains/main.ini" .
     mkdir -p "$XDG_DATA_HOME/vtchain"

@@ -43,7 +43,7 @@ is_open()
     vtchain account show "$bob" --chain "$1" >/dev/null 2>&1
 }
 
-start_single_node 3
+start_single_node
 printf '[subchains]\nmax = %s\n' "$count" >>"$net/node1/node.ini"
 restart_with 256:2048
 threads=$(awk '/^Threads/ { print $2 }' "/proc/$(pid_of 1)/status")

@@ -79,7 +79,7 @@ try_backend()
     expect 0 vtchain db check "$net/node1/node.ini"
 }
 
-start_single_node 3
+start_single_node
 # So many that the newest block, which a start executes again, misses a page.
 count=40
 for i in $(seq "$count"); do

@@ -17,7 +17,7 @@ has "$err" "vtchain chain upgrade main --rules 2"
 stop_all TERM
 rm -rf "$net"
 
-start_single_node 3
+start_single_node
 alice=$(vtchain key address alice)
 echo 2 >two
 : >empty

@@ -39,7 +39,7 @@ create_chain()
 [chain]
 name           = $chain
 parent         = main
-rules          = 3
+rules          = 4
 consensus      = pbft
 signatures     = schnorr, ed25519
 engines        = wasm

@@ -364,6 +364,6 @@ VT_PLUGIN_DEFINE(dpos) = {
     .protocol = 1,
     .id = "org.vtchain.dpos",
     .name = "dpos",
-    .version = "0.3.0",
+    .version = "0.4.0",
     CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

@@ -415,6 +415,6 @@ VT_PLUGIN_DEFINE(pos) = {
     .protocol = 1,
     .id = "org.vtchain.pos",
     .name = "pos",
-    .version = "0.3.0",
+    .version = "0.4.0",
     CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

@@ -455,6 +455,6 @@ VT_PLUGIN_DEFINE(pow) = {
     .protocol = 1,
     .id = "org.vtchain.pow",
     .name = "pow",
-    .version = "0.3.0",
+    .version = "0.4.0",
     CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

@@ -318,6 +318,6 @@ VT_PLUGIN_DEFINE(raft) = {
     .protocol = 1,
     .id = "org.vtchain.raft",
     .name = "raft",
-    .version = "0.3.0",
+    .version = "0.4.0",
     CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

@@ -626,6 +626,6 @@ VT_PLUGIN_DEFINE(universal) = {
     .protocol = 1,
     .id = "org.vtchain.universal",
     .name = "universal",
-    .version = "0.3.0",
+    .version = "0.4.0",
     CS_PLUGIN_FIELDS(ifaces, needs, keys),
 };

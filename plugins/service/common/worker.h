@@ -55,7 +55,7 @@ struct sv_worker {
 #define SV_DESCRIPTOR(stem, minor)                                             \
     .magic = VT_PLUGIN_MAGIC, .size = VT_UPTO(struct vt_plugin, self_test),    \
     .abi_major = VT_ABI_MAJOR, .abi_minor = (minor), .protocol = 1,            \
-    .id = "org.vtchain." stem, .name = (stem), .version = "0.3.0",             \
+    .id = "org.vtchain." stem, .name = (stem), .version = "0.4.0",             \
     .vendor = "VTChain", .license = "Apache-2.0",                              \
     .url = "https://vtchain.org", .build = ""
 

@@ -180,7 +180,7 @@ static vt_status send_raw(struct vt_sv *sv, const struct ethrpc_method *method,
     X(debug_traceCall, READ, P3(call, block, options), pass_on,                \
       "evm.trace_call", NULL)                                                  \
     X(web3_sha3, READ, P(bytes), sha3, NULL, NULL)                             \
-    X(web3_clientVersion, READ, "", constant, "\"VTChain/v0.3.0\"", NULL)      \
+    X(web3_clientVersion, READ, "", constant, "\"VTChain/v0.4.0\"", NULL)      \
     X(net_listening, READ, "", constant, "true", NULL)                         \
     X(eth_accounts, READ, "", constant, "[]", NULL)                            \
     X(eth_maxPriorityFeePerGas, READ, "", constant, "\"0x0\"", NULL)           \

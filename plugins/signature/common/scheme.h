@@ -86,7 +86,7 @@ static inline vt_status scheme_self_test(const struct vt_signature *scheme,
                               .protocol = 1,                                   \
                               .id = "org.vtchain." #stem,                      \
                               .name = #stem,                                   \
-                              .version = "0.3.0",                              \
+                              .version = "0.4.0",                              \
                               .vendor = "VTChain",                             \
                               .license = "Apache-2.0",                         \
                               .url = "https://vtchain.org",                    \

@@ -168,7 +168,7 @@ for name in gold silver; do
 [chain]
 name = $name
 parent = main
-rules = 3
+rules = 4
 genesis_time = $(date +%s)000
 consensus = pbft
 signatures = schnorr

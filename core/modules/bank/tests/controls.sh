@@ -7,7 +7,7 @@
 # shellcheck source=tests/system/net_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
 
-start_single_node 3
+start_single_node
 alice=$(vtchain key address alice)
 bob=$(vtchain key address bob)
 vtchain key new carol --no-password --quiet >/dev/null 2>&1

@@ -253,7 +253,6 @@ has "$err" "journal begins at"
 
 echo "== entries that cancel each other cannot be left out"
 make_chain raft 1
-set_option "$net/main.ini" chain rules 3
 set_option "$net/node1/node.ini" node roles 'consensus, data, coordinator'
 require vtchain ca issue node1 --ca "$net/ca" --plain-key --out "$work/issued-again" \
     --roles 'consensus, data, coordinator'

@@ -23,7 +23,7 @@ create()
     name=$1
     consensus=$2
     shift 2
-    printf '%s\n' '[chain]' "name = $name" "consensus = $consensus" 'rules = 3' \
+    printf '%s\n' '[chain]' "name = $name" "consensus = $consensus" 'rules = 4' \
         "genesis_time = $(($(date +%s) - 60))000" '[governors]' "alice = $alice" \
         '[economy]' 'token = GLD' 'gas = GLG' 'token_supply = 2000' \
         '[genesis]' "$alice = 1000 GLD" "$carol = 1000 GLD" "$@" >"$name.ini"
@@ -50,7 +50,6 @@ has_sent()
 }
 
 make_chain dpos 3 4
-set_option "$net/main.ini" chain rules 3
 set_option "$net/main.ini" chain fee_min 1
 set_option "$net/main.ini" economy gas_supply 2000
 set_option "$net/main.ini" consensus.dpos slot 200ms

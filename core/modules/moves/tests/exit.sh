@@ -44,7 +44,6 @@ create()
 make_chain pbft 1 3
 require vtchain key new dave --no-password
 dave=$(vtchain key address dave)
-set_option "$net/main.ini" chain rules 3
 set_option "$net/main.ini" governors alice "$alice"
 set_option "$net/main.ini" chain fee_min 1
 set_option "$net/main.ini" economy gas_supply 2000
@@ -55,7 +54,7 @@ for n in 1 2 3; do
     set_option "$net/node$n/node.ini" subchains accept auto
 done
 set_option "$net/node3/node.ini" archive folder "$work/archive"
-printf '%s\n' '[chain]' 'name = gold' 'consensus = pbft' 'rules = 3' 'switch_freeze = 16' \
+printf '%s\n' '[chain]' 'name = gold' 'consensus = pbft' 'rules = 4' 'switch_freeze = 16' \
     "genesis_time = $(($(date +%s) - 60))000" '[exits]' 'attest_every = 1s' \
     '[economy]' 'token = GLD' 'gas = GLG' 'token_supply = 1' \
     '[genesis]' "$alice = 1 GLD" '[governors]' "alice = $alice" >gold.ini

@@ -78,7 +78,7 @@ set_option "$net/main.ini" chain rules 2
 set_option "$net/main.ini" chain switch_freeze 16
 set_option "$net/main.ini" governors alice "$alice"
 set_option "$net/node1/node.ini" subchains accept auto
-printf '%s\n' '[chain]' 'name = sub' 'consensus = pbft' 'rules = 3' 'fee_min = 0' \
+printf '%s\n' '[chain]' 'name = sub' 'consensus = pbft' 'rules = 4' 'fee_min = 0' \
     'switch_freeze = 16' "genesis_time = $(($(date +%s) - 60))000" \
     '[exits]' 'attest_every = 1s' '[governors]' "alice = $alice" \
     '[economy]' 'token = GLD' 'gas = GLG' 'token_supply = 1000' \

@@ -7,7 +7,7 @@
 # shellcheck source=tests/system/net_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
 
-start_single_node 3
+start_single_node
 seq 100000 >contract.pdf
 hash=$(sha256sum contract.pdf | cut -c 1-64)
 expect 1 vtchain notary show contract.pdf

@@ -27,14 +27,14 @@ is_closed()
     vtchain permissions show --json | satisfies '.permissions[0].roles != "anybody"'
 }
 
-start_single_node 3
+start_single_node
 alice=$(vtchain key address alice)
 bob=$(vtchain key address bob)
 expect 0 vtchain tx send "$(vtchain key address dave)" 5 --key alice
 expect 0 vtchain tx send "$bob" 50 --key alice
 
 echo "== the owner of a subchain"
-printf '%s\n' '[chain]' 'name = gold' 'consensus = pbft' 'rules = 3' \
+printf '%s\n' '[chain]' 'name = gold' 'consensus = pbft' 'rules = 4' \
     "genesis_time = $(date +%s)000" '[permissions]' 'transact = member' >gold.ini
 expect 0 vtchain chain create gold --genesis gold.ini --key alice \
     --validators "node1 = $(vtchain key show "$net/node1/node.key" --json | jq -r .public_key)"

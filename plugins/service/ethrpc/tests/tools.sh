@@ -36,7 +36,7 @@ begin()
 
 step "a chain without the EVM"
 make_chain universal 4
-for row in 'chain rules 3' 'chain engines wasm' 'chain fee_min 1000' 'chain switch_freeze 16' \
+for row in 'chain engines wasm' 'chain fee_min 1000' 'chain switch_freeze 16' \
     'contracts block_gas 1000000000' 'contracts gas_price 1' 'economy burn_rate 100'; do
     # shellcheck disable=SC2086
     set_option "$net/main.ini" $row

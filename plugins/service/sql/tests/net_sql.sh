@@ -127,7 +127,7 @@ fi
 
 # The chain has a past before any service is configured.
 net_vms=wasm
-start_single_node 3
+start_single_node
 alice=$(vtchain key address alice)
 bob=$(vtchain key address bob)
 expect 0 vtchain asset register GOLD --name "Bob's 金" --decimals 18 --key alice

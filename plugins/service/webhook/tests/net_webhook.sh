@@ -120,7 +120,7 @@ NODE_PATH=$library/node_modules node "$here/receiver.cjs" port "$secret" \
 VTCHAIN_SDK_DIR=$VT_TEST_SRC_DIR/abi/contract
 export VTCHAIN_SDK_DIR
 net_vms=wasm
-start_single_node 3
+start_single_node
 alice=$(vtchain key address alice)
 bob=$(vtchain key address bob)
 carol=$(vtchain key address carol)

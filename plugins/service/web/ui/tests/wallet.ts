@@ -157,7 +157,7 @@ export async function createSubchain(network: Network, name: string): Promise<vo
   const alice = (await network.cli('key', 'address', 'alice', '--subchain')).address as string;
   writeFileSync(
     `${name}.ini`,
-    `[chain]\nname = ${name}\nparent = main\nrules = 3\nconsensus = pbft
+    `[chain]\nname = ${name}\nparent = main\nrules = 4\nconsensus = pbft
 genesis_time = ${Date.now()}\nblock_interval = 100ms\n[exits]\nattest_every = 1s
 [economy]\ntoken = TIN\ntoken_supply = 1000\n[governors]\nalice = ${alice}
 [genesis]\n${alice} = 1000 TIN\n`,

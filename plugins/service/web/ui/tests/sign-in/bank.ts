@@ -28,7 +28,7 @@ async function createChains(network: Network): Promise<string> {
   await network.cli('chain', 'set', 'main', `chain.signatures=${await schemes()}, passkey`,
     '--at', '+100', '--key', 'alice');
   const alice = (await network.cli('key', 'address', 'alice', '--subchain')).address as string;
-  writeFileSync('market.ini', `[chain]\nname = market\nparent = main\nrules = 3\nconsensus = pbft
+  writeFileSync('market.ini', `[chain]\nname = market\nparent = main\nrules = 4\nconsensus = pbft
 genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = TIN\ntoken_supply = 1000
 [governors]\nalice = ${alice}\n[genesis]\n${alice} = 1000 TIN\n`);
   await network.cli('chain', 'create', 'market', '--genesis', 'market.ini', '--key', 'alice',
