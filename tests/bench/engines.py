@@ -74,7 +74,7 @@ def options_of(engine):
 
 
 def full_load(tool, engine, seconds, deadline):
-    row = tool("bench", "--engine", engine, "--seconds", str(seconds),
+    row = tool("bench", "--consensus", engine, "--seconds", str(seconds),
                "--set", rows_of(engine), timeout=deadline.cut(seconds + 75))
     if row["final"] == 0:
         raise Failed("nothing became final")
@@ -82,7 +82,7 @@ def full_load(tool, engine, seconds, deadline):
 
 
 def light_load(tool, engine, deadline):
-    row = tool("bench", "--engine", engine, "--seconds", str(LIGHT_SECONDS),
+    row = tool("bench", "--consensus", engine, "--seconds", str(LIGHT_SECONDS),
                "--rate", str(LIGHT_RATE), "--set", rows_of(engine),
                timeout=deadline.cut(LIGHT_SECONDS + 60))
     if row["final"] == 0:
@@ -176,7 +176,7 @@ class Loaded:
         self.finals = None
         self.dir = tempfile.mkdtemp(prefix="vt-bench-")
         self.process = tool.start(
-            "bench", "--engine", engine, "--rate", str(SWITCH_RATE),
+            "bench", "--consensus", engine, "--rate", str(SWITCH_RATE),
             "--seconds", str(seconds), "--keep", self.dir, "--set",
             rows_of(engine))
         try:

@@ -21,7 +21,7 @@ LIGHT = 50  # transfers a second
 
 
 def load(tool, engine, way, seconds, rate, deadline):
-    return tool("bench", "--engine", engine, "--set",
+    return tool("bench", "--consensus", engine, "--set",
                 f"chain.isolation = {way}", "--seconds", str(seconds), "--rate",
                 str(rate), timeout=deadline.cut(seconds + 150))
 

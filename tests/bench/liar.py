@@ -47,7 +47,7 @@ def run(vtchain, folder, lies, seconds):
     with open(os.path.join(folder, "lies"), "w", encoding="utf-8") as f:
         f.write(lies)
     answer = subprocess.run(
-        [vtchain, "bench", "--engine", "universal", "--clients", "3",
+        [vtchain, "bench", "--consensus", "universal", "--clients", "3",
          "--seconds", str(seconds), "--plugins", folder, "--json"],
         env=dict(os.environ, VT_TEST_LIES=os.path.join(folder, "lies")),
         stdout=subprocess.PIPE, check=True, timeout=seconds + 150)

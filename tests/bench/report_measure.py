@@ -188,7 +188,7 @@ class Lab:
               tool: Tool | None = None) -> Result:
         tool, seconds = tool or self.tool, seconds or self.effort.seconds
         path = tool.env["VT_SCHNORR_IMPL"] = path or vector_paths()[0]
-        words = ["bench", "--engine", engine, "--seconds", str(seconds),
+        words = ["bench", "--consensus", engine, "--seconds", str(seconds),
                  *map(str, options)]
         say(f"        {'vtchain' if tool is self.tool else tool.path} "
             f"{' '.join(words)} ({path})")

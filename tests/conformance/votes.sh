@@ -123,7 +123,7 @@ has "$err" 'fault model is invalid'
 build newplugin.c 's/vt_consensus, [a-z_]*)/vt_consensus, compare)/'
 expect 0 vtchain plugin info newplugin --plugins .
 has "$out" 'fault model: not declared' 'half of the validators (assumed)'
-expect 0 vtchain sim --engine newplugin --plugins . --profile calm
+expect 0 vtchain sim --consensus newplugin --plugins . --profile calm
 has "$err" 'newplugin declares no fault model'
 # A plugin is held to what it declares.
 test_name=agrees_among_liars

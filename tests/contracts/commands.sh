@@ -43,7 +43,7 @@ sizes=$(sed -n 's/^uploading the runtime, \([0-9]*\) of \([0-9]*\).*/\1 -lt \2/p
 expect 0 test ${sizes:-1 -lt 0}
 
 echo "== deploy, call and query, with no option"
-expect 0 vtchain contract publish vault "my label" --json
+expect 0 vtchain contract deploy vault "my label" --json
 vault=$(json .contract)
 before=$(nonce)
 expect 0 vtchain contract deploy vault/build/vault.vti
@@ -54,14 +54,14 @@ same "$(json '[.contract, .result, .events[0].name, .events[0].fields] | tojson'
     "[\"$vault\",null,\"Put\",{\"owner\":\"$bob\",\"slot\":-3}]" "a call"
 expect 0 vtchain tx show "$id"
 has "$out" "Put {\"owner\":\"$bob\",\"slot\":-3}"
-expect 0 vtchain contract ask vault echo --json \
+expect 0 vtchain contract query vault echo --json \
     '{"to": ["bob"], "text": "bob", "price": 0.10, "kind": "open"}'
 same "$(json '.result | tojson')" \
     "{\"to\":[\"$bob\"],\"text\":\"bob\",\"price\":\"0.10\",\"kind\":\"open\"}" \
     "a record"
-expect 0 vtchain contract ask vault who --caller bob --json
+expect 0 vtchain contract query vault who --caller bob --json
 same "$(json .result)" "$bob" "the caller"
-expect 0 vtchain contract ask vault deposit --value 2 --key bob --json
+expect 0 vtchain contract query vault deposit --value 2 --key bob --json
 same "$(json '"\(.result) \(.gas_estimate > .gas_used)"')" "199998000 true" \
     "a simulation, less what a payment burns"
 expect 0 vtchain asset register GOLD --key alice --decimals 1 --supply-max 100
@@ -85,7 +85,7 @@ refused 1 "no contract at this address" vtchain contract call "$bob" put
 refused 4 "is not a package" vtchain contract deploy vault/contract.js
 refused 1 "only the contract's owner" vtchain contract upgrade vault vault --key bob
 expect 0 vtchain contract new counter
-refused 4 "was not deployed" vtchain contract ask counter get
+refused 4 "was not deployed" vtchain contract query counter get
 refused 1 "add a \`migrate\` method" vtchain contract upgrade vault counter
 refused 2 "--key NAME is missing" vtchain contract call vault spin --keys home
 same "$(nonce)" "$before" "transactions after mistakes"
@@ -216,10 +216,10 @@ END
 printf '[contract]\nname = list\nlanguage = javascript\n' >list/contract.ini
 expect 0 vtchain contract deploy list
 asked_ms=$(date +%s%3N)
-expect 0 vtchain contract ask list now --json
+expect 0 vtchain contract query list now --json
 same "$(json ".result >= $asked_ms and .result == .time_ms and .height > 0")" true \
     "the time of a query"
-refused 4 "--all needs a view" vtchain contract ask list now --all
+refused 4 "--all needs a view" vtchain contract query list now --all
 # The converter fails at row 2 while the contract has no funds.
 sed -i -e "s/init: '()',/& migrateRowsV2: 'internal (key: int32, old: int32) -> int32',/" \
     -e 's/^  now()/  migrateRowsV2(key, old) {\
@@ -229,14 +229,14 @@ sed -i -e "s/init: '()',/& migrateRowsV2: 'internal (key: int32, old: int32) -> 
 &/' list/contract.js
 echo 'data_version = 2' >>list/contract.ini
 refused 1 "stopped at rows[2] with Error: not yet" vtchain contract upgrade list list
-refused 1 Migrating vtchain contract ask list page
+refused 1 Migrating vtchain contract query list page
 expect 0 vtchain contract show list
 has "$out" migrating stopped "not yet"
 expect 0 vtchain contract show list --json
 expect 0 vtchain tx send "$(json .contract)" 1 --key alice
 expect 0 vtchain contract upgrade list list --json
 same "$(json .receipt.code)" "done" "the upgrade that continues"
-expect 0 vtchain contract ask list page --all --json
+expect 0 vtchain contract query list page --all --json
 same "$(json '[.result, .pages] | tojson')" '[[10,20,30],3]' "all pages"
 sed -i -e "s/init: '()',/& migrate: '(n: int32)',/" -e 's/^  now()/  migrate(n) {}\
 &/' list/contract.js
@@ -318,7 +318,7 @@ while read -r example; do
 done <examples
 expect 0 vtchain contract show counter --json
 same "$(json '"\(.status) \(.version)"')" "retired 2" "after the examples"
-refused 1 "retired" vtchain contract ask counter get
+refused 1 "retired" vtchain contract query counter get
 expect 0 vtchain contract pause vault --as-governor
 refused 1 "Paused" vtchain contract call vault put bob 1 x
 expect 0 vtchain contract show vault --json

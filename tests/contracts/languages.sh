@@ -82,7 +82,7 @@ address_of()
 owns()
 {
     for node in 1 2 3 4; do
-        expect 0 vtchain contract ask "$1" balanceOf "$2" --json \
+        expect 0 vtchain contract query "$1" balanceOf "$2" --json \
             --node "$(api_of "$node")"
         same "$(json .result)" "$3" "$1 of $2 on node$node"
     done

@@ -131,7 +131,7 @@ wait "$upgrade"
 same "$?" 1 "the exit code of the failing upgrade"
 has "$(cat upgrade.log)" "rows are done" "stopped at invoices[$bad_row] with Unexpected"
 same "$(migration .rows)" "$bad_row" "the rows before the failure"
-refused 1 Migrating vtchain contract ask "$book" cheapest
+refused 1 Migrating vtchain contract query "$book" cheapest
 expect 0 vtchain contract upgrade "$book" mended --key alice --timeout 60s
 echo "the migration took $(($(date +%s) - began)) s"
 touch "$work/load.stop"
@@ -145,7 +145,7 @@ same_state main
 for node in 1 3; do
     expect 0 vtchain contract show "$book" total --node "$(api_of "$node")"
     same "$out" $((50 * rows * (rows + 1))) "the total on node $node"
-    expect 0 vtchain contract ask "$book" cheapest --node "$(api_of "$node")" --json
+    expect 0 vtchain contract query "$book" cheapest --node "$(api_of "$node")" --json
     same "$(json .result)" $((rows - 1)) "the first row of the index on node $node"
 done
 finish

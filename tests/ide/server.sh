@@ -145,7 +145,7 @@ same "$(json .error.code)" unreachable "the error of a command"
 for call in '"command": "key export", "args": ["alice"]' '"command": "contract"' \
     '"command": "contract build", "options": {"plugins": "a"}' \
     '"command": "contract build", "options": ["--plugins=a"]' \
-    '"command": "contract ask", "options": {"node": "unix:a"}' \
+    '"command": "contract query", "options": {"node": "unix:a"}' \
     '"command": "contract call", "options": {"key": "../outside/file"}' \
     '"command": "contract build", "args": [1]' \
     '"command": "contract new", "args": ["../outside/new"]' \

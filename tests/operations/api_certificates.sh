@@ -30,7 +30,7 @@ require vtchain ca issue careful --ca "$net/ca" --organisation bank \
     --key-password-file password
 require vtchain ca crl --ca "$net/ca"
 require vtchain ca init example --ca other-ca --no-password
-require vtchain ca issue foreign --ca other-ca --plain-key --organisation bank
+require vtchain ca issue foreign --ca other-ca --unencrypted-key --organisation bank
 start_node 1
 eventually 60 responds 200 /ready
 new_token admin '*:all'
@@ -66,7 +66,7 @@ was_evicted teller.events
 require with_token admin tx revoke clerk/node.crt --key alice
 was_evicted clerk.events
 lacks "$(cat auditor.events)" evicted
-require with_token admin channel set main --key alice --access listed \
+require with_token admin read-policy set main --key alice --access listed \
     --organisations shop
 was_evicted auditor.events
 expect 1 as_client auditor chain status main
@@ -85,7 +85,7 @@ expect 1 with_token admin status
 has "$err" "requires a client certificate"
 
 # The operator can close an open chain to anonymous clients.
-require as_client rival channel set main --access open --key alice \
+require as_client rival read-policy set main --access open --key alice \
     --token-file admin.token
 stop_node TERM 1
 set_option "$ini" api client_certificates optional

@@ -32,7 +32,7 @@ has "$(overview)" 'chain="main"' node2 process_open_fds
 sed -e 's/pbft/raft/' -e 's/^name = main/name = cellar\nparent = main/' \
     "$net/main.ini" >cellar.ini
 set_option cellar.ini channel access listed
-require anonymous chain create cellar --ini cellar.ini --key alice
+require anonymous chain create cellar --genesis cellar.ini --key alice
 registry=$(rpc subchain.list '{"chain":"main"}')
 has "$registry" "details need"
 expect 1 anonymous chain join cellar
@@ -72,7 +72,7 @@ eventually 60 bob_owns 2 5
 
 # The governors close the main chain. The light node withholds the outcome of
 # that very transaction from an anonymous sender, and does not call it a failure.
-require with_token admin channel set main --key alice --access listed --dry-run --json
+require with_token admin read-policy set main --key alice --access listed --dry-run --json
 closing='{"chain":"main","wait":"final","timeout_ms":50000,"raw":"'$(json .raw)'"}'
 withheld=$(url=http://$(api_of 2) && rpc tx.submit "$closing")
 has "$withheld" -32003 '"stage":"sent"' "may read its outcome"

@@ -12,7 +12,7 @@ ca=$net/node1/ca.crt
 # issue NAME [OPTIONS...]: a certificate and key in the folder NAME.
 issue()
 {
-    require vtchain ca issue "$@" --ca "$net/ca" --plain-key
+    require vtchain ca issue "$@" --ca "$net/ca" --unencrypted-key
 }
 
 # use_https N: node N serves HTTPS as localhost, at $url.

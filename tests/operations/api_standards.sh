@@ -80,7 +80,7 @@ same "$(rpc events.cursors '["main"]' | jq -c .result)" '[]' "cursors after HEAD
 
 # ---- Prometheus --------------------------------------------------------------
 require vtchain contract new counter --language c
-require on_node 1 contract publish counter --key alice
+require on_node 1 contract deploy counter --key alice
 has_seen_contract()
 {
     fetch /metrics >scraped && grep -q '^vtchain_monitor_calls_total.* [1-9]' scraped

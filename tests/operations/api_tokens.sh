@@ -88,7 +88,7 @@ echo broken >localhost/node.crt
 eventually 30 logged 1 'keeping the previous API certificate'
 expect 0 responds 200 /health
 require vtchain ca init second --ca second-ca --no-password
-require vtchain ca issue localhost --ca second-ca --plain-key --out renewed
+require vtchain ca issue localhost --ca second-ca --unencrypted-key --out renewed
 two_subscribe()
 {
     fetch /metrics -H "$(bearer shop)" | grep -x 'vtchain_api_subscribers 2'

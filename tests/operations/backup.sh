@@ -11,8 +11,8 @@ set_option "$ini" subchains accept auto
 set_option "$net/main.ini" ledger.log storage segment
 start_all
 ready 1
-require on_node 1 chain create gold --members node1 --key alice \
-    --ini "$VT_TEST_SRC_DIR/configs/chains/pbft.ini"
+require on_node 1 chain create gold --validators node1 --key alice \
+    --genesis "$VT_TEST_SRC_DIR/configs/chains/pbft.ini"
 require pay_many 1 1500
 require pay_bob 1 1
 stop_all TERM # which writes a checkpoint of the state

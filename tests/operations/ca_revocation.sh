@@ -34,29 +34,29 @@ barred()
 }
 
 make_pair
-require ca issue stolen retired third healthy --plain-key
+require ca issue stolen retired third healthy --unencrypted-key
 verify 0 stolen/node.crt
 
 # One serial number stands for every certificate and request with that key.
 first=$(serial_of stolen/node.crt)
 require ca renew stolen
 reuse_key stolen queued
-require ca request queued --plain-key
+require ca request queued --unencrypted-key
 require ca revoke "$first" --reason keyCompromise
 verify 2 stolen/node.crt
 expect 4 ca renew stolen
 barred approve queued
 reuse_key stolen renamed
-barred request renamed --plain-key
+barred request renamed --unencrypted-key
 
 server=127.0.0.1:$((first_port + 90))
 token=$(ca token renamed --quiet)
 vtchain ca serve --ca "$net/ca" --listen "$server" 2>serve.log &
 eventually 60 grep listens serve.log
-barred request renamed --plain-key --from "https://$server" --token "$token"
-barred request renamed --plain-key --from "https://$server" --token ":${token#*:}"
+barred request renamed --unencrypted-key --from "https://$server" --token "$token"
+barred request renamed --unencrypted-key --from "https://$server" --token ":${token#*:}"
 rm -r renamed
-expect 0 ca request renamed --plain-key --from "https://$server" --token "$token"
+expect 0 ca request renamed --unencrypted-key --from "https://$server" --token "$token"
 verify 0 renamed/node.crt
 require ca revoke registration --reason keyCompromise
 require ca token another
@@ -97,11 +97,11 @@ expect 0 ca crl
 verify 2 healthy/node.crt
 
 # A revoked issuer signs nothing, and is replaced without its key.
-expect 1 ca issue late --plain-key
+expect 1 ca issue late --unencrypted-key
 has "$err" "is revoked" "vtchain ca rotate"
 rm "$net/ca/issuers/1.key"
 expect 0 ca rotate example
-expect 0 ca issue late --plain-key
+expect 0 ca issue late --unencrypted-key
 verify 0 late/node.crt
 
 require ca revoke example-root-1 --reason cACompromise

@@ -17,7 +17,7 @@ start_aged()
     stop_all TERM
     rm -rf "$net/ca" "$net"/node?/tls.key "$net"/node?/node.log
     ca_100_days_ago init example --no-password --root-valid "$1" --valid "$2"
-    ca_100_days_ago issue node1 node2 --plain-key --valid "$3" --out "$net"
+    ca_100_days_ago issue node1 node2 --unencrypted-key --valid "$3" --out "$net"
     start_all
 }
 

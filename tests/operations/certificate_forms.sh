@@ -91,10 +91,10 @@ for row in '/O=One/O=Two|more than once' '/O=MÃ¼ller|-utf8' "/O=a$(printf '\03
     expect 0 vtchain ca inspect odd.crt
     has "$err" "${row#*|}"
 done
-expect 0 ca issue long --plain-key --organisation "$longest" --key-type p384
+expect 0 ca issue long --unencrypted-key --organisation "$longest" --key-type p384
 expect 0 ca renew long --json
 same "$(json '.[0].organisation')" "$longest" "a renewed organisation"
-expect 4 ca issue longer --plain-key --organisation "$longest银"
+expect 4 ca issue longer --unencrypted-key --organisation "$longest银"
 has "$err" '64 characters'
 
 # ---- requests ----
@@ -115,17 +115,17 @@ for form in der bom UTF-16LE; do
     der) openssl req -in der.csr -outform DER ;;
     *) resave "$form" <"$form.csr" ;;
     esac >"$form/node.csr"
-    expect 0 ca request "$form" --plain-key
+    expect 0 ca request "$form" --unencrypted-key
     expect 0 ca approve "$form" --json
     same "$(json '.[0].organisation')" 北京示例银行 "a request in $form"
 done
 request twice /O=One/O=Two "$p384"
-expect 4 ca request twice --plain-key
+expect 4 ca request twice --unencrypted-key
 has "$err" 'more than once'
 request weak '' rsa:1024
-expect 4 ca request weak --plain-key
+expect 4 ca request weak --unencrypted-key
 has "$err" 'weak key'
-expect 0 ca issue rsa --plain-key --key-type rsa2048
+expect 0 ca issue rsa --unencrypted-key --key-type rsa2048
 has "$(openssl x509 -in rsa/node.crt -noout -text)" '(2048 bit)'
 
 # ---- files that cannot work ----

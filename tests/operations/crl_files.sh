@@ -93,7 +93,7 @@ eventually 60 rejects "'node2' is revoked"
 
 # A peer from a new issuer shows that our file is out of date.
 require ca rotate example
-require ca issue node2 --plain-key --out rekeyed
+require ca issue node2 --unencrypted-key --out rekeyed
 wear 2 rekeyed/node2
 eventually 60 warns 1 crl_warning "example-issuer-2"
 

@@ -69,7 +69,7 @@ public_key_of()
 
 make_node()
 {
-    (cd "$net" && vtchain ca issue "node$1" --ca ca --plain-key >/dev/null 2>&1) ||
+    (cd "$net" && vtchain ca issue "node$1" --ca ca --unencrypted-key >/dev/null 2>&1) ||
         fail "no certificate for node$1"
     require vtchain key new "$net/node$1/node.key" --no-password
     eval "api_$1=127.0.0.1:$((first_port + 50 + $1)) pid_$1="

@@ -44,7 +44,7 @@ echo "disk_max of a subchain"
 cp "$net/main.ini" shop.ini
 set_option shop.ini chain parent main
 set_option shop.ini chain consensus raft
-require on_node 1 chain create shop --ini shop.ini --key alice
+require on_node 1 chain create shop --genesis shop.ini --key alice
 eventually 60 shop_is '.retention | .ledgers[0].retain == "30d" and .archives_needed == 2'
 expect 0 test -d "$net/node1/data/subchains/shop/state-segment"
 expect 0 vtchain config dump "$net/node1/data/subchains/shop.ini"

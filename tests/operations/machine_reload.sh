@@ -49,7 +49,7 @@ expect 0 logged 1 'cannot reload: .*node.ini:[0-9]+.*lisen'
 
 echo "a certificate at another path"
 serial=$(on_node 1 status --json | jq .certificate.serial)
-require vtchain ca issue node1 --ca "$net/ca" --plain-key --out renewed
+require vtchain ca issue node1 --ca "$net/ca" --unencrypted-key --out renewed
 set_option "$ini" network certificate "$work/renewed/node1/node.crt"
 set_option "$ini" network certificate_key "$work/renewed/node1/tls.key"
 reload 1

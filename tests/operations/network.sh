@@ -67,7 +67,7 @@ follow network.md "Make it a validator"
 eventually 300 holds e '.[0].role == "member"' chain list
 
 follow network.md "Organisations that keep their own keys"
-expect 0 holds a '.certificates == ["e", "f"]' channel show main
+expect 0 holds a '.certificates == ["e", "f"]' read-policy show main
 token=hosts/f/bank.token
 eventually 90 has_payment f
 token=net/admin/api.token

@@ -43,10 +43,10 @@ issuer=$net/ca/issuers/1
 
 echo "== a new CA"
 new_ca
-require ca request asker --key-type sm2 --plain-key
+require ca request asker --key-type sm2 --unencrypted-key
 expect 0 openssl req -in asker/node.csr -noout -verify -vfyopt distid:$standard
 has "$out$err" "verify OK"
-require ca issue fresh --plain-key
+require ca issue fresh --unencrypted-key
 signed_with $standard x509 "$root.crt" "$root.crt"
 signed_with $standard x509 "$issuer.crt" "$root.crt"
 signed_with $standard x509 fresh/node.crt "$issuer.crt"
@@ -61,13 +61,13 @@ sign_again '' "$issuer.crt" "$issuer.key" "$root"
 cp "$root.crt" "$net/ca/trust.crt"
 cp "$issuer.crt" "$net/ca/chain.crt"
 require ca crl
-require ca issue node2 --roles consensus,data --plain-key
+require ca issue node2 --roles consensus,data --unencrypted-key
 signed_with '' x509 node2/node.crt "$issuer.crt"
 signed_with '' crl node2/crl.pem "$issuer.crt"
 
 echo "== a new root has the standard one, and nodes of both connect"
 require ca rotate example --root --key-type sm2
-require ca issue node1 --roles consensus,data --hosts 127.0.0.1 --plain-key
+require ca issue node1 --roles consensus,data --hosts 127.0.0.1 --unencrypted-key
 issuer=$net/ca/issuers/2
 signed_with $standard x509 node1/node.crt "$issuer.crt"
 cp node1/* "$net/node1"
@@ -87,7 +87,7 @@ status_as()
         --tls-cert "$1/node.crt" --tls-key "$1/tls.key"
 }
 
-require ca issue client other --plain-key
+require ca issue client other --unencrypted-key
 expect 0 status_as client
 
 echo "== a third identifier and a revoked certificate are refused"

@@ -63,7 +63,7 @@ start_all
 ready 1 2
 
 require on_node 1 data-node add "$net/node1/node.crt" --key alice
-(cd "$net" && vtchain ca issue publisher --ca ca --roles application --plain-key \
+(cd "$net" && vtchain ca issue publisher --ca ca --roles application --unencrypted-key \
     --json) >publisher.json
 require on_node 1 tx certify "$net/publisher/node.crt" --key alice
 require on_node 1 certificates grant "$alice" "$(jq -r '.. | .id? // empty' publisher.json)" \

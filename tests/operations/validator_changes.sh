@@ -41,7 +41,7 @@ done
 
 echo "== weights that the engine refuses"
 expect 1 on_node 1 chain switch main --to raft --at +400 --key alice \
-    --members "node1 = $(public_key_of 1), 1; node2 = $(public_key_of 2), 5"
+    --validators "node1 = $(public_key_of 1), 1; node2 = $(public_key_of 2), 5"
 has "$err" weight switch_unable
 
 echo "== a missing connection"
@@ -67,7 +67,7 @@ expect 0 pay_bob 3 1
 
 echo "== a certificate without the role consensus"
 make_chain pbft 2 3
-require vtchain ca issue node3 --ca "$net/ca" --roles data --plain-key --out other
+require vtchain ca issue node3 --ca "$net/ca" --roles data --unencrypted-key --out other
 wear 3 other/node3
 set_option "$net/node3/node.ini" node roles data
 for n in 1 2; do

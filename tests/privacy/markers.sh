@@ -66,7 +66,7 @@ cp -R "$here/desk" desk
 act deploy alice contract deploy desk
 desk=$(json .contract)
 printf '[channel]\naccess = listed\n' | cat "$VT_TEST_SRC_DIR/configs/chains/pbft.ini" - >gold.ini
-expect 0 vtchain chain create gold --ini gold.ini --members node1 --key alice
+expect 0 vtchain chain create gold --genesis gold.ini --validators node1 --key alice
 eventually 'any(.name == "gold")' chain list
 
 echo 'the MARKER of a document' >document

@@ -8,6 +8,6 @@
 
 for engine in universal pbft raft dpos pos pow; do
     many 4 usual --validate
-    many 1 slow --nodes 5 --observers 1 --joiners 1 --switch same:2-5
+    many 1 slow --nodes 5 --non-validators 1 --joiners 1 --switch same:2-5
 done
 finish

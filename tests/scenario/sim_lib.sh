@@ -31,7 +31,7 @@ quick()
 # campaign OPTIONS...: no seed may break an invariant
 campaign()
 {
-    expect 0 vtchain sim --engine "$engine" ${faults:+"$faults"} "$@" --json
+    expect 0 vtchain sim --consensus "$engine" ${faults:+"$faults"} "$@" --json
     same "$(json .violations)" 0 "violations with $*"
 }
 
@@ -53,12 +53,12 @@ repeats()
     profile=$1
     shift
     for seed in "$@"; do
-        run vtchain sim --engine "$engine" --seed "$seed" \
+        run vtchain sim --consensus "$engine" --seed "$seed" \
             --profile "$profile" --json
         first=$(json .trace_hash)
         MALLOC_PERTURB_=165
         export MALLOC_PERTURB_
-        run vtchain sim --engine "$engine" --seed "$seed" \
+        run vtchain sim --consensus "$engine" --seed "$seed" \
             --profile "$profile" --json
         unset MALLOC_PERTURB_
         same "$(json .trace_hash)" "$first" "trace of seed $seed"

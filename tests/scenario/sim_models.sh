@@ -41,9 +41,9 @@ for profile in network byzantine twins storm; do
 done
 
 # Outside its model Raft does break, and the simulator can still show it.
-expect 0 vtchain sim --engine raft --profile twins
+expect 0 vtchain sim --consensus raft --profile twins
 has "$err" 'fault model: crashes and partitions' '--all-faults'
-expect 1 vtchain sim --engine raft --profile twins --all-faults --seeds 20 --txs 10
+expect 1 vtchain sim --consensus raft --profile twins --all-faults --seeds 20 --txs 10
 has "$err" 'fault model: ignored' 'failing seeds'
 
 # Later plugins get their test options, and the run the faults all tolerate.

@@ -9,10 +9,10 @@ faults=
 
 seeds=$((${SEEDS:-30} / 10))
 for engine in dpos pbft pos pow raft universal; do
-    campaign --seeds "$seeds" --profile slow --nodes 4 --observers 2 --joiners 1
-    campaign --seeds "$seeds" --profile storm --nodes 6 --observers 2
+    campaign --seeds "$seeds" --profile slow --nodes 4 --non-validators 2 --joiners 1
+    campaign --seeds "$seeds" --profile storm --nodes 6 --non-validators 2
     # node1 is removed and the late joiner promoted; then node1 returns.
-    campaign --profile slow --nodes 5 --observers 1 --joiners 1 --validate \
+    campaign --profile slow --nodes 5 --non-validators 1 --joiners 1 --validate \
         --options "$(quick "$engine")" --switch 'same:2-5, same:1-3'
     same "$(json '.epochs | split(", ") | length')" 2 "epochs of $engine"
 done
@@ -37,7 +37,7 @@ for range in 0-2 3-2 2-5 2 x 1-2x 1-99999999999999999999; do
     expect 4 vtchain sim --switch "same:$range"
     has "$err" 'a range of the 4 nodes'
 done
-expect 4 vtchain sim --observers 4
+expect 4 vtchain sim --non-validators 4
 has "$err" 'leaves no validator'
 expect 4 vtchain sim --joiners 4
 has "$err" 'leaves none'

@@ -10,7 +10,7 @@ def serve_key(chain: Chain, name: str, *options: str) -> str:
     if not Path("ca").exists():
         chain.run("ca", "init", "signers", "--ca=ca", "--no-password")
         for holder in ("signer", "client"):
-            chain.run("ca", "issue", holder, "--ca=ca", "--out=.", "--plain-key")
+            chain.run("ca", "issue", holder, "--ca=ca", "--out=.", "--unencrypted-key")
     chain.run("key", "new", f"signer/{name}.key", "--no-password")
     address = f"127.0.0.1:{next_port()}"
     spawn(f"signer-{name}", [

@@ -45,13 +45,13 @@ same "$(grep -rhoE --include='*.[ch]' --exclude-dir=tests '\.version = "[^"]*"' 
 expect 0 vtchain help --json
 json .options[].name >/dev/null
 cp out.txt table.json
-jq -r '.commands[] | .command, .alias // .command, .example' table.json >rows
+jq -r '.commands[] | .command, .example' table.json >rows
 commands=0
-while read -r path && read -r name && read -r example; do
+while read -r path && read -r example; do
     commands=$((commands + 1))
     # shellcheck disable=SC2086
     expect 0 vtchain $path --help
-    has "$out" "usage: vtchain $name" "example" "$example"
+    has "$out" "usage: vtchain $path" "example" "$example"
     # shellcheck disable=SC2086
     expect 0 vtchain help $path --json
     has "$out" "\"command\":\"$path\""
@@ -65,22 +65,6 @@ same "$(jq -r '.commands[] | select(.needs_node) | [.options[].name] as $names |
     .command' table.json | sort | paste -sd,)" \
     "app prepare,chain recover,file get,permissions collect,settlement collect,settlement deploy,settlement key,settlement operate,settlement reconcile" \
     "commands without --request-id"
-
-# help shows an alias and mentions the original name once; JSON has both
-expect 0 vtchain contract deploy --help
-has "$out" "usage: vtchain contract deploy FILE" "alias: vtchain contract publish"
-same "$(grep -c publish out.txt)" 1 "mentions of the original command"
-expect 0 vtchain help chain create
-has "$out" "--validators LIST" "--non-validators NODES" "--genesis FILE"
-same "$(grep -c -e --members out.txt)" 1 "mentions of the original option"
-expect 0 vtchain help channel
-has "$out" "read-policy show" "read-policy set"
-expect 0 vtchain help chain add-node --json
-same "$(json '.commands[] | .command + ", " + .alias')" \
-    "chain add-member, chain add-node" "both names of a command"
-expect 0 vtchain help chain switch --json
-same "$(json '.commands[0].options[] | select(.alias) | .name + " " + .alias')" \
-    "--members --validators" "both names of an option"
 
 # what the examples speak of
 cp "$VT_TEST_PLUGIN_DIR/schnorr.so" schnorr.so

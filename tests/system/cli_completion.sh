@@ -59,11 +59,8 @@ has " $(tab vtchain config check pl)" " plain.ini " " plugins "
 offers "plugins" vtchain plugin list --plugins plu
 offers "bash" vtchain completion ""
 offers "deploy" vtchain contract dep
-offers "publish" vtchain contract pub
 offers "--validators" vtchain chain switch main --valida
-offers "--members" vtchain chain switch main --mem
 offers "raft" vtchain sim --consensus ra
-offers "raft" vtchain sim --engine ra
 same "$(tab vtchain key address alice bob '')" " " "nothing more fits"
 # other tests may have a network where a node is looked for by default
 VTCHAIN_NODE=127.0.0.1:1
@@ -86,7 +83,7 @@ if command -v groff >/dev/null; then
     [ ! -s warnings ] || fail "groff: $(cat warnings)"
     sed 's/.\x08//g' page.txt | tr '\n' ' ' | tr -s ' ' >flat
     vtchain help --json |
-        jq -r '.commands[] | "vtchain " + (.command, .alias // empty)' >names
+        jq -r '.commands[] | "vtchain " + .command' >names
     while read -r name; do
         has "$(cat flat)" "$name"
     done <names
@@ -122,8 +119,8 @@ has "$(json .man)" ".TH VTCHAIN 1"
 
 # the Markdown references have every command, option and INI key
 reference=$VT_TEST_BUILD_DIR/docs/reference
-vtchain help --json | jq -r '.commands[] | "### vtchain " + (.alias // .command),
-    "    " + .example, (.options[] | "- `" + (.alias // .name))' >wanted
+vtchain help --json | jq -r '.commands[] | "### vtchain " + .command,
+    "    " + .example, (.options[] | "- `" + .name)' >wanted
 same "$(awk 'NR == FNR { page = page "\n" $0; next } !index(page, "\n" $0)' \
     "$reference/cli.md" wanted)" "" "missing in cli.md"
 for section in node api subchains chain economy election pbft leveldb; do
@@ -133,7 +130,7 @@ done >wanted
 same "$(awk 'NR == FNR { page = page $0; next } !index(page, $0)' \
     "$reference/ini.md" wanted)" "" "missing in ini.md"
 # shellcheck disable=SC2016 # the backticks are Markdown
-has "$(cat "$reference/cli.md")" 'Alias: `vtchain stake stand`.' '\* is every chain'
+has "$(cat "$reference/cli.md")" '\* is every chain'
 has "$(cat "$reference/ini.md")" "### [validators]" "### pbft (consensus)"
 expect 0 vtchain help --markdown ini --json
 has "$(json .markdown)" "# INI reference"

@@ -11,7 +11,7 @@ pid=
 trap '[ -z "$pid" ] || kill "$pid"; rm -rf "$work"' EXIT
 vtchain key new ./node.key --no-password --quiet >/dev/null
 vtchain ca init test --ca ca --no-password >/dev/null 2>&1
-vtchain ca issue node1 --ca ca --plain-key >/dev/null 2>&1
+vtchain ca issue node1 --ca ca --unencrypted-key >/dev/null 2>&1
 cat >chain.base <<END
 [chain]
 name = main

@@ -197,7 +197,7 @@ VTCHAIN_NODE=127.0.0.1:1 expect 3 vtchain chain list
 
 # ---- every example runs as printed -------------------------------------------------
 expect 0 vtchain ca init bank --no-password
-expect 0 vtchain ca issue node1 --plain-key --out nodes
+expect 0 vtchain ca issue node1 --unencrypted-key --out nodes
 vtchain help --json | jq -r '.commands[] | select(.needs_node) | .example' |
     without_modules >examples
 # (a chain has one switch at a time, and that is the example of `chain switch`;

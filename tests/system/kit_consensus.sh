@@ -9,7 +9,7 @@
 . "$VT_TEST_SRC_DIR/tests/system/kit_lib.sh"
 
 kit consensus
-expect 0 vtchain sim --plugins "root${plugindir#"$installation"}" --engine acme \
+expect 0 vtchain sim --plugins "root${plugindir#"$installation"}" --consensus acme \
     --nodes 3 --seed 21250 --seeds 250
 has "$out" " 10000 transactions final, 0 violations"
 finish

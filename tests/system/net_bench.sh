@@ -17,7 +17,7 @@ export TMPDIR
 mkdir "$TMPDIR" kept early
 
 # a section the example has, one it has not, and another scheme's signatures
-expect 0 vtchain bench --engine raft --nodes 3 --seconds 1 --rate 50 --json \
+expect 0 vtchain bench --consensus raft --nodes 3 --seconds 1 --rate 50 --json \
     --scheme ed25519 --keep "$PWD/kept" \
     --set 'chain.switch_freeze = 16; consensus.raft.ping = 40ms'
 same "$(json '.final == .offered and .final > 0')" true "all are final: $out"
@@ -65,7 +65,7 @@ expect 4 vtchain bench --program "$PWD/none"
 has "$err" "no such program"
 
 # A small mempool makes the refusals certain, whatever the machine's speed.
-expect 0 vtchain bench --engine universal --nodes 1 --overload --seconds 2 --json \
+expect 0 vtchain bench --consensus universal --nodes 1 --overload --seconds 2 --json \
     --accounts 16 --window 64 --set 'chain.mempool_count = 32'
 same "$(json '.peak_tps > 0 and .refused > 0')" true "overload: $out"
 has "$(json .refusal)" "pool_full: mempool is full"
@@ -74,7 +74,7 @@ has "$err" "--overload excludes"
 
 expect 2 vtchain bench --seconds 1 --scheme ed25519
 has "$err" "--scheme needs --consensus"
-expect 4 vtchain bench --engine raft --set 'ping = 40ms'
+expect 4 vtchain bench --consensus raft --set 'ping = 40ms'
 has "$err" 'section.key = value'
 expect 4 vtchain dev --chain fast=raft --set 'consensus.raft.ping' --for 1ms
 has "$err" 'section.key = value'
@@ -87,7 +87,7 @@ loaded()
     [ "$(vtchain chain status raft --node "$api" --json |
         jq -r .txs_total)" -gt 260 ]
 }
-vtchain bench --engine raft --nodes 3 --seconds 60 --rate 50 --json \
+vtchain bench --consensus raft --nodes 3 --seconds 60 --rate 50 --json \
     --keep "$PWD/early" >early.json 2>early.err &
 bench_pid=$!
 until_true 60 loaded || fail "no load: $(cat early.err)"

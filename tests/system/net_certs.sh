@@ -67,7 +67,7 @@ bob=$(vtchain key address bob --keys "$net/keys")
 
 # two commands
 expect 0 vtchain ca init bank --no-password
-expect 0 vtchain ca issue node1 node2 node3 node4 --plain-key --out good
+expect 0 vtchain ca issue node1 node2 node3 node4 --unencrypted-key --out good
 for n in 1 2 3 4; do
     wear "$n" "good/node$n"
     sed -i 's/^ca .*/ca = ca.crt\ncrl = crl.pem/' "$net/node$n/node.ini"
@@ -83,17 +83,17 @@ says 1 "showed no certificate"
 
 # of an authority the others do not know
 expect 0 vtchain ca init rival --no-password --ca rival
-expect 0 vtchain ca issue node4 --plain-key --out other --ca rival
+expect 0 vtchain ca issue node4 --unencrypted-key --out other --ca rival
 cat good/node4/ca.crt >>other/node4/ca.crt
 refused other/node4 "another CA" "refuses our certificate"
 
 # of a node that may not vote
-expect 0 vtchain ca issue node4 --roles data --plain-key --out mute
+expect 0 vtchain ca issue node4 --roles data --unencrypted-key --out mute
 sed -i 's/^roles .*/roles = data/' "$net/node4/node.ini"
 refused mute/node4 "wrong role" "wrong role"
 
 # expired: by the clock and by the last block
-expect 0 vtchain ca issue node4 --valid 1s --plain-key --out old
+expect 0 vtchain ca issue node4 --valid 1s --unencrypted-key --out old
 until_true 30 has_expired old/node4/node.crt
 pay
 refused old/node4 expired "refuses our certificate: expired"

@@ -56,7 +56,7 @@ hears_nothing()
 
 set_channel()
 {
-    expect 0 as alice vtchain channel set trade "$@"
+    expect 0 as alice vtchain read-policy set trade "$@"
 }
 
 # A sanitizer wants to be loaded first itself.
@@ -123,9 +123,9 @@ bob=$(vtchain key address bob --keys "$net/keys")
 sed -i '/^node4 /d
 s/^\[governors\]/[channel]\naccess = listed\n\n&/' "$net/chains/trade.ini"
 expect 0 vtchain ca init bank --no-password
-expect 0 vtchain ca issue node1 node2 --plain-key --out certs
-expect 0 vtchain ca issue node3 --organisation Initech --plain-key --out certs
-expect 0 vtchain ca issue node4 --organisation Globex --plain-key --out certs
+expect 0 vtchain ca issue node1 node2 --unencrypted-key --out certs
+expect 0 vtchain ca issue node3 --organisation Initech --unencrypted-key --out certs
+expect 0 vtchain ca issue node4 --organisation Globex --unencrypted-key --out certs
 for n in 1 2 3 4; do
     rm -rf "$net/node$n/data" # made with the other parameters
     cp "certs/node$n/node.crt" "certs/node$n/tls.key" "certs/node$n/ca.crt" \
@@ -147,7 +147,7 @@ ready 1 2 3 4
 pay
 expect 0 as alice vtchain tx send "$bob" 1
 is_private
-expect 0 vtchain channel show trade --node "$(api_of 1)" --json
+expect 0 vtchain read-policy show trade --node "$(api_of 1)" --json
 same "$(json '.access + " " + (.certificates | length | tostring)')" "listed 0" \
     "the channel at first"
 stop_node TERM 4
@@ -164,7 +164,7 @@ same "$(height_of 4 trade)" 0 "height of a stranger"
 
 # ---- who is let in, and out ---------------------------------------------------
 
-expect 1 as bob vtchain channel set trade --certificates node4
+expect 1 as bob vtchain read-policy set trade --certificates node4
 has "$err$out" governor
 set_channel --certificates node4
 follows "by name"

@@ -32,7 +32,7 @@ send()
 # ask CHAIN NODE: what the counter has there
 ask()
 {
-    vtchain contract ask "$counter" 0 --chain "$1" --node "$(api_of "$2")" \
+    vtchain contract query "$counter" 0 --chain "$1" --node "$(api_of "$2")" \
         --json | jq -r .output
 }
 

@@ -64,33 +64,33 @@ has "$err" "cannot listen on $authority"
 
 # ---- a token for each ----------------------------------------------------------
 
-ask 1 node2 "$(token_of node1)" got --plain-key
+ask 1 node2 "$(token_of node1)" got --unencrypted-key
 has "$out" "for 'node1', not for 'node2'"
 token=$(token_of node1)
-ask 0 node1 "$token" got --plain-key
+ask 0 node1 "$token" got --unencrypted-key
 state issued
-ask 1 node1 "$token" again --plain-key
+ask 1 node1 "$token" again --unencrypted-key
 has "$out" used
 
 # who pretends to be the authority has another key
-ask 1 node2 "${token%:*}:$(printf %044d 0)" got --plain-key
+ask 1 node2 "${token%:*}:$(printf %044d 0)" got --unencrypted-key
 has "$out" authority
 
 # ---- a person decides ----------------------------------------------------------
 
-ask 0 node2 "$queue" got --plain-key
+ask 0 node2 "$queue" got --unencrypted-key
 state waiting
 same "$(vtchain ca pending --json | jq -r '.[].name')" node2 "the queue"
 expect 0 vtchain ca approve node2 --out approved
-ask 0 node2 "$queue" got --plain-key
+ask 0 node2 "$queue" got --unencrypted-key
 state issued
 
-ask 0 node3 "$queue" got --plain-key
+ask 0 node3 "$queue" got --unencrypted-key
 expect 0 vtchain ca reject node3 --reason "call us first"
-ask 1 node3 "$queue" got --plain-key
+ask 1 node3 "$queue" got --unencrypted-key
 has "$out" "call us first"
 rm -r got/node3
-ask 0 node3 "$(token_of node3)" got --plain-key
+ask 0 node3 "$(token_of node3)" got --unencrypted-key
 state issued
 
 # ---- a key that stays where it was made ----------------------------------------

@@ -76,13 +76,13 @@ same "$(cat old.secret)" "$secret" "the secret of the old key"
 
 echo "${mark}correct horse" >saved
 expect 0 vtchain ca init old --ca old-ca --password-file saved
-expect 0 vtchain ca issue one --ca old-ca --plain-key --password-file password
+expect 0 vtchain ca issue one --ca old-ca --unencrypted-key --password-file password
 for key in old-ca/roots/*.key old-ca/issuers/*.key; do
     expect 0 openssl pkey -in "$key" -passin file:password -aes256 \
         -passout file:saved -out sealed
     mv sealed "$key"
 done
-expect 0 vtchain ca issue two --ca old-ca --plain-key --password-file saved
+expect 0 vtchain ca issue two --ca old-ca --unencrypted-key --password-file saved
 has "$err" "raw bytes" "byte-order mark"
 
 echo "== amounts, addresses and ids"

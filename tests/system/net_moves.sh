@@ -39,8 +39,8 @@ bob=$(vtchain key address bob --keys "$net/keys")
 alice=$(vtchain key address alice --keys "$net/keys")
 start_all
 ready 1 2 3 4
-expect 0 vtchain chain create gold --ini "$VT_TEST_SRC_DIR/configs/chains/pbft.ini" \
-    --members 'node1; node2; node3' --key alice --keys "$net/keys" \
+expect 0 vtchain chain create gold --genesis "$VT_TEST_SRC_DIR/configs/chains/pbft.ini" \
+    --validators 'node1; node2; node3' --key alice --keys "$net/keys" \
     --node "$(api_of 1)"
 for n in 1 2 3; do
     checks=$((checks + 1))
@@ -91,8 +91,8 @@ has "$out$err" no_chain
 move 1 30s finish 77 --to-chain gold
 has "$out$err" not_found
 
-expect 4 vtchain chain create main --ini "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
-    --members node1 --key alice --keys "$net/keys" --node "$(api_of 1)"
+expect 4 vtchain chain create main --genesis "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
+    --validators node1 --key alice --keys "$net/keys" --node "$(api_of 1)"
 has "$err" "the name of its parent"
 
 # gold stands still, the main chain does not: what is late comes back
@@ -161,8 +161,8 @@ ask()
     shift
     expect "$want" vtchain "$@" --chain silver --node "$(api_of 1)"
 }
-expect 0 vtchain chain create silver --ini "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
-    --members node1 --key alice --keys "$net/keys" --node "$(api_of 1)"
+expect 0 vtchain chain create silver --genesis "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
+    --validators node1 --key alice --keys "$net/keys" --node "$(api_of 1)"
 until_true 60 runs_silver || fail "node1 does not run silver"
 repeats send_across "$bob" 1 --asset BVC@main
 same "$(json '[.chain, .via, .to_chain, .state] | join(" ")')" \
@@ -229,8 +229,8 @@ expect 1 by_rita "$rita" 3 --chain silver --to-chain scratch
 has "$err" "now in your own account on main" \
     "move send $rita 3 --chain main --to-chain scratch --asset"
 # a registration whose validators are not those of the chain that runs
-expect 0 vtchain chain create scratch --ini "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
-    --members node2 --key alice --keys "$net/keys" --node "$(api_of 1)"
+expect 0 vtchain chain create scratch --genesis "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
+    --validators node2 --key alice --keys "$net/keys" --node "$(api_of 1)"
 move 1 1s send "$bob" 5 --to-chain scratch
 same "$(json .error.code)" wrong_attesters "a deposit that others could take"
 

@@ -33,7 +33,7 @@ make_net
 site=127.0.0.1:$((first_port + 210))
 sed -i '/^\[api\]/a expose = on' "$net/node1/node.ini"
 expect 0 vtchain ca init proxy --no-password
-expect 0 vtchain ca issue web --plain-key --out .
+expect 0 vtchain ca issue web --unencrypted-key --out .
 sed -e "s/listen 443/listen $site/" -e "s/127\.0\.0\.1:7201/$(api_of 1)/" \
     -e "s,/etc/ssl/vtchain.crt,$work/web/node.crt," \
     -e "s,/etc/ssl/private/vtchain.key,$work/web/tls.key," \

@@ -65,7 +65,7 @@ make_net
 bob=$(vtchain key address bob --keys "$net/keys")
 # shellcheck disable=SC2086
 expect 0 vtchain ca init bank --no-password $lives
-expect 0 vtchain ca issue node1 node2 node3 node4 --valid 12s --plain-key \
+expect 0 vtchain ca issue node1 node2 node3 node4 --valid 12s --unencrypted-key \
     --out certs
 cp certs/node1/ca.crt first.crt
 for n in 1 2 3 4; do

@@ -104,9 +104,9 @@ ready 1 2 3 4
 trade=$net/chains/trade.ini
 sed -e 's/^consensus .*/consensus = raft/' -e '/^\[consensus\.pbft\]/,/^$/d' \
     "$trade" >swift.ini
-as alice 1 0 chain create gold --ini "$trade" \
-    --members 'node1; node2; node3' --guests node4
-as alice 1 0 chain create swift --ini swift.ini --members 'node2; node3; node4'
+as alice 1 0 chain create gold --genesis "$trade" \
+    --validators 'node1; node2; node3' --non-validators node4
+as alice 1 0 chain create swift --genesis swift.ini --validators 'node2; node3; node4'
 here_is runs gold 1 2 3
 here_is runs swift 2 3
 here_is no swift 1
@@ -117,17 +117,17 @@ serves swift 2 3
 
 # a stranger checks what happened there with the INI that is registered
 vtchain tx show "$id" --chain swift --proof --node "$(api_of 2)" >swift.json
-vtchain chain ini swift --node "$(api_of 1)" >registered.ini
+vtchain chain genesis swift --node "$(api_of 1)" >registered.ini
 expect 0 vtchain tx verify swift.json --genesis registered.ini
 has "$out" "$id"
 
 # what cannot be is said
 sed 's/^consensus .*/consensus = tarot/' "$trade" >tarot.ini
-as alice 1 4 chain create odd --ini tarot.ini
+as alice 1 4 chain create odd --genesis tarot.ini
 has "$err" tarot
-as alice 1 1 chain create gold --ini "$trade"
+as alice 1 1 chain create gold --genesis "$trade"
 has "$err" chain_exists
-as alice 1 1 chain create deeper --ini "$trade" --chain gold --fee 1
+as alice 1 1 chain create deeper --genesis "$trade" --chain gold --fee 1
 has "$err" not_main
 as bob 1 1 chain archive gold
 has "$err" not_owner
@@ -162,7 +162,7 @@ deciders node1 node2 node3
 expect 0 vtchain chain leave swift --node "$(api_of 2)"
 here_is invited swift 2
 serves swift 4 3
-as alice 1 0 chain remove-member gold node4
+as alice 1 0 chain remove-node gold node4
 here_is no gold 4
 as alice 1 0 chain archive gold
 here_is archived gold 1 2 3 4

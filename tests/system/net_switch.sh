@@ -122,7 +122,7 @@ for n in 1 2 3; do
         "$net/chains/trade.ini")
     members="$members node$n = $pk;"
 done
-switch_to 2 --to pbft --members "$members"
+switch_to 2 --to pbft --validators "$members"
 start_node 4
 ready 4
 checks=$((checks + 1))

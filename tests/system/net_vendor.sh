@@ -125,7 +125,7 @@ pay alice "$dora" 10
 sed -n 's/^    //p' "$VT_TEST_SRC_DIR/packaging/kit/engine/README.md" |
     sed -n '/^# counter.txt/,/^return/p' >counter
 in_step scratch
-expect 0 vtchain contract publish counter 5 --chain scratch --key alice \
+expect 0 vtchain contract deploy counter 5 --chain scratch --key alice \
     --keys "$net/keys" --plugins vendor --node "$(api_of 1)" --json
 same "$(json .run.output)" 0000000000000005 "what the first call says"
 counter=$(json .run.contract)
@@ -148,7 +148,7 @@ same "$code" 4 "code with a typo"
 has "$err" "typo: 'lod' is no word of this language"
 in_step scratch
 for n in 1 2 3 4; do
-    expect 0 vtchain contract ask "$counter" 0 --chain scratch \
+    expect 0 vtchain contract query "$counter" 0 --chain scratch \
         --node "$(api_of "$n")" --json
     same "$(json .output)" 000000000000000c "the contract on node$n"
 done
@@ -156,7 +156,7 @@ echo "0 load 2 * return" >double
 expect 0 vtchain contract upgrade "$counter" double --chain scratch --key alice \
     --keys "$net/keys" --plugins vendor --node "$(api_of 2)"
 has "$out" "$counter" 0000000000000018
-expect 0 vtchain contract seal "$counter" --chain scratch --key alice \
+expect 0 vtchain contract make-immutable "$counter" --chain scratch --key alice \
     --keys "$net/keys" --plugins vendor --node "$(api_of 2)"
 run vtchain contract upgrade "$counter" double --chain scratch --key alice \
     --keys "$net/keys" --plugins vendor --node "$(api_of 2)"

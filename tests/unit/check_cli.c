@@ -50,7 +50,7 @@ static int parse_row(struct vt_cli *cli, const struct vt_cli_command *c)
     }
     for (size_t i = 0; c->options[i].key.name != NULL; i++) {
         if ((c->options[i].key.flags & VT_KF_REQUIRED) != 0) {
-            (void)vt_cli_option_name(&c->options[i], names[i]);
+            (void)vt_cli_dashed(c->options[i].key.name, names[i]);
             argv[argc++] = names[i];
             argv[argc++] = c->options[i].key.type == VT_T_ENUM
                                ? first_choice(&c->options[i].key, choices[i])
@@ -68,7 +68,7 @@ START_TEST(every_row_is_sound)
 
         ck_assert_msg(parse_row(&cli, c) == 0, "%s: %s", c->path, cli.message);
         ck_assert_ptr_eq(cli.command, c);
-        (void)snprintf(start, sizeof start, "vtchain %s", vt_cli_name(c));
+        (void)snprintf(start, sizeof start, "vtchain %s", c->path);
         ck_assert_msg(strncmp(c->example, start, strlen(start)) == 0,
                       "example of %s: %s", c->path, c->example);
         ck_assert_msg(c->summary[strlen(c->summary) - 1] != '.', "%s", c->path);
@@ -76,13 +76,9 @@ START_TEST(every_row_is_sound)
             const struct vt_key *key = &c->options[i].key;
 
             ck_assert_uint_lt(i, VT_CLI_ROW_OPTIONS_MAX);
-            /* No other option has taken its name or its alias. */
+            /* No other option has taken its name. */
             ck_assert_ptr_eq(
                 vt_cli_find_option(c->options, vt_cli_dashed(key->name, start)),
-                &c->options[i]);
-            ck_assert_ptr_eq(
-                vt_cli_find_option(c->options,
-                                   vt_cli_option_name(&c->options[i], start)),
                 &c->options[i]);
             ck_assert_msg(
                 (key->type == VT_T_BOOL) == (c->options[i].value == NULL),
@@ -108,9 +104,6 @@ START_TEST(no_path_begins_another)
              (b = vt_cli_next(b)) != NULL;) {
             if (a != b) {
                 assert_does_not_begin(a->path, b->path);
-                assert_does_not_begin(a->path, vt_cli_name(b));
-                assert_does_not_begin(vt_cli_name(a), b->path);
-                assert_does_not_begin(vt_cli_name(a), vt_cli_name(b));
             }
         }
     }
@@ -143,49 +136,6 @@ static int parse(struct vt_cli *cli, const char *line)
     }
     return vt_cli_parse(cli, argc, argv);
 }
-
-START_TEST(an_alias_and_the_original_name_mean_the_same)
-{
-    static const char *const lines[][4] = {
-        {"chain add-member g n --key k", "chain add-node g n --key k", "key",
-         "k"},
-        {"chain remove-member g n --key k", "chain remove-node g n --key k",
-         "key", "k"},
-        {"chain ini g", "chain genesis g", "chain", "main"},
-        {"contract publish f --key k", "contract deploy f --key k", "key", "k"},
-        {"contract ask c --gas 7", "contract query c --gas 7", "gas", "7"},
-        {"contract seal c --key k", "contract make-immutable c --key k", "key",
-         "k"},
-        {"stake stand n --key k", "stake register n --key k", "key", "k"},
-        {"stake resign --key k", "stake unregister --key k", "key", "k"},
-        {"channel set g --key k", "read-policy set g --key k", "key", "k"},
-        {"chain switch g --key k --members a",
-         "chain switch g --key k --validators=a", "members", "a"},
-        {"chain create g --key k --ini /f --guests a",
-         "chain create g --key k --genesis /f --non-validators a", "guests",
-         "a"},
-        {"ca issue n --plain-key", "ca issue n --unencrypted-key", "plain_key",
-         "yes"},
-        {"sim --engine raft", "sim --consensus raft", "engine", "raft"}};
-    struct vt_cli cli;
-
-    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
-        const struct vt_cli_command *command[2];
-
-        for (size_t k = 0; k < 2; k++) {
-            ck_assert_msg(parse(&cli, lines[i][k]) == 0, "%s", cli.message);
-            ck_assert_str_eq(vt_cli_text(&cli, lines[i][2]), lines[i][3]);
-            command[k] = cli.command;
-            vt_cli_fini(&cli);
-        }
-        ck_assert_ptr_eq(command[0], command[1]);
-    }
-    ck_assert_int_eq(parse(&cli, "sim --consensus raft --engine pbft"),
-                     VT_EXIT_USAGE);
-    ck_assert_str_eq(cli.message, "--engine is given twice");
-    vt_cli_fini(&cli);
-}
-END_TEST
 
 START_TEST(options_may_stand_anywhere)
 {
@@ -438,9 +388,7 @@ END_TEST
 
 int main(void)
 {
-    const TTest *const rows[] = {every_row_is_sound,
-                                 no_path_begins_another,
-                                 an_alias_and_the_original_name_mean_the_same,
+    const TTest *const rows[] = {every_row_is_sound, no_path_begins_another,
                                  the_nearest_word_is_at_most_three_edits_away,
                                  options_may_stand_anywhere,
                                  every_failed_allocation_while_parsing_is_told};

@@ -45,7 +45,7 @@ ready 1
 pay 5
 first_id=$id first_height=$height
 echo '0 arg dup 0 store dup event return' >contract
-require on_node 1 contract publish contract 7 --key alice --json
+require on_node 1 contract deploy contract 7 --key alice --json
 run_id=$(json .id)
 expect 0 on_node 1 tx show "$run_id" --json
 same "$(json '.run.events | length')" 1 "the contract's events"

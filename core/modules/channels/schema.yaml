@@ -52,10 +52,9 @@ api:
         height: number The height of the state that was read.
 
 commands:
-  channel show:
+  read-policy show:
     call: chain.channel
     print: vt_cli_print_channel
-    alias: read-policy show
     help: show a chain's read access policy
     chain: argument
     example: trade

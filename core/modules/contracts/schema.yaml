@@ -569,11 +569,10 @@ commands:
       AMOUNT: {type: amount, help: "in whole units, such as 12.5"}
       --to: {type: account, value: ACCOUNT, help: the recipient}
     example: vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa BVC 5 --to bob --chain gold --key alice
-  contract seal:
+  contract make-immutable:
     send: contract
     set: {act: seal}
     default_key: true
-    alias: contract make-immutable
     help: permanently disable upgrades of a contract
     details: Resume a paused contract first, because it has no owner afterwards.
     args: {CONTRACT: *contract}

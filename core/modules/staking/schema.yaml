@@ -197,9 +197,8 @@ commands:
     args:
       CANDIDATE: {none: none, help: "address of a candidate, or none"}
     example: vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --key alice --chain trade
-  stake stand:
+  stake register:
     send: candidate
-    alias: stake register
     help: register a node as a validator candidate
     details: >-
       Sign with the node's own key, which will also sign its votes. The node must run the chain and have at least
@@ -207,9 +206,8 @@ commands:
     args:
       NAME: {invalid: "NAME is the name in the node's certificate, 1 to 64 printable characters without spaces", help: "name of the node, as in its certificate"}
     example: node5 --key alice --chain trade
-  stake resign:
+  stake unregister:
     send: candidate
-    alias: stake unregister
     help: withdraw a validator candidacy
     args: {}
     example: "--key alice --chain trade"

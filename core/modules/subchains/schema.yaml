@@ -114,10 +114,9 @@ commands:
     columns: {CHAIN: name, OWNER: owner, SINCE: since, HERE: here, WHY: why, OFFERED TO: offered_to}
     right: [since]
     empty: no chains are registered below this one
-  chain ini:
+  chain genesis:
     call: subchain.ini
     print: vt_cli_print_genesis
-    alias: chain genesis
     help: print the genesis file of a registered subchain
     details: The file includes the validators, as `tx verify --genesis` and `vtchain light` require.
     args:

@@ -27,7 +27,8 @@ enum vt_cli_exit {
     VT_EXIT_FAILED = 1,      /* refused by the chain, or did not work */
     VT_EXIT_USAGE = 2,       /* the command line itself is wrong */
     VT_EXIT_UNREACHABLE = 3, /* no node answered */
-    VT_EXIT_BAD_INPUT = 4    /* a file, address, amount ... is wrong */
+    VT_EXIT_BAD_INPUT = 4,   /* a file, address, amount ... is wrong */
+    VT_EXIT_PENDING = 5      /* not decided yet, or the outcome is unknown */
 };
 
 /* What Tab offers for a value. */
@@ -51,7 +52,6 @@ struct vt_cli_option {
     struct vt_key key;
     const char *value;
     enum vt_cli_complete complete;
-    const char *alias; /* NULL, or a second name: see vt_cli_command */
 };
 
 #define VT_ARG_OPTIONAL 1u
@@ -70,11 +70,9 @@ struct vt_cli;
 #define VT_CLI_FOR_EACH 4u    /* --chain may name several */
 #define VT_CLI_HIDDEN 2u      /* for scripts of ours: not in help */
 #define VT_CLI_SIGNED_ARGS 8u /* "-5" is an argument, not an option */
+#define VT_CLI_ANY_STATE 16u  /* also works with a node that lags */
 struct vt_cli_command {
-    const char *path; /* "key new"; no path begins another; NULL = end */
-    /* NULL, or a clearer path for the same command. Both are accepted; help
-     * shows the alias and mentions the path, which JSON keeps for scripts. */
-    const char *alias;
+    const char *path;    /* "key new"; no path begins another; NULL = end */
     const char *summary; /* one line, no full stop */
     const char *details; /* NULL or a paragraph */
     struct vt_cli_arg args[VT_CLI_ROW_ARGS_MAX + 1];
@@ -114,11 +112,13 @@ struct vt_cli {
     int json, quiet, verbose;
     /* how it ended */
     int exit_code;
+    int is_pending; /* see vt_cli_pending */
     char code[32];
     char message[1024];
     struct vt_json *details;  /* more about the error, an object or NULL */
     struct vt_cli_each *each; /* NULL unless --chain names several */
     struct vt_client *client;
+    char fresh_chains[256]; /* ",main,trade": the node was up to date on them */
     struct vt_cli_attempt request;
 };
 
@@ -145,9 +145,7 @@ void vt_cli_fini(struct vt_cli *cli);
 /* Row of exactly this path of count words; NULL when there is none. */
 const struct vt_cli_command *vt_cli_find(const char *const *words,
                                          size_t count);
-/* What help calls the command: its alias, if it has one. */
-const char *vt_cli_name(const struct vt_cli_command *command);
-/* Is the command visible, and do these words begin its path or alias? */
+/* Is the command visible, and do these words begin its path? */
 int vt_cli_is_under(const struct vt_cli_command *command,
                     const char *const *words, size_t count);
 /* Do these words begin the path of a visible row? 1 or 0. */
@@ -160,12 +158,9 @@ struct vt_cli_words {
 };
 /* Adds a word unless the list has it already. */
 void vt_cli_add_word(struct vt_cli_words *out, const char *word);
-/* An option's name or alias as it is typed: "--no-password". */
+/* An option's name as it is typed: "--no-password". */
 const char *vt_cli_dashed(const char *name, char out[VT_CLI_WORD_SIZE]);
-/* The same for what help calls the option: its alias, if it has one. */
-const char *vt_cli_option_name(const struct vt_cli_option *option,
-                               char out[VT_CLI_WORD_SIZE]);
-/* The option with this typed name or alias, or NULL. */
+/* The option with this typed name, or NULL. */
 const struct vt_cli_option *vt_cli_find_option(
     const struct vt_cli_option *options, const char *typed);
 /* Words that may follow these in the path of a visible row. */
@@ -211,6 +206,11 @@ int vt_cli_check(struct vt_cli *cli, vt_status status,
     vt_cli_fail(cli, VT_EXIT_USAGE, "usage", __VA_ARGS__)
 #define vt_cli_bad_input(cli, ...)                                             \
     vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_input", __VA_ARGS__)
+#define vt_cli_time_over(cli, ...)                                             \
+    vt_cli_fail(cli, VT_EXIT_PENDING, "time_over", __VA_ARGS__)
+/* What was asked for has not happened yet. The command goes on and answers as
+ * usual, but exits with VT_EXIT_PENDING in place of 0. The text is a note. */
+void vt_cli_pending(struct vt_cli *cli, const char *text);
 
 /* Print the JSON value (given, also when NULL: out of memory) as the answer.
  * Returns the exit code. */

@@ -15,10 +15,9 @@
 #define FILE_ARG(name, help) {name, help, 0, VT_COMPLETE_FILE}
 #define CHAIN_ARG(name) \
     {name, "name of the chain", VT_ARG_CHAIN, VT_COMPLETE_CHAIN}
-#define ALIASED(alias, name, type, flags, defval, range, value, complete, help) \
-    {{name, type, flags, defval, range, help, "0.1"}, value, complete, alias}
+#define OPTION(name, type, flags, defval, range, value, complete, help) \
+    {{name, type, flags, defval, range, help, "0.1"}, value, complete}
 /* clang-format on */
-#define OPTION(...) ALIASED(NULL, __VA_ARGS__)
 #define FLAG(name, help)                                                       \
     OPTION(name, VT_T_BOOL, 0, "no", NULL, NULL, VT_COMPLETE_NONE, help)
 #define TEXT(name, defval, value, complete, help)                              \
@@ -92,10 +91,9 @@
 #define NODE_KEY                                                               \
     PATH("key_password_file", "FILE", VT_COMPLETE_FILE,                        \
          "file whose first line encrypts the node's key"),                     \
-        ALIASED("unencrypted_key", "plain_key", VT_T_BOOL, 0, "no", NULL,      \
-                NULL, VT_COMPLETE_NONE,                                        \
-                "do not encrypt the node's key; for development and "          \
-                "unattended nodes")
+        FLAG("unencrypted_key",                                                \
+             "do not encrypt the node's key; for development and "             \
+             "unattended nodes")
 #define VALID(defval, help) DURATION("valid", defval, "1s..10000d", help)
 #define NODES_OUT                                                              \
     OPTION("out", VT_T_PATH, 0, ".", NULL, "DIR", VT_COMPLETE_DIR,             \

@@ -149,7 +149,7 @@ static int open_key(struct vt_cli *cli, const char *name, int want_seed,
                      cli,
                      "`%s` needs the secret of %.100s, which never leaves its "
                      "signer; use a key that is stored in a file",
-                     vt_cli_name(cli->command), name)
+                     cli->command->path, name)
                : open_linked(cli, name, out);
 }
 
@@ -350,5 +350,5 @@ int vt_cli_default_key(struct vt_cli *cli)
     return vt_cli_usage(cli,
                         "%s: --key NAME is missing (name or path of the "
                         "signing key); example: `%s`",
-                        vt_cli_name(cli->command), cli->command->example);
+                        cli->command->path, cli->command->example);
 }

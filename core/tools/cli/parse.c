@@ -82,7 +82,7 @@ static int unknown_option(struct parsing *p, const char *name)
     }
     return vt_cli_usage(cli,
                         "unknown option '%.*s'; `vtchain %s --help` lists them",
-                        len, name, vt_cli_name(cli->command));
+                        len, name, cli->command->path);
 }
 
 /* What core/config says about a value, without its own words for where. */
@@ -229,6 +229,7 @@ static int parse_one(struct parsing *p)
         p->only_args = 1;
         return 0;
     }
+    text = strcmp(text, "--plain-key") == 0 ? "--unencrypted-key" : text;
     return text[1] == '-' ? set_option(p, text) : set_short(p, text);
 }
 
@@ -256,8 +257,8 @@ static int check_args(struct vt_cli *cli)
     for (; c->args[i].name != NULL; i++) {
         if (i >= cli->arg_count && (c->args[i].flags & VT_ARG_OPTIONAL) == 0) {
             return vt_cli_usage(cli, "%s: %s is missing (%s); example: `%s`",
-                                vt_cli_name(c), c->args[i].name,
-                                c->args[i].help, c->example);
+                                c->path, c->args[i].name, c->args[i].help,
+                                c->example);
         }
         if (i < cli->arg_count && (c->args[i].flags & VT_ARG_MANY) == 0) {
             clean_address(cli, i);
@@ -267,7 +268,7 @@ static int check_args(struct vt_cli *cli)
         (i == 0 || (c->args[i - 1].flags & VT_ARG_MANY) == 0)) {
         return vt_cli_usage(cli,
                             "%s: unexpected argument '%.60s'; example: `%s`",
-                            vt_cli_name(c), cli->args[i], c->example);
+                            c->path, cli->args[i], c->example);
     }
     return 0;
 }
@@ -281,8 +282,8 @@ static int check_options(struct vt_cli *cli)
         if ((o->key.flags & VT_KF_REQUIRED) != 0 &&
             !vt_cli_given(cli, o->key.name)) {
             return vt_cli_usage(cli, "%s: %s %s is missing (%s); example: `%s`",
-                                vt_cli_name(cli->command),
-                                vt_cli_option_name(o, name), o->value,
+                                cli->command->path,
+                                vt_cli_dashed(o->key.name, name), o->value,
                                 o->key.doc, cli->command->example);
         }
     }

@@ -47,24 +47,17 @@ static int path_is(const char *path, const char *const *words, size_t count)
     return path_begins(path, words, count) && !path_word(path, count, more);
 }
 
-const char *vt_cli_name(const struct vt_cli_command *command)
-{
-    return command->alias != NULL ? command->alias : command->path;
-}
-
 int vt_cli_is_under(const struct vt_cli_command *command,
                     const char *const *words, size_t count)
 {
     return (command->flags & VT_CLI_HIDDEN) == 0 &&
-           (path_begins(command->path, words, count) ||
-            path_begins(vt_cli_name(command), words, count));
+           path_begins(command->path, words, count);
 }
 
 const struct vt_cli_command *vt_cli_find(const char *const *words, size_t count)
 {
     for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        if (path_is(c->path, words, count) ||
-            path_is(vt_cli_name(c), words, count)) {
+        if (path_is(c->path, words, count)) {
             return c;
         }
     }
@@ -101,13 +94,9 @@ void vt_cli_next_words(const char *const *words, size_t count,
 
     out->count = 0;
     for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        const char *const paths[] = {vt_cli_name(c), c->path};
-
-        for (size_t i = 0; i < 2 && (c->flags & VT_CLI_HIDDEN) == 0; i++) {
-            if (path_begins(paths[i], words, count) &&
-                path_word(paths[i], count, word)) {
-                vt_cli_add_word(out, word);
-            }
+        if (vt_cli_is_under(c, words, count) &&
+            path_word(c->path, count, word)) {
+            vt_cli_add_word(out, word);
         }
     }
 }
@@ -121,21 +110,13 @@ const char *vt_cli_dashed(const char *name, char out[VT_CLI_WORD_SIZE])
     return out;
 }
 
-const char *vt_cli_option_name(const struct vt_cli_option *option,
-                               char out[VT_CLI_WORD_SIZE])
-{
-    return vt_cli_dashed(
-        option->alias != NULL ? option->alias : option->key.name, out);
-}
-
 const struct vt_cli_option *vt_cli_find_option(
     const struct vt_cli_option *options, const char *typed)
 {
     char name[VT_CLI_WORD_SIZE];
 
     for (; options->key.name != NULL; options++) {
-        if (strcmp(vt_cli_option_name(options, name), typed) == 0 ||
-            strcmp(vt_cli_dashed(options->key.name, name), typed) == 0) {
+        if (strcmp(vt_cli_dashed(options->key.name, name), typed) == 0) {
             return options;
         }
     }
@@ -150,11 +131,10 @@ void vt_cli_option_words(const struct vt_cli_command *command,
     out->count = 0;
     for (size_t i = 0; command != NULL && command->options[i].key.name != NULL;
          i++) {
-        vt_cli_add_word(out, vt_cli_option_name(&command->options[i], name));
         vt_cli_add_word(out, vt_cli_dashed(command->options[i].key.name, name));
     }
     for (size_t i = 0; vt_cli_globals[i].key.name != NULL; i++) {
-        vt_cli_add_word(out, vt_cli_option_name(&vt_cli_globals[i], name));
+        vt_cli_add_word(out, vt_cli_dashed(vt_cli_globals[i].key.name, name));
     }
 }
 

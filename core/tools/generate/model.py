@@ -311,7 +311,6 @@ class Command:
     help: str
     example: str = ""
     details: str = ""
-    alias: str = ""
     chain: str = "option"
     chain_name: str = "CHAIN"
     prefix: str = ""
@@ -331,7 +330,7 @@ class Command:
 
     def __post_init__(self) -> None:
         self.path = self.name if " " in self.name else self.prefix + self.name
-        self.example = f"vtchain {self.alias or self.path} {self.example}".rstrip()
+        self.example = f"vtchain {self.path} {self.example}".rstrip()
         actions = [a for a in ("send", "query", "verify", "call") if getattr(self, a)]
         if len(actions) != 1:
             raise SchemaError("give exactly one of `send`, `query`, `verify` and "

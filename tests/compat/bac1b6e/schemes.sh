@@ -30,7 +30,7 @@ printf '%s\n' '[chain]' 'name = branch' 'parent = main' 'rules = 3' 'consensus =
     'signatures = schnorr, sm2' "genesis_time = $(date +%s)000" \
     '[economy]' 'token_supply = 1' '[genesis]' "$(vtchain key address alice) = 1 BVC" \
     '[validators]' "node1 = $(public_key_of 1)" >branch.ini
-transact alice chain create branch --ini branch.ini
+transact alice chain create branch --genesis branch.ini
 
 echo "== a validator without the plugin says so, and is not ready"
 transact alice chain set main "$add_sm2" --at +80 --wait executed

@@ -55,7 +55,7 @@ class Provider:
         return self.run(*words, "--key", self.key)
 
     def ask(self, *words: str) -> Any:
-        return self.sign("contract", "ask", self.records, *words)["result"]
+        return self.sign("contract", "query", self.records, *words)["result"]
 
     def holds(self, file: str, person: Person, path: Path) -> bool:
         try:

@@ -72,7 +72,7 @@ sed -i 's/^supply .*/supply = 1.234/' air-miles/app.ini
 refused 4 "[asset] supply" vtchain app publish air-miles
 sed -i 's/^supply .*/supply = 500/' air-miles/app.ini
 expect 0 vtchain app publish air-miles --request-id miles
-expect 0 vtchain contract ask air-miles/contracts/asset asset --json
+expect 0 vtchain contract query air-miles/contracts/asset asset --json
 miles=$(json .result)
 signer="--key alice --keys $net/keys"
 holder=$(vtchain key address bob --keys "$net/keys")

@@ -33,7 +33,7 @@ set_option "$net/main.ini" economy burn_max 1000
 set_option "$net/node1/node.ini" node roles 'consensus, data, coordinator'
 set_option "$net/node2/node.ini" node roles consensus
 for n in 1 2; do
-    require vtchain ca issue "node$n" --ca "$net/ca" --plain-key --out "$work/issued" \
+    require vtchain ca issue "node$n" --ca "$net/ca" --unencrypted-key --out "$work/issued" \
         --roles 'consensus, data, coordinator'
     wear "$n" "$work/issued/node$n"
 done
@@ -254,7 +254,7 @@ has "$err" "journal begins at"
 echo "== entries that cancel each other cannot be left out"
 make_chain raft 1
 set_option "$net/node1/node.ini" node roles 'consensus, data, coordinator'
-require vtchain ca issue node1 --ca "$net/ca" --plain-key --out "$work/issued-again" \
+require vtchain ca issue node1 --ca "$net/ca" --unencrypted-key --out "$work/issued-again" \
     --roles 'consensus, data, coordinator'
 wear 1 "$work/issued-again/node1"
 start_node 1

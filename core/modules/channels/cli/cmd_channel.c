@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_channel.c - who may receive a chain's data: channel show, channel set.
+ * cmd_channel.c - who may receive a chain's data: read-policy show, read-policy
+ * set.
  */
 #include "base/bytes.h"
 #include "base/text.h"
@@ -48,7 +49,8 @@ static void join(const struct vt_json *names, struct vt_buf *out)
     }
 }
 
-/* ---- channel show -------------------------------------------------------- */
+/* ---- read-policy show
+ * -------------------------------------------------------- */
 
 static void print_policy(const struct vt_json *policy)
 {
@@ -74,7 +76,8 @@ void vt_cli_print_channel(const struct vt_json *channel)
     }
 }
 
-/* ---- channel set --------------------------------------------------------- */
+/* ---- read-policy set
+ * --------------------------------------------------------- */
 
 /* What is not given stays as it is; an open channel has no lists. */
 static int make_policy(struct vt_cli *cli, const struct vt_json *now,
@@ -165,8 +168,7 @@ static int vt_cmd_channel_set(struct vt_cli *cli)
 }
 
 const struct vt_cli_command vt_cli_channel_commands[] = {
-    {.path = "channel set",
-     .alias = "read-policy set",
+    {.path = "read-policy set",
      .summary = "change a chain's read access policy",
      .details =
          "Validators can always read the chain. Other nodes can if access is "

@@ -26,7 +26,7 @@ counter=$(json .contract)
 
 count()
 {
-    vtchain contract ask "$counter" get --chain trade --json | jq -r .result
+    vtchain contract query "$counter" get --chain trade --json | jq -r .result
 }
 
 # as_newcomer CODE WORDS COMMAND...: on the chain that has fees.

@@ -111,8 +111,7 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
                  CHAIN, KEYS, PASSWORD_FILE, TIMEOUT, PLUGINS},
      .example = "vtchain contract test counter",
      .run = vt_cmd_contract_test},
-    {.path = "contract publish",
-     .alias = "contract deploy",
+    {.path = "contract deploy",
      .summary = "deploy a contract",
      .details = "Builds a folder, uploads what the chain lacks, and runs the "
                 "contract's `init`. An interrupted upload continues when the "
@@ -146,8 +145,7 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
                 " add 5 --chain gold --key alice",
      .run = vt_cmd_contract_call,
      .flags = TAKES_INPUT},
-    {.path = "contract ask",
-     .alias = "contract query",
+    {.path = "contract query",
      .summary = "query a contract without a transaction",
      .details = "The query runs on one node against the latest state, at "
                 "the present time, and changes nothing. A method that is not a "

@@ -289,7 +289,7 @@ static int run(struct vt_cli *cli)
 
 const struct vt_cli_extension vt_cli_solidity_extension = {
     .options = {{"contract call", ABI_OPTION},
-                {"contract ask", ABI_OPTION},
+                {"contract query", ABI_OPTION},
                 {"contract show", ABI_OPTION},
                 {"ide", FLAG("evm", "let a new network run Solidity")}},
     .run = run};

@@ -269,7 +269,7 @@ static int run_on_source(struct vt_cli *cli, int *is_done)
         size_t argument;
         int (*run)(struct vt_cli *cli);
     } commands[] = {{"contract test", 0, test},
-                    {"contract publish", 0, deploy},
+                    {"contract deploy", 0, deploy},
                     {"contract upgrade", 1, refuse_upgrade},
                     {"contract upload", 0, refuse_upload},
                     {"contract bindings", 0, refuse_bindings}};
@@ -320,7 +320,7 @@ static int run_on_contract(struct vt_cli *cli, int *is_done)
         const char *path;
         int (*run)(const struct subject *s);
     } commands[] = {{"contract call", call},
-                    {"contract ask", ask},
+                    {"contract query", ask},
                     {"contract show", show},
                     {"contract verify", verify},
                     {"contract upgrade", refuse_replacing}};

@@ -48,7 +48,7 @@ int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
 
 static int make_withdrawal(struct vt_cli *cli, struct vt_buf *payload)
 {
-    static const char *const others[] = {"to", "at", "options", "members"};
+    static const char *const others[] = {"to", "at", "options", "validators"};
     struct vt_tx_switch none = {.at = 0};
 
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
@@ -74,7 +74,7 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
     }
     code = vt_cli_height(cli, "at", &p.at);
     if (code == 0) {
-        code = vt_cli_members_read(cli, vt_cli_text(cli, "members"), &none,
+        code = vt_cli_members_read(cli, vt_cli_text(cli, "validators"), &none,
                                    members);
     }
     if (code == 0 && p.engine.len == 0 && members->count == 0) {
@@ -317,9 +317,9 @@ const struct vt_cli_command vt_cli_switch_commands[] = {
                  "last height before the change, or +N blocks from now"),
           STRING("options", "ROWS",
                  "options of the consensus plugin, `a = 1; b = 2`"),
-          ALIASED("validators", "members", VT_T_STRING, 0, "", NULL, "ROWS",
-                  VT_COMPLETE_NONE,
-                  "`name = public key[, weight]; ...`; unchanged by default"),
+          OPTION("validators", VT_T_STRING, 0, "", NULL, "ROWS",
+                 VT_COMPLETE_NONE,
+                 "`name = public key[, weight]; ...`; unchanged by default"),
           FLAG("instead", "replace the approved switch"),
           FLAG("withdraw", "cancel the approved switch")},
      .example = "vtchain chain switch trade --to pbft --options 'window = 8' "

@@ -141,7 +141,7 @@ expect 4 vtchain exit claim gold dave --archive empty --key dave
 has "$err" 'lacks blocks of gold'
 expect 0 vtchain exit save gold dave carol --archive "$work/archive" --out archive.exit
 same "$(cat archive.exit)" "$(cat data.exit)" 'the proofs from both sources'
-vtchain chain ini gold >genesis.ini
+vtchain chain genesis gold >genesis.ini
 expect 0 vtchain exit claim gold dave --archive "$work/archive" --genesis genesis.ini --key dave
 expect 0 vtchain exit claim gold carol --archive "$work/archive" --key dave
 same "$(owns "$bob") $(owns "$dave") $(owns "$carol")" '380 120 1000000' 'the balances'

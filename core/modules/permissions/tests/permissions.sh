@@ -47,8 +47,8 @@ has "$err" "not offered"
 run_block ownership 1
 expect 0 vtchain chain registry --json
 same "$(json '.[0] | [.owner, .offered_to] | tojson')" "[\"$bob\",null]" "the new owner"
-expect 1 vtchain chain add-member gold north --key alice
-expect 0 vtchain chain add-member gold north --key bob
+expect 1 vtchain chain add-node gold north --key alice
+expect 0 vtchain chain add-node gold north --key bob
 
 echo "== the policy"
 expect 1 vtchain chain set main permissions.deploy=anybody,bank --key alice

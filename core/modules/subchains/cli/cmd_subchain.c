@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_subchain.c - chain create, add-member, remove-member, join and leave:
+ * cmd_subchain.c - chain create, add-node, remove-node, join and leave:
  * chains below one that runs. Members with a vote are in cmd_validator.c.
  */
 #include "base/bytes.h"
@@ -107,7 +107,7 @@ static int make_ini(struct vt_cli *cli, const char *members,
     SCOPED_BUF text = VT_BUF_INIT(INI_MAX);
     SCOPED_BUF made = VT_BUF_INIT(INI_MAX);
     struct vt_err err = VT_ERR_INIT;
-    int code = read_shared(cli, vt_cli_text(cli, "ini"), &text);
+    int code = read_shared(cli, vt_cli_text(cli, "genesis"), &text);
 
     if (code == 0) {
         (void)vt_devnet_ini(vt_buf_text(&text), changes, 2, drop, &made);
@@ -123,7 +123,7 @@ static int make_ini(struct vt_cli *cli, const char *members,
         code = members[0] == '\0' ? 0 : vt_cli_members_ini(cli, members, &made);
     }
     if (code == 0 &&
-        vt_chain_config_shared(vt_cli_text(cli, "ini"), vt_buf_text(&made),
+        vt_chain_config_shared(vt_cli_text(cli, "genesis"), vt_buf_text(&made),
                                made.len, out, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     }
@@ -302,7 +302,7 @@ static int keep_private(struct vt_cli *cli, const struct vt_setup *setup,
     char digits[9];
     int error;
 
-    if (read_shared(cli, vt_cli_text(cli, "ini"), &given) != 0 ||
+    if (read_shared(cli, vt_cli_text(cli, "genesis"), &given) != 0 ||
         vt_view_eq(vt_buf_view(&given), vt_buf_view(ini))) {
         return cli->exit_code;
     }
@@ -343,7 +343,7 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
 
     put_plugins(setup, &plugins);
     vt_subchain_put_founders(setup->config, &members);
-    add_guests(vt_cli_text(cli, "guests"), &guests, &p.guest_count);
+    add_guests(vt_cli_text(cli, "non_validators"), &guests, &p.guest_count);
     p.plugins = vt_buf_view(&plugins);
     p.members = vt_buf_view(&members);
     p.guests = vt_buf_view(&guests);
@@ -365,7 +365,8 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
         code = send(cli, &p);
     }
     if (code == 0 && is_awaited(cli)) {
-        const char *file = saved[0] != '\0' ? saved : vt_cli_text(cli, "ini");
+        const char *file =
+            saved[0] != '\0' ? saved : vt_cli_text(cli, "genesis");
 
         code = wait_for_node(cli, is_private ? file : NULL);
     }
@@ -385,7 +386,7 @@ static const char *private_readers(struct vt_cli *cli)
     }
     (void)vt_cli_chain_status(cli, vt_cli_arg(cli, 0), &status);
     vt_cli_forget_error(cli);
-    return status == NULL ? vt_cli_text(cli, "guests") : NULL;
+    return status == NULL ? vt_cli_text(cli, "non_validators") : NULL;
 }
 
 static int vt_cmd_chain_create(struct vt_cli *cli)
@@ -395,7 +396,7 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     struct vt_setup *setup = NULL;
     struct vt_err err = VT_ERR_INIT;
     int code = strcmp(vt_cli_arg(cli, 0), vt_cli_chain(cli)) != 0
-                   ? make_ini(cli, vt_cli_text(cli, "members"),
+                   ? make_ini(cli, vt_cli_text(cli, "validators"),
                               private_readers(cli), &ini)
                    : vt_cli_bad_input(cli,
                                       "no node can run a subchain that has the "
@@ -406,7 +407,7 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     if (code == 0) {
         code = vt_cli_registry(cli, &registry);
     }
-    if (code == 0 && vt_cli_setup(registry, vt_cli_text(cli, "ini"),
+    if (code == 0 && vt_cli_setup(registry, vt_cli_text(cli, "genesis"),
                                   vt_buf_view(&ini), &setup, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     }
@@ -524,7 +525,7 @@ static void complete_file(struct vt_cli *cli, struct vt_buf *ini)
 
 static int vt_cmd_chain_join(struct vt_cli *cli)
 {
-    const char *path = vt_cli_text(cli, "ini");
+    const char *path = vt_cli_text(cli, "genesis");
     SCOPED_BUF ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
     int code = path[0] == '\0' ? 0 : read_shared(cli, path, &ini);
 
@@ -558,17 +559,16 @@ const struct vt_cli_command vt_cli_subchain_commands[] = {
      .args = {ARG("NAME", "lowercase letters, digits and hyphens")},
      .options =
          {TX_OPTIONS,
-          ALIASED("genesis", "ini", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL,
-                  "FILE", VT_COMPLETE_FILE,
-                  "the subchain's genesis file; its name is replaced"),
-          ALIASED(
-              "validators", "members", VT_T_STRING, 0, "", NULL, "LIST",
-              VT_COMPLETE_NONE,
-              "`node1; node2; node5 = public key[, weight]`, instead of the "
-              "file's [validators]; the parent's validators need no key"),
-          ALIASED("non_validators", "guests", VT_T_STRING, 0, "", NULL, "NODES",
-                  VT_COMPLETE_NONE,
-                  "nodes that run it without voting, `node7, node8`"),
+          OPTION("genesis", VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "FILE",
+                 VT_COMPLETE_FILE,
+                 "the subchain's genesis file; its name is replaced"),
+          OPTION("validators", VT_T_STRING, 0, "", NULL, "LIST",
+                 VT_COMPLETE_NONE,
+                 "`node1; node2; node5 = public key[, weight]`, instead of the "
+                 "file's [validators]; the parent's validators need no key"),
+          OPTION("non_validators", VT_T_STRING, 0, "", NULL, "NODES",
+                 VT_COMPLETE_NONE,
+                 "nodes that run it without voting, `node7, node8`"),
           STRING("ui", "TEXT",
                  "user interface template: an application of the new chain, or "
                  "CHAIN/NAME of another; see `app show`"),
@@ -584,10 +584,10 @@ const struct vt_cli_command vt_cli_subchain_commands[] = {
      .summary = "start running a subchain that names this node",
      .args = {ARG("NAME", "name of the subchain")},
      .options = {CHAIN,
-                 ALIASED("genesis", "ini", VT_T_PATH, 0, "", NULL, "FILE",
-                         VT_COMPLETE_FILE,
-                         "genesis file, if the subchain was registered "
-                         "with --private"),
+                 OPTION("genesis", VT_T_PATH, 0, "", NULL, "FILE",
+                        VT_COMPLETE_FILE,
+                        "genesis file, if the subchain was registered "
+                        "with --private"),
                  PLUGINS},
      .example = "vtchain chain join gold",
      .run = vt_cmd_chain_join,
@@ -604,8 +604,7 @@ const struct vt_cli_command vt_cli_subchain_commands[] = {
     {0}};
 
 const struct vt_cli_command vt_cli_subchain_owner_commands[] = {
-    {.path = "chain add-member",
-     .alias = "chain add-node",
+    {.path = "chain add-node",
      .summary = "add non-validator nodes to a subchain that you registered",
      .details = "The nodes follow the subchain without voting. Use `chain "
                 "add-validator` to let one vote.",
@@ -615,8 +614,7 @@ const struct vt_cli_command vt_cli_subchain_owner_commands[] = {
      .example = "vtchain chain add-node gold node5 --key alice",
      .run = vt_cmd_chain_add_member,
      .flags = VT_CLI_NEEDS_NODE},
-    {.path = "chain remove-member",
-     .alias = "chain remove-node",
+    {.path = "chain remove-node",
      .summary =
          "remove non-validator nodes from a subchain that you registered",
      .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN},

@@ -312,9 +312,9 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
         return vt_cli_no_memory(cli);
     }
     bench->net = net;
-    bench->chain = vt_cli_text(cli, "engine")[0] == '\0'
+    bench->chain = vt_cli_text(cli, "consensus")[0] == '\0'
                        ? vt_cli_text(cli, "chain")
-                       : vt_cli_text(cli, "engine");
+                       : vt_cli_text(cli, "consensus");
     bench->stem = vt_cli_text(cli, "scheme")[0] == '\0'
                       ? VOTE_SCHEME
                       : vt_cli_text(cli, "scheme");
@@ -362,7 +362,7 @@ static int write_rows(struct vt_cli *cli, char out[ROWS_MAX])
                        first ? "" : "chain.signatures = " VOTE_SCHEME ", ",
                        first ? "" : scheme, first ? "" : "; ", set);
 
-    if (vt_cli_text(cli, "engine")[0] == '\0' &&
+    if (vt_cli_text(cli, "consensus")[0] == '\0' &&
         (scheme[0] != '\0' || (set[0] != '\0' && neighbours(cli) == 0))) {
         return vt_cli_usage(cli, "--scheme needs --consensus, and --set needs "
                                  "--consensus or --neighbours");
@@ -377,7 +377,7 @@ static int write_rows(struct vt_cli *cli, char out[ROWS_MAX])
 /* The subchains there are beside the three of every network. */
 static void list_chains(const struct vt_cli *cli, char out[ROWS_MAX])
 {
-    const char *engine = vt_cli_text(cli, "engine");
+    const char *engine = vt_cli_text(cli, "consensus");
     const uint64_t count = neighbours(cli);
     int len = 0;
 
@@ -473,9 +473,9 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
      .options =
          {COUNT("nodes", "4", "1..16", "nodes"),
           CHAIN,
-          ALIASED("consensus", "engine", VT_T_STRING, 0, "", NULL, "PLUGIN",
-                  VT_COMPLETE_STEM,
-                  "measure a subchain with this consensus plugin instead"),
+          OPTION("consensus", VT_T_STRING, 0, "", NULL, "PLUGIN",
+                 VT_COMPLETE_STEM,
+                 "measure a subchain with this consensus plugin instead"),
           SET,
           TEXT("scheme", "", "PLUGIN", VT_COMPLETE_STEM,
                "sign the transfers with this plugin; needs --consensus"),

@@ -157,7 +157,7 @@ int vt_cli_ca_key_password(struct vt_cli *cli, struct vt_secret **out)
     struct vt_err err = VT_ERR_INIT;
 
     *out = NULL;
-    if (vt_cli_flag(cli, "plain_key")) {
+    if (vt_cli_flag(cli, "unencrypted_key")) {
         return 0;
     }
     return vt_cli_check(cli, vt_password_read(&args, out, &err), &err);

@@ -44,7 +44,7 @@ int vt_cli_ca_subject(struct vt_cli *cli, const char *name,
 int vt_cli_ca_node_dir(struct vt_cli *cli, const char *name,
                        char out[PATH_MAX]);
 /* The new password of a node's key: --key-password-file or the terminal, NULL
- * with --plain-key. Returns 0 or an exit code. */
+ * with --unencrypted-key. Returns 0 or an exit code. */
 int vt_cli_ca_key_password(struct vt_cli *cli, struct vt_secret **out);
 
 /* What a certificate says, with the folder it was written to (NULL: none), as

@@ -153,7 +153,7 @@ static int ask_password(struct vt_cli *cli, struct vt_secret **out)
         return vt_cli_bad_input(
             cli, "--key-uri names a single key, so give only one node");
     }
-    return vt_cli_flag(cli, "plain_key") ||
+    return vt_cli_flag(cli, "unencrypted_key") ||
                    vt_password_read(&pin, out, &err) == VT_OK
                ? 0
                : vt_cli_fail_err(cli, &err);

@@ -238,7 +238,7 @@ void vt_config_file_try(struct vt_config_file *file, const char *plugin_path)
     struct vt_err err = VT_ERR_INIT;
     vt_status status;
 
-    /* `vtchain chain create --members` adds them. */
+    /* `vtchain chain create --validators` adds them. */
     if (file->chain != NULL && file->chain->validator_count == 0) {
         add(file, &file->warnings,
             "it has no [validators], so it was checked as a template; a node "

@@ -65,7 +65,7 @@ void vt_help_option_left(const struct vt_cli_option *option, char out[80])
 {
     char name[VT_CLI_WORD_SIZE];
 
-    (void)snprintf(out, 80, "%s%s%s", vt_cli_option_name(option, name),
+    (void)snprintf(out, 80, "%s%s%s", vt_cli_dashed(option->key.name, name),
                    option->value == NULL ? "" : " ",
                    option->value == NULL ? "" : option->value);
 }
@@ -74,15 +74,11 @@ void vt_help_option_right(const struct vt_cli_option *option,
                           struct vt_buf *out)
 {
     const struct vt_key *key = &option->key;
-    char name[VT_CLI_WORD_SIZE];
 
     vt_buf_clear(out);
     (void)vt_buf_printf(out, "%s", key->doc);
     if (key->range != NULL) {
         (void)vt_buf_printf(out, "; %s", key->range);
-    }
-    if (option->alias != NULL) {
-        (void)vt_buf_printf(out, "; alias %s", vt_cli_dashed(key->name, name));
     }
     if ((key->flags & VT_KF_REQUIRED) != 0) {
         (void)vt_buf_printf(out, " (required)");
@@ -116,7 +112,7 @@ static void put_options(struct vt_buf *out, const char *title,
 
 void vt_help_usage(const struct vt_cli_command *c, struct vt_buf *out)
 {
-    (void)vt_buf_printf(out, "vtchain %s", vt_cli_name(c));
+    (void)vt_buf_printf(out, "vtchain %s", c->path);
     for (size_t i = 0; c->args[i].name != NULL; i++) {
         unsigned flags = c->args[i].flags;
 
@@ -135,13 +131,9 @@ static void put_command(struct vt_buf *out, const struct vt_cli_command *c,
 {
     size_t width = 0;
 
-    (void)vt_buf_printf(out, "vtchain %s - %s\n\nusage: ", vt_cli_name(c),
-                        c->summary);
+    (void)vt_buf_printf(out, "vtchain %s - %s\n\nusage: ", c->path, c->summary);
     vt_help_usage(c, out);
     (void)vt_buf_printf(out, "\n");
-    if (c->alias != NULL) {
-        (void)vt_buf_printf(out, "alias: vtchain %s\n", c->path);
-    }
     if (c->details != NULL) {
         (void)vt_buf_printf(out, "\n");
         put_wrapped(out, c->details, 0, 0);
@@ -179,14 +171,14 @@ static void put_group(struct vt_buf *out, const char *const *words,
     size_t width = 0;
 
     for (const struct vt_cli_command *c = NULL; (c = vt_cli_next(c)) != NULL;) {
-        if (is_listed(c, words, count) && strlen(vt_cli_name(c)) > width) {
-            width = strlen(vt_cli_name(c));
+        if (is_listed(c, words, count) && strlen(c->path) > width) {
+            width = strlen(c->path);
         }
     }
     for (const struct vt_cli_command *c = NULL;
          (c = vt_help_next(c)) != NULL;) {
         if (is_listed(c, words, count)) {
-            put_row(out, vt_cli_name(c), width, c->summary);
+            put_row(out, c->path, width, c->summary);
         }
     }
 }
@@ -294,13 +286,10 @@ static void json_options(struct vt_json_maker *m,
                          const struct vt_cli_option *options)
 {
     char name[VT_CLI_WORD_SIZE];
-    char alias[VT_CLI_WORD_SIZE];
 
     for (const struct vt_cli_option *o = options; o->key.name != NULL; o++) {
         vt_json_put_object(
             m, NULL, AS_TEXT("name", vt_cli_dashed(o->key.name, name)),
-            AS_TEXT(o->alias != NULL ? "alias" : NULL,
-                    vt_cli_option_name(o, alias)),
             IF_TEXT("value", o->value),
             IF_TEXT("default", o->value != NULL ? o->key.defval : NULL),
             IF_TEXT("range", o->key.range),
@@ -314,9 +303,6 @@ static void json_command(struct vt_json_maker *m,
 {
     vt_json_open_object(m, NULL);
     vt_json_put_text(m, "command", c->path);
-    if (c->alias != NULL) {
-        vt_json_put_text(m, "alias", c->alias);
-    }
     vt_json_put_text(m, "summary", c->summary);
     vt_json_open_array(m, "arguments");
     for (size_t i = 0; c->args[i].name != NULL; i++) {

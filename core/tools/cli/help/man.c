@@ -31,9 +31,6 @@ static void put_command(const struct vt_page *page,
     vt_buf_clear(&text);
     (void)vt_buf_printf(&text, "%c%s.", toupper((unsigned char)c->summary[0]),
                         c->summary + 1);
-    if (c->alias != NULL) {
-        (void)vt_buf_printf(&text, " Alias: `vtchain %s`.", c->path);
-    }
     vt_page_paragraph(page, vt_buf_text(&text));
     if (c->details != NULL) {
         vt_page_paragraph(page, c->details);

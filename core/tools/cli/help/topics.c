@@ -24,7 +24,7 @@ const struct vt_help_topic vt_help_topics[] = {
 
 static int word_length(const struct vt_cli_command *command)
 {
-    return (int)strcspn(vt_cli_name(command), " ");
+    return (int)strcspn(command->path, " ");
 }
 
 const struct vt_help_topic *vt_help_find_topic(const char *const *words,
@@ -48,7 +48,7 @@ const struct vt_help_topic *vt_help_topic_of(
         return NULL;
     }
     (void)snprintf(word, sizeof word, " %.*s ", word_length(command),
-                   vt_cli_name(command));
+                   command->path);
     for (const struct vt_help_topic *t = vt_help_topics; t->name != NULL; t++) {
         if (t->words == NULL) {
             remaining = t;
@@ -67,7 +67,7 @@ static const struct vt_cli_command *next_like(const struct vt_cli_command *from,
 
     for (const struct vt_cli_command *c = from; (c = vt_cli_next(c)) != NULL;) {
         if ((c->flags & VT_CLI_HIDDEN) == 0 && word_length(c) == length &&
-            strncmp(vt_cli_name(c), vt_cli_name(like), (size_t)length) == 0) {
+            strncmp(c->path, like->path, (size_t)length) == 0) {
             return c;
         }
     }
@@ -99,8 +99,7 @@ void vt_help_topic_words(const struct vt_help_topic *topic,
         char word[VT_CLI_WORD_SIZE];
 
         if (vt_help_topic_of(c) == topic) {
-            (void)snprintf(word, sizeof word, "%.*s", word_length(c),
-                           vt_cli_name(c));
+            (void)snprintf(word, sizeof word, "%.*s", word_length(c), c->path);
             vt_cli_add_word(out, word);
         }
     }

@@ -42,7 +42,7 @@ static const struct rule rules[] = {
     {{"contract", "deploy"}, 1, "chain key value asset", ""},
     {{"contract", "upgrade"}, 2, "chain key", ""},
     {{"contract", "call"}, 1, "chain key value asset gas use-fee sponsor", ""},
-    {{"contract", "ask"}, 1, "chain key value asset", ""},
+    {{"contract", "query"}, 1, "chain key value asset", ""},
     {{"contract", "show"}, 1, "chain", ""},
     {{"app", "new"}, 1, "template title list", "describe"},
     {{"app", "prepare"}, 0, "chain consensus ui", ""},

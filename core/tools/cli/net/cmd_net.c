@@ -256,7 +256,7 @@ static void explain_joining(const struct vt_net *net, struct vt_buf *next)
         (void)vt_buf_printf(
             next,
             "%s, admit %s to it:\n"
-            "  vtchain channel set main --admit %s --key governor\n"
+            "  vtchain read-policy set main --admit %s --key governor\n"
             "To make it a validator once it has caught up:\n"
             "  vtchain chain add-validator main '%s = %s' --key governor\n",
             net->inventory.is_listed ? "As the chain is listed"

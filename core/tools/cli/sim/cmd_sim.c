@@ -225,13 +225,13 @@ const struct vt_cli_command vt_cli_sim_commands[] =
                  "that lose unsynced writes. The same seed gives the same run "
                  "and trace hash. Rates are per mille.",
       .options =
-          {ALIASED("consensus", "engine", VT_T_STRING, 0, "pbft", NULL,
-                   "PLUGIN", VT_COMPLETE_STEM, "consensus plugin"),
+          {OPTION("consensus", VT_T_STRING, 0, "pbft", NULL, "PLUGIN",
+                  VT_COMPLETE_STEM, "consensus plugin"),
            PLUGIN_OPTIONS,
            COUNT("nodes", "4", "1..256",
                  "number of nodes, including non-validators"),
-           ALIASED("non_validators", "observers", VT_T_UINT, 0, "0", "0..255",
-                   "N", VT_COMPLETE_NONE, "number of nodes that do not vote"),
+           OPTION("non_validators", VT_T_UINT, 0, "0", "0..255", "N",
+                  VT_COMPLETE_NONE, "number of nodes that do not vote"),
            COUNT("joiners", "0", "0..255", "number of nodes that start late"),
            FLAG("all_faults", "inject faults outside the plugins' fault model"),
            COUNT("seed", "1", NULL, "random seed"),

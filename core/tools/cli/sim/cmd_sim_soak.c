@@ -64,7 +64,7 @@ static void reward(struct soak *k, uint32_t choice, uint32_t labels,
 /* Roles are given by node number, so they fix the number of nodes. */
 static int has_roles(const struct soak *k)
 {
-    return vt_cli_given(k->cli, "observers") ||
+    return vt_cli_given(k->cli, "non_validators") ||
            vt_cli_given(k->cli, "joiners") ||
            strchr(k->plugins->switches, ':') != NULL;
 }

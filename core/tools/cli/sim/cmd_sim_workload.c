@@ -331,20 +331,19 @@ static int run_seeds(struct campaign *k, const struct vt_sim_plugins *plugins)
 int vt_cmd_sim_workload(struct vt_cli *cli, struct vt_registry *registry,
                         const struct vt_sim_plugins *plugins)
 {
-    static const char *const unsupported[][2] = {
-        {"soak", "soak"},         {"switch", "switch"},
-        {"rules", "rules"},       {"anchors", "anchors"},
-        {"slowdown", "slowdown"}, {"min_gas", "min-gas"},
-        {"plot", "plot"},         {"observers", "non-validators"}};
+    static const char *const unsupported[] = {
+        "soak",     "switch",  "rules", "anchors",
+        "slowdown", "min_gas", "plot",  "non_validators"};
+    char name[VT_CLI_WORD_SIZE];
     struct campaign *k;
     int code;
 
     for (size_t i = 0; i < sizeof unsupported / sizeof *unsupported; i++) {
-        if (vt_cli_given(cli, unsupported[i][0])) {
+        if (vt_cli_given(cli, unsupported[i])) {
             return vt_cli_usage(cli,
-                                "--%s does not apply to a workload; leave it "
+                                "%s does not apply to a workload; leave it "
                                 "out",
-                                unsupported[i][1]);
+                                vt_cli_dashed(unsupported[i], name));
         }
     }
     k = new_campaign(cli, registry);

@@ -107,7 +107,7 @@ vt_status vt_sim_plugins_load(const struct vt_cli *cli,
     if (has_options) {
         (void)vt_buf_printf(&text, "%s\n", vt_cli_rows(cli));
     }
-    status = add_plugin(out, registry, vt_cli_text(cli, "engine"),
+    status = add_plugin(out, registry, vt_cli_text(cli, "consensus"),
                         has_options ? NULL : &text, err);
     if (status == VT_OK) {
         status = copy_text(&text, "--options", out->rows, err);

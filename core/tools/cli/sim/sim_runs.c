@@ -80,7 +80,7 @@ vt_status vt_sim_scenario_of(const struct vt_cli *cli,
 
     vt_sim_scenario_init(out);
     (void)snprintf(out->engine, sizeof out->engine, "%s",
-                   vt_cli_text(cli, "engine"));
+                   vt_cli_text(cli, "consensus"));
     (void)snprintf(out->options, sizeof out->options, "%s", plugins->rows);
     (void)snprintf(out->switches, sizeof out->switches, "%s",
                    plugins->switches);
@@ -94,7 +94,7 @@ vt_status vt_sim_scenario_of(const struct vt_cli *cli,
     out->steps = vt_cli_u64(cli, "steps");
     out->real_crypto = vt_cli_flag(cli, "real_crypto");
     out->seed = seed;
-    out->observers = (uint32_t)vt_cli_u64(cli, "observers");
+    out->observers = (uint32_t)vt_cli_u64(cli, "non_validators");
     out->faults = plugins->faults;
     status =
         vt_sim_profile_plan(profile, &switches, nodes, seed, &out->plan, err);

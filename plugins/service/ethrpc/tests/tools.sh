@@ -44,7 +44,7 @@ done
 sed -i "s/^\[genesis\]/&\n$alice = 1000000 BVG/" "$net/main.ini"
 sed -i 's/^roles .*/&, coordinator/' "$net/node1/node.ini"
 (cd "$net" && rm node1/node.crt node1/tls.key &&
-    vtchain ca issue node1 --ca ca --plain-key --roles consensus,data,coordinator >/dev/null)
+    vtchain ca issue node1 --ca ca --unencrypted-key --roles consensus,data,coordinator >/dev/null)
 for n in 1 2 3 4; do
     printf '%s\n' '[services]' 'eth = ethrpc' '[service.eth]' 'chains = main' \
         "listen = $(port_of $n)" "node = http://$(api_of $n)" >>"$net/node$n/node.ini"

@@ -163,8 +163,8 @@ expect 0 vtchain tx send "$alice" 0.01 BVG --key "$net/node1/node.key"
 expect 0 vtchain contract call payer forwardLater --value 2 --key alice --fee 0.005
 expect 0 vtchain exchange sell 2 "$bob/TIN" --for BVC --price 3 --key alice
 expect 0 vtchain exchange buy 1 "$bob/TIN" --with BVC --price 3 --key bob
-expect 0 vtchain chain create branch --ini "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
-    --members node1 --key alice
+expect 0 vtchain chain create branch --genesis "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
+    --validators node1 --key alice
 soon vtchain chain status branch
 expect 0 vtchain move send "$bob" 5 --to-chain branch --key alice
 voucher=$(vtchain account show "$bob" --chain branch --json |

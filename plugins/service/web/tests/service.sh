@@ -159,7 +159,7 @@ check_calls
 start_dev
 site=http://$(sed -n '/^.service.dev-web/,$s/^listen = //p' "$ini" | head -n 1)
 payee=$(vtchain key address "$net/keys/bob.key" --subchain)
-signed chain create gold --ini "$net/chains/trade.ini" --members node1
+signed chain create gold --genesis "$net/chains/trade.ini" --validators node1
 expect 0 until_true 60 vtchain chain status gold
 pay 1
 stop_dev

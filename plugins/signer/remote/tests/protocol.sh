@@ -69,9 +69,9 @@ serve_again()
 make_chain pbft 1
 move_key 1
 require vtchain key new "$net/signer/v2.key" --scheme ed25519 --no-password
-require vtchain ca issue stranger --ca "$net/ca" --out "$net" --plain-key
+require vtchain ca issue stranger --ca "$net/ca" --out "$net" --unencrypted-key
 require vtchain ca init other --ca other --no-password
-require vtchain ca issue node1 --ca other --out "$net/other" --plain-key
+require vtchain ca issue node1 --ca other --out "$net/other" --unencrypted-key
 start_signer
 
 echo "conformance, with and without a VRF, and with a signer that hangs"

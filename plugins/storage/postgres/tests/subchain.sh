@@ -18,8 +18,8 @@ VTCHAIN_NODE=$(api_of 1)
 export VTCHAIN_NODE
 start_node 1
 ready 1
-expect 0 vtchain chain create gold --members node1 --key alice \
-    --ini "$VT_TEST_SRC_DIR/configs/chains/pbft.ini"
+expect 0 vtchain chain create gold --validators node1 --key alice \
+    --genesis "$VT_TEST_SRC_DIR/configs/chains/pbft.ini"
 soon vtchain chain status gold
 
 stop_node TERM 1

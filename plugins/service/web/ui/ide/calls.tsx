@@ -64,7 +64,7 @@ export async function callByForm(contract: string, call: FormCall, hasTrace: boo
   const send = (gas?: string) =>
     run<Sent>('contract call', words, { ...signing(), value: amount, gas });
   try {
-    return method.view ? <Outcome run={await run<ApiRun>('contract ask', words, signing())} />
+    return method.view ? <Outcome run={await run<ApiRun>('contract query', words, signing())} />
       : <Outcome {...await send()} {...!hasTrace && { id: undefined }} />;
   } catch (error) {
     const failed = sentOf(error).run;

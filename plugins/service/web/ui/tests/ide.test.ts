@@ -140,7 +140,7 @@ ideTest('write, break, mend, publish, call, step and upgrade', async (session, d
   await replaceSource(page, SOURCE.replace('?? 0n', '* 2n'));
   await click(page, 'Upgrade');
   await see(page, 'Version 2');
-  assert.equal((await network.cli('contract', 'ask', `${dir}/counter`, 'get')).result, 10);
+  assert.equal((await network.cli('contract', 'query', `${dir}/counter`, 'get')).result, 10);
 });
 
 ideTest('files keep their form, and nothing is overwritten', async (session, dir, url) => {
@@ -227,7 +227,7 @@ ideTest('the factory makes described records on a new subchain', async (session,
   await app.locator('article').getByText('Acme').waitFor();
   await screenshots(page, 'ide-preview');
   const contract = `${dir}/registry/contracts/registry`;
-  const asked = await network.cli('contract', 'ask', contract, 'countInvoice', '--chain=registry');
+  const asked = await network.cli('contract', 'query', contract, 'countInvoice', '--chain=registry');
   assert.equal(asked.result, 1);
   const chains = await network.cli<{ name: string; engine: string }[]>('chain', 'list');
   assert.equal(chains.find(({ name }) => name === 'registry')?.engine, 'org.vtchain.raft');
