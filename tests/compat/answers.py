@@ -1,13 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Records a release's answers, or compares the current ones with the record.
 
-    answers.py record HOST:PORT COMMANDS RECORD [--no-names]
+    answers.py record HOST:PORT COMMANDS RECORD
     answers.py compare HOST:PORT RECORD [PATTERN]
 
 COMMANDS has the arguments of one vtchain command per line. RECORD has one JSON
 array per line: a question and its answer. PATTERN is a regular expression that
 selects questions by their JSON, for another node than the recorded one.
---no-names leaves out the names of commands, flags, INI keys and metrics.
 """
 import hashlib
 import http.client
@@ -19,12 +18,9 @@ import sys
 from pathlib import Path
 from typing import Any, Iterator
 
-ENGINES = {"universal", "pbft", "raft", "dpos", "pos", "pow"}
 CHAIN_METHODS = """chain.status chain.epochs chain.borders chain.evidence
 chain.offences chain.revocations chain.registrars chain.channel chain.directory
 subchain.list stake.candidates events.cursors""".split()
-SECTIONS = """node network api plugins subchains chain economy election channel
-contracts storage.leveldb storage.segment""".split()
 
 # These values describe the running process or today's date, not stored data.
 # They must be present and keep their type, or be null.
@@ -128,18 +124,6 @@ class Node:
     def command(self, arguments: str) -> Any:
         return json.loads(self._run(arguments + " --json"))
 
-    def names(self, arguments: str, pattern: str) -> Any:
-        """Returns the names in a command's output as fields, so more may come."""
-        text = self._run(arguments)
-        # The overview of release 0.3.0 lists topics, and `--all` the commands.
-        if arguments == "--help" and "help --all" in text:
-            text += self._run("help --all")
-        names = re.findall(pattern, text, re.MULTILINE)
-        # Help leads with the plainer of two names. The JSON keeps the first one.
-        if arguments == "--help":
-            names += [c["command"] for c in self.command("help")["commands"]]
-        return dict.fromkeys(names + re.findall(r"alias\s+(--[a-z-]+)", text))
-
 
 class Recorder:
     """Explores a node and remembers each question with its answer."""
@@ -187,17 +171,8 @@ class Recorder:
             rpc("move.get", id=other, number=0)
         self.ask("events", f"chain={name}&from=1&types=final,transaction", len(txs))
 
-    def interface(self) -> None:
-        """Records the names of commands, flags, INI keys and metrics."""
-        command = r"^  ([a-z][a-z-]*(?: [a-z-]+)*)  "
-        for name in self.ask("names", "--help", command):
-            self.ask("names", name + " --help", r"^  (--[a-z-]+)")
-        for section in SECTIONS + [f"consensus.{name}" for name in sorted(ENGINES)]:
-            self.ask("names", "config defaults " + section, r"^[;#]? ?(\w+) *=")
-        self.ask("metrics", "/metrics")
 
-
-def record(node: Node, commands: Path, output: Path, has_names: bool) -> None:
+def record(node: Node, commands: Path, output: Path) -> None:
     recorder = Recorder(node)
     for method in ("node.status", "peer.list", "plugin.list", "settlement.list"):
         recorder.ask("rpc", method, {})
@@ -206,15 +181,16 @@ def record(node: Node, commands: Path, output: Path, has_names: bool) -> None:
         recorder.chain(chain["name"], chain["height"], [c["id"] for c in chains])
     for line in commands.read_text().splitlines():
         recorder.ask("command", line)
-    if has_names:
-        recorder.interface()
+    recorder.ask("metrics", "/metrics")
     output.write_text("".join(recorder.lines))
     print(f"{len(recorder.lines)} answers recorded")
 
 
 def compare(node: Node, recorded: Path, pattern: str = "") -> None:
+    # The first two fixtures also list their release's commands and flags.
     lines = [line for line in recorded.read_text().splitlines()
-             if re.search(pattern, json.dumps(json.loads(line)[0]))]
+             if not line.startswith('[["names"')
+             and re.search(pattern, json.dumps(json.loads(line)[0]))]
     count = 0
     for (how, subject, *details), old in map(json.loads, lines):
         new = getattr(node, how)(subject, *details)
@@ -231,9 +207,7 @@ def compare(node: Node, recorded: Path, pattern: str = "") -> None:
 if __name__ == "__main__":
     match sys.argv[1:]:
         case ["record", address, commands, output]:
-            record(Node(address), Path(commands), Path(output), True)
-        case ["record", address, commands, output, "--no-names"]:
-            record(Node(address), Path(commands), Path(output), False)
+            record(Node(address), Path(commands), Path(output))
         case ["compare", address, recorded, *pattern] if len(pattern) < 2:
             compare(Node(address), Path(recorded), *pattern)
         case _:

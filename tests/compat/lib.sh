@@ -15,6 +15,7 @@ release=${RELEASE_BUILD:-}
 case ${RELEASE:-} in
 877ebae) release_rules=1 ;;
 bac1b6e) release_rules=2 ;;
+9b45f879) release_rules=3 ;;
 esac
 
 # make_release_chain ARGUMENT...: make_chain, with the release's newest rules.

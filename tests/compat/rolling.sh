@@ -21,8 +21,6 @@ for pair; do
 
     upgrade 1
     upgrade 2
-    # An upgraded node leaves, because a node of 877ebae can crash when it
-    # follows Universal without a vote.
     next_epoch main remove-validator node2
     eventually 120 chain_is 3 '.epoch == 1 and .member_count == 3'
     next_epoch main add-validator "node2 = $(public_key_of 2)"

@@ -125,7 +125,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--seconds", type=int, default=3600,
                         help="how long the operator causes faults")
     parser.add_argument("--release", type=Path,
-                        help="a build of release 0.2.0, with which the nodes begin")
+                        help="a build of release 0.3.0, with which the nodes begin")
     parser.add_argument("--plant", action="store_true",
                         help="afterwards plant faults, which the checker must find")
     options = parser.parse_args()

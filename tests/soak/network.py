@@ -89,7 +89,7 @@ class Network:
         """With `release`, the nodes begin with its programs and its rule version."""
         self.current = current
         self.newest_rules = int(current.command("version")["rules"])
-        self.rules = 2 if release else self.newest_rules
+        self.rules = 3 if release else self.newest_rules
         self.hosts = {name: Host(name, number, release or current)
                       for number, name in enumerate(VALIDATORS + ARCHIVE, 1)}
         self.webhook_secret = os.urandom(32)
