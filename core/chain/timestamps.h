@@ -12,15 +12,14 @@
 
 struct vt_chain;
 
-/* The latest proposal whose timestamp was off by more than time_drift. It is
- * the only sign of a wrong clock next to peers that do not report theirs. */
+/* The latest proposal whose timestamp was ahead by more than time_drift. */
 struct vt_skewed_proposal {
     uint64_t seen_ns;      /* monotonic */
     uint64_t final_height; /* of the chain at that moment */
     uint64_t epoch;
     int64_t time_ms;
     uint32_t proposer;
-    int is_confirmed; /* a delay in the network cannot explain it */
+    int is_confirmed; /* its proposer has sent no timely one since */
 };
 
 /* Returns NULL unless there is a confirmed one in the current epoch. Borrowed

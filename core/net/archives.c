@@ -41,7 +41,7 @@ void vt_archives_send(struct vt_peer *peer)
     struct vt_links *links = peer->links;
     int has_notes = 0;
 
-    if (peer->conn == NULL || !vt_peer_has_mark(peer, VT_ARCHIVES_MARK)) {
+    if (peer->conn == NULL) {
         return;
     }
     (void)pthread_rwlock_rdlock(&links->table);

@@ -3,15 +3,14 @@
  * clock_query.c - reads a peer's clock.
  *
  * A PING with the payload CLOCK_QUERY is answered by a PONG with the Unix time
- * in milliseconds. Older nodes echo the payload instead; their clocks show only
- * in the timestamps of their proposals.
+ * in milliseconds.
  */
 #include "base/bytes.h"
 #include "net/links_int.h"
 
 #define CLOCK_QUERY "VT-CLOCK"
 #define TIME_BYTES 8u
-#define TIME_MAX_MS (UINT64_C(1) << 53) /* below an echoed CLOCK_QUERY */
+#define TIME_MAX_MS (UINT64_C(1) << 53) /* keeps sums from overflowing */
 #define QUERY_EVERY_NS 1500000000u
 
 void vt_clocks_on_ping(struct vt_conn *conn, struct vt_view payload)
@@ -32,12 +31,8 @@ void vt_clocks_on_pong(struct vt_conn *conn, struct vt_view payload)
     const uint64_t time_ms =
         payload.len == TIME_BYTES ? vt_get_u64(payload.ptr) : 0;
 
-    if (sample->asked_ns == 0 || time_ms == 0) {
-        return; /* the answer to a keep-alive */
-    }
-    atomic_store(&conn->peer->reports_clock, time_ms < TIME_MAX_MS);
-    if (time_ms >= TIME_MAX_MS) {
-        return; /* the query stays open, so an older node is asked once */
+    if (sample->asked_ns == 0 || time_ms == 0 || time_ms >= TIME_MAX_MS) {
+        return; /* the answer to a keep-alive, or no time at all */
     }
     sample->answered_ns = vt_clock_mono_ns();
     /* The peer read its clock at some point of the round trip. */

@@ -10,8 +10,6 @@
 
 #include <stdlib.h>
 
-#define PROPOSAL_LIFETIME_MS 60000
-
 static int64_t ms_since(uint64_t mono_ns)
 {
     return (int64_t)((vt_clock_mono_ns() - mono_ns) / 1000000u);
@@ -125,68 +123,40 @@ void vt_clocks_check_block(const struct vt_chain_config *config,
     }
 }
 
-/* Our own clock counts as known: this node is not among its peers. */
-static int is_clock_known(struct vt_links *links, const char *name)
-{
-    const struct vt_peer *peer;
-    int is_known;
-
-    if (links == NULL) {
-        return 1;
-    }
-    (void)pthread_rwlock_rdlock(&links->table);
-    peer = vt_peer_find(links, name);
-    is_known = peer == NULL || atomic_load(&peer->reports_clock);
-    (void)pthread_rwlock_unlock(&links->table);
-    return is_known;
-}
-
 /* Returns 1 if there was something to report. */
-static int report_proposal(struct vt_links *links, const struct vt_chain *chain,
+static int report_proposal(const struct vt_chain *chain,
                            const struct vt_chain_status *status)
 {
     const struct vt_skewed_proposal *skewed = vt_timestamp_skew(chain);
     const int64_t tolerance_ms = drift_ms(vt_chain_conf(chain));
     struct vt_epoch_info epoch;
-    const char *proposer;
     int64_t offset_ms;
-    int is_pending;
 
-    if (skewed == NULL ||
+    /* It matters only while the proposal itself holds up the chain. */
+    if (skewed == NULL || skewed->final_height != status->final_height ||
+        status->mempool_count == 0 ||
+        skewed->time_ms - vt_clock_wall_ms() <= tolerance_ms ||
         vt_chain_epoch(chain, skewed->epoch, &epoch) != VT_OK ||
         skewed->proposer >= epoch.member_count) {
         return 0;
     }
-    proposer = epoch.member_names[skewed->proposer];
     offset_ms = offset_now(skewed->time_ms, skewed->seen_ns);
-    is_pending = skewed->final_height == status->final_height &&
-                 status->mempool_count > 0;
-    if (is_clock_known(links, proposer)) {
-        /* It matters only while the proposal itself holds up the chain. */
-        if (!is_pending ||
-            skewed->time_ms - vt_clock_wall_ms() <= tolerance_ms) {
-            return 0;
-        }
-    } else if (llabs(offset_ms) <= tolerance_ms ||
-               (!is_pending &&
-                ms_since(skewed->seen_ns) > PROPOSAL_LIFETIME_MS)) {
-        return 0;
-    }
     vt_problem_report(VT_CAUSE_PROPOSAL_TIME, status->name,
                       "validator %s proposed a block dated %.1f s %s this "
                       "node's clock, more than time_drift allows",
-                      proposer, seconds(offset_ms), direction(offset_ms));
+                      epoch.member_names[skewed->proposer], seconds(offset_ms),
+                      direction(offset_ms));
     return 1;
 }
 
-void vt_clocks_check_chain(struct vt_links *links, const struct vt_chain *chain)
+void vt_clocks_check_chain(const struct vt_chain *chain)
 {
     struct vt_chain_status status;
 
     vt_chain_get_status(chain, &status);
     vt_clocks_check_block(vt_chain_conf(chain), status.executed_height,
                           status.final_time_ms);
-    if (!report_proposal(links, chain, &status)) {
+    if (!report_proposal(chain, &status)) {
         (void)vt_problem_resolve(VT_CAUSE_PROPOSAL_TIME, status.name);
     }
 }

@@ -14,9 +14,7 @@ void vt_clocks_check_peers(struct vt_links *links, int64_t tolerance_ms);
 /* Checks the last final block; height 0 is the genesis block. Thread: any. */
 void vt_clocks_check_block(const struct vt_chain_config *config,
                            uint64_t height, int64_t time_ms);
-/* Checks the last final block and recent proposals. links may be NULL.
- * Thread: the chain's. */
-void vt_clocks_check_chain(struct vt_links *links,
-                           const struct vt_chain *chain);
+/* Checks the last final block and recent proposals. Thread: the chain's. */
+void vt_clocks_check_chain(const struct vt_chain *chain);
 
 #endif

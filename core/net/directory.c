@@ -257,8 +257,7 @@ void vt_directory_tick(struct vt_links *links)
     for (uint32_t slot = 0; slot < count; slot++) {
         struct vt_peer *peer = vt_peer_at(links, slot);
 
-        /* an older node may not know the frame and would close the link */
-        if (peer->conn != NULL && vt_plugins_known(peer)) {
+        if (peer->conn != NULL) {
             tell(links, peer);
         }
     }

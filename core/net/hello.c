@@ -12,9 +12,6 @@
 #include "net/directory.h"
 #include "net/links_int.h"
 #include "net/runner_int.h"
-#include "wire/archive_note.h"
-#include "wire/compact.h"
-#include "wire/plugin_note.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,6 +22,9 @@
 #define STALE_NS 1000000000u
 
 _Static_assert(VT_CHAINS_MAX + 8 <= VT_HELLO_CHAINS_MAX, "with the marks");
+
+static const char *const required_marks[] = {VT_HELLO_MARKS};
+#define MARK_COUNT (uint32_t)(sizeof required_marks / sizeof required_marks[0])
 
 /* ---- sending ------------------------------------------------------------- */
 
@@ -70,15 +70,20 @@ static void list_chains(const struct vt_conn *conn, struct vt_hello *hello,
     }
 }
 
+static void add_mark(struct vt_hello *hello, const char *mark)
+{
+    struct vt_hello_chain *to = &hello->chains[hello->chain_count++];
+
+    memset(to, 0, sizeof *to);
+    (void)snprintf(to->name, sizeof to->name, "%s", mark);
+}
+
 /* If the chains do not fit a short greeting, the first one lists some of them.
- * After the peer's own, it gets all, or those that it runs if it is older. */
+ * After the peer's own, it gets all, or with a small frame_max those it runs.
+ */
 static void fill(const struct vt_conn *conn, struct vt_hello *hello)
 {
-    static const char *const marks[] = {VT_PLUGINS_MARK, VT_ARCHIVES_MARK,
-                                        VT_COMPACT_MARK, VT_HISTORY_MARK,
-                                        VT_CHAINS_MARK};
-    const uint32_t mark_count = sizeof marks / sizeof marks[0];
-    const uint32_t short_max = VT_HELLO_SHORT_MAX - mark_count;
+    const uint32_t short_max = VT_HELLO_SHORT_MAX - MARK_COUNT - 1;
     struct vt_links *links = conn->links;
     const int takes_long =
         links->frame_max_bytes >= vt_frame_max(VT_FRAME_HELLO) + VT_FRAME_HEAD;
@@ -94,11 +99,11 @@ static void fill(const struct vt_conn *conn, struct vt_hello *hello)
         list_chains(conn, hello, short_max, vt_conn_is_up(conn));
     }
     (void)pthread_rwlock_unlock(&links->table);
-    for (uint32_t i = 0; i < mark_count - !takes_long; i++) {
-        struct vt_hello_chain *to = &hello->chains[hello->chain_count++];
-
-        memset(to, 0, sizeof *to);
-        (void)snprintf(to->name, sizeof to->name, "%s", marks[i]);
+    for (uint32_t i = 0; i < MARK_COUNT; i++) {
+        add_mark(hello, required_marks[i]);
+    }
+    if (takes_long) {
+        add_mark(hello, VT_CHAINS_MARK);
     }
 }
 
@@ -241,8 +246,6 @@ static int keep_chains(struct vt_peer *peer, const struct vt_hello *hello)
     qsort(chains, hello->chain_count, sizeof *chains, compare_chains);
     peer->their_chains = chains;
     peer->their_count = hello->chain_count;
-    atomic_store(&peer->takes_compact, vt_peer_has_mark(peer, VT_COMPACT_MARK));
-    atomic_store(&peer->has_history, vt_peer_has_mark(peer, VT_HISTORY_MARK));
     return 1;
 }
 
@@ -281,6 +284,20 @@ static int become_link(struct vt_conn *conn)
     return 1;
 }
 
+static int has_required_marks(const struct vt_hello *hello)
+{
+    uint32_t found = 0;
+
+    for (uint32_t i = 0; i < hello->chain_count; i++) {
+        for (uint32_t k = 0; k < MARK_COUNT; k++) {
+            if (strcmp(hello->chains[i].name, required_marks[k]) == 0) {
+                found |= 1u << k;
+            }
+        }
+    }
+    return found == (1u << MARK_COUNT) - 1;
+}
+
 static void take(struct vt_conn *conn, const struct vt_hello *hello)
 {
     char text[VT_WHY_BYTES];
@@ -297,6 +314,14 @@ static void take(struct vt_conn *conn, const struct vt_hello *hello)
         (void)snprintf(text, sizeof text,
                        "it calls itself '%s' but has the certificate of '%s'",
                        hello->node, conn->peer->name);
+        vt_conn_object(conn, text);
+        return;
+    }
+    if (!has_required_marks(hello)) {
+        (void)snprintf(text, sizeof text,
+                       "node '%s' runs a release before 0.3.0, which cannot "
+                       "connect to this one; upgrade that node",
+                       hello->node);
         vt_conn_object(conn, text);
         return;
     }

@@ -21,8 +21,7 @@
 #include <string.h>
 
 #define LOG_TOKENS_MAX 10u /* lines about strangers; one more a second */
-/* New greetings a second. Peers of release 0.2.0 penalise more than
- * VT_LINK_FRAMES_MAX, even when they read those of several seconds at once. */
+/* New greetings a second. Peers penalise more than VT_LINK_FRAMES_MAX. */
 #define ANNOUNCEMENTS_MAX 4u
 
 static const struct vt_links_tune defaults = {

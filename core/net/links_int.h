@@ -123,9 +123,6 @@ struct vt_peer {
     char address[128]; /* to dial, "" = we never do */
     int configured;
     int was_removed; /* from [peers], by a reload */
-    _Atomic int reports_clock;
-    _Atomic int takes_compact; /* blocks, by its last greeting */
-    _Atomic int has_history;   /* the same: it can be asked for old blocks */
 
     pthread_mutex_t io;
     pthread_mutex_t queue;
@@ -398,11 +395,9 @@ void vt_conn_read(struct vt_conn *conn);
 /* ---- plugin_sets.c ------------------------------------------------------- */
 
 /* Our plugins, as far as the other side may know of them; nothing when it heard
- * the same before, or does not understand it. Loop. */
+ * the same before. Loop. */
 void vt_plugins_send(struct vt_conn *conn);
 void vt_plugins_take(struct vt_conn *conn, struct vt_view payload);
-/* Does it understand such lists? Who does not is older. Loop. */
-int vt_plugins_known(const struct vt_peer *peer);
 
 /* ---- archives.c ---------------------------------------------------------- */
 

@@ -76,11 +76,6 @@ static uint32_t gather(const struct vt_conn *conn, struct vt_plugin_note *set)
     return count;
 }
 
-int vt_plugins_known(const struct vt_peer *peer)
-{
-    return vt_peer_has_mark(peer, VT_PLUGINS_MARK);
-}
-
 void vt_plugins_send(struct vt_conn *conn)
 {
     struct vt_buf buf = VT_BUF_INIT(vt_frame_max(VT_FRAME_PLUGINS));
@@ -88,7 +83,7 @@ void vt_plugins_send(struct vt_conn *conn)
     struct vt_hash hash;
     uint32_t count;
 
-    if (!vt_conn_is_up(conn) || !vt_plugins_known(conn->peer)) {
+    if (!vt_conn_is_up(conn)) {
         return;
     }
     set = vt_alloc_array(VT_PLUGIN_NOTES_MAX, sizeof *set);

@@ -60,7 +60,7 @@ static const struct {
     [VT_CAUSE_HISTORY_GAP] =
         {"history_gap",
          "Connect this node to one that has those blocks in its log or its "
-         "archive, and whose release is newer than 0.2.0; the node keeps "
+         "archive; the node keeps "
          "asking. If they are lost, shorten [chain] retain, move the reader "
          "past them, or set [chain] archive_from above them. If the message "
          "names the disk, make room."},

@@ -80,40 +80,23 @@ enum vt_link vt_route_link(struct vt_links *links,
 
 /* ---- out ----------------------------------------------------------------- */
 
-/* A frame on its way to some peers. Each form is copied once, if needed. */
+/* A frame on its way to some peers. It is copied once, if needed. */
 struct parcel {
     const struct vt_frame *frame;
     uint32_t out_class;
-    struct vt_blob *blob, *fallback;
+    struct vt_blob *blob;
     uint64_t bytes; /* queued so far, for all peers */
 };
-
-static struct vt_blob *blob_for(struct parcel *parcel, struct vt_peer *peer)
-{
-    struct vt_frame frame = *parcel->frame;
-    struct vt_blob **blob = &parcel->blob;
-
-    if (frame.fallback.len > 0 && !atomic_load(&peer->takes_compact)) {
-        frame.payload = frame.fallback;
-        blob = &parcel->fallback;
-    }
-    if (*blob == NULL) {
-        *blob = vt_blob_new(&frame);
-    }
-    return *blob;
-}
 
 static void queue_for(struct vt_peer *peer, struct parcel *parcel)
 {
     struct vt_blob *blob;
     uint32_t dropped;
 
-    /* An older node would close the connection. */
-    if (parcel->frame->kind >= VT_FRAME_GET_HISTORY &&
-        !atomic_load(&peer->has_history)) {
-        return;
+    if (parcel->blob == NULL) {
+        parcel->blob = vt_blob_new(parcel->frame);
     }
-    blob = blob_for(parcel, peer);
+    blob = parcel->blob;
     dropped = blob == NULL;
     (void)pthread_mutex_lock(&peer->queue);
     if (peer->conn != NULL && blob != NULL) {
@@ -168,7 +151,6 @@ vt_status vt_links_send(struct vt_links *links, const struct vt_hash *chain_id,
     struct vt_chain_link *chain;
 
     if (frame->payload.len > vt_frame_max(frame->kind) ||
-        frame->fallback.len > vt_frame_max(frame->kind) ||
         klass > VT_SEND_BULK) {
         return VT_E_LIMIT;
     }
@@ -186,7 +168,6 @@ vt_status vt_links_send(struct vt_links *links, const struct vt_hash *chain_id,
     }
     (void)pthread_rwlock_unlock(&links->table);
     vt_blob_unref(parcel.blob);
-    vt_blob_unref(parcel.fallback);
     return VT_OK;
 }
 

@@ -740,7 +740,7 @@ static void check_clock(void *arg)
 {
     struct vt_unit *unit = arg;
 
-    vt_clocks_check_chain(unit->args.links, unit->chain);
+    vt_clocks_check_chain(unit->chain);
     vt_fork_watch_update(&unit->forks);
 }
 

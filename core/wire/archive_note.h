@@ -2,10 +2,8 @@
  *
  * archive_note.h - what a data node tells its peers about its archive.
  *
- * A node that understands this greets with a chain called VT_ARCHIVES_MARK, as
- * in plugin_note.h. Only then does it get frames of kind VT_FRAME_ARCHIVES.
- * They hold a note for each chain: chain id 32, first height u64, last height
- * u64, var URL. Thread: any.
+ * A frame of kind VT_FRAME_ARCHIVES holds a note for each chain: chain id 32,
+ * first height u64, last height u64, var URL. Thread: any.
  */
 #ifndef VT_WIRE_ARCHIVE_NOTE_H
 #define VT_WIRE_ARCHIVE_NOTE_H
@@ -13,7 +11,6 @@
 #include "base/buf.h"
 #include "base/hash.h"
 
-#define VT_ARCHIVES_MARK "+archives"
 #define VT_ARCHIVE_URL_MAX 150u
 
 struct vt_archive_note {

@@ -10,9 +10,6 @@
 
 #include "wire/block.h"
 
-/* A node whose HELLO lists a chain of this name understands compact blocks. */
-#define VT_COMPACT_MARK "+compact"
-
 /* A short id is the beginning of a transaction's Merkle leaf, which covers the
  * signature too. The header's body root exposes a wrong match. */
 #define VT_SHORT_ID_LEN 8u

@@ -102,7 +102,6 @@ vt_status vt_frame_decode(struct vt_view bytes, struct vt_frame *out,
     out->epoch = vt_get_u64(bytes.ptr + 37);
     out->payload =
         vt_view_of(bytes.ptr + VT_FRAME_HEAD, bytes.len - VT_FRAME_HEAD);
-    out->fallback = vt_view_of(NULL, 0);
     if (vt_frame_max(out->kind) == 0) {
         return vt_err_set(err, VT_E_CORRUPT, "frame kind %u is not known",
                           (unsigned)out->kind);

@@ -40,17 +40,12 @@ enum vt_frame_kind {
     VT_FRAME_HISTORY = 28
 };
 #define VT_GET_HISTORY_LEN 21u
-/* Only a node that greets with a chain of this name gets kinds 27 and 28. */
-#define VT_HISTORY_MARK "+history"
 
 struct vt_frame {
     uint8_t kind;
     struct vt_hash chain_id;
     uint64_t epoch;
     struct vt_view payload; /* borrowed */
-    /* When sending: the payload for peers that do not understand compact
-     * blocks, or empty if it is the same. Borrowed. */
-    struct vt_view fallback;
 };
 
 /* Largest payload of a kind in bytes; 0 for unknown kinds. */
@@ -64,8 +59,10 @@ vt_status vt_frame_length(const uint8_t head[4], size_t *out_total);
 vt_status vt_frame_decode(struct vt_view bytes, struct vt_frame *out,
                           struct vt_err *err);
 
-/* Only a node that greets with a chain of this name gets a greeting with more
- * than VT_HELLO_SHORT_MAX chains. */
+/* Every greeting lists pseudo-chains of these names, and is refused without. */
+#define VT_HELLO_MARKS "+plugins", "+archives", "+compact", "+history"
+/* A node lists this one if its frame_max admits a greeting with more than
+ * VT_HELLO_SHORT_MAX chains. */
 #define VT_CHAINS_MARK "+chains"
 #define VT_HELLO_SHORT_MAX 256u
 #define VT_HELLO_CHAINS_MAX 1280u

@@ -2,11 +2,9 @@
  *
  * plugin_note.h - which plugins a node runs, as it tells its peers.
  *
- * A node that understands this says so in its greeting, by a chain called
- * VT_PLUGINS_MARK that nobody can have: who does not know the mark sees one
- * more chain of others. Only then the other side sends a frame of kind
- * VT_FRAME_PLUGINS: u32 count, then for each plugin var id, var version, u32
- * protocol, 32 bytes SHA-256 of the file, var publisher, 32 bytes his key.
+ * A frame of kind VT_FRAME_PLUGINS holds a u32 count, then for each plugin var
+ * id, var version, u32 protocol, 32 bytes SHA-256 of the file, var publisher
+ * and 32 bytes of the publisher's key.
  */
 #ifndef VT_WIRE_PLUGIN_NOTE_H
 #define VT_WIRE_PLUGIN_NOTE_H
@@ -15,7 +13,6 @@
 
 #include "base/buf.h"
 
-#define VT_PLUGINS_MARK "+plugins"
 #define VT_PLUGIN_NOTES_MAX 64u
 
 struct vt_plugin_note {

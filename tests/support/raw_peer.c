@@ -142,6 +142,7 @@ int raw_frame(struct raw_peer *peer, uint8_t kind, struct vt_view payload)
 int raw_hello(struct raw_peer *peer, const char *node, uint16_t version,
               const struct vt_hello_chain *chain)
 {
+    static const char *const marks[] = {VT_HELLO_MARKS};
     struct vt_hello *hello = vt_alloc(sizeof *hello);
     struct vt_buf buf = VT_BUF_INIT(65536);
     int good;
@@ -152,6 +153,12 @@ int raw_hello(struct raw_peer *peer, const char *node, uint16_t version,
     if (chain != NULL) {
         hello->chain_count = 1;
         hello->chains[0] = *chain;
+    }
+    for (size_t i = peer->marks_omitted; i < sizeof marks / sizeof *marks;
+         i++) {
+        struct vt_hello_chain *to = &hello->chains[hello->chain_count++];
+
+        (void)snprintf(to->name, sizeof to->name, "%s", marks[i]);
     }
     ck_assert_int_eq(vt_hello_encode(hello, &buf), VT_OK);
     good = raw_frame(peer, VT_FRAME_HELLO, vt_buf_view(&buf));

@@ -12,6 +12,7 @@ struct ssl_st;
 struct ssl_ctx_st;
 
 struct raw_peer {
+    size_t marks_omitted; /* from its greeting */
     int fd;
     struct ssl_st *ssl; /* NULL: bare TCP */
     struct ssl_ctx_st *ctx;

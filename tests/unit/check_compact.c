@@ -29,7 +29,7 @@ struct node {
     struct vt_sync sync;
     struct vt_buf sent; /* the payload of its last frame */
     uint8_t sent_kind;
-    size_t frames, fallback_len, penalties;
+    size_t frames, proposal_len, penalties;
     struct vt_job *job; /* the last one; none is run */
 };
 
@@ -53,7 +53,9 @@ static vt_status send_frame(struct vt_world *world, uint32_t peer,
     (void)peer, (void)klass;
     n->frames++;
     n->sent_kind = frame->kind;
-    n->fallback_len = frame->fallback.len;
+    if (frame->kind == VT_FRAME_CONSENSUS) {
+        n->proposal_len = frame->payload.len;
+    }
     vt_buf_clear(&n->sent);
     return vt_buf_put(&n->sent, frame->payload.ptr, frame->payload.len);
 }
@@ -240,7 +242,7 @@ START_TEST(any_part_that_is_missing_is_fetched_and_nothing_else)
             }
         }
         propose(block, SENDER);
-        ck_assert_uint_gt(sender.fallback_len, block->raw.len);
+        ck_assert_uint_lt(sender.proposal_len, block->raw.len);
         ck_assert_uint_eq(receiver.frames, missing > 0);
         if (missing > 0) {
             is_delivered(0);
@@ -259,7 +261,7 @@ START_TEST(a_small_block_travels_whole)
 
     begin();
     propose(small, SENDER);
-    ck_assert_uint_eq(sender.fallback_len, 0);
+    ck_assert_uint_gt(sender.proposal_len, small->raw.len);
     ck_assert_uint_eq(receiver.frames, 0);
     ck_assert_uint_eq(receiver.engine.event_count, 1);
     vt_block_unref(small);

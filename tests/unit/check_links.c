@@ -366,7 +366,7 @@ static void leave_crowd(struct crowd *crowd, struct test_node *node,
     }
 }
 
-/* Like release 0.2.0, it then takes no long greeting. */
+/* It then takes no long greeting. */
 static void limit_frames(void *node)
 {
     ((struct test_node *)node)->links->frame_max_bytes = 65536;

@@ -167,7 +167,7 @@ START_TEST(a_link_carries_no_byte_of_a_chain_for_others)
     ck_assert(!holds(&heard, "trade", 5));
     ck_assert(!holds(&heard, "secret", 6));
     ck_assert(!holds(&heard, "deal", 4));
-    ck_assert_uint_eq(count_kind(&heard, VT_FRAME_PLUGINS), 0); /* not asked */
+    ck_assert_uint_eq(count_kind(&heard, VT_FRAME_PLUGINS), 1); /* only once */
     ck_assert(!holds(&heard, trade[0]->args.chain_id.b, 32));
     ck_assert(!holds(&heard, trade[0]->args.params.b, 32));
     ck_assert_uint_eq(count_kind(&heard, VT_FRAME_HELLO), 1);

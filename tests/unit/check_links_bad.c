@@ -186,6 +186,23 @@ START_TEST(another_protocol_version_is_refused_with_both_numbers)
 }
 END_TEST
 
+START_TEST(a_greeting_that_lacks_a_mark_is_refused_with_the_cure)
+{
+    struct raw_peer raw;
+
+    start_one();
+    raw_connect(&raw, port);
+    ck_assert_int_eq(raw_tls(&raw, "n2", 0, 0), 1);
+    raw.marks_omitted = 1;
+    ck_assert_int_eq(raw_hello(&raw, "n2", 1, NULL), 1);
+    ck_assert_int_eq(raw_closed(&raw, 5000), 1);
+    ck_assert_ptr_nonnull(strstr(raw.goodbye, "'n2' runs a release before"));
+    WAIT_FOR(node_error(&nodes[0], "n2", "upgrade that node"));
+    raw_end(&raw);
+    node_stop(&nodes[0]);
+}
+END_TEST
+
 START_TEST(a_greeting_under_another_name_is_refused)
 {
     struct raw_peer raw;
@@ -643,6 +660,7 @@ int main(void)
         slow_and_silent_connections_end_at_the_deadline,
         idle_strangers_do_not_keep_honest_nodes_out,
         another_protocol_version_is_refused_with_both_numbers,
+        a_greeting_that_lacks_a_mark_is_refused_with_the_cure,
         a_greeting_under_another_name_is_refused,
     };
     const TTest *const frames[] = {

@@ -96,44 +96,6 @@ START_TEST(one_peer_does_not_keep_the_loop_busy_with_signatures)
 }
 END_TEST
 
-static uint32_t count_frames(struct vt_view bytes, uint8_t kind)
-{
-    uint32_t found = 0;
-    size_t len;
-
-    for (size_t at = 0; at + 5 <= bytes.len; at += len) {
-        ck_assert_int_eq(vt_frame_length(bytes.ptr + at, &len), VT_OK);
-        found += bytes.ptr[at + 4] == kind;
-    }
-    return found;
-}
-
-/* It would end the link for a kind of frame that it does not know. */
-START_TEST(an_older_node_is_told_nothing)
-{
-    char address[] = "n0.example.org:443";
-    struct vt_buf came = VT_BUF_INIT(1u << 20);
-    struct vt_hello_chain chain = {.name = "main"};
-    struct raw_peer raw;
-    unsigned port = free_port();
-
-    node_init(&node, "n0", port);
-    node.config.api_public = address;
-    (void)node_chain(&node, "main", 4, "");
-    node_start(&node);
-    chain.chain_id = node.chains[0].fake.id;
-    chain.params = node.chains[0].args.params;
-    ck_assert_int_eq(raw_link(&raw, port, "n2", &chain), 1);
-    raw.record = &came;
-    ck_assert_int_eq(raw_closed(&raw, 1000), 0);
-    ck_assert_uint_eq(count_frames(vt_buf_view(&came), VT_FRAME_HELLO), 1);
-    ck_assert_uint_eq(count_frames(vt_buf_view(&came), VT_FRAME_NOTICES), 0);
-    raw_end(&raw);
-    node_stop(&node);
-    vt_buf_fini(&came);
-}
-END_TEST
-
 /* As the chain does once it has compared that peer's blocks with its own. */
 static int count_archive(const char *stem, int counts)
 {
@@ -221,7 +183,6 @@ int main(void)
 {
     const TTest *const tests[] = {
         one_peer_does_not_keep_the_loop_busy_with_signatures,
-        an_older_node_is_told_nothing,
         an_archive_counts_only_with_the_role_data_and_while_connected,
         an_address_without_a_port_is_refused,
     };

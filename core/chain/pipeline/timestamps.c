@@ -6,25 +6,17 @@
 
 #include "chain/pipeline/pipeline.h"
 
-#include <stdlib.h>
-
-#define SAMPLE_GAP_MS 1000
 /* Keeps the arithmetic on a peer's timestamp from overflowing. */
 #define TIME_MAX_MS (INT64_MAX / 4)
 
-/* An old timestamp may belong to a delayed proposal. It points to a clock only
- * when a later proposal is old by the same amount. */
 static void record_skew(struct vt_pipeline *pipe, uint32_t proposer,
-                        int64_t time_ms, int is_ahead)
+                        int64_t time_ms)
 {
     struct vt_world *world = pipe->ctx->args.world;
     struct vt_skewed_proposal *last = &pipe->skewed;
     const uint64_t now_ns = world->ops->now_ns(world);
-    const int64_t gap_ms = (int64_t)((now_ns - last->seen_ns) / VT_MS);
-    const int keeps_pace =
-        llabs(time_ms - last->time_ms - gap_ms) < SAMPLE_GAP_MS / 2;
 
-    if (time_ms == last->time_ms || (!is_ahead && gap_ms < SAMPLE_GAP_MS)) {
+    if (time_ms == last->time_ms) {
         return;
     }
     *last = (struct vt_skewed_proposal){.seen_ns = now_ns,
@@ -32,7 +24,7 @@ static void record_skew(struct vt_pipeline *pipe, uint32_t proposer,
                                         .epoch = pipe->engine->epoch.epoch,
                                         .time_ms = time_ms,
                                         .proposer = proposer,
-                                        .is_confirmed = is_ahead || keeps_pace};
+                                        .is_confirmed = 1};
 }
 
 int vt_timestamp_is_early(struct vt_pipeline *pipe, uint32_t proposer,
@@ -54,8 +46,8 @@ int vt_timestamp_is_early(struct vt_pipeline *pipe, uint32_t proposer,
         return is_ahead && (pipe->ctx->tip.height == 0 ||
                             pipe->ctx->tip.time_ms <= now_ms + drift_ms);
     }
-    if (is_ahead || time_ms < now_ms - drift_ms) {
-        record_skew(pipe, proposer, time_ms, is_ahead);
+    if (is_ahead) {
+        record_skew(pipe, proposer, time_ms);
     } else if (proposer == pipe->skewed.proposer) {
         pipe->skewed.is_confirmed = 0;
     }
@@ -72,6 +64,6 @@ void vt_timestamp_arrived(struct vt_pipeline *pipe, uint32_t proposer,
 
     if (time_ms > latest_ms && time_ms <= TIME_MAX_MS &&
         pipe->ctx->tip.time_ms <= latest_ms) {
-        record_skew(pipe, proposer, time_ms, 1);
+        record_skew(pipe, proposer, time_ms);
     }
 }

@@ -46,31 +46,23 @@ void vt_compact_send(struct vt_sync *sync, const struct vt_eff_send *send,
                      const struct vt_block *block)
 {
     struct vt_consensus_msg msg = {.proto = send->proto, .msg = send->msg};
-    struct vt_buf whole = VT_BUF_INIT(VT_FRAME_MAX);
     struct vt_buf ids = VT_BUF_INIT(VT_BLOCK_MAX);
-    struct vt_buf compact = VT_BUF_INIT(VT_FRAME_MAX);
-    struct vt_frame frame = {.kind = VT_FRAME_CONSENSUS};
+    struct vt_buf payload = VT_BUF_INIT(VT_FRAME_MAX);
 
     if (block != NULL) {
-        msg.attach = block->raw;
+        msg.is_compact =
+            is_worth_compacting(sync, block) &&
+            vt_compact_encode(block, vt_view_of(NULL, 0), &ids) == VT_OK;
+        msg.attach = msg.is_compact ? vt_buf_view(&ids) : block->raw;
     }
-    if (vt_consensus_msg_encode(&msg, &whole) == VT_OK) {
-        frame.payload = vt_buf_view(&whole);
-        if (block != NULL && is_worth_compacting(sync, block) &&
-            vt_compact_encode(block, vt_view_of(NULL, 0), &ids) == VT_OK) {
-            msg.attach = vt_buf_view(&ids);
-            msg.is_compact = 1;
-        }
-        if (msg.is_compact &&
-            vt_consensus_msg_encode(&msg, &compact) == VT_OK) {
-            frame.fallback = frame.payload;
-            frame.payload = vt_buf_view(&compact);
-        }
+    if (vt_consensus_msg_encode(&msg, &payload) == VT_OK) {
+        struct vt_frame frame = {.kind = VT_FRAME_CONSENSUS,
+                                 .payload = vt_buf_view(&payload)};
+
         (void)vt_ctx_send_frame(sync->ctx, send->to, send->klass, &frame);
     }
-    vt_buf_fini(&whole);
     vt_buf_fini(&ids);
-    vt_buf_fini(&compact);
+    vt_buf_fini(&payload);
 }
 
 void vt_compact_get_txs(struct vt_sync *sync, uint32_t peer,
