@@ -144,13 +144,19 @@ eventually 60 is_paid
 expect 0 at 1 chain list
 same "$(json 'map(.name) | join(" ")')" main "the chains that a stranger sees"
 
-# A file that release 0.2.0 could register and run still gives its own, open chain.
-sed '/^rules/d; /^access/d; /^certificates/d; /^.channel/d; s/^name = club/name = old/' \
-    club-*.ini >old.ini
-expect 0 vtchain chain create old --private --genesis old.ini --key governor --json
-has "$err" 'does not show it as running' 'vtchain chain join old'
-has "$err" "WARNING: despite --private, old is open" "rules = 3"
-expect 0 admin 1 rpc subchain.join \
-    "$(jq -n --rawfile ini old.ini '{chain: "main", name: "old", ini: $ini}')"
-expect 0 at 1 chain status old
+# A file without a rule version gets the newest, and is closed as well.
+sed '/^rules/d; /^access/d; /^certificates/d; /^.channel/d; s/^name = club/name = plain/' \
+    club-*.ini >plain.ini
+printf '%s\n' '[channel]' 'access = open' | cat plain.ini - >open.ini
+expect 4 vtchain chain create plain --private --genesis open.ini --key governor
+has "$err" "anybody could read the chain"
+printf '%s\n' '[chain]' 'rules = 2' | cat plain.ini - >old.ini
+expect 4 vtchain chain create plain --private --genesis old.ini --key governor
+has "$err" "cannot begin with rule version 2"
+expect 0 vtchain chain create plain --private --genesis plain.ini --key governor --json
+has "$err" 'does not show it as running' 'vtchain chain join plain'
+expect 0 admin 1 chain join plain --genesis plain.ini
+expect 0 admin 1 chain status plain
+same "$(json .rules)" "$(vtchain version --json | jq .rules)" "its rule version"
+expect 1 at 1 chain status plain
 finish

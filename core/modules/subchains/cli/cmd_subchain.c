@@ -29,7 +29,6 @@
 #define INI_MAX 65536u
 #define FILE_NAME_SIZE 64u
 #define POLL_MS 50u
-#define CLOSED_SINCE 3u /* the rule version */
 
 /* ---- what a registration says -------------------------------------------- */
 
@@ -58,22 +57,6 @@ static int has_row(const struct vt_buf *ini, const char *section,
                        : vt_doc_find(&rows, section, key) != NULL;
 }
 
-/* In release 0.2.0, --private left a file as it was, and scripts may run or
- * read the chain that it gives. None could do so with a file that needs rule
- * version 3, or one whose validators the command adds. */
-static int may_be_closed(const struct vt_buf *ini, const char *members)
-{
-    SCOPED_DOC rows = {.first = NULL};
-    struct vt_err err = VT_ERR_INIT;
-    uint64_t rules = 1;
-
-    (void)vt_doc_read(&rows, "", vt_buf_view(ini), &err);
-    (void)vt_typed_u64(vt_doc_value(&rows, "chain", "rules", "1"), &rules,
-                       NULL);
-    return rules >= CLOSED_SINCE ||
-           (members[0] != '\0' && vt_doc_count(&rows, "validators") == 0);
-}
-
 /* Lets only the validators and these nodes read a chain whose file has no read
  * policy of its own. */
 static void close_to_others(const char *readers, struct vt_buf *ini)
@@ -96,9 +79,10 @@ static void close_to_others(const char *readers, struct vt_buf *ini)
 }
 
 /* The INI under its new name, below the chain it is registered on, perhaps with
- * other members. `readers` is NULL unless the chain is private. */
+ * other members. `readers` is NULL unless the chain is private. A chain that
+ * exists already must be registered with the rules and readers that it has. */
 static int make_ini(struct vt_cli *cli, const char *members,
-                    const char *readers, struct vt_buf *out)
+                    const char *readers, int is_new, struct vt_buf *out)
 {
     const char *const drop[] = {members[0] == '\0' ? NULL : "validators", NULL};
     struct vt_devnet_change changes[] = {
@@ -117,7 +101,11 @@ static int make_ini(struct vt_cli *cli, const char *members,
                                     changes[i].value);
             }
         }
-        if (readers != NULL && may_be_closed(&text, members)) {
+        if (is_new && !has_row(&text, "chain", "rules")) {
+            (void)vt_buf_printf(&made, "[chain]\nrules = %u\n",
+                                VT_RULES_NEWEST);
+        }
+        if (is_new && readers != NULL) {
             close_to_others(readers, &made);
         }
         code = members[0] == '\0' ? 0 : vt_cli_members_ini(cli, members, &made);
@@ -257,40 +245,6 @@ static int wait_for_node(struct vt_cli *cli, const char *genesis)
     return 0;
 }
 
-/* Neither --quiet nor --json hides this, and it comes last. */
-static void warn_of_open_chain(const char *name)
-{
-    (void)fflush(stdout);
-    (void)fprintf(
-        stderr,
-        "WARNING: despite --private, %s is open: EVERY node and client can "
-        "read it. --private closes a new chain whose genesis file has `rules = "
-        "%u` and no [channel] access. Before you put data on this one, run "
-        "`vtchain read-policy set %s --access listed`.\n",
-        name, CLOSED_SINCE, name);
-}
-
-/* A genesis file without `rules` means version 1, which is easily overlooked.
- */
-static void note_older_rules(struct vt_cli *cli, const struct vt_setup *setup)
-{
-    SCOPED_JSON status = vt_cli_ask_chain(cli, "chain.status");
-    const uint64_t of_parent = vt_json_u64_or(status, "rules", 1);
-
-    vt_cli_forget_error(cli); /* Sending reports it. */
-    if (setup->config->rule_version < of_parent) {
-        vt_cli_note(
-            cli,
-            "%s has rule version %u, but %s has %" PRIu64 "; `rules = %" PRIu64
-            "` in [chain] of a genesis file "
-            "avoids that, and `vtchain chain upgrade %s --rules %" PRIu64
-            "` changes it later",
-            setup->config->name, (unsigned)setup->config->rule_version,
-            setup->config->parent, of_parent, of_parent, setup->config->name,
-            of_parent);
-    }
-}
-
 /* The parent keeps only hashes, so this may be the one copy of the file that
  * gives them. The id in its name keeps it from replacing another chain's.
  * `path` stays empty if the user's file has to serve. */
@@ -361,7 +315,6 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
             is_private ? "each node starts it when its operator joins it"
                        : "nodes that accept it start it once the registration "
                          "is final");
-        note_older_rules(cli, setup);
         code = send(cli, &p);
     }
     if (code == 0 && is_awaited(cli)) {
@@ -370,23 +323,38 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
 
         code = wait_for_node(cli, is_private ? file : NULL);
     }
-    if (code == 0 && is_private && !setup->config->access.is_listed) {
-        warn_of_open_chain(setup->config->name);
-    }
     return code;
 }
 
-/* A chain that runs from the nodes' own files must be registered as it is. */
-static const char *private_readers(struct vt_cli *cli)
+/* Nodes may run a chain from their own files before it is registered. */
+static int is_running(struct vt_cli *cli)
 {
     SCOPED_JSON status = NULL;
 
-    if (!vt_cli_flag(cli, "private")) {
-        return NULL;
-    }
     (void)vt_cli_chain_status(cli, vt_cli_arg(cli, 0), &status);
     vt_cli_forget_error(cli);
-    return status == NULL ? vt_cli_text(cli, "non_validators") : NULL;
+    return status != NULL;
+}
+
+static int check_genesis(struct vt_cli *cli,
+                         const struct vt_chain_config *config, int is_new)
+{
+    if (is_new && config->rule_version < VT_RULES_SUCCESSIONS) {
+        return vt_cli_bad_input(
+            cli,
+            "%s: a new chain cannot begin with rule version %u; remove `rules` "
+            "from [chain] to get the newest",
+            vt_cli_text(cli, "genesis"), config->rule_version);
+    }
+    if (vt_cli_flag(cli, "private") && !config->access.is_listed) {
+        return vt_cli_bad_input(
+            cli,
+            "%s: [channel] access is open, so anybody could read the chain; %s",
+            vt_cli_text(cli, "genesis"),
+            is_new ? "remove that line, or leave out --private"
+                   : "it runs already, so register it without --private");
+    }
+    return 0;
 }
 
 static int vt_cmd_chain_create(struct vt_cli *cli)
@@ -395,9 +363,12 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     struct vt_registry *registry = NULL;
     struct vt_setup *setup = NULL;
     struct vt_err err = VT_ERR_INIT;
+    const char *readers =
+        vt_cli_flag(cli, "private") ? vt_cli_text(cli, "non_validators") : NULL;
+    const int is_new = !is_running(cli);
     int code = strcmp(vt_cli_arg(cli, 0), vt_cli_chain(cli)) != 0
-                   ? make_ini(cli, vt_cli_text(cli, "validators"),
-                              private_readers(cli), &ini)
+                   ? make_ini(cli, vt_cli_text(cli, "validators"), readers,
+                              is_new, &ini)
                    : vt_cli_bad_input(cli,
                                       "no node can run a subchain that has the "
                                       "name of its parent, %s; choose another "
@@ -410,6 +381,9 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     if (code == 0 && vt_cli_setup(registry, vt_cli_text(cli, "genesis"),
                                   vt_buf_view(&ini), &setup, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
+    }
+    if (code == 0) {
+        code = check_genesis(cli, setup->config, is_new);
     }
     if (code == 0) {
         code = register_chain(cli, setup, &ini);
@@ -514,7 +488,7 @@ static void complete_file(struct vt_cli *cli, struct vt_buf *ini)
     }
     put_names(vt_json_at(entry, "guests"), ',', &guests);
     if (entry != NULL &&
-        make_ini(cli, vt_buf_text(&members), vt_buf_text(&guests), &made) ==
+        make_ini(cli, vt_buf_text(&members), vt_buf_text(&guests), 1, &made) ==
             0 &&
         has_id(cli, &made, entry)) {
         vt_buf_clear(ini);
