@@ -366,5 +366,4 @@ same "$(json '.final == .offered and .final >= 300 and .senders < .final and
 same "$(json '.succeeded | .payments > .asset_transfers and
     .asset_transfers > .calls and .calls > .batches and .batches > 0')" true \
     "the shares: $out"
-refused 2 "rule version 3" vtchain bench --workload mixed --rules 2
 finish

@@ -43,11 +43,11 @@ same "$(json '.senders')" 1000 "senders that had a turn: $out"
 
 # Nothing is final before it has gone to another node and an answer is back.
 expect 0 vtchain bench --nodes 2 --seconds 1 --rate 50 --accounts 16 --json \
-    --delay 20ms --rules 2 --program "$(command -v vtchain)" --keep "$PWD/far"
+    --delay 20ms --rules 3 --program "$(command -v vtchain)" --keep "$PWD/far"
 same "$(json '.final == .offered and .final > 0')" true "with a delay: $out"
 same "$(json '.delay_ms == 20 and .single_delays >= 2 and .latency_p50_ms >= 40')" \
     true "the delay: $out"
-has "$(cat far/chains/main.ini)" 'rules = 2'
+has "$(cat far/chains/main.ini)" 'rules = 3'
 expect 2 vtchain bench --nodes 1 --delay 20ms
 
 # An interruption during the set-up leaves no folder behind.

@@ -22,7 +22,6 @@
              */
 #define ROUND_SECONDS 5u
 #define MIXED_ACCOUNTS 10000u
-#define MIXED_RULES 3u
 #define ROWS_MAX 4096u
 #define VOTE_SCHEME "schnorr"
 /* Single payments are so far apart that the chain comes to rest in between,
@@ -395,7 +394,6 @@ static void list_chains(const struct vt_cli *cli, char out[ROWS_MAX])
 static int check_options(struct vt_cli *cli)
 {
     const int is_plain = is_workload(cli, "transfer");
-    const uint64_t rules = vt_cli_u64(cli, "rules");
 
     if (is_plain &&
         (vt_cli_given(cli, "language") || vt_cli_given(cli, "mode"))) {
@@ -412,12 +410,9 @@ static int check_options(struct vt_cli *cli)
                             "--workload token excludes --flood and --accounts");
     }
     if (is_workload(cli, "mixed") &&
-        (vt_cli_u64(cli, "accounts") < VT_BENCH_SENDERS ||
-         (rules != 0 && rules < MIXED_RULES))) {
-        return vt_cli_usage(
-            cli,
-            "--workload mixed needs at least %u accounts and rule version %u",
-            VT_BENCH_SENDERS, MIXED_RULES);
+        vt_cli_u64(cli, "accounts") < VT_BENCH_SENDERS) {
+        return vt_cli_usage(cli, "--workload mixed needs at least %u accounts",
+                            VT_BENCH_SENDERS);
     }
     if (vt_cli_u64(cli, "delay") != 0 && vt_cli_u64(cli, "nodes") == 1) {
         return vt_cli_usage(cli, "--delay needs at least two nodes");

@@ -216,21 +216,6 @@ static int is_without_leveldb(const struct vt_devnet_change *changes,
     return is_other;
 }
 
-/* Returns NULL for none. The VM for packages needs rule version 2. */
-static const char *engines_for(const struct vt_devnet *net,
-                               const struct vt_devnet_change *changes,
-                               size_t count)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (strcmp(changes[i].section, "chain") == 0 &&
-            strcmp(changes[i].key, "rules") == 0 &&
-            strcmp(changes[i].value, "1") == 0) {
-            return NULL;
-        }
-    }
-    return net->engines[0] == '\0' ? NULL : net->engines;
-}
-
 static vt_status write_chain(const struct vt_devnet *net, uint32_t index,
                              int64_t now_ms, struct vt_err *err)
 {
@@ -268,7 +253,7 @@ static vt_status write_chain(const struct vt_devnet *net, uint32_t index,
         drop[4] = "storage.leveldb";
     }
     changes[count] = (struct vt_devnet_change){
-        "chain", "engines", engines_for(net, changes, count), 0};
+        "chain", "engines", net->engines[0] == '\0' ? NULL : net->engines, 0};
     status = vt_devnet_ini(example->text, changes, count + 1, drop, &text);
     put_unused(changes, count, &text);
     (void)vt_buf_printf(&text, "\n[validators]\n");
