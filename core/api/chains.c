@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "ledger/module.h"
+#include "ledger/request.h"
 #include "modules/bank/bank.h"
 #include "net/forks.h"
 
@@ -405,6 +406,12 @@ static void peer_trouble(const struct vt_chain_status *s, char out[320])
                        "chain %s is catching up: too few peers have confirmed "
                        "height %" PRIu64,
                        s->name, s->executed_height);
+    } else if (s->is_upgrading &&
+               vt_rules_version(s->rules) < VT_RULES_REQUEST_IDS) {
+        (void)snprintf(out, 320,
+                       "chain %s takes payments once it has moved to the "
+                       "newest rule version, which is under way",
+                       s->name);
     }
 }
 

@@ -239,6 +239,8 @@ vt_status vt_setup_amend(const struct vt_parts_args *args,
     if (status != VT_OK) {
         vt_setup_free(*out);
         *out = NULL;
+        return status;
     }
-    return status;
+    (*out)->rules->is_pinned = vt_amendment_pins(amendment, rules->is_pinned);
+    return VT_OK;
 }

@@ -237,6 +237,8 @@ struct vt_chain_status {
     char unreachable[256]; /* validators without a connection, as many as fit */
     char voting_paused[VT_PAUSE_TEXT]; /* why; "": it is not */
     char switch_obstacle[256]; /* why it was not ready for the last switch */
+    int is_upgrading;          /* it has voted for newer rules */
+    char upgrade_obstacle[256]; /* why it has not */
     int has_volatile_log;      /* its storage has VT_SF_VOLATILE */
     int syncing;
     uint64_t best_peer_height;

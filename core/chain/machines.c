@@ -33,12 +33,12 @@ vt_status vt_setup_runs(const struct vt_module *module,
 
     if (vm != NULL && rules != NULL &&
         vt_rules_version(rules) < VT_RULES_GOVERNED) {
-        return vt_err_set(err, VT_E_UNSUPPORTED,
-                          "engine %s needs rule version 2: set `rules = 2` in "
-                          "[chain] for a new chain; on a running one, run "
-                          "`vtchain chain upgrade` and then add the engine "
-                          "with `vtchain chain set`",
-                          module->stem);
+        return vt_err_set(
+            err, VT_E_UNSUPPORTED,
+            "engine %s needs rule version 2 or later: set `rules = %u` in "
+            "[chain] for a new chain, or add the engine to a running one "
+            "with `vtchain chain set`",
+            module->stem, VT_RULES_NEWEST);
     }
     if (vm != NULL && rules != NULL &&
         vt_rules_version(rules) >= VT_RULES_IMAGES && lacks_images(vm)) {

@@ -81,6 +81,8 @@ struct vt_chain_event;
  * spare_at when the chain may take in more transactions: 0 = now, or a time. It
  *          has a share of the processors, and what came before is not paid yet.
  * link     Returns the state of the connection to the node of this name.
+ * rules_of Returns the newest rule version that the node of this name can run,
+ *          or 0 if its link is not up or its release does not say.
  * publish  an event for subscribers; borrowed.
  * penalize the link of a peer misbehaved; reason is one line.
  * save     keep bytes for a person to look at later: the flight recorder of a
@@ -99,6 +101,7 @@ struct vt_world_ops {
                       struct vt_view header, const uint8_t target[32]);
     uint64_t (*spare_at)(struct vt_world *world);
     enum vt_link (*link)(struct vt_world *world, const char *name);
+    uint32_t (*rules_of)(struct vt_world *world, const char *name);
     void (*publish)(struct vt_world *world, const struct vt_chain_event *event);
     void (*penalize)(struct vt_world *world, uint32_t peer, const char *reason);
     void (*save)(struct vt_world *world, const char *name, struct vt_view bytes,

@@ -125,8 +125,8 @@ static const struct vt_setting chain_keys[] = {
         "Time limit for one step of that process; then it is restarted.",
         "0.1"),
     KEY(rule_version, "rules", VT_T_UINT, SAME, "1", "1..1000000",
-        "Rule version that the chain begins with; `vtchain chain upgrade` "
-        "raises it later.",
+        "Rule version that the chain begins with; name the newest. A chain "
+        "with an older one moves on once all its validators run.",
         "0.2"),
 };
 

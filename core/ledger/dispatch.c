@@ -9,13 +9,30 @@
 #include "ledger/request.h"
 #include "wire/listed.h"
 
+static int is_upgrade(const struct vt_tx *tx)
+{
+    union vt_any_record payload;
+
+    return tx->valid_until == VT_UPGRADE_VALID_UNTIL &&
+           vt_tx_has_flag(tx, VT_KIND_UPGRADES_RULES) &&
+           vt_record_decode(vt_tx_type_find(tx->kind)->record, tx->payload,
+                            &payload) == VT_OK;
+}
+
+int vt_tx_is_past_height(const struct vt_tx *tx, uint64_t height)
+{
+    return tx->valid_until != 0 && tx->valid_until < height && !is_upgrade(tx);
+}
+
 /* A kind of a later rule version must behave exactly like an unknown one. */
 static const struct vt_tx_type *type_of(const struct vt_rules *rules,
                                         const struct vt_tx *tx)
 {
     const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
 
-    return type != NULL && type->since <= rules->version ? type : NULL;
+    return type != NULL && (type->since <= rules->version || is_upgrade(tx))
+               ? type
+               : NULL;
 }
 
 const char *vt_tx_kind_name(uint16_t kind)
@@ -170,9 +187,8 @@ static uint32_t check_guard(struct vt_exec *x, const struct vt_tx *tx,
     if (tx->nonce < sender->nonce) {
         return VT_TX_REPLAY;
     }
-    return tx->valid_until != 0 && tx->valid_until < x->block.height
-               ? VT_TX_EXPIRED
-               : VT_TX_DONE;
+    return vt_tx_is_past_height(tx, x->block.height) ? VT_TX_EXPIRED
+                                                     : VT_TX_DONE;
 }
 
 static uint32_t authorize(struct vt_exec *x, const struct vt_tx *tx,

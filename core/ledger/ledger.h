@@ -73,8 +73,17 @@ enum vt_kind_flag {
     /* A limited key may sign it: it gives nobody a lasting authority. */
     VT_KIND_DELEGABLE = 256,
     /* Its sender chooses its addresses, so each must be an account's own. */
-    VT_KIND_NAMES_ACCOUNTS = 512
+    VT_KIND_NAMES_ACCOUNTS = 512,
+    /* Rules from before its `since` have it too, with VT_UPGRADE_VALID_UNTIL.
+     */
+    VT_KIND_UPGRADES_RULES = 1024
 };
+/* An earlier release would give an unknown kind a failed receipt, and so reach
+ * another state. With this expiry it refuses the whole block instead, and no
+ * block that it has stored can change its meaning. */
+#define VT_UPGRADE_VALID_UNTIL 1u
+/* Whether a transaction with a nonce has expired at this height. */
+int vt_tx_is_past_height(const struct vt_tx *tx, uint64_t height);
 /* The name of a kind, or NULL; the kind of a name, or 0. */
 const char *vt_tx_kind_name(uint16_t kind);
 uint16_t vt_tx_kind_find(struct vt_view name);

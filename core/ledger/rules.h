@@ -15,6 +15,7 @@ struct genesis_row {
 
 struct vt_rules {
     uint32_t version;
+    int is_pinned; /* Only the governors may raise the version. */
     char token_name[VT_SYMBOL_MAX + 1], gas_name[VT_SYMBOL_MAX + 1];
     uint32_t token_decimals, gas_decimals;
     struct vt_amount token_supply, gas_supply;

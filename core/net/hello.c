@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "config/chain_config.h"
+#include "ledger/ledger.h"
 #include "net/directory.h"
 #include "net/links_int.h"
 #include "net/runner_int.h"
@@ -83,10 +84,11 @@ static void add_mark(struct vt_hello *hello, const char *mark)
  */
 static void fill(const struct vt_conn *conn, struct vt_hello *hello)
 {
-    const uint32_t short_max = VT_HELLO_SHORT_MAX - MARK_COUNT - 1;
+    const uint32_t short_max = VT_HELLO_SHORT_MAX - MARK_COUNT - 2;
     struct vt_links *links = conn->links;
     const int takes_long =
         links->frame_max_bytes >= vt_frame_max(VT_FRAME_HELLO) + VT_FRAME_HEAD;
+    char rules[32];
 
     hello->version = VT_HELLO_VERSION;
     (void)snprintf(hello->node, sizeof hello->node, "%s", links->name);
@@ -102,6 +104,8 @@ static void fill(const struct vt_conn *conn, struct vt_hello *hello)
     for (uint32_t i = 0; i < MARK_COUNT; i++) {
         add_mark(hello, required_marks[i]);
     }
+    (void)snprintf(rules, sizeof rules, VT_RULES_MARK "%u", VT_RULES_NEWEST);
+    add_mark(hello, rules);
     if (takes_long) {
         add_mark(hello, VT_CHAINS_MARK);
     }

@@ -4,6 +4,8 @@
  * chain a frame is for, and who writes.
  */
 #include "base/alloc.h"
+#include "base/typed.h"
+#include "ledger/ledger.h"
 #include "net/links_int.h"
 #include "net/loop.h"
 #include "net/runner_int.h"
@@ -76,6 +78,30 @@ enum vt_link vt_route_link(struct vt_links *links,
     }
     (void)pthread_rwlock_unlock(&links->table);
     return state;
+}
+
+uint32_t vt_route_rules(struct vt_links *links, const struct vt_hash *chain_id,
+                        const char *name)
+{
+    const enum vt_link state = vt_route_link(links, chain_id, name);
+    const size_t len = strlen(VT_RULES_MARK);
+    const struct vt_peer *peer;
+    uint64_t version = 0;
+
+    if (state != VT_LINK_UP) {
+        return state == VT_LINK_SELF ? VT_RULES_NEWEST : 0;
+    }
+    (void)pthread_rwlock_rdlock(&links->table);
+    peer = vt_peer_find(links, name);
+    for (uint32_t i = 0; peer != NULL && i < peer->their_count; i++) {
+        const char *mark = peer->their_chains[i].name;
+
+        if (strncmp(mark, VT_RULES_MARK, len) == 0) {
+            (void)vt_typed_u64(mark + len, &version, NULL);
+        }
+    }
+    (void)pthread_rwlock_unlock(&links->table);
+    return version <= UINT32_MAX ? (uint32_t)version : 0;
 }
 
 /* ---- out ----------------------------------------------------------------- */

@@ -106,5 +106,10 @@ void vt_runner_peer(struct vt_runner *runner, uint32_t peer, int up);
 /* route.c: `link` of chain/world.h. Thread: any. */
 enum vt_link vt_route_link(struct vt_links *links,
                            const struct vt_hash *chain_id, const char *name);
+/* The greeting's mark for the newest rule version that a node can run. */
+#define VT_RULES_MARK "+rules"
+/* As vt_world_ops.rules_of. Thread: any. */
+uint32_t vt_route_rules(struct vt_links *links, const struct vt_hash *chain_id,
+                        const char *name);
 
 #endif

@@ -74,6 +74,16 @@ static enum vt_link link_to(struct vt_world *world, const char *name)
                : vt_route_link(runner->links, vt_chain_id(runner->chain), name);
 }
 
+static uint32_t rules_of(struct vt_world *world, const char *name)
+{
+    struct vt_runner *runner = runner_of(world);
+
+    return runner->links == NULL
+               ? 0
+               : vt_route_rules(runner->links, vt_chain_id(runner->chain),
+                                name);
+}
+
 static void publish(struct vt_world *world, const struct vt_chain_event *event)
 {
     struct vt_runner *runner = runner_of(world);
@@ -155,6 +165,7 @@ const struct vt_world_ops vt_runner_world_ops = {
     .work = work,
     .spare_at = spare_at,
     .link = link_to,
+    .rules_of = rules_of,
     .publish = publish,
     .penalize = penalize,
     .save = save,

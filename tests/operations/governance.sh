@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# governance.sh - governors raise the rule version and change parameters, and a
-# change that would strand the chain is refused with the reason.
+# governance.sh - governors change parameters by proposals, and a change
+# that would strand the chain is refused with the reason.
 # shellcheck source=tests/operations/lib.sh
 . "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
 
@@ -35,35 +35,6 @@ echo "[genesis]
 $carol = 1 BVG" >>"$net/main.ini"
 start_node 1
 ready 1
-require on_node 1 chain status main --json
-same "$(json .rules)" 1 "the rule version of an INI that names none"
-id=$(json .chain_id)
-
-echo "== the rule version"
-refused "chain upgrade" chain.fee_min=5
-expect 1 on_node 1 read-policy set main --access listed --key alice \
-    --organisations 北京示例银行股份有限公司
-has "$err" "北京示例银行" "vtchain chain upgrade main --rules 2"
-expect 1 on_node 1 chain upgrade main --rules 99 --key alice
-has "$err" "install a release with rule version 99"
-expect 1 on_node 1 chain upgrade main --rules 2 --key carol
-has "$err" not_governor
-require on_node 1 chain upgrade main --rules 2 --key alice
-takes_effect
-expect 0 chain_is 1 ".rules == 2 and .chain_id == \"$id\""
-expect 1 on_node 1 chain upgrade main --rules 2 --key alice
-has "$err" "rule version 2 already"
-expect 1 on_node 1 chain upgrade main --rules 1 --key alice
-has "$err" "cannot be lowered"
-
-echo "== warnings of what these rules lose"
-keyless=vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409
-expect 0 on_node 1 tx send "$keyless" 1 --key alice --dry-run --json
-has "$err" "warning: on chain main, the recipient has no key and no contract"
-expect 0 on_node 1 tx send "$bob" 1 --key alice --dry-run
-same "$(echo "$err" | grep -c warning)" 0 "warnings of an ordinary payment"
-expect 0 on_node 1 chain set main election.every=0 chain.fee_min=1 --key alice --dry-run
-has "$err" "nobody can withdraw stake" "vtchain chain upgrade"
 
 echo "== refusals"
 refused "nobody could pay" chain.fee_min=900000000000000000
@@ -75,8 +46,6 @@ refused "0..10000000" economy.burn_rate=10000001
 refused "not a parameter that governors can change" economy.token_supply=5
 refused "not a parameter that governors can change" chain.fee_mim=5
 refused "chain switch" chain.consensus=pbft
-refused "fixed before rule version 3" chain.signatures=schnorr,ed25519
-refused "fixed before rule version 3" "publishers.org.vtchain.raft=any 1"
 refused "given twice" chain.fee_min=1 chain.fee_min=2
 refused "needs a value" governors.nobody=
 refused nosuchvm chain.engines=nosuchvm
@@ -110,47 +79,35 @@ require on_node 1 chain set main governors.alice= --key alice --at +300
 same "$(echo "$err" | grep -c warning)" 0 "warnings while a governor stays"
 expect 0 on_node 1 chain params main
 has "$out" proposed "governors.alice =" "governors.carol"
-require on_node 1 chain set main governors.alice= --key carol
+require on_node 1 chain set main governors.alice= --key carol --at +300
 takes_effect
 same "$(value_of governors.alice)|$(value_of chain.fee_min)" "|5" "what is left"
 refused not_governor chain.fee_min=0
-
-echo "== old rules only warn, and have no proposals"
-require on_node 1 chain set main fees.transfer=900000000000000000 --key carol \
-    --dry-run
-has "$err" "warning: this fees.transfer would break payments"
-expect 1 on_node 1 proposal list main
-has "$err" "chain upgrade main --rules 3"
-
-echo "== the next rule version keeps the parameters"
-require on_node 1 chain upgrade main --rules 3 --key carol
-takes_effect
-expect 0 chain_is 1 ".rules == 3 and .chain_id == \"$id\""
 
 echo "== proposals"
 require on_node 1 chain set main "governors.alice=$alice" "governors.bob=$bob" \
     --key carol --json
 same "$(json '[.took_effect, .proposal.id, .proposal.state] | join(" ")')" \
-    "false 1 scheduled" "a change that has passed"
+    "false 4 scheduled" "a change that has passed"
 takes_effect
 require on_node 1 registrars set main "$bob" --key carol
-has "$out" "1 of 2 votes, proposal 2, open until 20"
-require on_node 1 proposal vote main 2 --against --key bob --json
+has "$out" "1 of 2 votes, proposal 5, open until 20"
+require on_node 1 proposal vote main 5 --against --key bob --json
 same "$(json '[.proposal.votes[].choice] | join(" ")')" "approve against" votes
-has "$(json .decision)" "1 of 2 votes, 1 against, proposal 2"
+has "$(json .decision)" "1 of 2 votes, 1 against, proposal 5"
 require on_node 1 registrars show main --json
 same "$(json .proposed.agreed)" 1 "the pending change of the registrars"
 require on_node 1 proposal list main --pending
 has "$out" "open" "1 of 2" "set the registrars to $bob"
-require on_node 1 proposal vote main 2 --key alice
-has "$out" "took effect, proposal 2"
-require on_node 1 proposal show main 1
+require on_node 1 proposal vote main 5 --key alice
+has "$out" "took effect, proposal 5"
+require on_node 1 proposal show main 4
 has "$out" "governors.bob=$bob" "took effect" "$carol"
-require on_node 1 proposal list main --count 1 --before 3 --json
-same "$(json '[.items[].id, .next] | join(" ")')" "2 2" "a page"
-expect 1 on_node 1 proposal vote main 2 --withdraw --key alice
+require on_node 1 proposal list main --count 1 --before 6 --json
+same "$(json '[.items[].id, .next] | join(" ")')" "5 5" "a page"
+expect 1 on_node 1 proposal vote main 5 --withdraw --key alice
 has "$err" proposal_closed
-expect 1 on_node 1 proposal show main 9
+expect 1 on_node 1 proposal show main 99
 expect 4 on_node 1 proposal vote main first --key alice
 expect 1 on_node 1 chain set main fees.transfer=900000000000000000 --key carol
 has "$err" "would break payments" "the largest value that works is"
@@ -158,29 +115,29 @@ has "$err" "would break payments" "the largest value that works is"
 echo "== a governor cannot obstruct their removal"
 require on_node 1 chain set main governors.bob= --key bob --at +900000
 require on_node 1 chain set main governors.bob= --key carol --at +100
-has "$err" "vtchain proposal vote main 3"
+has "$err" "vtchain proposal vote main 6"
 require on_node 1 chain set main chain.fee_min=6 --key bob
-has "$out" "your approval of its rival, proposal 3, is withdrawn"
+has "$out" "your approval of its rival, proposal 6, is withdrawn"
 require on_node 1 chain set main governors.bob= --key alice
-has "$out" "scheduled, proposal 4"
+has "$out" "scheduled, proposal 7"
 takes_effect
 require on_node 1 proposal list main --count 3 --json
 same "$(json '[.items[].state] | join(" ")')" "superseded applied withdrawn" states
-require on_node 1 proposal show main 4 --json
+require on_node 1 proposal show main 7 --json
 same "$(json '.at > .action.at')" true "a change that passed late is postponed"
 
 echo "== a rejection"
 require on_node 1 registrars set main "$carol" --key carol
-require on_node 1 proposal vote main 6 --against --key alice
-require on_node 1 proposal vote main 6 --against --key carol
-has "$out" "rejected, proposal 6, 0 for, 2 against"
+require on_node 1 proposal vote main 9 --against --key alice
+require on_node 1 proposal vote main 9 --against --key carol
+has "$out" "rejected, proposal 9, 0 for, 2 against"
 
 echo "== --at +N joins only a proposal for about that height"
 require on_node 1 chain set main chain.fee_min=7 --key carol --at +900000
 require on_node 1 chain set main chain.fee_min=7 --key alice --at +2000000 --dry-run
-has "$err" "but already after block" "vtchain proposal vote main 7"
+has "$err" "but already after block" "vtchain proposal vote main 10"
 require on_node 1 chain set main chain.fee_min=7 --key alice --at +900000
-has "$out" "scheduled, proposal 7"
+has "$out" "scheduled, proposal 10"
 
 echo "== a restart, a new node and a light client"
 stop_node TERM 1
@@ -193,7 +150,7 @@ vtchain light --connect "$(api_of 1)" --listen "$(api_of 3)" --data light \
 # shellcheck disable=SC2034 # stop_all reads it.
 pid_3=$!
 require on_node 1 tx send "$bob" 10 --key carol --wait executed
-eventually 60 chain_is 3 '.rules == 3 and .gas.fee_min == "0.00000005"'
+eventually 60 chain_is 3 '.gas.fee_min == "0.00000005"'
 in_step main
 same_state main
 

@@ -1,9 +1,9 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# sim_rules.sh - on every consensus plugin, a chain raises its rule version and
-# changes a parameter under faults, and one that loses two of four validators
-# is recovered. All nodes and a light client must agree afterwards.
+# sim_rules.sh - on every consensus plugin, a chain moves to the newest rules by
+# itself and changes a parameter under faults, and one that loses two of four
+# validators is recovered. All nodes and a light client must agree afterwards.
 # shellcheck source=tests/scenario/sim_lib.sh
 . "$VT_TEST_SRC_DIR/tests/scenario/sim_lib.sh"
 
@@ -20,13 +20,9 @@ with_faults()
 }
 
 for engine in dpos pbft pos pow raft universal; do
-    with_faults 'rules, rules economy.burn_rate=500000'
+    with_faults 'upgrade, rules economy.burn_rate=500000' --rules 1
+    with_faults upgrade --rules 3 --seed 3000
     with_faults 'recover@5:2-3, rules economy.burn_rate=500000' --seed 1000
-done
-
-# Under rule version 3, clients also send request ids and repeat them (I22).
-for engine in pbft raft universal; do
-    with_faults same --rules 3 --seed 3000
 done
 
 # The recovery block is also the first block of its epoch.

@@ -67,6 +67,7 @@ void vt_box_open(struct vt_ledger_box *box)
     box->height += 1 + box->gap_ms;
     box->gap_ms = 0;
     block.height = box->height;
+    block.now = box->now;
     block.now.scheme = box->scheme;
     block.time_ms = 1000000 + (int64_t)box->height;
     ck_assert_int_eq(vt_exec_new(box->rules, box->state, &block, &box->exec),
@@ -111,6 +112,7 @@ uint32_t vt_box_say(struct vt_ledger_box *box, uint32_t who, uint16_t kind,
     struct vt_tx tx = {.version = 1,
                        .scheme = 1,
                        .nonce = box->nonces[who],
+                       .valid_until = box->valid_until,
                        .kind = kind,
                        .gas_limit = box->gas_limit,
                        .fee = vt_amount_u64(box->fee),

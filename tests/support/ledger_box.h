@@ -22,6 +22,8 @@ struct vt_ledger_box {
     struct vt_exec *exec;    /* of the open block */
     uint64_t gas_limit;      /* of what is said */
     uint64_t fee;
+    uint64_t valid_until;
+    struct vt_electorate now; /* of the next blocks, but for its scheme */
     uint8_t scheme;         /* of the validators' keys */
     struct vt_receipt last; /* of the last closed block */
 };

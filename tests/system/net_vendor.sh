@@ -191,7 +191,7 @@ has "$out" "out of gas"
 same_state scratch
 sed 's/^rules .*/rules = 1/' "$net/chains/scratch.ini" >old-rules.ini
 expect 4 vtchain config check old-rules.ini --plugins vendor
-has "$out$err" "engine stack needs rule version 2" "rules = 2" "chain upgrade"
+has "$out$err" "engine stack needs rule version 2" "rules = $(vtchain version --json | jq .rules)"
 
 for name in turbo shelf sealed forth stack; do
     grep -q "/$name\.so" "/proc/$(pid_of 1)/maps" || fail "$name is not mapped"

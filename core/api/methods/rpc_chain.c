@@ -152,6 +152,9 @@ static void put_health(struct vt_json_maker *m, const struct vt_chain_status *s)
     put_sentence(m, "voting_paused", "voting_paused_hex", s->voting_paused);
     put_sentence(m, "switch_obstacle", "switch_obstacle_hex",
                  s->switch_obstacle);
+    put_sentence(m, "upgrade_obstacle", "upgrade_obstacle_hex",
+                 s->upgrade_obstacle);
+    vt_json_put_bool(m, "rules_pinned", s->rules->is_pinned);
 }
 
 static void put_native(struct vt_json_maker *m, const struct vt_rules *rules,

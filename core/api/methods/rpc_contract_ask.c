@@ -287,7 +287,7 @@ static int can_simulate(struct vt_call *call, const struct vt_args *args)
     if (!can) {
         vt_call_fail(call, VT_RPC_DENIED,
                      "a simulation needs rule version 2; the governors "
-                     "can run `vtchain chain upgrade %s --rules 2`",
+                     "can run `vtchain chain upgrade %s`",
                      args->chain->name);
     }
     return can;

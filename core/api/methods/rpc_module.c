@@ -49,9 +49,8 @@ void vt_rpc_module_query(struct vt_call *call, struct vt_args *args)
     if (args->chain->rules->version < query->since) {
         vt_call_fail(call, VT_RPC_DENIED,
                      "%s needs rule version %" PRIu32 "; the governors can run "
-                     "`vtchain chain upgrade %s --rules %" PRIu32 "`",
-                     query->method, query->since, args->chain->name,
-                     query->since);
+                     "`vtchain chain upgrade %s`",
+                     query->method, query->since, args->chain->name);
     } else if (vt_query_key(query, args->json, &key, &err) != VT_OK) {
         vt_call_fail_param(call, "", "see rpc.discover", err.text);
     } else {

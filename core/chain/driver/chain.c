@@ -478,6 +478,7 @@ void vt_chain_on_peer(struct vt_chain *chain, uint32_t peer, int up)
     if (vt_ctx_works(&chain->ctx)) {
         if (peer < chain->engine.epoch.members.count) {
             vt_engine_peer(&chain->engine, peer, up);
+            vt_say_soon(&chain->intake); /* It may run a newer release now. */
         }
         vt_sync_peer(&chain->sync, peer, up);
         review_peers(chain);

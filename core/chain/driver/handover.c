@@ -77,8 +77,11 @@ void vt_handover_follow(struct vt_chain *chain)
     } else if (epoch_is_over(chain)) {
         chain->ctx.is_suspended = 1;
         vt_ctx_dirty(&chain->ctx);
-    } else if (was_scheduled) {
-        tell_outcome(chain);
+    } else {
+        if (was_scheduled) {
+            tell_outcome(chain);
+        }
+        chain->ctx.wants_blocks = vt_upgrade_follow(&chain->duties);
     }
     if (chain->ctx.wants_blocks != wanted) {
         vt_ctx_dirty(&chain->ctx);
@@ -148,6 +151,7 @@ static void announce(struct vt_chain *chain)
 static void start(struct vt_chain *chain)
 {
     vt_readiness_reset(&chain->duties);
+    chain->duties.upgrade = (struct vt_upgrade){0};
     vt_quorum_recount(&chain->sync);
     chain->ctx.is_suspended = 0;
     chain->ctx.wants_blocks = chain->is_switch_scheduled = 0;

@@ -137,6 +137,9 @@ void vt_chain_get_status(const struct vt_chain *chain,
     describe_pause(chain, out->voting_paused);
     (void)snprintf(out->switch_obstacle, sizeof out->switch_obstacle, "%s",
                    chain->duties.readiness.obstacle.text);
+    out->is_upgrading = chain->duties.upgrade.version != 0;
+    (void)snprintf(out->upgrade_obstacle, sizeof out->upgrade_obstacle, "%s",
+                   chain->duties.upgrade.obstacle.text);
     count_money(chain, out);
     out->syncing = chain->sync.wanted > chain->pipe.decided_height + 1;
     out->halted = chain->ctx.is_halted;

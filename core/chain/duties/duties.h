@@ -21,6 +21,13 @@ struct vt_readiness {
     uint64_t grace_end_ns;  /* see vt_readiness_in_grace() */
 };
 
+/* Towards the newest rule version. */
+struct vt_upgrade {
+    uint32_t version;       /* for which this node votes; 0: none */
+    uint64_t retry_ns;      /* after a failure */
+    struct vt_err obstacle; /* why it does not vote */
+};
+
 /* Blocks of this chain on its parent. */
 #define VT_CLAIMS_MAX 16u
 #define VT_SUBCHAINS_MAX 1024u /* that one node runs */
@@ -107,6 +114,7 @@ struct vt_duties {
     struct vt_intake *intake;
     const struct vt_pipeline *pipe;
     struct vt_readiness readiness;
+    struct vt_upgrade upgrade;
     struct vt_evidence_book evidence;
     struct vt_anchors anchors;
     struct vt_moves moves;
@@ -125,6 +133,11 @@ int vt_readiness_in_grace(struct vt_duties *duties, const struct vt_switch *sw);
 /* Readiness has been counted: logs why this node was not ready, if so. */
 void vt_readiness_end(struct vt_duties *duties, uint64_t at);
 void vt_readiness_reset(struct vt_duties *duties);
+
+/* ---- upgrade.c ----------------------------------------------------------- */
+/* Votes for the newest rule version that all validators can run. Call it while
+ * no switch is pending. Returns 1 if the vote waits for the first block. */
+int vt_upgrade_follow(struct vt_duties *duties);
 
 /* ---- offence.c ----------------------------------------------------------- */
 /* The state moved, or there is new evidence: says what the ledger does not know

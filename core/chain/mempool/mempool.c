@@ -345,7 +345,7 @@ static int is_expired(const struct vt_pooled *p,
 {
     return vt_tx_has_request_id(&p->tx)
                ? (int64_t)p->tx.expires_ms < now->final_ms
-               : p->tx.valid_until != 0 && p->tx.valid_until < now->height;
+               : vt_tx_is_past_height(&p->tx, now->height);
 }
 
 /* Returns VT_TX_DONE if the arrival may take the place of `old`. */

@@ -45,7 +45,7 @@ void vt_compute_app_status(struct vt_answer *a, const struct vt_args *args)
         vt_answer_fail(
             a, VT_RPC_DENIED,
             "applications need rule version 2; the governors can run "
-            "`vtchain chain upgrade %s --rules 2`",
+            "`vtchain chain upgrade %s`",
             args->chain->name);
         return;
     }

@@ -15,10 +15,12 @@ vt_status vt_bank_configure(const struct vt_chain_config *config,
     if (rules->version < 2 &&
         (fees->transfer | fees->asset | fees->contract | fees->application |
          fees->rent | fees->data_reward) != 0) {
-        return vt_err_set(err, VT_E_INVALID,
-                          "[fees] needs rule version 2: remove it, and on a "
-                          "running chain use `vtchain chain upgrade` and "
-                          "`vtchain chain set`");
+        return vt_err_set(
+            err, VT_E_INVALID,
+            "[fees] needs rule version 2 or later: set `rules = %u` in "
+            "[chain] for a new chain, or use `vtchain chain set` on a running "
+            "one",
+            VT_RULES_NEWEST);
     }
     rules->fees =
         (struct fee_rules){.transfer = fees->transfer,

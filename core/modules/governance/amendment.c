@@ -6,6 +6,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/text.h"
 #include "base/utf8.h"
 #include "ledger/rules.h"
 #include "modules/bank/bank.h"
@@ -19,6 +20,8 @@
 
 /* No consensus plugin can take these options, because they open a section. */
 static const char opening[] = "[chain]\nrules = ";
+/* A comment, so that governors can pin a chain whose nodes still run 0.3.0. */
+static const char pin[] = "; pinned\n";
 
 uint32_t vt_amendment_version(const struct vt_tx_switch *p)
 {
@@ -75,6 +78,21 @@ int vt_amendment_next_address(struct vt_amendment_reader *r,
 void vt_amendment_begin(uint32_t version, struct vt_buf *out)
 {
     (void)vt_buf_printf(out, "%s%u\n", opening, version);
+}
+
+void vt_amendment_pin(struct vt_buf *out)
+{
+    (void)vt_buf_printf(out, "%s", pin);
+}
+
+int vt_amendment_pins(const struct vt_tx_switch *p, int was_pinned)
+{
+    struct vt_view rest = p->options;
+    struct vt_view line;
+
+    (void)vt_text_next_line(&rest, &line);
+    (void)vt_text_next_line(&rest, &line);
+    return rest.len > 0 && (was_pinned || vt_view_eq(rest, vt_view_str(pin)));
 }
 
 /* The dot between section and key, or NULL. A plugin's section has a dot in its

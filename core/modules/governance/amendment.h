@@ -22,6 +22,11 @@
 
 /* Starts the options of an amendment in an empty buffer. */
 void vt_amendment_begin(uint32_t version, struct vt_buf *out);
+/* Turns an amendment without parameters into one that pins its version. */
+void vt_amendment_pin(struct vt_buf *out);
+/* Returns whether the version is pinned after this amendment. One that sets
+ * parameters leaves that as it was. */
+int vt_amendment_pins(const struct vt_tx_switch *p, int was_pinned);
 /* Appends SECTION.KEY=VALUE. Returns VT_E_INVALID with the reason if it has
  * another form, or the buffer's error. */
 vt_status vt_amendment_add(struct vt_view assignment, struct vt_buf *out,

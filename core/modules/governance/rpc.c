@@ -22,8 +22,8 @@ static int begin(struct vt_answer *a, const struct vt_args *args,
     if (vt_rules_version(status->rules) < VT_RULES_PROPOSALS) {
         vt_answer_fail(a, VT_RPC_DENIED,
                        "proposals need rule version %u; the governors can run "
-                       "`vtchain chain upgrade %s --rules %u`",
-                       VT_RULES_PROPOSALS, status->name, VT_RULES_PROPOSALS);
+                       "`vtchain chain upgrade %s`",
+                       VT_RULES_PROPOSALS, status->name);
         return 0;
     }
     *out = (struct vt_polling){

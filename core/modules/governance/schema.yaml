@@ -70,6 +70,16 @@ transactions:
     fields:
       proposal: {type: u64, min: 1, help: The id of the proposal.}
       choice: {type: u8, enum: vote_choice, values: {approve: 1, against: 2, withdraw: 3}, help: The vote; it replaces the sender's earlier one.}
+  upgrade:
+    help: Vote, as a validator, for a later rule version. With more than two thirds of the weight, the epoch ends switch_freeze
+      blocks later. It is free once in an epoch. Older rules accept it if it is valid until block 1, so that the releases which
+      lack it find it expired.
+    since: 4
+    kind: 109
+    hooks: [admit, waive_fee]
+    flags: [participant, upgrades_rules]
+    fields:
+      version: {type: u32, help: The rule version.}
 
 state:
   switch:
@@ -111,6 +121,14 @@ state:
     key: {epoch: u64}
     fields:
       height: {type: u64, help: The height of that block.}
+  upgrade_votes:
+    help: The validators who have voted for a rule version.
+    tag: 159
+    domain: VTC/upgradevotes/1
+    key: {version: u64}
+    fields:
+      epoch: {type: u64, help: The epoch in which the votes count.}
+      voters: {type: fixed, max: VT_SWITCH_BITS, help: One bit for each validator.}
   beacon:
     help: The randomness that the headers of an epoch have contributed.
     tag: 7
@@ -281,5 +299,6 @@ errors:
   replaced_key: {code: 365, text: "the account of this address has replaced its key; name a current key, which `vtchain key show` prints"}
   no_proposal: {code: 245, text: there is no proposal with this id}
   proposal_closed: {code: 246, text: the voting on this proposal has ended}
+  no_upgrade: {code: 249, text: "only a validator may vote for a later rule version, once, and not if the governors have pinned it"}
   no_vote: {code: 247, text: the sender has no vote on this proposal}
   too_many_proposals: {code: 248, text: "a governor may approve 16 open proposals at a time, and open 64 a day that do not pass: withdraw a vote, or wait"}

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "ledger/module.h"
+#include "modules/governance/amendment.h"
 #include "modules/governance/proposal.h"
 
 #include <inttypes.h>
@@ -109,6 +110,11 @@ static void put_amendment(const struct vt_tx_switch *p, struct vt_buf *out)
     struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
     struct vt_view line;
 
+    if (vt_amendment_pins(p, 0)) {
+        (void)vt_buf_printf(out, "pin rule version %" PRIu32,
+                            vt_amendment_version(p));
+        return;
+    }
     (void)vt_text_next_line(&rest, &line);
     (void)vt_text_next_line(&rest, &line);
     (void)vt_buf_printf(&text, "[chain]\n");

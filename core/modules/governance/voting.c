@@ -356,6 +356,13 @@ uint32_t vt_governance_screen(struct vt_exec *x, const struct vt_tx *tx,
         (tx->kind == VT_TX_SWITCH || tx->kind == VT_TX_PROPOSAL_VOTE) &&
         payload != NULL && x->rules->version >= VT_RULES_GOVERNED;
 
+    /* Only a validator may make a block that earlier releases refuse. */
+    if (tx->kind == VT_TX_UPGRADE &&
+        tx->valid_until == VT_UPGRADE_VALID_UNTIL &&
+        x->block.height > VT_UPGRADE_VALID_UNTIL &&
+        !vt_is_validator(&x->block.now, &tx->sender)) {
+        return VT_TX_EXPIRED;
+    }
     return x->is_admission && is_free_for_governors ? vt_require_governor(x, tx)
                                                     : VT_TX_DONE;
 }

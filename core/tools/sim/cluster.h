@@ -107,6 +107,7 @@ struct sim_node {
     char name[12];   /* "node3", a second instance is "node3'" */
     uint32_t life;   /* counts starts */
     int up;
+    int is_upgraded; /* It has a release with the newest rules. */
     int is_lost;   /* it never restarts */
     int is_buried; /* died and was taken down */
     struct vt_chain *chain;
@@ -321,6 +322,11 @@ vt_status vt_sim_make_node(struct sim_cluster *c, uint32_t slot,
 void vt_sim_free_node(struct sim_node *node);
 
 /* world.c: one node's view of the outside, and its clock */
+static inline uint32_t vt_sim_genesis_rules(const struct sim_cluster *c)
+{
+    return c->args->rules == 0 ? VT_RULES_NEWEST : c->args->rules;
+}
+
 extern const struct vt_world_ops vt_sim_world_ops;
 uint64_t vt_sim_clock(const struct sim_node *node);
 /* Take what the clock shows as its new base: before its rate changes. */

@@ -20,7 +20,8 @@ static uint64_t wall_ms(const struct sim_cluster *c)
 
 int vt_sim_request_begin(struct sim_cluster *c, struct vt_tx *tx)
 {
-    if (c->args->rules < VT_RULES_REQUEST_IDS || c->args->make_tx != NULL) {
+    if (vt_sim_genesis_rules(c) < VT_RULES_REQUEST_IDS ||
+        c->args->make_tx != NULL) {
         return 0;
     }
     tx->guard = (uint8_t)vt_rng_below(&c->load, VT_GUARD_REQUEST_KEY + 1);

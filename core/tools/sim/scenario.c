@@ -421,7 +421,7 @@ void vt_sim_scenario_print(const struct vt_sim_scenario *s, struct vt_buf *out)
     print_list("switch", s->switches,
                strlen(s->switches) > LIST_LINE_MAX ? "\nthen =" : ",", out);
     print_list("rival", s->rivals, ",", out);
-    print_count("rules", s->rules > 1 ? s->rules : 0, out);
+    print_count("rules", s->rules, out);
     print_count("block_max", s->block_max, out);
     print_count("observers", s->observers, out);
     print_count("approvals", s->approvals, out);

@@ -77,7 +77,8 @@ static vt_status choose_scheme(struct sim_cluster *c, struct vt_err *err)
     }
     c->schemes.scheme[0] = c->scheme;
     c->schemes.count = 1;
-    c->schemes.accepts_version_3 = c->args->rules >= VT_RULES_REQUEST_IDS;
+    c->schemes.accepts_version_3 =
+        vt_sim_genesis_rules(c) >= VT_RULES_REQUEST_IDS;
     c->blind_scheme = *c->scheme;
     c->blind_scheme.verify = see_nothing;
     c->blind_scheme.verify_many = see_nothing_of_many;
@@ -253,9 +254,7 @@ static void config_text(struct sim_cluster *c, struct vt_buf *out)
         (void)vt_buf_printf(out, "block_max = %u\ntx_max = %u\n",
                             c->args->block_max, c->args->block_max / 2);
     }
-    if (c->args->rules > 1) {
-        (void)vt_buf_printf(out, "rules = %u\n", c->args->rules);
-    }
+    (void)vt_buf_printf(out, "rules = %u\n", vt_sim_genesis_rules(c));
     if (c->args->anchors > 0) {
         (void)vt_buf_printf(out, "parent = main\nanchor_every = %u\n",
                             c->args->anchors);

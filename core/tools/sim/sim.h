@@ -59,7 +59,7 @@ struct vt_sim_args {
                               parent chain; 0: there is none */
     uint32_t snapshot_lag; /* as in a chain's INI */
     uint32_t retain;       /* blocks that nodes keep; 0: all */
-    uint32_t rules;        /* rule version at genesis; 0: the first */
+    uint32_t rules;        /* rule version at genesis; 0: the newest */
     uint32_t block_max;    /* bytes; 0: the usual limit */
     uint32_t accounts;     /* that send transfers; 0: a few */
     uint32_t home;         /* the member that clients know, from 1; 0: all */

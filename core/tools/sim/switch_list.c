@@ -55,6 +55,7 @@ int vt_sim_switch_at(const char *list, size_t index, struct vt_sim_switch *out)
     list = start + out->stem.len;
     out->keeps_engine = vt_view_eq(out->stem, vt_view_str("same")) ||
                         vt_view_eq(out->stem, vt_view_str("rules")) ||
+                        vt_view_eq(out->stem, vt_view_str("upgrade")) ||
                         vt_view_eq(out->stem, vt_view_str("recover"));
     if (*list == '@') {
         list = read_number(list, &out->at);

@@ -161,6 +161,17 @@ static void settle(struct sim_node *node, uint32_t who, size_t next)
     vt_state_unref(state);
 }
 
+/* The validators must do the rest of an upgrade by themselves. */
+static void install_release(struct sim_node *node)
+{
+    if (!node->is_upgraded) {
+        vt_sim_say(node->cluster, "operator: new release on %s", node->name);
+        node->is_upgraded = 1;
+        node->away_ns = LOOK_NS;
+        vt_sim_node_die(node);
+    }
+}
+
 /* Returns 1 when all of the list has happened. */
 static int look(struct sim_node *node, uint32_t who)
 {
@@ -177,6 +188,8 @@ static int look(struct sim_node *node, uint32_t who)
     }
     if (vt_view_eq(wish.stem, vt_view_str("recover"))) {
         vt_sim_recover(node->cluster, &wish, status.epoch);
+    } else if (vt_view_eq(wish.stem, vt_view_str("upgrade"))) {
+        install_release(node);
     } else if (status.switching.phase == 0) {
         propose(node, who, (size_t)status.epoch);
     } else if (status.switching.phase == VT_SWITCH_PROPOSED) {

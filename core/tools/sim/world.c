@@ -247,23 +247,39 @@ static uint64_t world_spare_at(struct vt_world *world)
     return 0;
 }
 
-/* As the chain was told: partitions lose frames but leave connections up. */
-static enum vt_link world_link(struct vt_world *world, const char *name)
+static const struct sim_node *find_node(struct vt_world *world,
+                                        const char *name)
 {
-    const struct sim_node *node = node_of(world);
-    const struct sim_cluster *c = node->cluster;
+    const struct sim_cluster *c = node_of(world)->cluster;
 
     for (uint32_t i = 0; i < c->args->nodes; i++) {
         char validator[16];
 
         (void)snprintf(validator, sizeof validator, "n%u", i);
         if (strcmp(validator, name) == 0) {
-            return i == node->member ? VT_LINK_SELF
-                   : c->nodes[i].up  ? VT_LINK_UP
-                                     : VT_LINK_DOWN;
+            return &c->nodes[i];
         }
     }
-    return VT_LINK_NONE;
+    return NULL;
+}
+
+/* As the chain was told: partitions lose frames but leave connections up. */
+static enum vt_link world_link(struct vt_world *world, const char *name)
+{
+    const struct sim_node *other = find_node(world, name);
+
+    return other == NULL                            ? VT_LINK_NONE
+           : other->index == node_of(world)->member ? VT_LINK_SELF
+           : other->up                              ? VT_LINK_UP
+                                                    : VT_LINK_DOWN;
+}
+
+static uint32_t world_rules_of(struct vt_world *world, const char *name)
+{
+    const struct sim_node *other = find_node(world, name);
+
+    return other != NULL && other->up && other->is_upgraded ? VT_RULES_NEWEST
+                                                            : 0;
 }
 
 const struct vt_world_ops vt_sim_world_ops = {
@@ -275,6 +291,7 @@ const struct vt_world_ops vt_sim_world_ops = {
     .work = world_work,
     .spare_at = world_spare_at,
     .link = world_link,
+    .rules_of = world_rules_of,
     .publish = world_publish,
     .penalize = world_penalize,
     .save = world_save,

@@ -58,24 +58,6 @@ static int has_proposals(const struct vt_json *status)
     return vt_json_u64_or(status, "rules", 0) >= VT_RULES_PROPOSALS;
 }
 
-/* Later rules refuse such a change. A node of an earlier release cannot tell.
- * The warning also appears with --json and --quiet. */
-static void warn_if_breaking(struct vt_cli *cli, struct vt_buf *text)
-{
-    SCOPED_JSON answer = NULL;
-    char problem[512];
-
-    if (vt_cli_query(cli, "chain.check_params", &answer,
-                     AS_TEXT("ini", vt_buf_text(text))) != 0) {
-        vt_cli_forget_error(cli);
-    } else if (vt_json_bool_or(answer, "valid", 0) &&
-               !vt_json_is_null(vt_json_at(answer, "problem"))) {
-        (void)fprintf(stderr, "vtchain: warning: %s\n",
-                      vt_json_shown(vt_json_at(answer, "problem"), problem,
-                                    sizeof problem));
-    }
-}
-
 /* Approvals count only for equal payloads, so a governor who repeats a pending
  * change takes its height. From VT_RULES_PROPOSALS on, vt_cli_switch_send
  * chooses among the changes that have not passed yet. */
@@ -241,31 +223,6 @@ static int add_assignment(struct vt_cli *cli, const char *typed,
                         &err);
 }
 
-/* `version` is 0 to keep the chain's own. */
-static int write_text(struct vt_cli *cli, const struct vt_json *status,
-                      uint64_t version, struct vt_buf *text)
-{
-    const uint64_t current = vt_json_u64_or(status, "rules", 0);
-
-    if (current == 0) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "unsupported",
-                           "this node runs a release without rule versions; "
-                           "upgrade it, or ask another node");
-    }
-    if (version == current) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "no_change",
-                           "chain %s has rule version %" PRIu64 " already",
-                           vt_cli_chain(cli), current);
-    }
-    vt_amendment_begin((uint32_t)(version == 0 ? current : version), text);
-    for (size_t i = 1; i < cli->arg_count; i++) {
-        if (add_assignment(cli, cli->args[i], text) != 0) {
-            return cli->exit_code;
-        }
-    }
-    return 0;
-}
-
 /* The node refuses a name that is unknown or given twice, so counting is
  * enough. */
 static void warn_if_no_governor_stays(struct vt_cli *cli)
@@ -393,30 +350,54 @@ static void warn_of_lockouts(struct vt_cli *cli, struct vt_buf *text)
     }
 }
 
-static int amend(struct vt_cli *cli, uint64_t version)
+static int set(struct vt_cli *cli)
 {
     SCOPED_BUF text = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
     SCOPED_JSON status = vt_cli_ask_chain(cli, "chain.status");
 
-    if (status == NULL || write_text(cli, status, version, &text) != 0) {
+    if (status == NULL) {
         return cli->exit_code;
     }
-    if (version == 0 && !has_proposals(status)) {
-        warn_if_breaking(cli, &text);
+    vt_amendment_begin((uint32_t)vt_json_u64_or(status, "rules", 0), &text);
+    for (size_t i = 1; i < cli->arg_count; i++) {
+        if (add_assignment(cli, cli->args[i], &text) != 0) {
+            return cli->exit_code;
+        }
     }
     warn_if_no_governor_stays(cli);
     warn_of_lockouts(cli, &text);
     return propose(cli, status, &text);
 }
 
-static int set(struct vt_cli *cli)
-{
-    return amend(cli, 0);
-}
-
 static int upgrade(struct vt_cli *cli)
 {
-    return amend(cli, vt_cli_u64(cli, "rules"));
+    SCOPED_BUF text = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
+    SCOPED_JSON status = vt_cli_ask_chain(cli, "chain.status");
+    const uint64_t version = vt_cli_u64(cli, "rules") == 0
+                                 ? VT_RULES_NEWEST
+                                 : vt_cli_u64(cli, "rules");
+    const int pins = vt_cli_flag(cli, "pin");
+
+    if (status == NULL) {
+        return cli->exit_code;
+    }
+    if (version < VT_RULES_PROPOSALS) {
+        return vt_cli_usage(cli,
+                            "--rules must be at least %u, because clients "
+                            "cannot use an older chain",
+                            VT_RULES_PROPOSALS);
+    }
+    if (version == vt_json_u64_or(status, "rules", 0) &&
+        pins == vt_json_bool_or(status, "rules_pinned", 0)) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "no_change",
+                           "chain %s has rule version %" PRIu64 " already",
+                           vt_cli_chain(cli), version);
+    }
+    vt_amendment_begin((uint32_t)version, &text);
+    if (pins) {
+        vt_amendment_pin(&text);
+    }
+    return propose(cli, status, &text);
 }
 
 #define PROPOSAL                                                               \
@@ -428,16 +409,19 @@ static int upgrade(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_params_commands[] = {
     {.path = "chain upgrade",
-     .summary = "raise the rule version of a running chain",
-     .details = "Each governor runs the same command. The version takes effect "
-                "only if more than two thirds of the validators' weight runs a "
-                "release that has it. Any other node stops at that height "
-                "until it is upgraded.",
+     .summary = "raise or pin the rule version of a running chain",
+     .details = "A chain moves to the newest rules by itself once all its "
+                "validators run a release that has them. This command does it "
+                "with more than two thirds of their weight, and any other node "
+                "stops until it is upgraded. Each governor runs the same "
+                "command.",
      .args = {CHAIN_ARG("CHAIN")},
-     .options = {OPTION("rules", VT_T_UINT, VT_KF_REQUIRED, NULL, "1..1000000",
-                        "N", VT_COMPLETE_NONE, "the new rule version"),
+     .options = {COUNT("rules", "0", "0..1000000",
+                       "the rule version; 0 is the newest"),
+                 FLAG("pin",
+                      "keep that version until the next `chain upgrade`"),
                  PROPOSAL},
-     .example = "vtchain chain upgrade main --rules 3 --key alice",
+     .example = "vtchain chain upgrade main --rules 3 --pin --key alice",
      .run = upgrade,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain set",

@@ -415,6 +415,19 @@ static void forge_ready(struct vt_lsim_chain *c)
     }
 }
 
+/* The chains have the newest rules, so no release would send this. The switch
+ * `upgrade` of the consensus simulation has the valid votes. */
+static void forge_upgrade(struct vt_lsim_chain *c)
+{
+    const uint32_t version = VT_RULES_NEWEST + 1;
+
+    if (vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_UPGRADE, &version) ==
+        VT_TX_DONE) {
+        vt_lsim_violation(c, "unauthorised: a user of %s voted for new rules",
+                          c->name);
+    }
+}
+
 const struct vt_lsim_generator vt_switch_generators[] = {
     {"set-parameter",
      "to:economy.burn_rate=0|economy.burn_rate=250000|chain.fee_min=0|"
@@ -435,6 +448,8 @@ const struct vt_lsim_generator vt_switch_generators[] = {
     {0}};
 const struct vt_lsim_generator vt_ready_generators[] = {
     {"forge-ready", "by:user", .run = forge_ready, .rarity = 2}, {0}};
+const struct vt_lsim_generator vt_upgrade_generators[] = {
+    {"forge-upgrade", "by:user", .run = forge_upgrade, .rarity = 5}, {0}};
 
 const struct vt_lsim_part vt_governance_sim = {.data_size =
                                                    sizeof(struct model),

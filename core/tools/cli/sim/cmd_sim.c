@@ -272,10 +272,11 @@ const struct vt_cli_command vt_cli_sim_commands[] =
                   "consensus plugins to switch to in turn, such as `raft, pbft "
                   "window = 8`; `same` keeps the plugin, `same:2-5` makes "
                   "nodes 2 to 5 the validators, `rules economy.burn_rate=50` "
-                  "upgrades the rules, and `recover@20:1-2` recovers the chain "
+                  "sets a parameter, `upgrade` gives each node a release with "
+                  "the newest rules, and `recover@20:1-2` recovers the chain "
                   "on nodes 1 and 2"),
-           COUNT("rules", "1", "1..1000000",
-                 "rule version that the chain begins with"),
+           COUNT("rules", "0", "0..1000000",
+                 "rule version that the chain begins with; 0 is the newest"),
            COUNT("anchors", "0", "0..1000",
                  "blocks between anchors on a parent chain"),
            COUNT("snapshot_lag", "0", "0..1000000",

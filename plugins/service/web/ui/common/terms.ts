@@ -19,6 +19,7 @@ export const kindLabel = glossary<Kind>({
   asset_accept: ['Become the issuer of an asset', '接任资产发行方'],
   switch: ['Change consensus or rules', '切换共识或规则'],
   ready: ['Ready for a switch', '切换就绪'],
+  upgrade: ['Vote for newer rules', '投票升级规则'],
   proposal_vote: ['Vote on a proposal', '对提案投票'],
   stake: ['Stake', '质押'],
   unstake: ['Withdraw stake', '解除质押'],
