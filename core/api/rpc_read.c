@@ -344,7 +344,8 @@ static void read_body(struct vt_batch *batch)
     struct vt_buf text = VT_BUF_INIT(2 * raw.len);
     struct vt_err err = VT_ERR_INIT;
 
-    if (raw.len >= 2 && raw.ptr[0] == '{' && raw.ptr[1] != '\0') {
+    if (raw.len >= 2 && (raw.ptr[0] == '{' || raw.ptr[0] == '[') &&
+        raw.ptr[1] != '\0') {
         read_json(batch, raw); /* the usual call needs no copy */
     } else if (vt_text_decode("the request", raw, VT_TEXT_KEEP_LINE_ENDS, &text,
                               &err) == VT_OK) {

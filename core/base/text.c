@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * text.c - detects the encoding of a text file and converts it to UTF-8.
+ * text.c - converts a text file to UTF-8 with iconv, and unifies its line ends.
  */
 #include "base/text.h"
 
@@ -10,134 +10,34 @@
 #include "base/utf8.h"
 
 #include <errno.h>
+#include <iconv.h>
 #include <string.h>
 
 #define BYTE_ORDER_MARK 0xfeffu
 /* `copy a+b` and `copy con` of cmd.exe end a file with this character. */
 #define DOS_END_OF_FILE 0x1au
-#define MALFORMED UINT32_MAX
 
-struct encoding {
-    const char *name;
-    size_t width; /* of a code unit in bytes */
-    int is_big_endian;
-};
-
-static const struct encoding utf8 = {"UTF-8", 1, 0};
-static const struct encoding marked_utf8 = {"UTF-8 with a byte-order mark", 1,
-                                            0};
-/* UTF-32 comes first because its mark begins like that of UTF-16LE. */
-static const struct encoding wide[] = {{"UTF-32LE", 4, 0},
-                                       {"UTF-32BE", 4, 1},
-                                       {"UTF-16LE", 2, 0},
-                                       {"UTF-16BE", 2, 1}};
-#define WIDE_COUNT (sizeof wide / sizeof wide[0])
-
-static uint32_t unit_at(const struct encoding *e, const uint8_t *p)
+/* Returns the encoding that a byte-order mark declares, or else `named`. */
+static const char *encoding_of(struct vt_view raw, const char *named)
 {
-    uint32_t unit = 0;
+    /* UTF-32 comes first because its mark begins like that of UTF-16LE. */
+    static const struct {
+        const char *bytes;
+        size_t len;
+        const char *encoding;
+    } marks[] = {{"\xff\xfe\0\0", 4, "UTF-32LE"},
+                 {"\0\0\xfe\xff", 4, "UTF-32BE"},
+                 {"\xff\xfe", 2, "UTF-16LE"},
+                 {"\xfe\xff", 2, "UTF-16BE"},
+                 {"\xef\xbb\xbf", 3, NULL}};
 
-    for (size_t i = 0; i < e->width; i++) {
-        unit = unit << 8 | p[e->is_big_endian ? i : e->width - 1 - i];
-    }
-    return unit;
-}
-
-/* Counts the ASCII characters that raw has in this encoding. Returns 0 if they
- * are too few to tell it from 8-bit text with a stray NUL byte. */
-static size_t ascii_evidence(const struct encoding *e, struct vt_view raw)
-{
-    size_t ascii = 0;
-    size_t line_ends = 0;
-
-    for (size_t at = 0; at + e->width <= raw.len; at += e->width) {
-        const uint32_t unit = unit_at(e, raw.ptr + at);
-
-        if (unit == 0 || unit > 0x10ffff) {
-            return 0;
-        }
-        ascii += unit < 0x80;
-        line_ends += unit == '\n' || unit == '\r';
-    }
-    return 2 * ascii > raw.len / e->width || (line_ends > 0 && ascii > 1)
-               ? ascii
-               : 0;
-}
-
-static const struct encoding *detect(struct vt_view raw)
-{
-    const struct encoding *best = &utf8;
-    size_t most = 0;
-
-    if (raw.len >= 3 && memcmp(raw.ptr, "\xef\xbb\xbf", 3) == 0) {
-        return &marked_utf8;
-    }
-    for (size_t i = 0; i < WIDE_COUNT; i++) {
-        if (raw.len >= wide[i].width &&
-            unit_at(&wide[i], raw.ptr) == BYTE_ORDER_MARK) {
-            return &wide[i];
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
+        if (raw.len >= marks[i].len &&
+            memcmp(raw.ptr, marks[i].bytes, marks[i].len) == 0) {
+            return marks[i].encoding;
         }
     }
-    for (size_t i = 0; i < WIDE_COUNT; i++) {
-        const size_t ascii = ascii_evidence(&wide[i], raw);
-
-        if (ascii > most) {
-            most = ascii;
-            best = &wide[i];
-        }
-    }
-    return best;
-}
-
-const char *vt_text_encoding(struct vt_view raw)
-{
-    return detect(raw)->name;
-}
-
-/* Returns the character at the start of raw, or MALFORMED, and its length. */
-static uint32_t next_wide(const struct encoding *e, struct vt_view raw,
-                          size_t *len)
-{
-    uint32_t c = raw.len < e->width ? MALFORMED : unit_at(e, raw.ptr);
-
-    *len = e->width;
-    if (e->width == 2 && c >= 0xd800 && c < 0xdc00 && raw.len >= 4) {
-        const uint32_t low = unit_at(e, raw.ptr + 2);
-
-        if (low >= 0xdc00 && low < 0xe000) {
-            c = 0x10000 + ((c - 0xd800) << 10) + (low - 0xdc00);
-            *len = 4;
-        }
-    }
-    return c > 0x10ffff || (c >= 0xd800 && c < 0xe000) ? MALFORMED : c;
-}
-
-static size_t encode(uint32_t c, uint8_t out[4])
-{
-    static const uint8_t lead[] = {0, 0, 0xc0, 0xe0, 0xf0};
-    const size_t len = c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4;
-
-    for (size_t i = len - 1; i > 0; i--, c >>= 6) {
-        out[i] = (uint8_t)(0x80 | (c & 0x3f));
-    }
-    out[0] = (uint8_t)(lead[len] | c);
-    return len;
-}
-
-static vt_status malformed(const char *name, size_t line,
-                           const struct encoding *e, uint32_t c,
-                           struct vt_err *err)
-{
-    const char *cause =
-        c == 0 ? "the line holds a NUL byte, so the file is binary or mixes "
-                 "UTF-8 and UTF-16"
-        : e->width > 1
-            ? "the UTF-16 or UTF-32 text is damaged or cut short"
-            : "the text is not UTF-8; it may be in a legacy code page such as "
-              "GBK or Windows-1252";
-
-    return vt_err_set(err, VT_E_INVALID, "%s:%zu: %s: save it as UTF-8 text",
-                      name, line, cause);
+    return named;
 }
 
 static vt_status too_large(const char *name, size_t max, struct vt_err *err)
@@ -155,86 +55,106 @@ static vt_status too_large(const char *name, size_t max, struct vt_err *err)
                                     : "MiB");
 }
 
-/* Most requests are ASCII that needs no change. Without a NUL byte, ASCII has
- * no evidence for a wide encoding. */
-static int is_plain_ascii(struct vt_view raw)
-{
-    const uint64_t ones = UINT64_MAX / 255;
-    uint64_t high = 0;
-    size_t at = 0;
+struct output {
+    const char *name;
+    uint32_t flags;
+    uint8_t *text;
+    size_t size, len, line;
+    uint32_t previous; /* the last character of the input */
+    struct vt_err *err;
+};
 
-    for (; at + 8 <= raw.len; at += 8) {
-        high |= vt_get_u64(raw.ptr + at);
-    }
-    for (; at < raw.len; at++) {
-        high |= raw.ptr[at];
-    }
-    return raw.len > 0 && (high & ones * 0x80) == 0 &&
-           raw.ptr[raw.len - 1] != DOS_END_OF_FILE &&
-           memchr(raw.ptr, 0, raw.len) == NULL &&
-           memchr(raw.ptr, '\r', raw.len) == NULL;
+static vt_status malformed(const struct output *out, const char *encoding)
+{
+    return vt_err_set(out->err, VT_E_INVALID,
+                      "%s:%zu: the text is not %.40s: save it as UTF-8 text",
+                      out->name, out->line, encoding);
 }
 
-static vt_status convert(const char *name, struct vt_view raw, uint32_t flags,
-                         uint8_t *out, size_t *len, struct vt_err *err)
+static vt_status append(struct output *out, struct vt_view utf8)
 {
-    const struct encoding *e = detect(raw);
-    const int is_lenient = (flags & VT_TEXT_ANY_BYTES) != 0 && e->width == 1;
-    const int keeps_ends = (flags & VT_TEXT_KEEP_LINE_ENDS) != 0;
-    const size_t size = *len;
-    uint32_t previous = 0;
-    size_t line = 1;
+    const int keeps_ends = (out->flags & VT_TEXT_KEEP_LINE_ENDS) != 0;
 
-    *len = 0;
-    for (size_t at = 0, step = 0; at < raw.len; at += step) {
-        const struct vt_view rest = vt_view_of(raw.ptr + at, raw.len - at);
-        uint8_t bytes[4] = {0};
-        const uint32_t c = e->width == 1 ? vt_utf8_next(rest, &step)
-                                         : next_wide(e, rest, &step);
-        const int is_second_half = c == '\n' && previous == '\r';
-        size_t count = 1;
+    for (size_t at = 0, len = 0; at < utf8.len; at += len) {
+        const uint32_t c =
+            vt_utf8_next(vt_view_of(utf8.ptr + at, utf8.len - at), &len);
+        const int is_second_half = c == '\n' && out->previous == '\r';
 
-        if ((c == MALFORMED || c == 0) && !is_lenient) {
-            return malformed(name, line, e, c, err);
+        if ((c == UINT32_MAX || c == 0) &&
+            (out->flags & VT_TEXT_ANY_BYTES) == 0) {
+            return malformed(out,
+                             c == 0 ? "UTF-8, as it has a NUL byte" : "UTF-8");
         }
-        previous = c;
-        line += c == '\r' || (c == '\n' && !is_second_half);
-        if ((c == BYTE_ORDER_MARK && *len == 0) ||
-            (c == DOS_END_OF_FILE && step == rest.len) ||
+        out->previous = c;
+        out->line += c == '\r' || (c == '\n' && !is_second_half);
+        if ((c == BYTE_ORDER_MARK && out->len == 0) ||
             (is_second_half && !keeps_ends)) {
             continue;
         }
-        if (c == MALFORMED) {
-            bytes[0] = rest.ptr[0];
-        } else {
-            count = encode(c == '\r' && !keeps_ends ? '\n' : c, bytes);
+        if (len > out->size - out->len) {
+            return too_large(out->name, out->size, out->err);
         }
-        if (count > size - *len) {
-            return too_large(name, size, err);
-        }
-        memcpy(out + *len, bytes, count);
-        *len += count;
+        memcpy(out->text + out->len,
+               c == '\r' && !keeps_ends ? (const uint8_t *)"\n" : utf8.ptr + at,
+               len);
+        out->len += len;
     }
     return VT_OK;
+}
+
+static vt_status convert(struct output *out, struct vt_view raw,
+                         const char *encoding)
+{
+    iconv_t converter = iconv_open("UTF-8", encoding);
+    char *from = (char *)(uintptr_t)raw.ptr; /* iconv does not write to it */
+    char piece[4096];
+    vt_status status = VT_OK;
+
+    if ((intptr_t)converter == -1) {
+        return vt_err_set(out->err, VT_E_INVALID,
+                          "%s: this system cannot read the encoding '%.40s'; "
+                          "see `iconv --list`, or save the file as UTF-8 text",
+                          out->name, encoding);
+    }
+    /* The last call, without input, releases a character that is held back. */
+    for (int is_last = 0; !is_last && status == VT_OK;) {
+        char *to = piece;
+        size_t room = sizeof piece;
+        int is_bad;
+
+        is_last = raw.len == 0;
+        is_bad = iconv(converter, is_last ? NULL : &from, &raw.len, &to,
+                       &room) == (size_t)-1 &&
+                 errno != E2BIG;
+        status = append(out, vt_view_of(piece, sizeof piece - room));
+        status = status == VT_OK && is_bad ? malformed(out, encoding) : status;
+    }
+    vt_wipe(piece, sizeof piece);
+    (void)iconv_close(converter);
+    return status;
 }
 
 vt_status vt_text_decode_into(const char *name, struct vt_view raw,
-                              uint32_t flags, uint8_t *out, size_t *len,
-                              struct vt_err *err)
+                              const char *encoding, uint32_t flags,
+                              uint8_t *text, size_t *len, struct vt_err *err)
 {
-    if (raw.len > *len || !is_plain_ascii(raw)) {
-        return convert(name, raw, flags, out, len, err);
-    }
-    memmove(out, raw.ptr, raw.len);
-    *len = raw.len;
-    return VT_OK;
+    struct output out = {name, flags, NULL, *len, .line = 1, .err = err};
+    vt_status status;
+
+    out.text = text;
+    encoding = encoding_of(raw, encoding);
+    status =
+        encoding == NULL ? append(&out, raw) : convert(&out, raw, encoding);
+    *len = out.len - (status == VT_OK && out.previous == DOS_END_OF_FILE);
+    return status;
 }
 
-vt_status vt_text_decode(const char *name, struct vt_view raw, uint32_t flags,
-                         struct vt_buf *out, struct vt_err *err)
+vt_status vt_text_decode_as(const char *name, struct vt_view raw,
+                            const char *encoding, uint32_t flags,
+                            struct vt_buf *out, struct vt_err *err)
 {
     const size_t before = out->len;
-    const size_t most = raw.len + raw.len / 2;
+    const size_t most = encoding == NULL ? raw.len + raw.len / 2 : 4 * raw.len;
     size_t len = most < out->max - before ? most : out->max - before;
     uint8_t *text = vt_buf_grow(out, len);
     vt_status status;
@@ -243,9 +163,15 @@ vt_status vt_text_decode(const char *name, struct vt_view raw, uint32_t flags,
         return vt_err_set(err, out->failed, "%s: %s", name,
                           vt_status_text(out->failed));
     }
-    status = vt_text_decode_into(name, raw, flags, text, &len, err);
+    status = vt_text_decode_into(name, raw, encoding, flags, text, &len, err);
     out->len = before + (status == VT_OK ? len : 0);
     return status;
+}
+
+vt_status vt_text_decode(const char *name, struct vt_view raw, uint32_t flags,
+                         struct vt_buf *out, struct vt_err *err)
+{
+    return vt_text_decode_as(name, raw, NULL, flags, out, err);
 }
 
 vt_status vt_text_read(const char *path, uint32_t flags, struct vt_buf *out,

@@ -2,8 +2,8 @@
  *
  * text.h - reads text as editors, shells and input methods produce it.
  *
- * The result is UTF-8 with "\n" line ends and no byte-order mark. The input may
- * be UTF-8, or UTF-16 or UTF-32 in either byte order, with or without a mark.
+ * The result is UTF-8 with "\n" line ends and no byte-order mark. The input is
+ * UTF-8, unless its mark declares UTF-16 or UTF-32. Nothing is guessed.
  * vt_file_read of file.h returns the raw bytes instead.
  *
  * Text inside a transaction must not pass through these functions: what a chain
@@ -31,14 +31,17 @@ vt_status vt_text_read(const char *path, uint32_t flags, struct vt_buf *out,
 /* The same for bytes in memory. `name` stands for the file in errors. */
 vt_status vt_text_decode(const char *name, struct vt_view raw, uint32_t flags,
                          struct vt_buf *out, struct vt_err *err);
-/* The same without allocating, for secrets. *len is the size of out before the
- * call, and after it the length of the text up to its end or its first fault.
- * Adds no NUL. The text is at most one and a half times as long as raw. */
+/* The same for bytes that have `encoding`, a name that iconv knows, unless they
+ * begin with a mark. NULL stands for UTF-8. */
+vt_status vt_text_decode_as(const char *name, struct vt_view raw,
+                            const char *encoding, uint32_t flags,
+                            struct vt_buf *out, struct vt_err *err);
+/* The same into the caller's memory, for secrets. *len is the size of `text`
+ * before the call, and after it the length up to the end or the first fault.
+ * Adds no NUL. Unicode gives at most one and a half times the bytes of raw. */
 vt_status vt_text_decode_into(const char *name, struct vt_view raw,
-                              uint32_t flags, uint8_t *out, size_t *len,
-                              struct vt_err *err);
-/* "UTF-8", "UTF-8 with a byte-order mark", "UTF-16LE" and so on; static. */
-const char *vt_text_encoding(struct vt_view raw);
+                              const char *encoding, uint32_t flags,
+                              uint8_t *text, size_t *len, struct vt_err *err);
 
 /* Moves the first line of *text, without its "\n", to *line. Returns 0 when no
  * line is left. */

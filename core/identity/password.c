@@ -139,63 +139,89 @@ static struct vt_view first_line(struct vt_view text)
     return line;
 }
 
-/* Returns the first line of the file as text, or as bytes if it is not text or
- * if the key was sealed with those. */
-static struct vt_view choose_reading(const struct vt_password_args *args,
-                                     const char *path, struct vt_view raw,
-                                     struct vt_secret *text)
+/* Earlier releases encrypted keys with the raw bytes of the first line, or with
+ * its text in a wide encoding without a mark. Only the key can tell which. */
+static int find_stored_reading(const struct vt_password_args *args,
+                               struct vt_view raw, struct vt_secret *text,
+                               struct vt_view *out)
 {
-    const struct vt_view bytes = first_line(raw);
-    const vt_status status =
-        vt_text_decode_into(path, raw, 0, text->bytes, &text->len, NULL);
-    const struct vt_view line = first_line(vt_secret_view(text));
-    const int is_same = vt_view_eq(line, bytes);
-    const int is_padded = vt_text_trim(line).len != line.len;
+    static const char *const wide[] = {"UTF-32LE", "UTF-32BE", "UTF-16LE",
+                                       "UTF-16BE"};
 
-    if (status != VT_OK && line.len == text->len) {
-        return bytes;
-    }
-    if (args->opens == NULL || (is_same && !is_padded) ||
-        args->opens(args->key, line)) {
-        return line;
-    }
-    if (is_same || !args->opens(args->key, bytes)) {
-        if (is_padded) {
-            vt_log("identity", VT_LOG_WARN,
-                   "%s: the spaces around the first line are part of the "
-                   "password; remove them if they should not be",
-                   path);
+    *out = first_line(raw);
+    for (size_t i = 0; !args->opens(args->key, *out); i++) {
+        if (i == sizeof wide / sizeof wide[0] ||
+            memchr(raw.ptr, 0, raw.len) == NULL) {
+            return 0;
         }
-        return line;
+        text->len = text->size;
+        (void)vt_text_decode_into("", raw, wide[i], 0, text->bytes, &text->len,
+                                  NULL);
+        *out = first_line(vt_secret_view(text));
     }
-    vt_log("identity", VT_LOG_WARN,
-           "%s: the key was encrypted with the raw bytes of this file (%s), "
-           "not with its text, so keep the file unchanged; `vtchain key "
-           "password` or `openssl pkey` gives a key a new password",
-           path, vt_text_encoding(raw));
-    return bytes;
+    return 1;
 }
 
-/* Returns 0, or an errno. */
-static int read_file(const struct vt_password_args *args, const char *path,
-                     int fd, int is_regular, struct vt_secret *out)
+static vt_status keep(const char *path, struct vt_view line,
+                      struct vt_secret *out, struct vt_err *err)
+{
+    out->len = line.len > out->size ? 0 : line.len;
+    memcpy(out->bytes, line.ptr, out->len);
+    out->bytes[out->len] = '\0';
+    return judge(line.len > out->size ? ENOSPC : 0, path, out, err);
+}
+
+static vt_status decode(const struct vt_password_args *args, const char *path,
+                        struct vt_view raw, struct vt_secret *text,
+                        struct vt_secret *out, struct vt_err *err)
+{
+    vt_status status =
+        vt_text_decode_into(path, raw, NULL, 0, text->bytes, &text->len, err);
+    struct vt_view line = first_line(vt_secret_view(text));
+    const int is_padded = vt_text_trim(line).len != line.len;
+    const int is_obvious = !is_padded && vt_view_eq(line, first_line(raw));
+
+    /* Later lines need not be text, unless they show a wide encoding. */
+    if (status == VT_OK ||
+        (line.len < text->len && memchr(raw.ptr, 0, raw.len) == NULL)) {
+        status = keep(path, line, out, err);
+    }
+    if (args->opens == NULL ||
+        (status == VT_OK && (is_obvious || args->opens(args->key, line)))) {
+        return status;
+    }
+    if (find_stored_reading(args, raw, text, &line)) {
+        vt_log("identity", VT_LOG_WARN,
+               "%s: the key was encrypted with the raw bytes of this file or "
+               "another reading of them, so keep the file unchanged; `vtchain "
+               "key password` or `openssl pkey` gives a key a new password",
+               path);
+        return keep(path, line, out, err);
+    }
+    if (status == VT_OK && is_padded) {
+        vt_log("identity", VT_LOG_WARN,
+               "%s: the spaces around the first line are part of the "
+               "password; remove them if they should not be",
+               path);
+    }
+    return status;
+}
+
+static vt_status read_file(const struct vt_password_args *args,
+                           const char *path, int fd, int is_regular,
+                           struct vt_secret *out, struct vt_err *err)
 {
     struct vt_secret *raw = vt_secret_new(RAW_MAX);
     struct vt_secret *text = vt_secret_new(2 * RAW_MAX);
-    int why =
+    const int why =
         raw == NULL || text == NULL ? ENOMEM : read_raw(fd, is_regular, raw);
+    const vt_status status =
+        why == 0 ? decode(args, path, vt_secret_view(raw), text, out, err)
+                 : judge(why, path, out, err);
 
-    if (why == 0) {
-        const struct vt_view line =
-            choose_reading(args, path, vt_secret_view(raw), text);
-
-        why = line.len > out->size ? ENOSPC : 0;
-        out->len = why == 0 ? line.len : 0;
-        memcpy(out->bytes, line.ptr, out->len);
-    }
     vt_secret_free(raw);
     vt_secret_free(text);
-    return why;
+    return status;
 }
 
 static vt_status from_file(const struct vt_password_args *args,
@@ -222,8 +248,7 @@ static vt_status from_file(const struct vt_password_args *args,
                           "chmod 600 %s",
                           path, (unsigned)(st.st_mode & 07777), path);
     }
-    status = judge(read_file(args, path, fd, S_ISREG(st.st_mode), out), path,
-                   out, err);
+    status = read_file(args, path, fd, S_ISREG(st.st_mode), out, err);
     (void)close(fd);
     return status;
 }

@@ -20,10 +20,9 @@ struct vt_password_args {
     /* 1: a signer's PIN. A token counts wrong attempts, so it never gets
      * VTCHAIN_PASSWORD_FILE, which may be meant for another key. */
     int is_pin;
-    /* For a key that exists: does this password open `key`? Release 0.1.0 took
-     * the raw bytes of a file's first line, with any byte-order mark and in any
-     * encoding. If only those open the key, they are returned and a warning is
-     * logged. Not called for a file with one obvious reading; may be NULL. */
+    /* For a key that exists: does this password open `key`? If only an earlier
+     * release's reading of the file does, that is returned with a warning. Not
+     * called for a file with one obvious reading; may be NULL. */
     int (*opens)(const void *key, struct vt_view password);
     const void *key;
 };
@@ -34,8 +33,9 @@ int vt_password_opens_pem(const void *path, struct vt_view password);
 /*
  * Returns VT_OK and *out (vt_secret_free it); VT_E_NOTFOUND when there is no
  * file and no terminal; VT_E_DENIED for a file others may read; VT_E_INVALID
- * for an empty or too long password, or two that differ; VT_E_STATE when
- * interrupted; VT_E_IO; VT_E_NOMEM. Thread: main, it waits for a person.
+ * for a password that is empty, too long or not text, or two that differ;
+ * VT_E_STATE when interrupted; VT_E_IO; VT_E_NOMEM. Thread: main, it waits for
+ * a person.
  */
 vt_status vt_password_read(const struct vt_password_args *args,
                            struct vt_secret **out, struct vt_err *err);

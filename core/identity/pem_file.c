@@ -157,8 +157,8 @@ static EVP_PKEY *key_of_pem(struct vt_view raw, struct asked *asked)
     EVP_PKEY *key = NULL;
 
     if (decoded != NULL && bio != NULL &&
-        vt_text_decode_into("", raw, VT_TEXT_ANY_BYTES, decoded, &text.len,
-                            NULL) == VT_OK) {
+        vt_text_decode_into("", raw, NULL, VT_TEXT_ANY_BYTES, decoded,
+                            &text.len, NULL) == VT_OK) {
         while (vt_text_next_line(&text, &line)) {
             line = vt_text_trim(line);
             (void)BIO_write(bio, line.ptr, (int)line.len);

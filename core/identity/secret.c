@@ -77,8 +77,8 @@ vt_status vt_secret_read_text(int fd, const char *name,
     }
     secret->len = secret->size;
     status = n < 0 ? vt_err_set(err, VT_E_IO, "%s: %s", name, strerror(errno))
-                   : vt_text_decode_into(name, vt_secret_view(raw), 0,
-                                         secret->bytes, &secret->len, err);
+                   : vt_text_decode_into(name, vt_secret_view(raw), NULL,
+                                         0, secret->bytes, &secret->len, err);
     vt_secret_free(raw);
     return status;
 }

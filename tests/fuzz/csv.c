@@ -4,7 +4,7 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
-#include "cli/csv/encoding.h"
+#include "base/text.h"
 #include "cli/csv/number.h"
 #include "cli/csv/sheet.h"
 #include "cli/csv/words.h"
@@ -55,10 +55,9 @@ void vt_fuzz_csv(const struct vt_fuzz_target *self, struct vt_view bytes)
     struct vt_buf text = VT_BUF_INIT(VT_SHEET_BYTES_MAX);
     struct vt_err err = VT_ERR_INIT;
     struct vt_sheet sheet = {0};
-    const char *guess = NULL;
 
     (void)self;
-    if (vt_csv_decode("f", bytes, "", &text, &guess, &err) == VT_OK &&
+    if (vt_text_decode("f", bytes, 0, &text, &err) == VT_OK &&
         vt_sheet_read(vt_buf_view(&text), NULL, &sheet, &err) == VT_OK) {
         check_sheet(&sheet);
     } else {

@@ -61,15 +61,17 @@ cat >wages.txt <<EOF
 合计;5,5;;;;
 EOF
 sed 's/$/\r/' wages.txt | iconv -f UTF-8 -t GB18030 >wages.csv
-expect 0 import wages.csv --dry-run
+refused 4 "wages.csv:1: the text is not UTF-8" import wages.csv --dry-run
+printf '\320\317\021\340' >old.xls
+refused 4 "is a workbook in the old" import old.xls --dry-run
+expect 0 import wages.csv --encoding GB18030 --dry-run
 has "$out" "5.5" "3 to send" "nothing was sent"
-has "$err" "read as GB18030, as in '十二月工资'" \
-    "wages.csv:7: warning: this row repeats line 6" \
+has "$err" "wages.csv:7: warning: this row repeats line 6" \
     "wages.csv:8: warning: this row of totals is not sent"
-refused 2 "add --yes" trade tx import wages.csv --key alice
-refused 2 "would overwrite" import wages.csv --result ./wages.csv
+refused 2 "add --yes" trade tx import wages.csv --encoding GB18030 --key alice
+refused 2 "would overwrite" import wages.csv --encoding GB18030 --result ./wages.csv
 same "$(sent)" "$before" "transactions before anything is sent"
-expect 0 import wages.csv --result result.csv --json
+expect 0 import wages.csv --encoding GB18030 --result result.csv --json
 same "$(json '[.done, .totals[0].total] | join(" ")')" "3 5.5" "the summary"
 same "$(held "$ann") $(held "$ben")" "1.5 4" "balances"
 has "$(cat result.csv)" "4;done;$ann;1,5;TGAS;" "7;done;$ben;2;TGAS;\"'=1+1\""

@@ -14,7 +14,7 @@ done
 umask 077
 mark=$(printf '\357\273\277')
 nbsp=$(printf '\302\240')
-forms="notepad powershell unmarked mac"
+forms="notepad powershell unicode_be mac"
 
 # save FORM: standard input as that program would save it.
 save()
@@ -22,7 +22,7 @@ save()
     case $1 in
     notepad) printf %s "$mark" && sed 's/$/\r/' ;;
     powershell) save notepad | iconv -f UTF-8 -t UTF-16LE ;;
-    unmarked) iconv -f UTF-8 -t UTF-16BE ;;
+    unicode_be) save notepad | iconv -f UTF-8 -t UTF-16BE ;;
     mac) tr '\n' '\r' ;;
     pasted) sed "s/^/$nbsp /; s/ = /$nbsp= /; s/\$/ /" && echo ;;
     esac
@@ -49,6 +49,12 @@ echo " 上海 horse  " >padded
 expect 1 vtchain key export ./mac.key --out none --password-file padded
 has "$err" "wrong password" "spaces around the first line"
 
+echo "== UTF-16 without a mark opens the key that release 0.3.0 made with it, and no new one"
+iconv -f UTF-8 -t UTF-16BE password >unmarked
+expect 0 vtchain key export ./mac.key --out unmarked.secret --password-file unmarked
+expect 4 vtchain key new ./none.key --password-file unmarked
+has "$err" unmarked:1 "save it as UTF-8"
+
 echo "== keys that were encrypted with the raw bytes of a password file"
 echo "correct horse" >password
 save powershell <password >saved
@@ -70,7 +76,7 @@ expect 1 vtchain key export ./old.key --out none --password-file password
 expect 0 vtchain key password ./old.key --password-file saved \
     --new-password-file saved
 has "$out" "$bob"
-has "$err" "raw bytes" UTF-16LE
+has "$err" "raw bytes"
 expect 0 vtchain key export ./old.key --out old.secret --password-file password
 same "$(cat old.secret)" "$secret" "the secret of the old key"
 
@@ -83,7 +89,7 @@ for key in old-ca/roots/*.key old-ca/issuers/*.key; do
     mv sealed "$key"
 done
 expect 0 vtchain ca issue two --ca old-ca --unencrypted-key --password-file saved
-has "$err" "raw bytes" "byte-order mark"
+has "$err" "raw bytes"
 
 echo "== amounts, addresses and ids"
 start_single_node

@@ -5,7 +5,7 @@
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "base/status.h"
-#include "cli/csv/encoding.h"
+#include "base/text.h"
 #include "cli/csv/number.h"
 #include "cli/csv/sheet.h"
 #include "unit/suite.h"
@@ -16,12 +16,11 @@
 #define PICK(rng, array) (array)[vt_rng_below(rng, COUNT(array))]
 #define ROWS_MAX 8u
 
-static vt_status read_sheet(struct vt_view raw, struct vt_sheet *sheet,
-                            struct vt_err *err)
+static vt_status read_sheet(struct vt_view raw, const char *encoding,
+                            struct vt_sheet *sheet, struct vt_err *err)
 {
     struct vt_buf text = VT_BUF_INIT(VT_SHEET_BYTES_MAX);
-    const char *guess = NULL;
-    vt_status status = vt_csv_decode("f", raw, "", &text, &guess, err);
+    vt_status status = vt_text_decode_as("f", raw, encoding, 0, &text, err);
 
     memset(sheet, 0, sizeof *sheet);
     if (status == VT_OK) {
@@ -124,7 +123,6 @@ START_TEST(refusals)
     static const char *const cases[][2] = {
         {"", "1: no header"},
         {"a,1\nb,2\n", "1: no header"},
-        {"\xd0\xcf\x11\xe0", "is a workbook"},
         {"to,address,amount\n", "1: the columns 'to' and 'address'"},
         {"to,amount,memo\na,1,\"open\nb,2,c\n",
          "2: cell 3 begins with a quote"},
@@ -135,8 +133,9 @@ START_TEST(refusals)
         struct vt_err err = VT_ERR_INIT;
         struct vt_sheet sheet;
 
-        ck_assert_int_eq(read_sheet(vt_view_str(cases[i][0]), &sheet, &err),
-                         VT_E_INVALID);
+        ck_assert_int_eq(
+            read_sheet(vt_view_str(cases[i][0]), NULL, &sheet, &err),
+            VT_E_INVALID);
         ck_assert_msg(strstr(err.text, cases[i][1]) != NULL, "%s", err.text);
         vt_sheet_fini(&sheet);
     }
@@ -160,7 +159,7 @@ START_TEST(limits)
         for (size_t k = 0; k < cases[i / 2].most + i % 2; k++) {
             (void)vt_buf_printf(&text, "%s", cases[i / 2].piece);
         }
-        ck_assert_int_eq(read_sheet(vt_buf_view(&text), &sheet, NULL),
+        ck_assert_int_eq(read_sheet(vt_buf_view(&text), NULL, &sheet, NULL),
                          i % 2 == 0 ? VT_OK : VT_E_INVALID);
         vt_sheet_fini(&sheet);
         vt_buf_fini(&text);
@@ -177,7 +176,7 @@ START_TEST(typed_by_hand)
                                "Ann, a, 1, 5\" disk\n"
                                "Recipient, To Address , Amount (BVG)*, Memo\n"
                                "Ben, b, 2, \"x, y\" "),
-                   &sheet, NULL),
+                   NULL, &sheet, NULL),
         VT_OK);
     ck_assert_uint_eq(sheet.count, 2);
     ck_assert_str_eq(sheet.unit, "BVG");
@@ -301,9 +300,9 @@ START_TEST(any_way_of_saving_reads_the_same)
         s.first_column = (size_t)vt_rng_below(&rng, 3);
         s.count = 1 + (size_t)vt_rng_below(&rng, ROWS_MAX);
         save_table(&s, &rng);
-        is_same =
-            read_sheet(encode(&s, raw, sizeof raw), &sheet, &err) == VT_OK &&
-            sheet.count == s.count;
+        is_same = read_sheet(encode(&s, raw, sizeof raw), s.encoding, &sheet,
+                             &err) == VT_OK &&
+                  sheet.count == s.count;
         for (size_t i = 0; i < s.count && is_same; i++) {
             is_same =
                 sheet.rows[i].line == s.rows[i].line &&

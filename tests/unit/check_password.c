@@ -70,14 +70,18 @@ END_TEST
         (const uint8_t *)(text), sizeof(text) - 1                              \
     }
 
-/* A file, its password, and the password that release 0.1.0 made of it. */
+/* A file, and the passwords that releases 0.3.0 and 0.1.0 made of it. */
 static const struct vt_view readings[][3] = {
     {RAW("\xef\xbb\xbf p w \r\n"), RAW(" p w "), RAW("\xef\xbb\xbf p w ")},
     {RAW("\xff\xfep\0\r\0\n\0"), RAW("p"), RAW("\xff\xfep\0\r\0")},
     {RAW("\xff\xfep\0\x0a\x4e"), RAW("p上"), RAW("\xff\xfep\0")},
-    {RAW("\0p\0w\0\n"), RAW("pw"), RAW("\0p\0w\0")},
     {RAW("p\rw\n\xff"), RAW("p"), RAW("p\rw")},
+    /* The rest are not text, so they serve only keys that exist. */
+    {RAW("\0p\0w\0\n"), RAW("pw"), RAW("\0p\0w\0")},
+    {RAW("p\0\0\0\n\0\0\0"), RAW("p"), RAW("p\0\0\0")},
+    {RAW("AB\x0a\x4e\r\0\n\0"), RAW("\u4241上"), RAW("AB")},
     {RAW("\xc3\xdc\rw\r\n"), RAW("\xc3\xdc\rw"), RAW("\xc3\xdc\rw")}};
+#define TEXT_FILES 4u
 
 static int is_same(const void *key, struct vt_view password)
 {
@@ -94,6 +98,10 @@ START_TEST(the_reading_that_opens_the_key_is_chosen)
                 .file = path, .opens = is_same, .key = &readings[i][k]};
             struct vt_secret *out = NULL;
 
+            if (k == 0 && i >= TEXT_FILES) {
+                ck_assert_int_eq(read_password(path, &out, NULL), VT_E_INVALID);
+                continue;
+            }
             ck_assert_int_eq(vt_password_read(&args, &out, NULL), VT_OK);
             ck_assert_msg(
                 is_same(&readings[i][k == 0 ? 1 : k], vt_secret_view(out)),

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * check_text.c - the reader of text files and the parsers of typed values.
- * The C library's iconv and gmtime serve as independent references.
+ * The C library's gmtime serves as an independent reference.
  */
 #include "base/bytes.h"
 #include "base/rng.h"
@@ -39,17 +39,19 @@ static const struct {
     struct vt_view raw;
     uint32_t flags;
     const char *want;
-} files[] = {{RAW(""), 0, ""},
-             {RAW("\xef\xbb\xbf\xef\xbb\xbfx\r\ny\rz\n\x1a"), 0, "x\ny\nz\n"},
-             {RAW("x\r\ny\r"), VT_TEXT_KEEP_LINE_ENDS, "x\r\ny\r"},
-             {RAW("\xc6\x5b\x01\x78\r\0\n\0"), 0, "密码\n"},
-             {RAW("x\r\n\xb1\xb1"), 0, "!f:2: the text is not UTF-8"},
-             {RAW("\xb1\xb1\r\n"), VT_TEXT_ANY_BYTES, "\xb1\xb1\n"},
-             {RAW("first\nx\0y\0"), 0, "!f:2: the line holds a NUL byte"},
-             {RAW("\xff\xfex\0y"), VT_TEXT_ANY_BYTES, "!damaged or cut short"},
-             {RAW("\xff\xfe\0\xd8x\0"), 0, "!damaged or cut short"},
-             {RAW("0123456789abcdef"), 0, "0123456789abcdef"},
-             {RAW("0123456789abcdefg"), 0, "!f: larger than 16 bytes"}};
+} files[] = {
+    {RAW(""), 0, ""},
+    {RAW("\xef\xbb\xbf\xef\xbb\xbfx\r\ny\rz\n\x1a"), 0, "x\ny\nz\n"},
+    {RAW("x\r\ny\r"), VT_TEXT_KEEP_LINE_ENDS, "x\r\ny\r"},
+    {RAW("\xff\xfe\xc6\x5b\x01\x78\r\0\n\0"), 0, "密码\n"},
+    {RAW("x\r\n\xb1\xb1"), 0, "!f:2: the text is not UTF-8"},
+    {RAW("\xb1\xb1\r\n"), VT_TEXT_ANY_BYTES, "\xb1\xb1\n"},
+    {RAW("first\nx\0y\0"), 0, "!f:2: the text is not UTF-8, as it has a NUL"},
+    {RAW("x\0\n\0"), 0, "!f:1: the text is not UTF-8"},
+    {RAW("\xff\xfex\0y"), VT_TEXT_ANY_BYTES, "!f:1: the text is not UTF-16LE"},
+    {RAW("\xff\xfe\0\xd8x\0"), 0, "!not UTF-16LE"},
+    {RAW("0123456789abcdef"), 0, "0123456789abcdef"},
+    {RAW("0123456789abcdefg"), 0, "!f: larger than 16 bytes"}};
 
 START_TEST(files_are_decoded_or_refused_with_their_place)
 {
@@ -91,11 +93,13 @@ START_TEST(every_encoding_and_line_end_gives_the_same_text)
         struct vt_buf saved = VT_BUF_INIT(1024);
         struct vt_buf text = VT_BUF_INIT(1024);
         const char *end = PICK(&rng, ends);
+        const char *encoding = PICK(&rng, encodings);
+        const int has_mark = i % 2 || encoding != encodings[0];
         char raw[4096];
         size_t len;
 
         (void)vt_buf_printf(&clean, "[section]\n");
-        (void)vt_buf_printf(&saved, "%s[section]%s", i % 2 ? "\ufeff" : "",
+        (void)vt_buf_printf(&saved, "%s[section]%s", has_mark ? "\ufeff" : "",
                             end);
         for (uint64_t n = vt_rng_below(&rng, 12); n > 0; n--) {
             const char *piece = PICK(&rng, pieces);
@@ -103,7 +107,7 @@ START_TEST(every_encoding_and_line_end_gives_the_same_text)
             (void)vt_buf_printf(&clean, "%s", piece);
             (void)vt_buf_printf(&saved, "%s", piece[0] == '\n' ? end : piece);
         }
-        len = convert(PICK(&rng, encodings), &saved, raw, sizeof raw);
+        len = convert(encoding, &saved, raw, sizeof raw);
         ck_assert_int_eq(
             vt_text_decode("f", vt_view_of(raw, len), 0, &text, NULL), VT_OK);
         ck_assert_str_eq(vt_buf_text(&text), vt_buf_text(&clean));

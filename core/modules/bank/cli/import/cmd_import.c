@@ -8,7 +8,6 @@
 #include "base/typed.h"
 #include "base/utf8.h"
 #include "cli/commands.h"
-#include "cli/csv/encoding.h"
 #include "cli/csv/number.h"
 #include "cli/csv/workbook.h"
 #include "cli/multisig/multisig.h"
@@ -58,24 +57,6 @@ static int read_chain(struct vt_import *im)
                      cli, "--fee is below the chain's minimum of %s", fee_min);
 }
 
-/* Shows some of the decoded text, so that a wrong guess is noticed. */
-static void warn_of_guess(struct vt_import *im, const char *text,
-                          const char *encoding)
-{
-    const char *sample = text;
-
-    while (*sample != '\0' && (uint8_t)*sample < 0x80) {
-        sample++;
-    }
-    while (sample > text && strchr(",;\t\n\" ", sample[-1]) == NULL) {
-        sample--;
-    }
-    vt_import_warning(im, NULL, VT_FIELDS,
-                      "the file is read as %s, as in '%.*s'; if that is wrong, "
-                      "use --encoding",
-                      encoding, (int)strcspn(sample, ",;\t\n\""), sample);
-}
-
 static int refuse_sheet(struct vt_import *im, vt_status status,
                         const struct vt_err *err)
 {
@@ -92,20 +73,28 @@ static int read_csv(struct vt_import *im, struct vt_view raw)
     struct vt_cli *cli = im->cli;
     struct vt_buf text = VT_BUF_INIT(3 * (size_t)VT_SHEET_BYTES_MAX + 1);
     struct vt_err err = VT_ERR_INIT;
-    const char *guess = NULL;
+    const char *encoding = vt_cli_text(cli, "encoding");
     vt_status status;
 
     if (vt_cli_given(cli, "sheet")) {
         (void)vt_cli_usage(cli, "%s is no workbook, so leave out --sheet",
                            im->path);
-    } else if (vt_csv_decode(im->path, raw, vt_cli_text(cli, "encoding"), &text,
-                             &guess, &err) != VT_OK) {
-        (void)vt_cli_fail_err(cli, &err);
+    } else if (raw.len >= 4 && memcmp(raw.ptr, "\xd0\xcf\x11\xe0", 4) == 0) {
+        (void)vt_cli_bad_input(
+            cli,
+            "%s: is a workbook in the old .xls format or with a password; save "
+            "it as .xlsx without one, or as CSV",
+            im->path);
+    } else if (vt_text_decode_as(im->path, raw,
+                                 encoding[0] == '\0' ? NULL : encoding, 0,
+                                 &text, &err) != VT_OK) {
+        (void)vt_cli_bad_input(cli,
+                               "%s, or name its encoding, as in --encoding "
+                               "GB18030 or --encoding Windows-1252",
+                               err.text);
     } else if ((status = vt_sheet_read(vt_buf_view(&text), &im->columns,
                                        &im->sheet, &err)) != VT_OK) {
         (void)refuse_sheet(im, status, &err);
-    } else if (guess != NULL) {
-        warn_of_guess(im, vt_buf_text(&text), guess);
     }
     vt_buf_fini(&text);
     return cli->exit_code;
@@ -476,8 +465,8 @@ const struct vt_cli_command vt_cli_tx_import_commands[] = {
           OPTION("decimal", VT_T_ENUM, 0, "auto", "auto|point|comma", "MARK",
                  VT_COMPLETE_NONE, "decimal mark of the file's numbers"),
           STRING("encoding", "NAME",
-                 "encoding of the file, such as Big5; Unicode, GB18030 and "
-                 "Windows-1252 are detected"),
+                 "encoding of a file that is not Unicode, such as GB18030 or "
+                 "Windows-1252"),
           STRING("fee", "AMOUNT",
                  "fee of each row before gas; the chain's minimum by default"),
           OPTION("valid_for", VT_T_UINT, 0, "0", "0..1000000", "BLOCKS",

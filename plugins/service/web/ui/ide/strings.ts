@@ -47,7 +47,10 @@ export const t = catalogue({
   badPath: ['Give a path inside the folder, without . or ..', '请输入文件夹内的路径，不能包含 . 或 ..'],
   notAFile: ['A link or a device, which the IDE does not open', '链接或设备文件，无法在此打开'],
   truncated: ['Only 5,000 files are shown. Open a smaller folder.', '仅显示 5,000 个文件，请打开较小的文件夹。'],
-  binary: ['{path} is not a text file.', '{path} 不是文本文件。'],
+  binary: [
+    '{path} is not UTF-8 text. If it is text in another encoding, save it as UTF-8.',
+    '{path} 不是 UTF-8 文本。如果它是其他编码的文本，请另存为 UTF-8。',
+  ],
 
   openFiles: ['Open files', '已打开的文件'],
   closeFile: ['Close {path}', '关闭 {path}'],
@@ -59,11 +62,6 @@ export const t = catalogue({
   keepMine: ['Save my version', '保存我的版本'],
   discardMine: ['Discard my changes', '放弃我的修改'],
   notSaved: ['{path} was not saved, because it has changed on disk.', '{path} 在磁盘上已被修改，因此未保存。'],
-  notEncodable: [
-    '{path} was not saved: its encoding {encoding} has no “{character}”. Remove that character, '
-      + 'or convert the file to UTF-8.',
-    '{path} 未保存：其编码 {encoding} 不支持“{character}”。请删除该字符，或将文件转换为 UTF-8。',
-  ],
   editorKeys: ['Ctrl+S saves. Esc, then Tab leaves the editor.', 'Ctrl+S 保存；按 Esc 再按 Tab 离开编辑器。'],
 
   contract: ['Contract', '合约'],

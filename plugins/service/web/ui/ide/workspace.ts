@@ -9,7 +9,7 @@ import { appearance, editorSetup } from './editor-setup.js';
 import { languageOf, supportFor } from './languages.js';
 import { join, type Problem } from './problems.js';
 import { t } from './strings.js';
-import { decode, encode, EncodingError, type Format } from './text.js';
+import { decode, encode, type Format } from './text.js';
 
 export const entries = new Store<readonly api.Entry[]>([]);
 export const isTruncated = new Store(false);
@@ -184,10 +184,6 @@ async function store(document: Document, version: string): Promise<void> {
     Object.assign(document, { saved: text, conflict: undefined });
   } catch (error) {
     const { path } = document;
-    if (error instanceof EncodingError) {
-      const { character, encoding } = error;
-      throw new Error(t('notEncodable', { path, character, encoding }));
-    }
     if (!api.hasCode(error, 'changed', 'exists')) throw error;
     active.set(document);
     throw new Error(t('notSaved', { path }));

@@ -6,7 +6,7 @@ import { toDescription } from '../ide/description.js';
 import { nextVersion, parseManifest } from '../ide/manifest.js';
 import { problemsOf } from '../ide/problems.js';
 import { declarationsOf, offered, sdkFiles } from '../ide/sdk.js';
-import { decode, encode, EncodingError } from '../ide/text.js';
+import { decode, encode } from '../ide/text.js';
 import { stateAt, type Step } from '../ide/trace.js';
 import { test } from './support/index.js';
 
@@ -72,15 +72,13 @@ function checkEncodings(): void {
   for (let round = 0; round < 3000; round++) {
     const hex = Array.from({ length: random(6) }, () => pieces[random(pieces.length)]).join('');
     const decoded = decode(Buffer.from(hex, 'hex'));
-    if (!decoded) assert.match(hex, /^(..)*(00|fffe|feff)/, 'only these can make a file binary');
+    if (!decoded) assert.match(hex, /^(..)*(00|fffe|feff|d6|e9|8[01])/, 'the rest is UTF-8');
     else assert.equal(Buffer.from(encode(decoded.text, decoded.format)).toString('hex'), hex);
     seen.add(decoded?.format.encoding ?? 'binary');
   }
-  assert.equal(seen.size, 6);
-  const chinese = decode(Buffer.from('d6d0cec40d0a', 'hex'))!;
-  assert.equal(chinese.text, '中文\n');
-  assert.throws(() => encode('😀', chinese.format), EncodingError);
-  assert.equal(decode(Buffer.from('caf\xe9s \x80', 'latin1'))!.text, 'cafés €');
+  assert.equal(seen.size, 4);
+  assert.equal(decode(Buffer.from('fffe2d4e0d000a00', 'hex'))!.text, '中\n');
+  assert.equal(decode(Buffer.from('d6d0cec40d0a', 'hex')), undefined);
   assert.equal(decode(Buffer.from('a\r\nb\n'))!.text, 'a\r\nb\n');
 }
 

@@ -88,7 +88,11 @@ export async function readText(file: File | undefined): Promise<string> {
   if (file.size > FILE_MAX) throw new InputError(t('fileTooLarge', { name: file.name }));
   const bytes = new Uint8Array(await file.arrayBuffer());
   const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes);
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    throw new InputError(t('fileNotText', { name: file.name }));
+  }
 }
 
 export async function readKeyFile(file: File | undefined, password: string): Promise<Key> {

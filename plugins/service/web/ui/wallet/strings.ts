@@ -177,6 +177,7 @@ export const t = catalogue({
   filePassword: ['Password of the key file', '密钥文件的密码'],
   filePasswordHelp: ['Leave it empty if the file has none.', '文件未加密则留空。'],
   chooseFile: ['Choose a file first.', '请先选择文件。'],
+  fileNotText: ['{name} is not UTF-8 text. Save it as UTF-8.', '{name} 不是 UTF-8 文本，请另存为 UTF-8。'],
   fileTooLarge: ['{name} is larger than 4 MiB.', '{name} 超过 4 MiB。'],
   notKeyFile: [
     '{name} is not an intact key file. “vtchain key show” names a key’s file.',
