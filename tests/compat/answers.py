@@ -21,6 +21,9 @@ from typing import Any, Iterator
 CHAIN_METHODS = """chain.status chain.epochs chain.borders chain.evidence
 chain.offences chain.revocations chain.registrars chain.channel chain.directory
 subchain.list stake.candidates events.cursors""".split()
+# The fixtures recorded these commands under their names in the first release.
+RENAMED = {"chain ini": "chain genesis", "channel show": "read-policy show",
+           "contract ask": "contract query"}
 
 # These values describe the running process or today's date, not stored data.
 # They must be present and keep their type, or be null.
@@ -193,7 +196,10 @@ def compare(node: Node, recorded: Path, pattern: str = "") -> None:
              and re.search(pattern, json.dumps(json.loads(line)[0]))]
     count = 0
     for (how, subject, *details), old in map(json.loads, lines):
-        new = getattr(node, how)(subject, *details)
+        asked = subject
+        for before, now in RENAMED.items():
+            asked = asked.replace(f"{before} ", f"{now} ")
+        new = getattr(node, how)(asked, *details)
         if pattern and subject == "block.get":
             # Each node keeps the quorum of signatures that reached it first.
             old = {key: old[key] for key in old.keys() - {"seal", "proof"}}

@@ -15,7 +15,7 @@ make_authority()
         --roles consensus,data,coordinator --valid 4000d \
         --key-password-file password "$@"
     require vtchain ca revoke retired --reason superseded "$@"
-    require vtchain ca request applicant --out issued --unencrypted-key --ca "$net/ca"
+    require vtchain ca request applicant --out issued --plain-key --ca "$net/ca"
     for number in $(seq "$nodes"); do
         wear "$number" "issued/node$number"
         ini=$net/node$number/node.ini
@@ -92,7 +92,7 @@ send_assets_and_stake()
     transact alice asset issue "$bob" 100 "$alice/GOLD"
     transact bob tx send "$carol" 0.25 "$alice/GOLD"
     transact "$net/node1/node.key" stake add 2000
-    transact "$net/node1/node.key" stake register node1
+    transact "$net/node1/node.key" stake stand node1
     transact carol stake add 300
     transact carol stake vote "$(vtchain key address "$net/node1/node.key")"
     transact carol stake withdraw 100
@@ -101,13 +101,13 @@ send_assets_and_stake()
 send_contracts()
 {
     echo '0 load 0 arg if 0 arg + dup 0 store dup event then return' >counter
-    transact alice contract deploy counter 5
+    transact alice contract publish counter 5
     contract=$(json .run.contract)
     transact carol contract call "$contract" 7
     same "$(json .run.output)" 000000000000000c 'the counter'
     echo '0 load 2 * return' >counter
     transact alice contract upgrade "$contract" counter
-    transact alice contract make-immutable "$contract"
+    transact alice contract seal "$contract"
 }
 
 send_governance()
@@ -115,12 +115,12 @@ send_governance()
     transact alice registrars set main "$carol"
     transact carol tx certify issued/retired/node.crt
     transact carol tx revoke issued/retired/node.crt --reason superseded
-    transact alice chain create raft --genesis "$net/raft.ini"
-    transact alice chain add-node raft node5
+    transact alice chain create raft --ini "$net/raft.ini"
+    transact alice chain add-member raft node5
     for number in 1 2 3 4; do
         eventually 120 on_node "$number" chain status raft
     done
-    transact alice read-policy set raft --access listed --certificates node5
+    transact alice channel set raft --access listed --certificates node5
     next_epoch raft switch --to raft --options "$(quick_options raft)"
     transact alice move send "$bob" 5 --to-chain raft
     same "$(json .state)" arrived 'the cross-chain transfer'
@@ -145,7 +145,7 @@ chain list
 chain status main
 chain directory main
 chain registry
-chain genesis raft
+chain ini raft
 chain requirements raft
 chain evidence main
 chain offences main
@@ -156,9 +156,9 @@ asset show $alice/GOLD
 tx list $bob
 move list --to-chain raft
 contract show $contract
-contract query $contract 0
+contract ask $contract 0
 registrars show main
-read-policy show raft
+channel show raft
 stake show $carol
 stake candidates
 settlement list
