@@ -12,8 +12,6 @@
 BEGIN {
     is_rust = language == "rust"
     is_checked = ENVIRON["VTCHAIN_STORED_VALUES"] != "copies"
-    # Sources of release 0.2.0 have no stored_values, and must still build.
-    is_strict = is_checked && ENVIRON["VTCHAIN_STORED_VALUES"] != "warn"
     way_out = " `stored_values = copies` under [contract] in contract.ini turns this check off."
     words("= += -= *= /= %= |= &= ^= <<= >>= ++ --", assigns)
     words("unwrap expect ok_or ok_or_else unwrap_or unwrap_or_else unwrap_or_default", unwraps)
@@ -359,9 +357,8 @@ function spread(    more, call, pair, name) {
 # after which it stands for no key, `rewritten` those that store it under its key,
 # and `replaced` those that overwrite the variable.
 
-# A source without stored_values is refused only if the loss is certain.
-function report(at, is_certain, is_partial) {
-    say(at, is_strict || is_certain ? "error" : "warning",
+function report(at, is_partial) {
+    say(at, "error",
         "UnstoredChange: this changes a copy of a value in `" source "`, and " \
         (is_partial ? "the call can succeed without storing it" : "nothing stores it") \
         ". Store it with " (is_rust ? "set" : "vt_put") (is_partial ? " on every path" : "") \
@@ -532,7 +529,7 @@ function change_at(i,    end, callee, start) {
 }
 
 # Follows the change of the mention `at`, which is complete at `end`.
-function check_change(at, end, is_shared,    i, stops, uses, reached, is_lost, is_stored, is_used) {
+function check_change(at, end,    i, stops, uses, reached, is_lost, is_stored, is_used) {
     for (i in mention) {
         if (field_at(i + 0) != "" && field_at(at) != "" && field_at(i + 0) != field_at(at)) continue
         uses[i] = 1
@@ -547,17 +544,14 @@ function check_change(at, end, is_shared,    i, stops, uses, reached, is_lost, i
         if (i in stops && stops[i] == "lost") is_lost = 1
         if (i in stops && stops[i] == "stored") is_stored = 1
         if (i in uses && i + 0 != at) is_used = 1
-        if (T[i] in is_macro || writes_source(i + 0)) is_shared = 1
     }
     if (!is_lost || is_stored && change == "tested" || is_view[inside[at]] && (is_used || change != "plain")) return
-    # In C, copies of a list share its items.
-    if (!is_rust && contains(at, after_path(at), "[")) is_shared = 1
-    report(at, change == "plain" && !is_used && !is_stored && !is_shared, is_stored)
+    report(at, is_stored)
 }
 
 # From the token `bound` on, the variable stands for `key` in `source`. Its scope
-# is from `first` to `last`. `is_new` says that it was stored instead of read.
-function check_variable(bound, variable, first, last, is_new,    i, end, stops, reached, is_shared) {
+# is from `first` to `last`.
+function check_variable(bound, variable, first, last,    i, end, stops, reached) {
     split("", mention)
     split("", fates)
     split("", replaced)
@@ -566,22 +560,19 @@ function check_variable(bound, variable, first, last, is_new,    i, end, stops, 
     replaced[bound] = 1
     find_mentions(variable, first, last)
     find_writes(inside[bound])
-    for (i in mention) {
-        fates[i] = fate(i + 0)
-        if (fates[i] == "moved" || mention[i] == "pointer") is_shared = 1
-    }
+    for (i in mention) fates[i] = fate(i + 0)
     for (i in replaced) stops[i] = 1
     for (i in released) stops[i] = 1
     walk(bound, stops, reached)
     for (i = first; i <= last; i++) {
-        if (i in mention && i in reached && (end = change_at(i))) check_change(i, end, is_shared || is_new)
+        if (i in mention && i in reached && (end = change_at(i))) check_change(i, end)
     }
 }
 
 # Checks the variable at i, which may have been declared earlier.
-function check_name(bound, i, is_new,    declared) {
+function check_name(bound, i,    declared) {
     declared = declaration_of(i)
-    if (!(T[i] in global)) check_variable(bound, T[i], declared + 1, M[block_of(declared)], is_new)
+    if (!(T[i] in global)) check_variable(bound, T[i], declared + 1, M[block_of(declared)])
 }
 
 # Returns the token after a read and whatever only unwraps its value.
@@ -629,9 +620,9 @@ function check_read(i,    start, end) {
     # The key of an index or of a function's result is unknown.
     key = T[i] ~ /^vt_(get|find)$/ || T[i] == "get" && T[i - 2] == source ? key_at(i) : ""
     if (T[end] in assigns) {
-        report(i, starts_statement(start - (T[start - 1] == "*")))
+        report(i)
     } else if (starts_statement(start) && T[end] == "." && T[end + 1] in mutators && T[M[end + 2] + 1] == ";") {
-        if (!((T[end + 1], "") in writes)) report(i, !(T[end + 1] in is_function))
+        if (!((T[end + 1], "") in writes)) report(i)
     } else if (T[start - 1] == "=" && is_name(start - 2) && T[start - 3] !~ /^(\.|->|\*)$/ && T[end] ~ /^[;,]$/ &&
                (!is_rust || starts_statement(start - 2) && T[i] != "scan")) {
         check_name(end, start - 2)
@@ -655,14 +646,14 @@ function check_copies(i,    f, value) {
     } else if ((source = written_at(i)) in storage && !is_delete(i)) {
         key = key_at(i)
         value = value_comma(i) + 1 + is_rust
-        if (is_name(value) && T[value + 1] ~ /^[,)]$/) check_name(M[i + 1], value, 1)
+        if (is_name(value) && T[value + 1] ~ /^[,)]$/) check_name(M[i + 1], value)
     }
 }
 
 # ---- Globals, events and errors ----
 
 function check_global(name,    f) {
-    for (f = 1; f <= functions && is_strict; f++) {
+    for (f = 1; f <= functions && is_checked; f++) {
         if ((f, name) in reads && !((F[f], "global " name) in writes)) {
             say(changed_at[name], "error", "`" name "` is reset for every call, so " F[f] " at " \
                 place[reads[f, name]] " never sees this change. Keep it in storage." way_out)
@@ -674,7 +665,7 @@ function check_global(name,    f) {
 function check_dropped(i,    end) {
     end = T[i + 3] == "{" ? M[i + 3] + 1 : T[i + 4] == "because" ? M[i + 5] + 1 : i + 3
     if (starts_statement(i) && T[i + 1] == "::" && T[end] == ";") {
-        say(i, is_strict ? "error" : "warning",
+        say(i, is_checked ? "error" : "warning",
             derives[T[i]] == "Events" ? "this event is dropped; pass it to emit" \
                                       : "this error is dropped; return it in Err")
     }

@@ -46,7 +46,7 @@ echo "== deploy, call and query, with no option"
 expect 0 vtchain contract deploy vault "my label" --json
 vault=$(json .contract)
 before=$(nonce)
-expect 0 vtchain contract deploy vault/build/vault.vti
+expect 0 vtchain contract deploy vault/build/vault.vtc
 same "$(nonce)" $((before + 1)) "transactions for code that the chain has"
 expect 0 vtchain contract call "$vault" put bob -3 '"as typed"' --json
 id=$(json .id)

@@ -1,14 +1,11 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# images.sh - a contract of 10,000 lines costs a call little more than a small one,
-# and a chain gets images only once it has rule version 3.
+# images.sh - a contract of 10,000 lines costs a call little more than a small one.
 #
 # Evaluating that much Python takes a while: `make check-images` adds it.
 # shellcheck source=tests/contracts/lib.sh
 . "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
-# shellcheck source=tests/system/net_lib.sh
-. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
 
 # counter calls these two by name.
 # shellcheck disable=SC2317
@@ -97,52 +94,13 @@ measure checked
 # Running the checks for promises and variables would add more than 25 %.
 expect 0 test "$call" -le $((small * 108 / 100))
 
-echo "== a chain with rule version 2 gets the source"
-counter shop javascript 0
-net_vms=wasm
-start_single_node 2
-set -- --key alice --timeout 60s --json
-
-expect 0 vtchain contract build shop --json
-source_id=$(json .package) image_id=$(json .image_package)
-same "$(sha256sum <shop/build/shop.vti | cut -c1-64)" "$image_id" "the image"
-refused 4 "needs rule version 3" vtchain contract deploy shop/build/shop.vti --key alice
-expect 0 vtchain contract deploy shop "$@"
-expect 0 vtchain contract verify shop shop --json
-same "$(json .package)" "$source_id" "the package under version 2"
-expect 0 vtchain contract call shop add 1 "$@"
-expect 0 vtchain contract call shop add 1 "$@"
-before=$(json .gas_used)
-if [ -d small-python ]; then
-    expect 0 vtchain contract deploy small-python/build/small_python.vtc "$@"
-    expect 0 vtchain contract deploy small-python "$@"
-    expect 0 grep -q micropython small-python/build/tools
-    expect 0 vtchain contract call small-python add 1 "$@"
-fi
-
-# used by until_true
-# shellcheck disable=SC2317
-has_version_3()
-{
-    vtchain chain status main --json | jq -e '.rules == 3'
-}
-
-echo "== after the upgrade it costs the same, and can become an image"
-expect 0 vtchain chain upgrade main --rules 3 --key alice
-until_true 120 has_version_3 || fail "the chain keeps rule version 2"
-expect 0 vtchain contract call shop add 1 "$@"
-same "$(json '"\(.result) \(.gas_used)"')" "3 $before" "the call"
-expect 0 vtchain contract upgrade shop shop "$@"
-expect 0 vtchain contract call shop add 1 "$@"
-same "$(json .result)" 4 "the call of the image"
-if [ -d small-python ]; then
-    expect 0 vtchain contract upgrade small-python small-python "$@"
-    expect 0 grep -q cpython small-python/build/tools
-    expect 0 vtchain contract call small-python add 1 "$@"
-    same "$(json .result)" 2 "the call on CPython"
-fi
-cp -R shop elsewhere
+echo "== the same source gives the same image, and a build leaves no other package"
+cp -R plain elsewhere
 rm -r elsewhere/build
-expect 0 vtchain contract verify shop elsewhere --json
-same "$(json .package)" "$image_id" "the package under version 3"
+mkdir elsewhere/build
+echo outdated >elsewhere/build/plain.vti
+expect 0 vtchain contract build elsewhere
+expect 0 cmp plain/build/plain.vtc elsewhere/build/plain.vtc
+expect 0 grep -q VTI1 plain/build/plain.vtc
+same "$(echo elsewhere/build/plain.*)" elsewhere/build/plain.vtc "the packages"
 finish

@@ -65,12 +65,10 @@ next_of()
     printf '%s\n' $languages $languages | grep -x -A 1 "$1" | sed -n 2p
 }
 
-# id_of FOLDER: the SHA-256 of its image, or else of its package.
+# id_of FOLDER: the SHA-256 of its package.
 id_of()
 {
-    set -- "$1"/build/*.vti "$1"/build/*.vtc
-    [ -f "$1" ] || shift
-    sha256sum <"$1" | cut -c1-64
+    cat "$1"/build/*.vtc | sha256sum | cut -c1-64
 }
 
 address_of()

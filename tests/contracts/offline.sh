@@ -15,7 +15,7 @@ same "$(json .package)" "$(sha256sum <vault/build/vault.vtc | cut -c1-64)" \
 echo "== new"
 expect 0 vtchain contract new "2 my-shop"
 same "$(cat "2 my-shop/contract.ini" "2 my-shop/.gitignore")" \
-    "$(printf '[contract]\nname = my_shop\nlanguage = javascript\nstored_values = checked\n/build/')" \
+    "$(printf '[contract]\nname = my_shop\nlanguage = javascript\n/build/')" \
     "the settings"
 expect 0 sh -c 'cd "2 my-shop" && vtchain contract test'
 has "$out" "3 tests passed"
@@ -124,7 +124,7 @@ cat >sdk/c/build <<'END'
 echo "stored values: $VTCHAIN_STORED_VALUES"
 exit 1
 END
-refused 4 "stored values: warn" env VTCHAIN_STORED_VALUES=copies vtchain contract build fake
+refused 4 "stored values: checked" env VTCHAIN_STORED_VALUES=copies vtchain contract build fake
 echo 'stored_values = copies' >>fake/contract.ini
 refused 4 "stored values: copies" vtchain contract build fake
 printf '[contract]\nlanguage = c\nstored_values = live\n' >fake/contract.ini

@@ -12,33 +12,27 @@ chmod -R u+w desk
 run vtchain contract build desk --json
 [ "$(json .error.code)" != missing_tool ] || exit 77
 
-echo "== a fault names its file and line, also in a build for an older chain"
+echo "== a fault names its file and line"
 cp -R desk bad
 sed -i 's/ at {rate}//' bad/wording.ini
-for rules in 2 3; do
-    refused 4 "bad/wording.ini:5: en: the sentence leaves out {rate}" \
-        vtchain contract build bad --rules $rules
-done
+refused 4 "bad/wording.ini:5: en: the sentence leaves out {rate}" vtchain contract build bad
 
-echo "== a build for rule version 2 is that of a folder without wording"
+echo "== wording does not change the bindings"
 rm bad/wording.ini
 sed -i '/customers/,$d' bad/contract.ini
-expect 0 vtchain contract build bad --rules 2
-expect 0 vtchain contract build desk --rules 2
-expect 0 cmp bad/build/desk.vtc desk/build/desk.vtc
 for language in c csharp go java python typescript; do
     vtchain contract bindings bad --language $language >plain.txt
     expect 0 vtchain contract bindings desk --language $language
     same "$out" "$(cat plain.txt)" "the bindings for $language"
 done
 
-echo "== a language without images has its wording in NAME.vti too"
+echo "== a language without images has its wording in its package too"
 expect 0 vtchain contract new plain --language c
 printf '[method.add]\nen = Add {n}.\nzh = 加 {n}。\n' >plain/wording.ini
 run vtchain contract build plain --json
 if [ "$(json .error.code)" != missing_tool ]; then
     same "$(json '.interface.methods[] | select(.name == "add").sentence.en')" "Add {n}." "$out"
-    same "$(grep -lc 'Add {n}' plain/build/plain.vt?)" plain/build/plain.vti "the worded file"
+    expect 0 grep -q 'Add {n}' plain/build/plain.vtc
 fi
 
 start_contract_net dynamic
@@ -86,17 +80,4 @@ printf 'to,amount\n%s,1\n%s,2\n%s,3\n' "$desk" "$on_subchain" "$(vtchain key add
 expect 0 vtchain tx import pay.csv --key alice --dry-run
 has "$err" "the recipient is a contract" "starts with vs1"
 same "$(grep -c 'the recipient' err.txt)" 2 "the warnings of an import"
-
-echo "== a chain of rule version 2 takes the folder and NAME.vtc, but no wording"
-stop_all TERM
-rm -rf "$net" "$XDG_DATA_HOME/vtchain"
-start_single_node 2
-expect 0 vtchain contract build desk
-has "$err" "desk.vtc has no wording"
-refused 4 "contract build --rules 2" vtchain contract deploy desk/build/desk.vti --key alice
-expect 0 vtchain contract deploy desk/build/desk.vtc --key alice --json
-expect 0 vtchain contract verify "$(json .contract)" desk
-expect 0 vtchain contract deploy desk --key alice
-expect 0 vtchain contract call desk open '{"currency": "BVC", "limit": 1}' 1 1 1 --key alice
-same "$(grep -c words err.txt)" 0 "sentences under rule version 2"
 finish

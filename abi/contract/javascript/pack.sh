@@ -31,12 +31,11 @@ bundle()
 # prepare STORES_OBJECTS: writes prepared.js and needs into $work.
 prepare()
 {
-    is_bundle=0 is_checked=1 is_strict=1
+    is_bundle=0 is_checked=1
     [ ! -f "$work/lines.js" ] || is_bundle=1
     [ "${VTCHAIN_STORED_VALUES:-}" != copies ] || is_checked=0
-    [ "${VTCHAIN_STORED_VALUES:-}" != warn ] || is_strict=0
     VT_NEEDS=$work/needs awk -v is_bundle=$is_bundle -v is_checked=$is_checked \
-        -v is_strict=$is_strict -v stores_objects="$1" \
+        -v stores_objects="$1" \
         -f "$scripts/tokens.awk" -f "$scripts/async.awk" \
         -f "$scripts/state.awk" -f "$scripts/reach.awk" -f "$scripts/fields.awk" \
         -f "$scripts/aliases.awk" -f "$scripts/packages.awk" -f "$scripts/effects.awk" \
@@ -74,57 +73,9 @@ add_parts()
             select_locales >"$work/locales.js"
             add_source parts/locales.js <"$work/locales.js"
             ;;
-        # Sources of release 0.2.0 keep the interpreter's order, as in a seeded shuffle.
-        sorting) [ "${VTCHAIN_STORED_VALUES:-}" != warn ] || continue ;;
-        strict)
-            strict=true
-            [ "${VTCHAIN_STORED_VALUES:-}" != warn ] || strict=false
-            echo "export default $strict;" >"$work/strict.js"
-            add_source parts/strict.js <"$work/strict.js"
-            continue
-            ;;
         esac
         add_source "parts/$part.js" <"$scripts/parts/$part.js"
     done <"$work/needs"
-}
-
-# The last resort for a source of release 0.2.0 under rule version 2: it is published
-# as it was written, with only the parts that the SDK itself refers to. In the SDK,
-# the code after each "lean:" replaces the lines since the "full:" before it. A word after
-# "full:" keeps those lines for a source that has it.
-make_lean()
-{
-    hashes=/dev/null
-    ! grep -qx 'part hashes' "$work/needs" || hashes=$scripts/parts/hashes.js
-    words=$(grep -Eow 'event|remote' "$work/contract.js" | sort -u | tr '\n' ' ')
-    awk -v words=" $words" '{ sub(/^ */, "") }
-        /^\/\/ full:/ { is_full = NF == 2 || !index(words, " " $3 " ") }
-        sub(/^\/\/ lean:/, "") { is_full = 0 }
-        !is_full && !/^(\/\/|import |$)/' "$scripts/vtchain.js" "$hashes" >"$work/sdk.js"
-    if grep -qw console "$work/contract.js"; then
-        echo '{const{log}=chain;globalThis.console={log,debug:log,info:log,warn:log,error:log}}'
-    fi >>"$work/sdk.js"
-    ! grep -qF 'vt$.keepsSet=true' "$work/prepared.js" ||
-        echo 'vt$.keepsSet=true;' >>"$work/sdk.js"
-    cat "$work/contract.js" >"$work/prepared.js"
-    awk '/^part places$/' "$work/needs" >"$work/kept"
-    mv "$work/kept" "$work/needs"
-}
-
-# Loading costs gas, so a source without parts does without the lines from
-# "full: parts" to "lean:", and one without the word sm3 does without "full: sm3".
-# The same holds for rawCall.
-trim_sdk()
-{
-    awk -v parts="$(grep -c '^part ' "$work/needs")" \
-        -v raw="$(grep -cw rawCall "$work/contract.js")" \
-        -v sm3="$(grep -cw sm3 "$work/contract.js")" '
-        /^ *\/\/ (full|lean):/ {
-            is_unused = $3 == "parts" && parts == 0 || $3 == "sm3" && sm3 == 0 ||
-                $3 == "rawCall" && raw == 0
-            next
-        }
-        !is_unused' "$scripts/vtchain.js"
 }
 
 # pack TYPES STORES_OBJECTS: TYPES is the JSON that the TypeScript build has
@@ -132,12 +83,7 @@ trim_sdk()
 pack()
 {
     prepare "$2"
-    if [ -n "${VTCHAIN_LEAN:-}" ]; then
-        make_lean
-    else
-        trim_sdk >"$work/sdk.js"
-    fi
-    add_source vtchain <"$work/sdk.js"
+    add_source vtchain <"$scripts/vtchain.js"
     add_parts
     add_source contract.js <"$work/prepared.js"
     : >>"$work/tools"

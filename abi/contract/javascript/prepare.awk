@@ -9,7 +9,6 @@
 # The variables are:
 #   is_bundle       esbuild has made the file
 #   is_checked      contract.ini does not say stored_values = copies
-#   is_strict       contract.ini has the key stored_values
 #   stores_objects  a stored value may be a record, a list or bytes
 
 function uses(words,    list, i)
@@ -33,7 +32,6 @@ function list_parts(state,    dates, numbers, order, words)
     need("ranges", uses(".index( .unique( .range( .page("))
     need("messages", has_catch || uses(".catch( allSettled"))
     need("promises", uses("async Promise queueMicrotask fromAsync AsyncDisposableStack"))
-    need("strict", is_checked && stores_objects || state != "" || shares_fields)
     need("copies", is_checked && stores_objects)
     need("state", state != "")
     need("packages", has_packages)
@@ -111,11 +109,11 @@ function visit(    i, level, until, inside)
 END {
     if (!lost && depth > 0) lost = line[stack[depth]]
     if (!lost) find_functions()
-    if (!lost && is_strict && is_bundle) find_package_variables()
+    if (!lost && is_bundle) find_package_variables()
     if (!lost && is_checked) find_state()
     if (!lost) find_plain_uses()
-    if (!lost && is_strict && is_bundle && is_checked) find_package_effects()
-    if (!lost && is_strict) find_escapes()
+    if (!lost && is_bundle && is_checked) find_package_effects()
+    if (!lost) find_escapes()
     if (!lost) visit()
     ending = is_checked && !lost ? state_statement() : ""
     printf "" >ENVIRON["VT_NEEDS"]

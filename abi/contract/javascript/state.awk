@@ -155,7 +155,7 @@ function find_state(    i)
     }
     find_loading()
     for (i = 1; i <= n; i++) if (!foreign[i]) find_top_level(i)
-    if (is_strict && is_bundle) find_package_state()
+    if (is_bundle) find_package_state()
     for (i = 1; i <= n; i++) if (!foreign[i]) find_use(i)
     find_registrations()
 }

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The SDK for JavaScript and TypeScript. The node checks every value against the
-// interface. Loading costs gas, so what not every contract needs is in parts/.
-// pack.sh explains "full:" and "lean:".
+// interface. What not every contract needs is in parts/.
 
 const [
   INPUT, RETURN, FAIL, GET, PUT, SCAN, CALLER, CONTEXT, BALANCE, TRANSFER,
@@ -203,9 +202,7 @@ class Storage extends Field {
       name, key: key.length > 0 ? key : undefined, value: this.types.at(-1),
       indexes: this.indexes,
     });
-    // full: parts
     loader.watch?.(this, this.types.at(-1), description);
-    // lean:
   }
 
   has(...key) {
@@ -221,9 +218,7 @@ class Storage extends Field {
     const decode = decoderOf(type);
     const get = shortcut(GET, [this.name], decode);
     const old = Object.assign(Object.create(this), { decode, get });
-    // full: parts
     loader.watch?.(old, type);
-    // lean:
     return old;
   }
 }
@@ -231,9 +226,7 @@ class Storage extends Field {
 class StorageMap extends Storage {
   entries(options = {}) {
     const { prefix = [], after = null, limit = Infinity, index, from, to, reverse } = options;
-    // full:
     if ((index ?? from ?? to ?? null) !== null || reverse) throw new TypeError('use range() for these options');
-    // lean:
     return this.scan(limit, true, (last, count) => request(
       SCAN, this.name, prefix, last?.slice(0, -1) ?? (after === null ? null : [after].flat()), count,
     ));
@@ -279,7 +272,6 @@ class StorageMap extends Storage {
   }
 }
 
-// full:
 // A name in brackets would be looked up among all the names of the code.
 const member = (name) => (NAME.test(name) ? `.${name}` : `[${stringify(name)}]`);
 
@@ -289,9 +281,7 @@ function emitter(send, fields) {
   const values = fields.map(({ name }) => `values${member(name)}`);
   return new Function('send', `return (values) => send(${values});`)(send);
 }
-// lean: const emitter = (send, fields) => (values) => send(...fields.map(({ name }) => values[name]));
 
-// full: event
 class Event extends Field {
   bind(name, description) {
     const fields = namedTypes(this.types[0] ?? {});
@@ -300,9 +290,7 @@ class Event extends Field {
     description.events.push({ name, fields });
   }
 }
-// lean:
 
-// full: remote
 class Remote extends Field {
   bind() {
     this.results = Object.entries(this.types[0]).map(([name, signature]) => {
@@ -321,7 +309,6 @@ class Remote extends Field {
     ]));
   }
 }
-// lean:
 
 export const cell = (type) => new Storage([type]);
 export const map = (...types) => new StorageMap(types);
@@ -360,15 +347,11 @@ export const chain = Object.freeze({
   cancel: (id) => request(CANCEL, id),
   sha256: (data) => loader.hash(HASH, 'sha256', data),
   keccak256: (data) => loader.hash(HASH, 'keccak256', data),
-  // full: sm3
   sm3: (data) => loader.hash(HASH, 'sm3', data),
-  // lean:
-  // full: rawCall
   rawCall(address, input, { amount = 0n, asset = null, gas = null } = {}) {
     writes.push([]);
     return Uint8Array.fromHex(request(CALL, address, input, amount, asset, gas));
   },
-  // lean:
   verify: (scheme, publicKey, digest, signature) =>
     request(VERIFY, scheme, publicKey, digest, signature),
   roles: (address) => request(ROLES, address),
@@ -411,7 +394,6 @@ function publicMethods(classes) {
       .map(([name, { value }]) => [name, value]));
 }
 
-// full:
 // Compiles `(input) => contract.pay(input[1], decode[1](input[2]))`, like
 // emitter. The input is the method's name and its arguments.
 function invoker(contract, name, decode) {
@@ -420,7 +402,6 @@ function invoker(contract, name, decode) {
   const code = `(input) => contract${member(name)}(${values})`;
   return new Function('contract', 'decode', `return ${code};`)(contract, decode);
 }
-// lean: const invoker = (self, name, decode) => (input) => self[name](...decode.map((each, i) => each(input[i + 1])));
 
 const returnInteger = shortcut(RETURN, []);
 const returnAny = (result) => send(RETURN, stringify([result]));
@@ -448,9 +429,7 @@ function declareMethod(contract, name, signature) {
   }
   const decode = described.params.map(({ type }) => decoderOf(type));
   let invoke = invoker(contract, name, decode);
-  // full: parts
   for (const wrap of loader.wrappers) invoke = wrap(invoke, described, contract);
-  // lean:
   return { run, described, invoke, finish };
 }
 
@@ -497,11 +476,9 @@ function fail(error, method) {
   request(FAIL, kind, messageOf(error), origin(error) ?? place(method?.run.lineNumber ?? 1));
 }
 
-// full:
 // A part sets these when a call first needs them, so other calls pay nothing.
 export let hasJobs;
 let check;
-// lean:
 
 // Returns vtCall. The engine passes the input if that is short and simple.
 function dispatcher(methods, description) {
@@ -516,12 +493,10 @@ function dispatcher(methods, description) {
     }
     try {
       let result = method.invoke(input);
-      // full:
       if (hasJobs || (typeof result === 'object' && typeof result?.then === 'function')) {
         result = loader.settle(result, name);
       }
       if (check && !method.described.view) check();
-      // lean: if (result?.then) throw new TypeError(`${name} returned a promise`);
       method.finish?.(result);
     } catch (error) {
       fail(error, method);
@@ -554,9 +529,7 @@ function start(exports, compiled) {
   description.methods = methods.values().map(({ described }) =>
     ({ ...described, help: compiled?.help[described.name] })).toArray();
   globalThis.vtCall = dispatcher(methods, description);
-  // full: parts
   for (const action of loader.afterStart) action(contract);
-  // lean:
 }
 
 globalThis.vtExplain = (error) => {
@@ -572,11 +545,9 @@ export const loader = {
   place: (line) => `${MAIN_FILE}:${line}`,
   places: (error) => String(error?.stack).split(`${MAIN_FILE}:`).slice(1)
     .map((frame) => place(parseInt(frame, 10))),
-  // full:
   settle(_, name) {
     throw new TypeError(`${name} returned a promise that cannot be awaited`);
   },
-  // full: parts
   afterStart: [],
   expectJobs() { hasJobs = true; },
   atEnd(action) { check = action; },
@@ -586,7 +557,6 @@ export const loader = {
     if (running) fail(error);
     throw error;
   },
-  // lean:
 };
 // What the build has put into the contract's source calls these functions.
 globalThis.vt$ = {};

@@ -1,16 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# awk -v omitted='NAME...' -f shorten.awk FILE
+# awk -f shorten.awk FILE
 #
 # Prints a module of the SDK without comments, docstrings, overloads and annotations,
-# and with one space for each level of indentation. It also leaves out each statement
-# that has one of the omitted names, together with its block. A method is also known as
-# Class.method. This relies on the layout of the SDK's files, and never sees a contract's.
+# and with one space for each level of indentation. That makes an image smaller, and
+# its calls cheaper. This relies on the layout of the SDK's files, and never sees a contract's.
 
 BEGIN {
-    gsub(/^ +| +$/, "", omitted)
-    gsub(/ +/, "|", omitted)
-    skipped = opened = -1
+    opened = -1
     HINTS = "^@overload|: \\.\\.\\.$|^from __future__ |^from typing import (Any|Iterator)(, Callable)?$"
 }
 
@@ -70,16 +67,9 @@ function end_block(level)
     opened = -1
 }
 
-function statement(level, text,    names)
+function statement(level, text)
 {
-    if (level == 0) owner = match(text, /^class [A-Za-z_]+/) ? substr(text, 7, RLENGTH - 6) : ""
-    names = " " masked(text) " "
-    sub(/^ def /, " " owner ".", names)
-    if (skipped >= 0 && (level > skipped || level == skipped && text ~ /^(elif |else:)/)) return
-    skipped = -1
-    if (omitted != "" && names ~ ("[^A-Za-z_](" omitted ")[^A-Za-z_]")) {
-        skipped = level
-    } else if (text !~ HINTS && (text = shortened(text)) != "") {
+    if (text !~ HINTS && (text = shortened(text)) != "") {
         end_block(level)
         indented(level, without_spaces(text))
         if (text ~ /:$/) opened = level

@@ -23,7 +23,7 @@ ADVICE = {
     "'Index'": ". Use items(), first() or page().",
 }
 
-# The module vt_reflect or vt_micropython.
+# The module vt_reflect, which imports this one.
 reader: Any = None
 
 
@@ -119,7 +119,6 @@ class Method:
             elif value is not None:
                 kwargs[parameter.name] = decode(value)
         vtchain._is_checking = self.is_checked
-        vtchain._method_place = self.where
         result = self.run(*args, **kwargs)
         if type(result) is GENERATOR:
             raise TypeError("a method cannot be a generator. Return a list.")

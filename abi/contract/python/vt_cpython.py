@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The first file of a contract for CPython, which the runtime runs as vt_boot.
+"""The first file of a contract, which the runtime runs as vt_boot.
 
-It makes the other files importable, and has the same names as vt_boot.py.
+It makes the other files importable.
 """
 import decimal
 import gc

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Finds effects that would be lost under CPython: changes to variables that do not
+"""Finds effects that would be lost: changes to variables that do not
 outlast the call, coroutines that are never awaited, and generators that never run.
 """
 import ast
@@ -295,10 +295,9 @@ def check_call(method_place: str = "") -> None:
         _host.log.end_line()
     if variables and vtchain._is_checking:
         for label in variables.changed():
-            lost = vtchain._lost(
+            raise vtchain._lost(
                 "UnstoredChange",
                 method_place,
                 f"{label} was changed, but only storage lasts beyond a call. Use a "
                 "Cell or a Map, a local variable, or functools.cache.",
             )
-            vtchain._object(lost)

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The declarations of a class, with annotations as text. Under CPython vt_reflect
-makes them from the objects, and under MicroPython vt_source from the source.
-"""
+"""The declarations of a class, with annotations as text. vt_reflect makes them."""
 
 
 class DeclarationError(Exception):
@@ -43,21 +41,14 @@ class Class:
 
 def depth(text: str) -> int:
     """Counts the brackets that the text leaves open."""
-    total = text.count("(") - text.count(")")
-    if "[" in text or "]" in text or "{" in text or "}" in text:
-        total += text.count("[") + text.count("{") - text.count("]") - text.count("}")
-    return total
+    return sum(map(text.count, "([{")) - sum(map(text.count, ")]}"))
 
 
 def split(text: str, separator: str) -> list[str]:
     """Splits at the separators that are outside brackets."""
-    pieces = text.split(separator)
-    # Under rule version 2 this runs on the chain, where counting brackets is dear.
-    if len(pieces) == 1 or not ("(" in text or "[" in text or "{" in text):
-        return [piece.strip() for piece in pieces]
     parts: list[str] = []
     is_open = False
-    for piece in pieces:
+    for piece in text.split(separator):
         parts.append(parts.pop() + separator + piece if is_open else piece)
         is_open = depth(parts[-1]) > 0
     return [part.strip() for part in parts]

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Loads a contract under CPython, and reads its declarations from its objects."""
+"""Loads a contract, and reads its declarations from its objects."""
 import __future__
 
 import builtins
@@ -186,8 +186,7 @@ def decoder(cls: Any, steps: list[tuple[str, Callable[[Any], Any]]]) -> Any:
         )
 
     names = [field.name for field in fields]
-    parameters = [field.name for field in fields if field.init]
-    return vt_records.decoder(construct, names, parameters, steps, place(cls))
+    return vt_records.decoder(construct, names, steps)
 
 
 def enum_members(cls: Any) -> list[Any]:
@@ -302,7 +301,7 @@ def load() -> Callable[[], None]:
     except (NameError, TypeError):
         may_be_annotation = True
     if may_be_annotation:
-        # MicroPython ignores annotations, so they may name what is defined later.
+        # Annotations may name what is defined later.
         _host.compiler_flags = __future__.annotations.compiler_flag
         import_contract()
     defined[:] = dict.fromkeys(map(final_class, defined))

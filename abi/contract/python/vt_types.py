@@ -37,7 +37,7 @@ classes: dict[str, Any] = {}
 described: list[dict[str, Any]] = []
 # The types of the records' fields; None if the record itself can be changed.
 records: dict[str, list[str] | None] = {}
-# The module vt_reflect or vt_micropython.
+# The module vt_reflect, which imports this one.
 reader: Any = None
 
 

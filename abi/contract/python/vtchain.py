@@ -1,9 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The SDK for Python contracts, which README.md describes.
 
-It is published with each contract, and runs on CPython and on MicroPython. Type
-checkers read this same file. The node checks every value against the interface,
-so nothing here repeats those checks.
+It is published with each contract, and type checkers read this same file. The node
+checks every value against the interface, so nothing here repeats those checks.
 """
 from __future__ import annotations
 
@@ -11,7 +10,7 @@ from binascii import hexlify, unhexlify
 from enum import Enum
 from typing import Any, Callable, Generic, Iterator, TypeVar, overload
 
-# These select the type on the chain. Under CPython, vt_reflect makes them distinct.
+# These select the type on the chain. vt_reflect makes them distinct.
 Amount = int
 Int32 = int
 BigInt = int
@@ -36,7 +35,6 @@ _PAGE_ROWS = 64
 
 _host: Any = __import__("vt_boot")
 _running = False
-_method_place = ""
 _is_decoding_stored = False
 _flags_applied: list[tuple[str, Any]] = []
 
@@ -104,7 +102,7 @@ def _check_attributes(record: Any, plain: Any, where: str | None) -> None:
             f"{kind.__name__} has no field {name}, so its value would be lost. "
             "Correct the name, declare the field, or start the name with _."
         )
-        _object(_lost("UnstoredChange", where, message))
+        raise _lost("UnstoredChange", where, message)
 
 
 def _plain_other(value: Any) -> Any:
@@ -155,14 +153,6 @@ def _lost(name: str, where: str | None, message: str) -> ContractError:
     return error
 
 
-def _object(error: Exception) -> None:
-    """Without `stored_values` the build adds vt_warn, and the call goes on."""
-    if "vt_warn" not in _host.sources:
-        raise error
-    where = getattr(error, "_where", None) or _host.here() or _method_place
-    chain.log(f"{where}: warning: {error}")
-
-
 class _Copy:
     """A mutable value that stands for keys, and its state when it was last stored."""
 
@@ -198,27 +188,22 @@ class _Copy:
 def _check_effects() -> None:
     for copy in _copies.values():
         if copy.examine() != copy.saved:
-            error = _lost(
+            raise _lost(
                 "UnstoredChange",
                 copy.where,
                 f"the value of {copy.places[-1]} is a copy, which was changed and not "
                 "stored. Store it again, or change a copy.deepcopy() of it.",
             )
-            # Older sources may rightly reuse an object that they have made and stored.
-            if not copy.is_new:
-                raise error
-            _object(error)
-        elif copy.home and copy.saved != copy.first:
-            # Older sources may rightly use a row as the pattern for another one.
+        if copy.home and copy.saved != copy.first:
             message = (
                 f"the value of {copy.home} was changed and stored only under another "
                 "key. Write or delete its own key, or change a copy.deepcopy() of it."
             )
-            _object(_lost("UnstoredChange", copy.where, message))
+            raise _lost("UnstoredChange", copy.where, message)
     for event, where in _unemitted.values():
         name = type(event).__name__
         message = f"a {name} was made without .emit()."
-        _object(_lost("UnemittedEvent", where, message))
+        raise _lost("UnemittedEvent", where, message)
 
 
 def _flag(name: str) -> Callable[[T], T]:
@@ -278,25 +263,22 @@ class Remote:
 class _Handle:
     """A Cell, a Map or an Index, which must not pass for the value that it holds."""
 
-    def _misused(self) -> None:
-        # Older sources may rightly test a variable that holds a storage or None.
-        _object(TypeError(f"a '{type(self).__name__}' is not a plain value"))
+    def _misuse(self) -> TypeError:
+        return TypeError(f"a '{type(self).__name__}' is not a plain value")
 
     def __bool__(self) -> bool:
-        self._misused()
-        return True
+        raise self._misuse()
 
     def __eq__(self, other: object) -> bool:
         if not isinstance(other, _Handle):
-            self._misused()
+            raise self._misuse()
         return self is other
 
     def __hash__(self) -> int:
         return id(self)
 
     def __str__(self) -> str:
-        self._misused()
-        return repr(self)
+        raise self._misuse()
 
 
 class _Storage(_Handle):
@@ -476,7 +458,7 @@ class Map(_Storage, Generic[K, V]):
         self, prefix: Any, span: Any, after: Any, limit: int | None
     ) -> Iterator[tuple[K, V, Any]]:
         """Yields key, value and cursor. A span is (index, start, stop, reverse);
-        without one, this uses the operation that rule version 2 has."""
+        without one, this is a plain scan."""
         name, prefix, parts = self._name, _bound(prefix), len(self._decoders) - 1
         left = (1 << 62) if limit is None else limit
         size = _PAGE_ROWS

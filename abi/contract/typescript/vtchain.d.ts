@@ -108,7 +108,6 @@ declare module 'vtchain' {
     cancel(timer: bigint): void;
     sha256(data: Uint8Array | string): Uint8Array;
     keccak256(data: Uint8Array | string): Uint8Array;
-    /** Needs rule version 3. */
     sm3(data: Uint8Array | string): Uint8Array;
     /** Calls a contract without an interface, such as one in Solidity. */
     rawCall(address: string, input: Uint8Array, options?: CallOptions): Uint8Array;

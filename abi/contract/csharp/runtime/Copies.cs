@@ -64,21 +64,14 @@ namespace VTChain.Runtime
 
         public static void Check()
         {
-            Link reused = null;
             for (int i = 0; byKey != null && i < Buckets; i++)
             {
                 for (Link link = byKey[i]; link != null; link = link.Next)
                 {
-                    bool isChanged = link.Copy.HasChanged();
-                    if (!isChanged && (link.AsRead == null || AreEqual(link.AsRead, link.Copy.Known)))
-                        continue;
-                    if ((isChanged && link.WasRead) || !Raw.OnlyWarns())
+                    if (link.Copy.HasChanged() || (link.AsRead != null && !AreEqual(link.AsRead, link.Copy.Known)))
                         throw Faults.At(link.Line, new ContractException("UnstoredChange", Explain(link)));
-                    reused = link;
                 }
             }
-            if (Raw.OnlyWarns() && reused != null)
-                Chain.Log(reused.Line + ": warning: " + Explain(reused));
         }
 
         static bool AreEqual(JsonWriter a, JsonWriter b) => a == b || (a.Length == b.Length && a.StartsLike(b, a.Length));

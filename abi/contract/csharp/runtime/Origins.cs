@@ -82,10 +82,7 @@ namespace VTChain.Runtime
                 string text = "The struct that was read here from " + Copies.Describe(origin.Key) + " was changed, " +
                               "but not stored under that key. Assign it back, or remove the key. To derive another " +
                               "row from it, make a new value with \"with\" or \"new\"." + Copies.Escape;
-                if (!Raw.OnlyWarns())
-                    throw Faults.At(origin.Line, new ContractException("UnstoredChange", text));
-                Chain.Log(origin.Line + ": warning: " + text);
-                return;
+                throw Faults.At(origin.Line, new ContractException("UnstoredChange", text));
             }
         }
 

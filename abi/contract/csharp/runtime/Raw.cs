@@ -86,9 +86,6 @@ namespace VTChain.Runtime
         public static extern bool HoldsOrigins<T>();
         public static extern bool UsesOrigins();
 
-        /// <summary>A constant: contract.ini has no stored_values, so some lost changes only give a warning.</summary>
-        public static extern bool OnlyWarns();
-
         /// <summary>Does what <c>new T()</c> does.</summary>
         public static extern T Construct<T>();
 

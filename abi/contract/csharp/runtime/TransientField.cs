@@ -52,9 +52,7 @@ namespace VTChain.Runtime
                     continue;
                 string text = "The field " + field.name + " was changed, but it lasts only for one call. Make it a " +
                               "StorageCell, a StorageMap or a local variable, or mark a cache as [NonSerialized].";
-                if (!Raw.OnlyWarns())
-                    throw Faults.At(field.line, new ContractException("UnstoredChange", text + Copies.Escape));
-                Chain.Log(field.line + ": warning: " + text);
+                throw Faults.At(field.line, new ContractException("UnstoredChange", text + Copies.Escape));
             }
         }
 

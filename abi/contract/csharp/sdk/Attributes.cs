@@ -25,7 +25,7 @@ namespace VTChain
 
     /// <summary>
     /// Keeps a StorageMap in a second order too: by up to four fields of its values, or without fields by the
-    /// values themselves. An entry in which one of them is null is left out. This needs rule version 3.
+    /// values themselves. An entry in which one of them is null is left out.
     /// </summary>
     [AttributeUsage(AttributeTargets.Field | AttributeTargets.Property, AllowMultiple = true)]
     public sealed class StorageIndexAttribute : Attribute

@@ -67,7 +67,7 @@ namespace VTChain
         public void Remove(TKey key) => table.Remove(table.Request(key));
         public bool TryGetValue(TKey key, out TValue value) => Table.TryGet(table.Request(key), out value);
 
-        /// <summary>All entries in key order, to be narrowed or reversed. This needs rule version 3.</summary>
+        /// <summary>All entries in key order, to be narrowed or reversed.</summary>
         public StorageQuery<TKey, TValue> ByKey() => By(null);
 
         /// <summary>All entries in the order of an index that [StorageIndex] declares.</summary>

@@ -39,6 +39,9 @@ expect 3 'apt install libmono-cecil-cil' env VTCHAIN_CECIL_DIR="$tmp" \
 mkdir "$tmp/bin"
 ln -s "$(command -v dirname)" "$tmp/bin"
 expect 3 'apt install mono-mcs' env PATH="$tmp/bin" "$sdk/build" "$sdk/templates/counter" "$tmp/out"
+ln -s "$(command -v mcs)" "$(command -v mono)" "$tmp/bin"
+expect 3 'set VTCHAIN_CSHARP_COMPILER=mcs' env PATH="$tmp/bin" VTCHAIN_CSHARP_COMPILER= \
+    "$sdk/build" "$sdk/templates/counter" "$tmp/out"
 
 # The code depends neither on the folder nor on how an editor saved the source.
 expect 0 '' "$sdk/build" "$sdk/templates/counter" "$tmp/plain"

@@ -15,6 +15,7 @@ VTCHAIN_SDK_DIR=${sdk%/*}
 XDG_CACHE_HOME=${VT_TEST_BUILD_DIR:-$tmp}/abi/contract/csharp/cache
 LC_ALL=C.UTF-8
 export VTCHAIN_SDK_DIR XDG_CACHE_HOME LC_ALL
+command -v dotnet >/dev/null || export VTCHAIN_CSHARP_COMPILER="${VTCHAIN_CSHARP_COMPILER:-mcs}"
 
 need()
 {

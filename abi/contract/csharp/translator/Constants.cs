@@ -38,8 +38,6 @@ namespace VTChain.Translator
                 return Message(callee.Definition);
             if (callee.Owner.Is("VTChain.Runtime.Raw") && Changes.Answer(callee) is bool answer)
                 return linker.ChecksChanges && answer ? 1 : 0;
-            if (callee.Owner.Is("VTChain.Runtime.Raw") && callee.Name == "OnlyWarns")
-                return linker.OnlyWarns ? 1 : 0;
             if (callee.Template == "sizeof($T)")
                 return callee.Arguments[0].Size;
             if (arguments.Length > 0 && !callee.Owner.Is("System.Diagnostics.Tracing.EventSource"))

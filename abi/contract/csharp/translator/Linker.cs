@@ -54,9 +54,6 @@ namespace VTChain.Translator
         /// <summary>A call fails if it changes a value that it does not store.</summary>
         public bool ChecksChanges { get; }
 
-        /// <summary>The source has no stored_values, so most lost effects give warnings instead of errors.</summary>
-        public bool OnlyWarns { get; set; }
-
         /// <summary>In test mode the Main methods are the entry points, and Console works.</summary>
         public bool TestMode { get; }
 
@@ -197,14 +194,10 @@ namespace VTChain.Translator
         /// <summary>Records a call from the user's code, for Errors to judge.</summary>
         public void NoteUserCall(ClosedMethod method, Function target) => libraryCalls.Add((Origin, method, target));
 
-        /// <summary>Reports code whose effect would be lost. A certain loss is an error in every source.</summary>
-        public void ReportLoss(string location, string text, bool isCertain = false)
+        /// <summary>Reports code whose effect would be lost.</summary>
+        public void ReportLoss(string location, string text)
         {
-            if (!losses.Add(location + text))
-                return;
-            if (OnlyWarns && !isCertain)
-                global::System.Console.Error.WriteLine($"{location}: warning: {text}");
-            else
+            if (losses.Add(location + text))
                 errors.Add($"{location}: {text}");
         }
 

@@ -15,7 +15,7 @@ namespace VTChain.Translator
             CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
             if (arguments.Length != 4)
             {
-                Console.Error.WriteLine("usage: Translator contract|warn|copies|programs TOOLS WORK INTERFACE");
+                Console.Error.WriteLine("usage: Translator contract|copies|programs TOOLS WORK INTERFACE");
                 return 2;
             }
             Linker linker;
@@ -23,9 +23,7 @@ namespace VTChain.Translator
             {
                 string sdk = Path.Combine(arguments[1], "VTChain.dll");
                 var system = new TypeSystem(sdk, Platform.Compile(sdk, arguments[2]));
-                bool onlyWarns = arguments[0] == "warn";
-                linker = new Linker(system, arguments[0] == "programs", arguments[0] == "contract" || onlyWarns);
-                linker.OnlyWarns = onlyWarns;
+                linker = new Linker(system, arguments[0] == "programs", arguments[0] == "contract");
             }
             catch (BuildException error)
             {

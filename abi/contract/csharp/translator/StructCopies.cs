@@ -213,10 +213,7 @@ namespace VTChain.Translator
                 !Writes(Later(flow.Method, new[] { change }), type, "Remove", "Clear") &&
                 !Writes(Later(flow.Method, reads), type, "set_"))
             {
-                bool isUseless = !reads.Except(flow.Instructions.Where(i => Changed(flow, i).Contains(variable))
-                                                   .SelectMany(i => Sources(flow, i))).Any();
-                linker.ReportLoss(place, text + "which is never stored; assign it back, or make a new value instead",
-                                  isUseless);
+                linker.ReportLoss(place, text + "which is never stored; assign it back, or make a new value instead");
                 return;
             }
             var paths = new ChangePaths(this, code, type, reads.Except(Inspections(flow)), overwrites);

@@ -116,7 +116,6 @@ public final class Chain {
         return Host.send(Operation.HASH, Host.request().string("keccak256").bytes(data)).bytes();
     }
 
-    /** Needs rule version 3. */
     public static byte[] sm3(byte[] data) {
         return Host.send(Operation.HASH, Host.request().string("sm3").bytes(data)).bytes();
     }

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 
 /**
  * Declares a second order for the rows of a {@link StorageMap}, which the node keeps up to date.
- * {@link StorageMap#index} reads it. It needs rule version 3.
+ * {@link StorageMap#index} reads it.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)

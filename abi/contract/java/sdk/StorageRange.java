@@ -15,8 +15,7 @@ import vtchain.internal.Selection;
 
 /**
  * Rows of a {@link StorageMap} in the order of its keys or of an index. They are read as they are
- * needed, and show what the call has written so far. A range is immutable. All but {@link #prefix}
- * and plain iteration needs rule version 3.
+ * needed, and show what the call has written so far. A range is immutable.
  *
  * <p>The parts of an index are its fields, followed by the parts of the map's key.
  */

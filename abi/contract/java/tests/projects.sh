@@ -114,27 +114,21 @@ find_jdk 17 || fail "there is no JDK 17"
 PATH=$newer/bin:$PATH JAVA_HOME=$jdk "$sdk/build" plain out
 grep -q '^jdk 21' out/tools || fail "$(cat out/tools)"
 
-echo "Without stored_values, what was right in release 0.2.0 only gets warnings."
-mkdir older
-printf '[contract]\nlanguage = java\n' >older/contract.ini
-cat >older/Till.java <<'END'
+echo "Without stored_values, lost changes are errors."
+mkdir till
+printf '[contract]\nlanguage = java\n' >till/contract.ini
+cat >till/Till.java <<'END'
 import java.util.*; import vtchain.*; @Contract public class Till {
     final Cell<Amount> cash = new Cell<>(Amount.of(1));
     final Cell<List<Long>> sales = new Cell<>();
-    public void cover(Amount due) { cash.get().subtract(due); }
     public void reuse(List<Long> list) { sales.set(list); list.clear(); }
-    public void forget() { sales.get().clear(); }
+    public void cover(Amount due) { cash.get().subtract(due); }
 }
 END
-cat >older/till.test <<'END'
-deploy till
-call till cover 1
-call till cover 2 => error ArithmeticException
-call till reuse [1]
-log "Till.java:5: warning: the value of sales"
-call till forget => error UnstoredChange Till.java:6
-END
-expect 0 "Till.java:4: warning: subtract" "$vtchain" contract test older
+printf '%s\n' 'deploy till' 'call till reuse [1] => error UnstoredChange Till.java:4' >till/till.test
+expect 4 "Till.java:5: subtract" "$vtchain" contract test till
+sed -i /cover/d till/Till.java
+expect 0 "passed" "$vtchain" contract test till
 
 echo "Maven compiles a template, as an editor would."
 "$vtchain" contract new token --language java --template token

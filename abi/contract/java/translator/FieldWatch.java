@@ -182,10 +182,8 @@ final class FieldWatch {
                 code.push(field.getName());
                 code.push(Path.of(place.file()).getFileName().toString());
                 code.push(place.line());
-                code.push(Main.isStrict());
                 code.call(Opcodes.INVOKESPECIAL, WatchedField.class, "watch", Type.VOID_TYPE,
-                        Bytecode.OBJECT, Bytecode.STRING, Bytecode.STRING, Type.INT_TYPE,
-                        Type.BOOLEAN_TYPE);
+                        Bytecode.OBJECT, Bytecode.STRING, Bytecode.STRING, Type.INT_TYPE);
                 initializer.instructions.insertBefore(at, code.node.instructions);
             }
         }

@@ -26,7 +26,6 @@ final class LostEffects extends TreePathScanner<Void, Void> {
     private static final String NOT_EMITTED = "this event is never emitted; pass it to Chain.emit";
 
     private final Map<Place, String> errors = new TreeMap<>();
-    private final Map<Place, String> unstored = new TreeMap<>();
     private final Map<Element, Place> unusedEvents = new HashMap<>();
     private final JavacTask task;
     private final Trees trees;
@@ -41,11 +40,10 @@ final class LostEffects extends TreePathScanner<Void, Void> {
     void check(Iterable<? extends CompilationUnitTree> units) {
         units.forEach(unit -> scan(unit, null));
         unusedEvents.values().forEach(place -> errors.put(place, NOT_EMITTED));
-        if (!Main.isStrict()) {
+        if (!checksChanges) {
             errors.forEach((place, text) -> System.err.println(place + ": warning: " + text));
             errors.clear();
         }
-        errors.putAll(unstored);
         BuildError.throwIfAny(errors);
     }
 
@@ -61,10 +59,7 @@ final class LostEffects extends TreePathScanner<Void, Void> {
                 errors.put(place(statement), "this stream never runs, because it has no terminal"
                         + " operation; use forEach");
             } else if (checksChanges && isNumber(call) && isStoredNumber(method.getExpression())) {
-                // Older sources subtract only to have a balance that is too small throw.
-                boolean mayBeGuard = is(call, "vtchain.Amount")
-                        && method.getIdentifier().contentEquals("subtract");
-                (mayBeGuard ? errors : unstored).put(place(statement), method.getIdentifier()
+                errors.put(place(statement), method.getIdentifier()
                         + " returns a new value and does not change the stored one; store the"
                         + " result with put or set, or allow this with stored_values = copies in"
                         + " contract.ini");

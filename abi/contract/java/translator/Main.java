@@ -33,11 +33,6 @@ public final class Main {
         }
     }
 
-    /** False for a source without stored_values = checked, which gets warnings instead. */
-    static boolean isStrict() {
-        return !System.getenv().getOrDefault("VTCHAIN_STORED_VALUES", "").matches("warn|copies");
-    }
-
     private static void translate(Project project, Path out, Path sdk, Path rules)
             throws IOException, ClassNotFoundException {
         boolean checksChanges = !"copies".equals(System.getenv("VTCHAIN_STORED_VALUES"));

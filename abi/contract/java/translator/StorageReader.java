@@ -33,7 +33,7 @@ final class StorageReader {
         this.declarations = declarations;
         this.types = types;
         this.glue = glue;
-        changes = new Changes(checksChanges, Main.isStrict());
+        changes = new Changes(checksChanges);
     }
 
     Storage.Binding[] bindings() {

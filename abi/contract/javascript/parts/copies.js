@@ -8,13 +8,9 @@
 // Each record and list that was read is behind a proxy, which notes the first
 // change. Bytes, and objects that the call has made, cannot be wrapped, so their
 // JSON is compared at the end.
-import { chain, hasJobs, loader } from 'vtchain';
-import isStrict from './strict.js';
+import { hasJobs, loader } from 'vtchain';
 
 const { stringify } = JSON;
-// Watching a new object triples the gas for storing it. Older sources only get warnings
-// from that, and their large batches must still fit into a block.
-const MADE_MAX = 64;
 
 let isWatching = false;
 // From a whole value to its copy, which is { value, storage, key, get, time } if it was
@@ -130,8 +126,6 @@ function forEachPart(value, action) {
 
 function written(storage, get, key, value) {
   if (!isWatching) return;
-  const isFull = !isStrict && made.size >= MADE_MAX;
-  if (isFull && copies.size === made.size) return; // No object was read.
   const write = { storage, key, get, time: ++time };
   lastWrites.set(idOf(storage, key), write);
   if (!isObject(value)) return;
@@ -142,7 +136,6 @@ function written(storage, get, key, value) {
   forgive(value);
   if (changed.size + unwrapped.size > 0) forEachPart(value, forgive);
   if (!copy) {
-    if (isFull) return;
     copies.set(value, (copy = { value }));
     made.set(value, { copy, at: new Error(), json: stringify(value) });
   }
@@ -186,26 +179,23 @@ function isLatest(place) {
   return (lastWrites.get(idOf(storage, key))?.time ?? 0) <= place.time;
 }
 
-function report({ storage, key }, at, problem, isCertain) {
+function report({ storage, key }, at, problem) {
   const message = `the value of ${storage.name}${key.length > 0 ? stringify(key) : ''} is a copy, which was changed ` +
     `and ${problem}, or change a copy of it. "stored_values = copies" under [contract] in ` +
     'contract.ini turns this check off.';
-  if (isStrict || isCertain) throw Object.assign(at, { name: 'UnstoredChange', message });
-  chain.log(`${loader.origin(at)}: warning: ${message}`);
+  throw Object.assign(at, { name: 'UnstoredChange', message });
 }
 
-// Older sources may rightly use a row as the pattern for another one.
 function checkOwnKey({ copy, at }) {
   if (!copy.storage || !isLatest(copy) || stringify(copy.get(...copy.key)) === stringify(copy.value)) return;
-  report(copy, at, 'stored only under another key. Set or delete its own key', false);
+  report(copy, at, 'stored only under another key. Set or delete its own key');
 }
 
 function check({ copy, at }) {
   const places = [...(copy.storage ? [copy] : []), ...(copy.writes ?? [])].filter(isLatest);
   // The change may have been undone, or stored under another spelling of the key.
   if (places.length === 0 || places.some(({ get, key }) => stringify(get(...key)) === stringify(copy.value))) return;
-  // Older sources may rightly reuse an object that they have made and stored.
-  report(places.at(-1), at, 'not stored. Store it with set()', Boolean(copy.storage));
+  report(places.at(-1), at, 'not stored. Store it with set()');
 }
 
 function checkMade() {

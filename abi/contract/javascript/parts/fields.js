@@ -3,8 +3,7 @@
 // Refuses to use a cell, a map, an event or a remote like a plain value, which would
 // give a wrong answer without an error. fields.awk has found the conditions and the
 // comparisons. The rest shows as a property that the field does not have.
-import { chain, loader } from 'vtchain';
-import isStrict from './strict.js';
+import { loader } from 'vtchain';
 
 const Storage = Object.getPrototypeOf(loader.StorageMap);
 const Field = Object.getPrototypeOf(Storage);
@@ -24,12 +23,6 @@ function adviceFor(field) {
 const misuse = (name, field, problem = 'is not a plain value or a function') =>
   new TypeError(`${name} ${problem}. ${adviceFor(field)}`);
 
-// An older source may rightly test whether it has such a field, or what kind it is.
-function report(error) {
-  if (isStrict) throw error;
-  chain.log(`${loader.origin(error)}: warning: ${error.message}`);
-}
-
 // Only a property that is not found reaches the last prototype, so the others cost no more.
 function watchMissing(contract) {
   Object.setPrototypeOf(Field.prototype, new Proxy({}, {
@@ -37,24 +30,23 @@ function watchMissing(contract) {
       const isConversion = key === Symbol.toPrimitive || key === 'toJSON';
       if (isConversion || (typeof key === 'string' && key !== 'then' && !(key in target))) {
         const name = Object.keys(contract).find((each) => contract[each] === field) ?? 'this field';
-        report(misuse(name, field, isConversion ? undefined : `has no property ${key}`));
+        throw misuse(name, field, isConversion ? undefined : `has no property ${key}`);
       }
       return Reflect.get(target, key, field);
     },
   }));
 }
 
-let errors;
+let isWatching = false;
 
 loader.wrappers.push((invoke, described, contract) => {
-  if (!errors) {
-    errors = uses.filter(([type, name]) => contract instanceof type && contract[name] instanceof Field)
-      .map(([, name, line]) => Object.assign(misuse(name, contract[name]), { declaredAt: loader.place(line) }));
-    if (isStrict) errors.forEach(report);
-    watchMissing(contract);
+  if (isWatching) return invoke;
+  for (const [type, name, line] of uses) {
+    if (contract instanceof type && contract[name] instanceof Field) {
+      throw Object.assign(misuse(name, contract[name]), { declaredAt: loader.place(line) });
+    }
   }
-  return errors.length === 0 ? invoke : (input) => {
-    errors.forEach(report);
-    return invoke(input);
-  };
+  watchMissing(contract);
+  isWatching = true;
+  return invoke;
 });

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Indexes, ranges and pages, which need rule version 3.
+// Indexes, ranges and pages.
 import { loader } from 'vtchain';
 
 const RANGE = 19;

@@ -5,12 +5,8 @@
 // After loading, they and their objects get snapshots. A call compares what it has
 // reached, which reach.awk makes the source report.
 import { chain, loader } from 'vtchain';
-import isStrict from './strict.js';
 
 const SMALL = 64;
-// A source without `stored_values` must still load within one block of rule version 2.
-// So this limits its closures, and the values of a table that it does not visibly change.
-const ROOM = isStrict ? Infinity : 256;
 
 // From a class to its rows of [name, line, isStatic, read].
 const classFields = new Map();
@@ -38,7 +34,7 @@ class Scope {
   byName = new Map();
 
   add(name, line, read, when) {
-    if (vt$.scope && this.rows.length < ROOM) this.rows.push([name, line, read, when]);
+    if (vt$.scope) this.rows.push([name, line, read, when]);
   }
 
   use(name) {
@@ -56,7 +52,6 @@ function addScope() {
     scopes = scopes.filter((each) => each.deref());
     scopesMax = SMALL + 2 * scopes.length;
   }
-  if (scopes.length > ROOM) return undefined;
   const scope = new Scope();
   scopes.push(new WeakRef(scope));
   return scope;
@@ -142,7 +137,7 @@ function objectLister(object) {
   // Other getters are how a bundle exports the contents of a package.
   if (!getters.every(([, { get }]) => isOwn(get) && get.name.startsWith('get '))) return undefined;
   const fields = privateFields(object);
-  const hidden = isStrict ? hiddenKeys(properties) : [];
+  const hidden = hiddenKeys(properties);
   if (getters.length + fields.length + hidden.length === 0) return () => Object.values(object);
   return () => Object.keys(object).concat(hidden).map((key) => Object.getOwnPropertyDescriptor(object, key)?.value)
     .concat(fields.map(([, , , read]) => read(object)));
@@ -178,15 +173,14 @@ export function snapshotOf(name, line, read) {
     queue[0].parts.push(take(functionLister(read())));
     queue.push(queue[0].parts[0]);
   }
-  let room = changes.has(name) ? Infinity : ROOM;
   for (const { contents, parts } of queue) {
     for (const value of contents) {
       const isObject = typeof value === 'object';
       if (isObject ? !value : typeof value !== 'function' || contents !== queue[0].contents) continue;
-      const list = room >= 0 && !snapshots.has(value) &&
+      const list = !snapshots.has(value) &&
         ((isObject && listerOf(value)) || vt$.packageLister?.(value, name, line));
-      const snapshot = list && take(list);
-      if (snapshot && (room -= snapshot.contents.length) >= 0) {
+      if (list) {
+        const snapshot = take(list);
         snapshot.isCollection = isCollection(value);
         // A frozen array or object cannot change, but its parts can.
         if (isFixed(value)) snapshot.list = undefined;
@@ -255,7 +249,7 @@ function check(snapshot) {
   let i = now.length === contents.length ? 0 : Infinity;
   while (i < now.length && (now[i] === contents[i] || Object.is(now[i], contents[i]))) i++;
   if (i === now.length) return;
-  const { name, cure = 'Declare a cell() or a map(), or use a local variable.', onlyWarns = !isStrict } = snapshot;
+  const { name, cure = 'Declare a cell() or a map(), or use a local variable.', onlyWarns } = snapshot;
   const place = snapshot.at ? loader.origin(snapshot.at) : loader.place(snapshot.line);
   const message = `${name} was changed, but only storage lasts beyond a call. ${cure} ` +
     '"stored_values = copies" under [contract] in contract.ini turns this check off.';

@@ -57,14 +57,7 @@ project()
     else
         cat >"$tmp/$1/$main"
     fi
-    printf '[contract]\nname = %s\nlanguage = %s\nstored_values = checked\n%s\n' \
-        "$1" "$language" "${settings:-}" >"$tmp/$1/contract.ini"
-}
-
-# as_old NAME: a project of release 0.2.0 has no stored_values.
-as_old()
-{
-    sed -i /stored_values/d "$tmp/$1/contract.ini"
+    printf '[contract]\nname = %s\nlanguage = %s\n' "$1" "$language" >"$tmp/$1/contract.ini"
 }
 
 # refused TEXT: the contract on standard input does not build.
@@ -133,8 +126,7 @@ check_everything()
     expect 0 '' "$vtchain" contract test "$tmp/everything"
 }
 
-# The contract on standard input has the view `hash`. Loading costs gas, so only
-# such a contract gets the SDK's SM3. This follows check_saved_forms.
+# The contract on standard input has the view `hash`.
 check_sm3()
 {
     project national
@@ -142,22 +134,9 @@ check_sm3()
         'ask c hash abc => 66c7f0f462eeedd9d1f2d46bdc10e4e24167c4875cf2f7a2297da02b8f4ba8e0' \
         >"$tmp/national/sm3.test"
     expect 0 '' "$vtchain" contract test "$tmp/national"
-    expect 1 '' grep -q sm3 "$tmp/plain/code"
 }
 
-# check_old_size OPTION...: the source on standard input is as large as release 0.2.0
-# could load under rule version 2. Its method f7 adds to a row, up to a total of 7.
-check_old_size()
-{
-    project largest
-    as_old largest
-    expect 0 'leaves out the checks' "$vtchain" contract build "$@" "$tmp/largest"
-    ! grep -q VTI1 "$tmp/largest/build/largest.vtc" || fail "the package is an image"
-    printf '%s\n' 'deploy c' 'call c f7 1 3 => 3' 'call c f7 1 4 => 7' >"$tmp/largest.test"
-    expect 0 '' "$vtchain" contract test "$tmp/largest/build/largest.vtc" "$tmp/largest.test"
-}
-
-for runtime in javascript/quickjs.wasm python/micropython.wasm; do
+for runtime in javascript/quickjs.wasm python/cpython.wasm; do
     [ -f "$VTCHAIN_RUNTIME_DIR/$runtime" ] || [ -f "$sdks/$runtime" ] || {
         echo "skipped: $runtime is missing; run \`make runtimes\`"
         exit 77

@@ -74,7 +74,7 @@ export default class A {
 }
 END
 
-# An older source gets a warning for each line that a new one would be refused for.
+# The build refuses each marked line, and no other.
 project misuse <<'END'
 import { cell, map } from 'vtchain';
 class Form { open = Boolean(1); check() { return this.open ? 1 : 0; } }
@@ -96,13 +96,12 @@ export default class A {
   }
 }
 END
-! "$vtchain" contract build "$tmp/misuse" >"$tmp/log" 2>&1 || fail "a tested cell builds"
-grep -q 'contract.js:8: TypeError: open is not a plain value' "$tmp/log" || fail "no error about open"
-as_old misuse
+for line in 8 9 10 11 12 13 14; do
+    expect 4 "contract.js:$line: TypeError" "$vtchain" contract build "$tmp/misuse"
+    sed -i "${line}s/.*//" "$tmp/misuse/contract.js"
+done
 printf '%s\n' 'deploy it' 'call it f true' >"$tmp/misuse/misuse.test"
 expect 0 '' "$vtchain" contract test "$tmp/misuse"
-[ "$(sed -n 's/.*contract.js:\([0-9]*\): warning.*/\1/p' "$tmp/log" | sort -nu)" = \
-    "$(sed -n '/wrong/=' "$tmp/misuse/contract.js")" ] || fail "the warnings are at other lines"
 
 project book "$sdk/tests/book"
 project book2 "$sdk/tests/book2"
@@ -126,63 +125,9 @@ expect 0 '' "$vtchain" contract test "$tmp/aliases"
 
 marked_project effects
 expect 0 '' "$vtchain" contract test "$tmp/effects"
-as_old effects
-printf '%s\n' 'deploy it' 'call it change field => error UnstoredChange' \
-    'call it reuse nothing' 'call it remember variable' 'call it change copied' \
-    'ask it confuse size => "undefined"' 'ask it shuffle => "1,3,2,5,4"' >"$tmp/effects/effects.test"
-expect 0 'contract.js:4: warning: visits was changed' "$vtchain" contract test "$tmp/effects"
-grep -q 'warning: the value of orders' "$tmp/log" || fail "no warning about a reused object"
-grep -q 'warning: .* another key' "$tmp/log" || fail "no warning about a copied row"
 echo 'stored_values = copies' >>"$tmp/effects/contract.ini"
 printf '%s\n' 'deploy it' 'call it change field' 'call it remember variable' >"$tmp/effects/effects.test"
 expect 0 '' "$vtchain" contract test "$tmp/effects"
-
-# A batch of an older source still fits into a block.
-project batch <<'END'
-import { map } from 'vtchain';
-export default class A {
-  static types = { Row: { due: 'int' } };
-  static methods = { fill: '()' };
-  rows = map('int32', 'Row');
-  fill() { for (let i = 0; i < 2500; i++) this.rows.set(i, { due: 5n }); }
-}
-END
-as_old batch
-printf '%s\n' 'deploy it' 'call it fill' >"$tmp/batch/batch.test"
-expect 0 '' "$vtchain" contract test "$tmp/batch"
-
-# The check of variables leaves an older source the room that it had under rule version 2.
-project table <<'END'
-const ROWS = Array.from({ length: 3000 }, (_, id) => ({ id }));
-export default class A { static methods = { f: '() -> int32' }; f() { return ROWS.at(7).id; } }
-END
-as_old table
-expect 0 '' "$vtchain" contract build --rules 2 "$tmp/table"
-
-{
-    echo "import { map } from 'vtchain';
-export default class A {
-  rows = map('int', 'int');
-  #trace() { console.log(new Date().toLocaleString()); }
-  late() { return Promise.reject(); }
-  static methods = {
-    late: '()',"
-    seq 255 | sed "s/.*/    f&: '(key: int, amount: int) -> int',/"
-    echo '  };'
-    for i in $(seq 1666); do
-        [ "$i" -le 255 ] && name=f$i || name=_f$i # An interface has at most 256.
-        echo "  $name(key, amount) {
-    const total = (this.rows.get(key) ?? 0n) + amount;
-    if (total > ${i}n) throw new RangeError('too much');
-    this.rows.set(key, total);
-    return total;
-  }"
-    done
-    echo '}'
-} >"$tmp/source"
-check_old_size --rules 3 <"$tmp/source"
-printf '%s\n' 'deploy c' 'call c late => error TypeError promise' >"$tmp/largest.test"
-expect 0 '' "$vtchain" contract test "$tmp/largest/build/largest.vtc" "$tmp/largest.test"
 
 need node esbuild
 expect 0 '' node "$sdk/tests/compare.mjs" "$vtchain" "$sdk/tests/programs"
@@ -191,11 +136,6 @@ mv "$tmp/packages/modules" "$tmp/packages/node_modules"
 expect 0 'warning: the variable members' "$vtchain" contract test "$tmp/packages"
 [ "$(sed -n 's/.*contract.js:\([0-9]*\): warning.*/\1/p' "$tmp/log")" = \
     "$(sed -n '/fails: used/=' "$tmp/packages/contract.js")" ] || fail "the warnings are at other lines"
-# An older source keeps its results.
-as_old packages
-printf '%s\n' 'deploy it' 'call it use setting => 4' 'call it use tested' 'call it call config' \
-    >"$tmp/packages/packages.test"
-expect 0 '' "$vtchain" contract test "$tmp/packages"
 
 project bundled <<'END'
 import half from 'halves';

@@ -5,11 +5,6 @@ main=contract.py
 # shellcheck source=../../javascript/tests/lib.sh
 . "$(dirname "$0")/../../javascript/tests/lib.sh"
 
-[ -f "$VTCHAIN_RUNTIME_DIR/python/cpython.wasm" ] || [ -f "$sdk/cpython.wasm" ] || {
-    echo "skipped: cpython.wasm is missing; run \`make runtimes\`"
-    exit 77
-}
-
 check_saved_forms
 check_plain_build
 check_everything
@@ -23,35 +18,10 @@ END
 project cpython "$sdk/tests/cpython"
 expect 0 '' "$vtchain" contract test "$tmp/cpython"
 
-project old <<'END'
-from vtchain import Cell, Contract, Map; from records import Line
-memo = {}
-class A(Contract):
-    def f(self) -> int:
-        items = [1]
-        self.items.set(items)
-        items.clear()
-        return memo.setdefault(1, 2)
-    items: Cell[list[int]]
-    line: Cell[Line]
-    def g(self, line: Line) -> Line:
-        line.count, line.limit = 3, None
-        self.line.set(line)
-        return self.line.get()
-    lists: Map[int, list[int]]
-    def h(self) -> int:
-        self.lists.get(3, []).append(1)
-        self.lists[1] = [1]
-        pattern = self.lists[1]
-        pattern.append(2)
-        self.lists[2] = pattern
-        line = Line(1, 1)
-        line.note = 1
-        self.line.set(line)
-        return len((self.lists or None)[2])
-END
-cat >"$tmp/old/records.py" <<'END'
+# __post_init__ runs on each read, but does not change what was stored.
+project records <<'END'
 from dataclasses import dataclass
+from vtchain import Cell, Contract
 @dataclass
 class Line:
     due: int
@@ -63,34 +33,20 @@ class Line:
         self.is_late = self.due > 9
         self.total = 10 * self.count
         self.limit = self.limit or 100
+class A(Contract):
+    line: Cell[Line]
+    def g(self, line: Line) -> Line:
+        line.count, line.limit = 3, None
+        self.line.set(line)
+        return self.line.get()
 END
-as_old old
-call='call c g {"due": 1, "count": 1} => {"due": 2, "count": 3,'
-printf '%s\n' 'deploy c' 'call c f => 2' 'call c h => 2' \
-    "$call"' "total": 30, "limit": 100}' >"$tmp/old/old.test"
-expect 0 'old.vtc runs on MicroPython' "$vtchain" contract build "$tmp/old"
-expect 0 'contract.py:4: warning: memo was changed' "$vtchain" contract test "$tmp/old"
-grep -q 'contract.py:6: warning: the value of items' "$tmp/log" || fail "no warning about items"
-grep -q 'records.py:3: warning: .* total' "$tmp/log" || fail "no warning about total"
-for warning in '17: warning: the value of lists.3' '19: warning: .* another key' \
-    '24: warning: Line has no field note' "25: warning: a 'Map' is not"; do
-    grep -q "contract.py:$warning" "$tmp/log" || fail "no contract.py:$warning"
-done
-! grep -q MicroPython "$tmp/log" || fail "the test warns about MicroPython"
+printf '%s\n' 'deploy c' 'call c g {"due": 1, "count": 1} => {"due": 2, "count": 3, "total": 10}' \
+    >"$tmp/records/records.test"
+expect 0 '' "$vtchain" contract test "$tmp/records"
 
-{
-    printf '%s\n' 'from vtchain import Cell, Contract, Map' 'class A(Contract):' \
-        '    rows: Map[int, int]'
-    for i in $(seq 113); do
-        echo "    def f$i(self, key: int, amount: int) -> int:
-        total = self.rows.get(key, 0) + amount
-        if total > $i:
-            raise ValueError('too much')
-        self.rows[key] = total
-        return total"
-    done
-} >"$tmp/source"
-check_old_size --rules 2 <"$tmp/source"
+# Another interpreter would give other results, so this setting is not ignored.
+printf '[python]\ninterpreter = micropython\n' >>"$tmp/records/contract.ini"
+expect 4 'contract.ini:5: Python contracts run on CPython' "$vtchain" contract build "$tmp/records"
 
 # refused_class TEXT: standard input is the body of a contract, from line 3.
 refused_class()
@@ -106,33 +62,6 @@ def f(self) -> int:
     return 1 +* 2
 END
 
-# A chain at rule version 2 gets MicroPython, and so does the rest of this test.
-expect 0 'can differ from CPython' env VTCHAIN_RULE_VERSION=2 \
-    "$sdk/build" "$sdk/templates/counter" "$tmp/out"
-expect 0 '' grep -q micropython "$tmp/out/tools"
-settings='[python]
-interpreter = micropython'
-
-# The checks for lost changes must cost a call nothing if it has no records or lists.
-project cheap "$sdk/templates/counter"
-printf '%s\n' 'deploy c' 'call c add 5 => 5' 'call c add 2 => 7' >"$tmp/cheap/cheap.test"
-"$vtchain" contract test "$tmp/cheap" --json >"$tmp/cheap.json" 2>"$tmp/log"
-expect 0 '' grep -q micropython "$tmp/cheap/build/tools"
-expect 0 '' jq -e '.tests[0].steps[2].gas_used | . > 0 and . <= 760000' "$tmp/cheap.json"
-
-check_everything
-expect 0 '' grep -q micropython "$tmp/everything/build/tools"
-echo "$settings" >>"$tmp/old/contract.ini"
-expect 0 'replaced the stored value of total' "$vtchain" contract test "$tmp/old"
-project records "$tmp/old"
-printf '%s\n' 'deploy c' "$call"' "total": 10}' >"$tmp/records/old.test"
-expect 0 '' "$vtchain" contract test "$tmp/records"
-
-refused_class 'contract.py:5: DeclarationError: _check is never awaited' <<'END'
-async def _check(self): pass
-def f(self) -> None:
-    self._check()
-END
 refused_class 'contract.py:3: DeclarationError: the chain has no type float' <<'END'
 def f(self, price: float) -> None: pass
 END
@@ -151,12 +80,7 @@ END
 refused_class 'contract.py:3: RuntimeError: the chain can be used only' <<'END'
 owner = chain.caller
 END
-refused_class 'contract.py:2: TypeError: write @view' <<'END'
-hidden = internal
-@hidden
-def f(self) -> None: pass
-END
-refused "contract.py:2: ImportError: no module named 'numpy'" <<'END'
+refused "contract.py:2: ModuleNotFoundError: No module named 'numpy'" <<'END'
 
 import numpy
 END
@@ -168,4 +92,3 @@ for folder in templates/counter templates/token tests/everything tests/book; do
     expect 0 '' env MYPYPATH="$sdk:$sdk/$folder" mypy --strict --cache-dir="$tmp/cache" \
         "$sdk/$folder/contract.py"
 done
-expect 0 '' python3 -B "$sdk/tests/read_source.py"

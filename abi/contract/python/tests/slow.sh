@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Each build for CPython takes over a second, so `make check-python-sdk` has the rest.
+# Each build takes over a second, so `make check-python-sdk` has the rest.
 language=python
 main=contract.py
 # shellcheck source=../../javascript/tests/lib.sh
@@ -40,16 +40,7 @@ class A(Contract):
 END
 
 project scratch "$sdk/tests/everything"
-sed -i s/checked/copies/ "$tmp/scratch/contract.ini"
+echo 'stored_values = copies' >>"$tmp/scratch/contract.ini"
 printf '%s\n' 'deploy c' 'call c order 1' 'call c pay nothing' 'call c announce' \
     >"$tmp/scratch/effects.test"
 expect 0 '' "$vtchain" contract test "$tmp/scratch"
-
-# An old source that only MicroPython can load still runs, and always says so.
-project micro "$sdk/templates/counter"
-as_old micro
-echo 'import micropython' >>"$tmp/micro/contract.py"
-printf '%s\n' 'deploy c' 'call c add 5 => 5' >"$tmp/micro/micro.test"
-for _ in built unchanged; do
-    expect 0 'because CPython failed' "$vtchain" contract test "$tmp/micro"
-done

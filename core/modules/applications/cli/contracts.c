@@ -316,8 +316,10 @@ int vt_release_plan_contracts(struct vt_release *r)
 
         c->row = &r->manifest.contracts[i];
         code = vt_sdk_path(r->cli, c->path, r->dir, c->row->path);
-        code = code != 0 ? code
-                         : vt_target_package(r->target, c->path, &c->package);
+        code = code != 0
+                   ? code
+                   : vt_cli_package_open(r->target->cli, c->path,
+                                         VT_REBUILD_IF_CHANGED, &c->package);
     }
     code = code != 0 ? code : check_exit_methods(r);
     code = code != 0 ? code : find_addresses(r);

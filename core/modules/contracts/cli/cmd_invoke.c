@@ -563,8 +563,8 @@ static int upload(struct job *j)
 /* The path is argument number `at`. */
 static int prepare(struct job *j, size_t at, const char *method)
 {
-    if (vt_target_package(j->chain, vt_cli_arg(j->cli, at), &j->package) != 0 ||
-        vt_remote_check_rules(j->chain, j->package.interface) != 0 ||
+    if (vt_cli_package_open(j->cli, vt_cli_arg(j->cli, at),
+                            VT_REBUILD_IF_CHANGED, &j->package) != 0 ||
         read_setup(j, method, at + 1) != 0) {
         return j->cli->exit_code;
     }
@@ -600,8 +600,7 @@ static int check_owner(struct job *j, const struct vt_json *contract)
                              "%s", vt_tx_code_text(refusal));
 }
 
-static int check_upgrade(struct job *j, enum vt_migrate_wish wish,
-                         int is_forced)
+static int check_upgrade(struct job *j, int is_restoring, int is_forced)
 {
     SCOPED_JSON contract = NULL;
     struct vt_view input = j->call.payload.input;
@@ -623,9 +622,9 @@ static int check_upgrade(struct job *j, enum vt_migrate_wish wish,
                            err.text);
     }
     return vt_remote_check_upgrade(
-        j->chain,
-        &(struct vt_upgrade_check){&j->call.payload.contract, contract,
-                                   j->deployed, &j->package, wish, is_forced});
+        j->chain, &(struct vt_upgrade_check){&j->call.payload.contract,
+                                             contract, j->deployed, &j->package,
+                                             is_restoring, is_forced});
 }
 
 int vt_cmd_package_upgrade(struct vt_cli *cli)
@@ -638,12 +637,9 @@ int vt_cmd_package_upgrade(struct vt_cli *cli)
     }
     /* Under a request id that is used, the upgrade is shown but not repeated.
      */
-    if (vt_cli_request_id_is_used(cli, vt_cli_chain(cli))
-            ? check_upgrade(&j, VT_MIGRATE_ANYWAY, 1)
-            : check_upgrade(&j,
-                            vt_cli_flag(cli, "run_migrate") ? VT_MIGRATE_ANYWAY
-                                                            : VT_MIGRATE_IF_NEW,
-                            vt_cli_given(cli, "gas"))) {
+    if (check_upgrade(&j, 0,
+                      vt_cli_request_id_is_used(cli, vt_cli_chain(cli)) ||
+                          vt_cli_given(cli, "gas")) != 0) {
         return end(&j, cli->exit_code);
     }
     j.may_migrate = vt_interface_uses_data(j.deployed) ||
@@ -660,7 +656,8 @@ int vt_cmd_package_upload(struct vt_cli *cli)
         return cli->exit_code;
     }
     if (begin(&j, cli, VT_INVOKE_DEPLOY) != 0 ||
-        vt_target_package(j.chain, vt_cli_arg(cli, 0), &j.package) != 0 ||
+        vt_cli_package_open(cli, vt_cli_arg(cli, 0), VT_REBUILD_IF_CHANGED,
+                            &j.package) != 0 ||
         vt_remote_upload(j.chain, vt_cli_text(cli, "key"), &j.package) != 0) {
         return end(&j, cli->exit_code);
     }
@@ -725,12 +722,8 @@ int vt_code_change_check(struct vt_target *t,
     struct job j;
     int code = begin_change(&j, t, change);
 
-    code =
-        code != 0 ? code : vt_remote_check_rules(t, change->package->interface);
     if (code == 0 && change->contract != NULL) {
-        code = check_upgrade(
-            &j, change->method == NULL ? VT_MIGRATE_NEVER : VT_MIGRATE_IF_NEW,
-            0);
+        code = check_upgrade(&j, change->method == NULL, 0);
     }
     return end_change(&j, change, code);
 }

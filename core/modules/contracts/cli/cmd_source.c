@@ -8,10 +8,6 @@
 #include "modules/contracts/cli/remote.h"
 #include "modules/contracts/cli/sdk.h"
 #include "modules/contracts/cli/tools.h"
-#include "modules/contracts/files.h"
-
-#include <string.h>
-#include <unistd.h>
 
 int vt_cmd_contract_new(struct vt_cli *cli)
 {
@@ -31,9 +27,7 @@ int vt_cmd_contract_new(struct vt_cli *cli)
                       "  vtchain contract deploy {dir}\n");
 }
 
-static void describe(const struct vt_cli_package *p,
-                     const struct vt_cli_package *image,
-                     struct vt_json_maker *m)
+static void describe(const struct vt_cli_package *p, struct vt_json_maker *m)
 {
     SCOPED_JSON interface = NULL;
 
@@ -41,85 +35,34 @@ static void describe(const struct vt_cli_package *p,
     vt_json_put_text(m, "file", p->path);
     vt_json_put_u64(m, "size_bytes", p->bytes.len);
     vt_json_put_hash(m, "package", &p->id);
-    if (!vt_hash_eq(&image->id, &p->id)) {
-        vt_json_put_text(m, "image_file", image->path);
-        vt_json_put_u64(m, "image_size_bytes", image->bytes.len);
-        vt_json_put_hash(m, "image_package", &image->id);
-    }
     if (!vt_hash_is_zero(&p->parts.runtime)) {
         vt_json_put_hash(m, "runtime", &p->parts.runtime);
     }
-    if (vt_json_parse(image->parts.interface, VT_INTERFACE_MAX, &interface,
-                      NULL) == VT_OK) {
+    if (vt_json_parse(p->parts.interface, VT_INTERFACE_MAX, &interface, NULL) ==
+        VT_OK) {
         vt_json_put(m, "interface", interface);
     }
 }
 
-/* The image is beside the package, unless there is none or they are the same.
- */
-static int open_image(struct vt_cli *cli, const struct vt_cli_package *package,
-                      struct vt_cli_package *out)
-{
-    char path[PATH_MAX];
-
-    (void)snprintf(path, sizeof path, "%.*si", (int)strlen(package->path) - 1,
-                   package->path);
-    return vt_cli_package_open(cli,
-                               access(path, R_OK) == 0 ? path : package->path,
-                               VT_REBUILD_IF_CHANGED, out);
-}
-
-/* Only wording makes the interfaces of one interpreter's packages differ. */
-static int has_other_wording(const struct vt_cli_package *package,
-                             const struct vt_cli_package *image)
-{
-    return vt_hash_eq(&image->parts.runtime, &package->parts.runtime) &&
-           !vt_view_eq(image->parts.interface, package->parts.interface);
-}
-
 int vt_cmd_contract_build(struct vt_cli *cli)
 {
-    static const struct vt_column fields[] = {
-        {"file", "file", 0},
-        {"bytes", "size_bytes", 0},
-        {"package", "package", 0},
-        {"image file", "image_file", 0},
-        {"image bytes", "image_size_bytes", 0},
-        {"image package", "image_package", 0},
-        {"runtime", "runtime", 0}};
+    static const struct vt_column fields[] = {{"file", "file", 0},
+                                              {"bytes", "size_bytes", 0},
+                                              {"package", "package", 0},
+                                              {"runtime", "runtime", 0}};
     const char *dir = cli->arg_count > 0 ? vt_cli_arg(cli, 0) : ".";
-    const int is_old = vt_cli_u64(cli, "rules") < VT_RULES_IMAGES;
     struct vt_cli_package package;
-    struct vt_cli_package image = {0};
     struct vt_json_maker m;
-    int code = vt_cli_package_for(cli, dir, VT_REBUILD_ALWAYS,
-                                  is_old ? VT_RULES_IMAGES - 1 : 0, &package);
+    int code = vt_cli_package_open(cli, dir, VT_REBUILD_ALWAYS, &package);
 
-    code = code != 0 ? code : open_image(cli, &package, &image);
-    if (code == 0 &&
-        !vt_hash_eq(&image.parts.runtime, &package.parts.runtime)) {
-        vt_cli_note(cli,
-                    "warning: %s runs on MicroPython, for chains at rule "
-                    "version 2, and its answers can differ from CPython's. "
-                    "Tests use CPython, and so does the image file.",
-                    package.path);
-    }
-    if (code == 0 && has_other_wording(&package, &image)) {
-        vt_cli_note(cli,
-                    "%s has no wording and no [customers], so that chains at "
-                    "rule version 2 take it. For others, deploy the folder or "
-                    "%s.",
-                    package.path, image.path);
-    }
     if (code == 0) {
-        describe(&package, &image, &m);
+        describe(&package, &m);
         code =
             vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
     }
     if (code == 0 && !cli->json) {
         vt_cli_print_interface(package.interface);
     }
-    vt_cli_package_fini(&image);
     vt_cli_package_fini(&package);
     return code;
 }
@@ -169,8 +112,7 @@ static int mismatch(struct vt_cli *cli, const struct vt_json *contract,
     } else if (vt_json_count(tools) == 0) {
         why = "it records no tools, like every package of VTChain 0.2.0, so "
               "the source, the SDK or the compiler differs; verify it with the "
-              "deployer's compiler and release, whose SDKs VTCHAIN_SDK_DIR "
-              "can name";
+              "package that the deployer's compiler and release build";
     } else if (vt_cli_count_tools(differences) > 0) {
         why = "the tools differ, and the source may too; verify again with "
               "the recorded tools";
@@ -232,81 +174,6 @@ static int compare(struct vt_cli *cli, const struct vt_json *contract,
                : mismatch(cli, contract, id, differences);
 }
 
-static uint64_t version_of(const struct vt_json *contract,
-                           const struct vt_cli_package *package)
-{
-    char id[2 * VT_HASH_LEN + 1];
-
-    vt_hex_encode(package->id.b, VT_HASH_LEN, id);
-    return version_with(contract, id);
-}
-
-/* Two packages with the same code differ only in their wording. */
-static int is_closer(struct vt_cli *cli, const struct vt_cli_package *deployed,
-                     const struct vt_cli_package *other,
-                     const struct vt_cli_package *best)
-{
-    const struct vt_view code = deployed->parts.code;
-    SCOPED_JSON to_other = NULL;
-    SCOPED_JSON to_best = NULL;
-
-    if (code.len < 4 || memcmp(code.ptr, "VTI1", 4) == 0 ||
-        other->interface == NULL) {
-        return 0;
-    }
-    if (!vt_view_eq(other->parts.code, best->parts.code)) {
-        return 1;
-    }
-    to_other = vt_cli_package_compare(cli, deployed, other);
-    to_best = vt_cli_package_compare(cli, deployed, best);
-    return vt_json_count(to_other) < vt_json_count(to_best);
-}
-
-/* Takes `other` over, and keeps the package of the contract's later version. If
- * neither is one, it keeps the one that has the deployed package's form. */
-static void keep_better(struct vt_cli *cli, const struct vt_json *contract,
-                        const struct vt_cli_package *deployed,
-                        struct vt_cli_package *best,
-                        struct vt_cli_package *other)
-{
-    const struct vt_cli_package before = *best;
-
-    if (version_of(contract, other) > version_of(contract, best) ||
-        (version_of(contract, best) == 0 &&
-         is_closer(cli, deployed, other, best))) {
-        *best = *other;
-        *other = before;
-    }
-    vt_cli_package_fini(other);
-}
-
-/* A folder may have been deployed as an image or as source, and under rule
- * version 2 without its wording and perhaps with another runtime. */
-static int rebuild(struct vt_cli *cli, const struct vt_json *contract,
-                   const struct vt_cli_package *deployed,
-                   struct vt_cli_package *out)
-{
-    const char *path = vt_cli_arg(cli, 1);
-    struct vt_hash runtime = {{0}};
-    struct vt_cli_package other;
-    int code =
-        vt_cli_package_for(cli, path, VT_REBUILD_ALWAYS, VT_RULES_NEWEST, out);
-
-    if (code != 0) {
-        return code;
-    }
-    (void)vt_json_get_hash(contract, "runtime", &runtime, NULL);
-    code = vt_cli_package_for(
-        cli, path, VT_REBUILD_IF_CHANGED,
-        vt_hash_eq(&runtime, &out->parts.runtime) ? 0 : VT_RULES_IMAGES - 1,
-        &other);
-    if (code != 0) {
-        vt_cli_forget_error(cli); /* The source needs rule version 3. */
-    }
-    keep_better(cli, contract, deployed, out, &other);
-    return 0;
-}
-
 int vt_cmd_contract_verify(struct vt_cli *cli)
 {
     struct vt_cli_package deployed = {0};
@@ -320,7 +187,9 @@ int vt_cmd_contract_verify(struct vt_cli *cli)
         return cli->exit_code;
     }
     code = vt_cli_package_download(cli, contract, &deployed);
-    code = code != 0 ? code : rebuild(cli, contract, &deployed, &package);
+    code = code != 0 ? code
+                     : vt_cli_package_open(cli, vt_cli_arg(cli, 1),
+                                           VT_REBUILD_ALWAYS, &package);
     code = code != 0 ? code : compare(cli, contract, &deployed, &package);
     vt_cli_package_fini(&deployed);
     vt_cli_package_fini(&package);

@@ -119,9 +119,7 @@ static int write_settings(struct vt_cli *cli, const char *dir,
     int code;
 
     choose_name(dir, name);
-    (void)snprintf(text, sizeof text,
-                   "[contract]\nname = %s\nlanguage = %s\n"
-                   "stored_values = checked\n",
+    (void)snprintf(text, sizeof text, "[contract]\nname = %s\nlanguage = %s\n",
                    name[0] == '\0' ? fallback_name : name, language);
     code = write_new(cli, dir, "contract.ini", vt_view_str(text));
     if (code == 0) {

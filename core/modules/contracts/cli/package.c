@@ -4,10 +4,6 @@
  *
  *   DIR/build/code, runtime, interface.json   from the compiler
  *   DIR/build/NAME.vtc                        the package
- *   DIR/build/NAME.vti                        the package with the image and
- *                                             the wording, unless NAME.vtc has
- *                                             to be that one
- *   DIR/build/image-runtime                   that of NAME.vti, if it differs
  *   DIR/build/messages                        what the compiler said
  *   DIR/build/sources                         what it was built from
  */
@@ -35,7 +31,6 @@
 #define INTERFACE_FILE_MAX (16 * (size_t)VT_INTERFACE_MAX)
 /* Above any image, so that it is the package whose size is refused. */
 #define IMAGE_MAX (128u << 20)
-#define HEADER_MAX 128u /* of a package */
 
 static int is_folder(const char *path)
 {
@@ -81,22 +76,20 @@ static int read_file(struct vt_cli *cli, const char *path, int is_optional,
                : vt_cli_bad_input(cli, "%s: %s", path, strerror(error));
 }
 
-static int read_runtime(struct vt_cli_package *p, const char *name)
+static void read_runtime(struct vt_cli_package *p)
 {
     const char *slash = strrchr(p->path, '/');
     char path[PATH_MAX + 16];
     struct vt_hash id;
 
-    (void)snprintf(path, sizeof path, "%.*s%s",
-                   slash == NULL ? 0 : (int)(slash + 1 - p->path), p->path,
-                   name);
+    (void)snprintf(path, sizeof path, "%.*sruntime",
+                   slash == NULL ? 0 : (int)(slash + 1 - p->path), p->path);
     (void)vt_file_read(path, &p->runtime);
     vt_hash_plain(p->runtime.data, p->runtime.len, &id);
     if (!vt_hash_eq(&id, &p->parts.runtime)) {
         vt_buf_fini(&p->runtime);
         vt_buf_init(&p->runtime, VT_RUNTIME_FILE_MAX);
     }
-    return p->runtime.len > 0;
 }
 
 static int decode_package(struct vt_cli *cli, struct vt_cli_package *p)
@@ -124,8 +117,8 @@ static int read_package(struct vt_cli *cli, struct vt_cli_package *p)
         decode_package(cli, p) != 0) {
         return cli->exit_code;
     }
-    if (!vt_hash_is_zero(&p->parts.runtime) && !read_runtime(p, "runtime")) {
-        (void)read_runtime(p, "image-runtime");
+    if (!vt_hash_is_zero(&p->parts.runtime)) {
+        read_runtime(p);
     }
     return 0;
 }
@@ -144,15 +137,9 @@ int vt_cli_package_parse(struct vt_cli *cli, const char *name,
 struct build {
     struct vt_cli *cli;
     struct vt_project project;
-    uint32_t rules;
-    char root[PATH_MAX], dir[PATH_MAX];
-    char package[PATH_MAX], image_package[PATH_MAX];
+    char root[PATH_MAX], dir[PATH_MAX], package[PATH_MAX];
     struct vt_buf code, runtime, interface, image;
-    struct vt_buf worded;    /* the interface with its wording */
-    struct vt_buf *messages; /* NULL for a build that shows none */
-    int is_portable;
-    int keeps_wording; /* also if a build for version 2 stands in for it */
-    int is_lean;       /* The SDK leaves out what release 0.2.0 did not have. */
+    struct vt_buf *messages;
 };
 
 static const char *bytecode_of(const struct build *b)
@@ -164,10 +151,8 @@ static const char *bytecode_of(const struct build *b)
 static void init_outputs(struct build *b)
 {
     vt_buf_init(&b->code, VT_CODE_FILE_MAX);
-    vt_buf_init(&b->runtime, b->rules >= VT_RULES_IMAGES ? VT_RUNTIME_FILE_MAX
-                                                         : VT_CODE_FILE_MAX);
+    vt_buf_init(&b->runtime, VT_RUNTIME_FILE_MAX);
     vt_buf_init(&b->interface, INTERFACE_FILE_MAX);
-    vt_buf_init(&b->worded, INTERFACE_FILE_MAX);
     vt_buf_init(&b->image, IMAGE_MAX);
 }
 
@@ -176,7 +161,6 @@ static void free_outputs(struct build *b)
     vt_buf_fini(&b->code);
     vt_buf_fini(&b->runtime);
     vt_buf_fini(&b->interface);
-    vt_buf_fini(&b->worded);
     vt_buf_fini(&b->image);
 }
 
@@ -190,21 +174,17 @@ static const char *output_path(const struct build *b, const char *name,
 /* A failed build must not leave an older result that could be published. */
 static int compile(struct build *b)
 {
-    static const char *const names[] = {
-        "code",  "runtime",  "interface.json", "sources",
-        "tools", "messages", "image-runtime"};
+    static const char *const names[] = {"code",    "runtime", "interface.json",
+                                        "sources", "tools",   "messages"};
     struct vt_buf *const contents[] = {&b->code, &b->runtime, &b->interface};
     char path[PATH_MAX + 16];
-    char rules[16];
     int code;
 
-    (void)snprintf(rules, sizeof rules, "%u", b->rules);
-    if (setenv("VTCHAIN_RULE_VERSION", rules, 1) != 0 ||
-        setenv("VTCHAIN_LEAN", b->is_lean ? "1" : "", 1) != 0) {
-        return vt_cli_no_memory(b->cli);
-    }
     (void)unlink(b->package);
-    (void)unlink(b->image_package);
+    /* Release 0.3.0 wrote NAME.vti, and its manual says to prefer that file. */
+    (void)snprintf(path, sizeof path, "%.*si", (int)strlen(b->package) - 1,
+                   b->package);
+    (void)unlink(path);
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         (void)unlink(output_path(b, names[i], path));
     }
@@ -232,8 +212,6 @@ static vt_status add_data_version(uint64_t version, struct vt_json **interface)
     return vt_json_end(&m, interface);
 }
 
-/* A build for an older chain checks the files too, so that it does not hide
- * their faults until the chain is upgraded. */
 static int add_wording(struct build *b, const struct vt_json *plain)
 {
     SCOPED_BUF settings = VT_BUF_INIT(VT_INI_FILE_MAX);
@@ -256,14 +234,13 @@ static int add_wording(struct build *b, const struct vt_json *plain)
         return vt_cli_fail(b->cli, VT_EXIT_BAD_INPUT, "build_failed", "%s%s",
                            path, err.text);
     }
-    vt_buf_clear(&b->worded);
-    return vt_json_print(b->keeps_wording ? worded : plain, 0, &b->worded) ==
-                   VT_OK
-               ? vt_tools_record(b->cli, b->dir, &b->worded)
+    vt_buf_clear(&b->interface);
+    return vt_json_print(worded, 0, &b->interface) == VT_OK
+               ? vt_tools_record(b->cli, b->dir, &b->interface)
                : vt_cli_no_memory(b->cli);
 }
 
-/* Checks the interface, removes its white space and records the tools. */
+/* Checks the interface, and completes it with the wording and the tools. */
 static int tidy_interface(struct build *b)
 {
     struct vt_interface *interface = NULL;
@@ -288,21 +265,16 @@ static int tidy_interface(struct build *b)
                            "%s: the interface is invalid: %s", b->project.dir,
                            err.text);
     }
-    return add_wording(b, json) != 0
-               ? b->cli->exit_code
-               : vt_tools_record(b->cli, b->dir, &b->interface);
+    return add_wording(b, json);
 }
 
-static int write_package(struct build *b, const struct vt_buf *code,
-                         const char *path)
+static int write_package(struct build *b)
 {
-    /* Scripts deploy any other NAME.vtc to chains that refuse wording. */
-    const int is_new = code == &b->image || path == b->image_package;
     struct vt_package parts = {
         .magic = VT_PACKAGE_MAGIC,
         .bytecode = vt_view_str(bytecode_of(b)),
-        .interface = vt_buf_view(is_new ? &b->worded : &b->interface),
-        .code = vt_buf_view(code)};
+        .interface = vt_buf_view(&b->interface),
+        .code = vt_buf_view(b->image.len > 0 ? &b->image : &b->code)};
     SCOPED_BUF bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
     struct vt_err err = VT_ERR_INIT;
 
@@ -314,94 +286,26 @@ static int write_package(struct build *b, const struct vt_buf *code,
                                   "%s: the code and its interface exceed the "
                                   "%u bytes of a package",
                                   b->project.dir, VT_CODE_FILE_MAX)
-               : vt_cli_check(b->cli, vt_file_replace(path, &bytes, 0666, &err),
+               : vt_cli_check(b->cli,
+                              vt_file_replace(b->package, &bytes, 0666, &err),
                               &err);
 }
 
-static int compile_and_load(struct build *b)
+static int build_package(struct build *b)
 {
-    struct vt_cli_probe probe = {.name = b->project.dir,
-                                 .rules = b->rules,
-                                 .interface = &b->interface,
-                                 .image = &b->image};
-    int code;
+    struct vt_cli_probe probe = {
+        .name = b->project.dir, .interface = &b->interface, .image = &b->image};
 
     if (compile(b) != 0) {
         return b->cli->exit_code;
     }
     probe.runtime = vt_buf_view(&b->runtime);
     probe.code = vt_buf_view(&b->code);
-    probe.is_portable = strcmp(bytecode_of(b), VT_SDK_BYTECODE) != 0;
-    code = probe.is_portable ? 0 : vt_cli_probe(b->cli, &probe);
-    b->is_portable = probe.is_portable;
-    return code != 0 ? code : tidy_interface(b);
-}
-
-/* A source of release 0.2.0 must fit in a block although the SDK has grown. */
-static int needs_lean_sdk(const struct build *b)
-{
-    return b->runtime.len > 0 && !b->is_portable &&
-           b->project.stored_values == VT_STORED_WARN;
-}
-
-static int compile_to_fit(struct build *b)
-{
-    struct vt_buf *const messages = b->messages;
-    char reason[PATH_MAX + 256];
-    int code = compile_and_load(b);
-
-    if (b->rules >= VT_RULES_IMAGES || !needs_lean_sdk(b)) {
-        return code;
-    }
-    (void)snprintf(reason, sizeof reason, "%s", b->cli->message);
-    vt_cli_forget_error(b->cli);
-    free_outputs(b);
-    init_outputs(b);
-    b->is_lean = 1;
-    b->messages = NULL; /* They would repeat those of the first build. */
-    code = compile_and_load(b);
-    b->messages = messages;
-    if (code == 0) {
-        return 0;
-    }
-    /* The lean SDK may lack what the source uses, but the fault is its size. */
-    vt_cli_forget_error(b->cli);
-    return vt_cli_fail(b->cli, VT_EXIT_BAD_INPUT, "bad_code", "%s", reason);
-}
-
-static void warn_of_lean_sdk(struct build *b)
-{
-    const size_t start = b->messages->len;
-
-    (void)vt_buf_printf(
-        b->messages,
-        "warning: to load within a block under rule version 2, %s.vtc leaves "
-        "out the checks for lost changes%s. Shorten the source, or run "
-        "`vtchain chain upgrade` and deploy the folder.\n",
-        b->project.name,
-        strcmp(b->project.language, "python") == 0
-            ? ", and runs __post_init__ on each read as release 0.2.0 did"
-            : ", and has the promises and built-in functions of release 0.2.0");
-    vt_project_show_warnings(b->cli, vt_buf_text(b->messages) + start);
-}
-
-static int write_packages(struct build *b)
-{
-    if (!b->is_portable) {
-        return write_package(b, &b->image, b->package);
-    }
-    /* Source that fits must not be refused for the size of its image. */
-    if (b->image.len > 0 &&
-        b->image.len + b->worded.len + HEADER_MAX <= VT_CODE_FILE_MAX &&
-        write_package(b, &b->image, b->image_package) != 0) {
+    if (strcmp(bytecode_of(b), VT_SDK_BYTECODE) == 0 &&
+        vt_cli_probe(b->cli, &probe) != 0) {
         return b->cli->exit_code;
     }
-    if (b->worded.len != b->interface.len &&
-        access(b->image_package, F_OK) != 0 &&
-        write_package(b, &b->code, b->image_package) != 0) {
-        return b->cli->exit_code;
-    }
-    return write_package(b, &b->code, b->package);
+    return tidy_interface(b) != 0 ? b->cli->exit_code : write_package(b);
 }
 
 static int write_output(struct build *b, const char *name,
@@ -415,84 +319,6 @@ static int write_output(struct build *b, const char *name,
         vt_file_replace(output_path(b, name, path), content, 0666, &err), &err);
 }
 
-/* Turns the error of the build for CPython into a warning. */
-static void fall_back(struct build *b)
-{
-    vt_buf_clear(b->messages);
-    (void)vt_buf_printf(b->messages,
-                        "warning: %s runs on MicroPython, whose answers can "
-                        "differ from CPython's, because CPython failed: %s\n",
-                        b->package, b->cli->message);
-    vt_cli_forget_error(b->cli);
-    vt_project_show_warnings(b->cli, vt_buf_text(b->messages));
-}
-
-/* Scripts for release 0.2.0 deploy NAME.vtc and `runtime` to chains that cannot
- * run CPython. So these files are MicroPython's, whose build `old` is. */
-static int build_beside(struct build *b, struct build *old)
-{
-    if (compile_and_load(b) == 0) {
-        if (write_output(b, "image-runtime", &b->runtime) != 0 ||
-            write_package(b, &b->image, b->image_package) != 0) {
-            return b->cli->exit_code;
-        }
-    } else if (b->project.stored_values == VT_STORED_CHECKED) {
-        return b->cli->exit_code;
-    } else {
-        fall_back(b);
-    }
-    return write_output(old, "runtime", &old->runtime) != 0 ||
-                   write_output(old, "code", &old->code) != 0
-               ? b->cli->exit_code
-               : write_packages(old);
-}
-
-/* Those scripts need a source in NAME.vtc, even if only the lean one fits. */
-static int build_lean_beside(struct build *b, struct build *old)
-{
-    old->is_lean = 1;
-    if (compile_and_load(old) == 0) {
-        return write_package(b, &b->image, b->image_package) != 0
-                   ? b->cli->exit_code
-                   : write_packages(old);
-    }
-    old->is_lean = 0;
-    vt_cli_forget_error(b->cli);
-    return write_output(b, "code", &b->code) != 0 ? b->cli->exit_code
-                                                  : write_packages(b);
-}
-
-static int build_packages(struct build *b)
-{
-    const int is_python = strcmp(b->project.language, "python") == 0;
-    struct build old = *b;
-    int has_old = 0;
-    int code;
-
-    old.rules = VT_RULES_IMAGES - 1;
-    old.messages = NULL;
-    init_outputs(&old);
-    if (b->rules >= VT_RULES_IMAGES && !b->project.names_interpreter &&
-        is_python) {
-        has_old = compile_to_fit(&old) == 0;
-        vt_cli_forget_error(b->cli);
-    }
-    if (has_old) {
-        code = build_beside(b, &old);
-    } else if (compile_to_fit(b) != 0) {
-        code = b->cli->exit_code;
-    } else if (!is_python && needs_lean_sdk(b)) {
-        code = build_lean_beside(b, &old);
-    } else {
-        code = write_packages(b);
-    }
-    if (code == 0 && (b->is_lean || (old.is_lean && old.is_portable))) {
-        warn_of_lean_sdk(b);
-    }
-    free_outputs(&old);
-    return code;
-}
-
 static int update(struct build *b, enum vt_rebuild rebuild)
 {
     char stamp[PATH_MAX + 16];
@@ -502,7 +328,6 @@ static int update(struct build *b, enum vt_rebuild rebuild)
     struct vt_hash sources;
     const int is_known = vt_project_fingerprint(&b->project, b->root, &sources);
 
-    sources.b[0] ^= (uint8_t)b->rules; /* It can change the result, too. */
     vt_hex_encode(sources.b, VT_HASH_LEN, now);
     (void)vt_file_head(output_path(b, "sources", stamp), before, sizeof before);
     if (rebuild == VT_REBUILD_IF_CHANGED && is_known &&
@@ -513,7 +338,7 @@ static int update(struct build *b, enum vt_rebuild rebuild)
     }
     vt_cli_note(b->cli, "building %s (%s)", b->project.dir,
                 b->project.language);
-    if (build_packages(b) != 0 ||
+    if (build_package(b) != 0 ||
         (b->messages->len > 0 &&
          write_output(b, "messages", b->messages) != 0)) {
         return b->cli->exit_code;
@@ -522,31 +347,22 @@ static int update(struct build *b, enum vt_rebuild rebuild)
     return 0;
 }
 
-static int name_package(struct build *b, const char *ending, char out[PATH_MAX])
-{
-    char name[VT_SDK_NAME_MAX + 8];
-
-    (void)snprintf(name, sizeof name, "%s.%s", b->project.name, ending);
-    return vt_sdk_path(b->cli, out, b->dir, name);
-}
-
 static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
-                 uint32_t rules, struct vt_cli_package *out)
+                 struct vt_cli_package *out)
 {
     SCOPED_BUF messages = VT_BUF_INIT(VT_SDK_OUTPUT_MAX + 1);
-    struct build b = {.cli = cli,
-                      .rules = rules == 0 || rules > VT_RULES_NEWEST
-                                   ? VT_RULES_NEWEST
-                                   : rules,
-                      .messages = &messages};
+    struct build b = {.cli = cli, .messages = &messages};
+    char name[VT_SDK_NAME_MAX + 8];
     int lock;
     int code;
 
     if (vt_project_read(cli, dir, &b.project) != 0 ||
         vt_sdk_root(cli, b.root) != 0 ||
-        vt_sdk_path(cli, b.dir, dir, "build") != 0 ||
-        name_package(&b, "vtc", b.package) != 0 ||
-        name_package(&b, "vti", b.image_package) != 0) {
+        vt_sdk_path(cli, b.dir, dir, "build") != 0) {
+        return cli->exit_code;
+    }
+    (void)snprintf(name, sizeof name, "%s.vtc", b.project.name);
+    if (vt_sdk_path(cli, b.package, b.dir, name) != 0) {
         return cli->exit_code;
     }
     lock = mkdir(b.dir, 0777) == 0 || errno == EEXIST
@@ -557,14 +373,9 @@ static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
     }
     (void)flock(lock, LOCK_EX); /* Two commands may build the same folder. */
     init_outputs(&b);
-    b.keeps_wording = b.rules >= VT_RULES_CONTRACT_DATA;
     code = update(&b, rebuild);
     if (code == 0) {
-        memcpy(out->path,
-               rules >= VT_RULES_IMAGES && access(b.image_package, R_OK) == 0
-                   ? b.image_package
-                   : b.package,
-               sizeof out->path);
+        memcpy(out->path, b.package, sizeof out->path);
         code = read_package(cli, out);
     }
     (void)close(lock);
@@ -572,61 +383,14 @@ static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
     return code;
 }
 
-/* Returns what keeps a chain of that rule version from accepting it, or NULL.
- */
-static const char *find_too_new(const struct vt_cli_package *p, uint32_t rules)
-{
-    const struct vt_view code = p->parts.code;
-    struct vt_interface *interface = NULL;
-    struct vt_err err = VT_ERR_INIT;
-    vt_status status = VT_OK;
-
-    if (vt_view_eq(p->parts.bytecode, vt_view_str(VT_SDK_BYTECODE)) &&
-        code.len >= 4 && memcmp(code.ptr, "VTI1", 4) == 0) {
-        return "an image, which needs";
-    }
-    if (p->interface != NULL) {
-        status = vt_interface_parse_under(rules, p->parts.interface, &interface,
-                                          &err);
-    }
-    vt_interface_free(interface);
-    return status == VT_E_INVALID
-               ? "wording, [customers], indexes or a data version, which need"
-               : NULL;
-}
-
-/* The chain would refuse it only after the upload, and not say why. */
-static int check_rules(struct vt_cli *cli, const struct vt_cli_package *p,
-                       uint32_t rules)
-{
-    const char *what =
-        rules == 0 || rules >= VT_RULES_IMAGES ? NULL : find_too_new(p, rules);
-
-    return what == NULL ? 0
-                        : vt_cli_bad_input(
-                              cli,
-                              "%s: holds %s rule version %u; run "
-                              "`vtchain chain upgrade`, or use the package of "
-                              "`vtchain contract build --rules %u`",
-                              p->path, what, VT_RULES_IMAGES, rules);
-}
-
-int vt_cli_package_for(struct vt_cli *cli, const char *path,
-                       enum vt_rebuild rebuild, uint32_t rules,
-                       struct vt_cli_package *out)
+int vt_cli_package_open(struct vt_cli *cli, const char *path,
+                        enum vt_rebuild rebuild, struct vt_cli_package *out)
 {
     *out = (struct vt_cli_package){.bytes = VT_BUF_INIT(VT_CODE_FILE_MAX),
                                    .runtime = VT_BUF_INIT(VT_RUNTIME_FILE_MAX)};
     if (is_folder(path)) {
-        return build(cli, path, rebuild, rules, out);
+        return build(cli, path, rebuild, out);
     }
     (void)snprintf(out->path, sizeof out->path, "%s", path);
-    return read_package(cli, out) != 0 ? cli->exit_code
-                                       : check_rules(cli, out, rules);
-}
-
-int vt_cli_package_open(struct vt_cli *cli, const char *path,
-                        enum vt_rebuild rebuild, struct vt_cli_package *out)
-{
-    return vt_cli_package_for(cli, path, rebuild, 0, out);
+    return read_package(cli, out);
 }

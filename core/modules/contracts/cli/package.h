@@ -17,25 +17,19 @@ struct vt_cli_package {
     struct vt_buf bytes;
     struct vt_hash id;
     struct vt_package parts; /* borrows from `bytes` */
-    /* The file `runtime` or `image-runtime` beside the package; empty if
-     * neither is the one that the package names. */
+    /* The file `runtime` beside the package; empty unless the package names
+     * that one. */
     struct vt_buf runtime;
     struct vt_interface *interface; /* NULL if the contract reads raw bytes */
 };
 
 enum vt_rebuild { VT_REBUILD_IF_CHANGED, VT_REBUILD_ALWAYS };
 
-/* Is this a folder or a package, and not plain code for a draft VM? */
+/* Is this a folder or a package? */
 int vt_cli_is_package(const char *path);
-/* Reads a package, or builds a folder and gives the package that the most
- * chains accept. Call vt_cli_package_fini in any case. */
+/* Reads a package, or builds a folder. Call vt_cli_package_fini in any case. */
 int vt_cli_package_open(struct vt_cli *cli, const char *path,
                         enum vt_rebuild rebuild, struct vt_cli_package *out);
-/* The same for a chain of this rule version, or for any chain if it is 0. A
- * folder gives its image if the chain accepts that. */
-int vt_cli_package_for(struct vt_cli *cli, const char *path,
-                       enum vt_rebuild rebuild, uint32_t rules,
-                       struct vt_cli_package *out);
 /* The same for a copy of these bytes, without the runtime. */
 int vt_cli_package_parse(struct vt_cli *cli, const char *name,
                          struct vt_view bytes, struct vt_cli_package *out);
@@ -53,17 +47,14 @@ size_t vt_cli_count_tools(const struct vt_json *differences);
 int vt_cli_package_download(struct vt_cli *cli, const struct vt_json *contract,
                             struct vt_cli_package *out);
 
-/* Code that a compiler has written, for a chain of some rule version. */
+/* Code that a compiler has written. */
 struct vt_cli_probe {
     const char *name; /* in messages */
-    uint32_t rules;
     struct vt_view runtime, code;
     /* If it is empty, the code is asked for it. */
     struct vt_buf *interface;
     /* Receives the code as an image, if the VM makes one. */
     struct vt_buf *image;
-    /* A result: `code` itself loads within a block under rule version 2. */
-    int is_portable;
 };
 /* probe.c: loads the code in a VM as a deployment would. */
 int vt_cli_probe(struct vt_cli *cli, struct vt_cli_probe *probe);

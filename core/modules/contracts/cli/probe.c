@@ -7,7 +7,6 @@
 #include "base/list.h"
 #include "modules/contracts/cli/package.h"
 #include "modules/contracts/cli/target.h"
-#include "modules/contracts/files.h"
 
 #include <inttypes.h>
 
@@ -114,13 +113,6 @@ struct loader {
 
 static int too_slow(const struct loader *l, int64_t gas)
 {
-    const char *cure =
-        l->runtime.code != NULL && l->probe->rules < VT_RULES_IMAGES
-            ? "rule version 3 evaluates it during the build "
-              "instead: run `vtchain chain upgrade`"
-            : "do less outside of its methods";
-
-    l->probe->is_portable = 0;
     return gas == BUILD_GAS
                ? vt_cli_fail(
                      l->cli, VT_EXIT_BAD_INPUT, "bad_code",
@@ -130,8 +122,8 @@ static int too_slow(const struct loader *l, int64_t gas)
                : vt_cli_fail(
                      l->cli, VT_EXIT_BAD_INPUT, "bad_code",
                      "%s: loading the code takes more than the %u gas of "
-                     "a block; %s",
-                     l->probe->name, VT_CONTRACT_BLOCK_GAS, cure);
+                     "a block; do less outside of its methods",
+                     l->probe->name, VT_CONTRACT_BLOCK_GAS);
 }
 
 static int load(struct loader *l, struct vt_view code, struct vt_sink *image,
@@ -146,7 +138,7 @@ static int load(struct loader *l, struct vt_view code, struct vt_sink *image,
                              : VT_CONTRACT_BLOCK_GAS - l->runtime.gas_used,
         .code = code,
         .runtime = l->runtime.code,
-        .rules = l->probe->rules,
+        .rules = VT_RULES_NEWEST,
         .image = image};
     struct vt_err err = VT_ERR_INIT;
     vt_status status;
@@ -177,55 +169,22 @@ static void unload(const struct loader *l, struct vt_vm_loaded *loaded)
     }
 }
 
-/* Whether the rule version before images accepts the code. Without `on`, the
- * code is a runtime. */
-static int is_portable(const struct loader *l, struct vt_view code,
-                       const struct vt_vm_loaded *on)
-{
-    const struct vt_machine *m = l->machine;
-    const struct vt_vm_program program = {
-        .size = sizeof program,
-        .is_runtime = on == NULL,
-        .revision = m->revision,
-        .gas = VT_CONTRACT_BLOCK_GAS - (on != NULL ? on->gas_used : 0),
-        .code = code,
-        .runtime = on != NULL ? on->code : NULL,
-        .rules = VT_RULES_IMAGES - 1};
-    struct vt_vm_loaded loaded = {.size = sizeof loaded};
-    struct vt_err err = VT_ERR_INIT;
-    const int is_accepted =
-        program.code.len <= VT_VM_CODE_MAX &&
-        m->stable->load(m->vm, &program, &loaded, &err) == VT_OK &&
-        loaded.outcome == VT_OUT_DONE;
-
-    unload(l, &loaded);
-    return is_accepted;
-}
-
 static int load_contract(struct loader *l)
 {
     struct vt_cli_probe *p = l->probe;
-    const int makes_image = p->runtime.len > 0 && p->rules >= VT_RULES_IMAGES;
+    struct vt_view code = p->code;
     struct vt_sink image;
 
-    vt_buf_sink(p->image, &image);
-    if ((p->runtime.len > 0 && load(l, p->runtime, NULL, &l->runtime) != 0) ||
-        load(l, p->code, makes_image ? &image : NULL, &l->contract) != 0) {
-        return l->cli->exit_code;
+    if (p->runtime.len > 0) {
+        vt_buf_sink(p->image, &image);
+        if (load(l, p->runtime, NULL, &l->runtime) != 0 ||
+            load(l, code, &image, &l->contract) != 0) {
+            return l->cli->exit_code;
+        }
+        unload(l, &l->contract);
+        code = p->image->len > 0 ? vt_buf_view(p->image) : code;
     }
-    p->is_portable =
-        l->runtime.gas_used + l->contract.gas_used <= VT_CONTRACT_BLOCK_GAS;
-    if (makes_image) {
-        /* Making an image can take more gas than loading the source does. */
-        p->is_portable =
-            is_portable(l, p->runtime, NULL) &&
-            (p->is_portable || is_portable(l, p->code, &l->runtime));
-    }
-    if (p->image->len == 0) {
-        return p->is_portable ? 0 : too_slow(l, VT_CONTRACT_BLOCK_GAS);
-    }
-    unload(l, &l->contract);
-    return load(l, vt_buf_view(p->image), NULL, &l->contract);
+    return load(l, code, NULL, &l->contract);
 }
 
 static int examine(struct loader *l)
@@ -248,7 +207,6 @@ int vt_cli_probe(struct vt_cli *cli, struct vt_cli_probe *probe)
     struct vt_target *chain = NULL;
     int code = vt_local_open(cli, &chain);
 
-    probe->is_portable = 1; /* until loading shows otherwise */
     if (code == 0) {
         l.machine = vt_machines_find(vt_rules_machines(chain->rules),
                                      vt_view_str(VT_SDK_BYTECODE));

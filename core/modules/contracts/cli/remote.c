@@ -371,7 +371,8 @@ int vt_remote_open(struct vt_cli *cli, struct vt_target **out)
             " contracts.block_gas=%u`",
             vt_cli_chain(cli), vt_cli_chain(cli), VT_CONTRACT_BLOCK_GAS);
     }
-    r->rules.version = (uint32_t)vt_json_u64_or(status, "rules", 2);
+    r->rules.version =
+        (uint32_t)vt_json_u64_or(status, "rules", VT_RULES_NEWEST);
     r->rules.is_subchain = vt_json_text_or(status, "parent", "")[0] != '\0';
     (void)snprintf(r->rules.token_name, sizeof r->rules.token_name, "%s",
                    vt_json_text_or(status, "token.symbol", ""));

@@ -32,28 +32,19 @@ void vt_remote_params(const struct vt_cli *cli,
 int vt_remote_submit(struct vt_target *t, const char *sender,
                      const struct vt_cli_send *send, struct vt_json **outcome);
 
-/* upgrade.c. Refuses a package that needs a later rule version. */
-int vt_remote_check_rules(struct vt_target *t,
-                          const struct vt_interface *interface);
-/* Whether an upgrade to or from this interface can start a migration in steps.
- */
+/* upgrade.c. Whether an upgrade to or from this interface can start a
+ * migration in steps. */
 int vt_interface_uses_data(const struct vt_interface *interface);
 
-enum vt_migrate_wish {
-    VT_MIGRATE_IF_NEW,
-    VT_MIGRATE_ANYWAY, /* Only rule version 2 allows it. */
-    VT_MIGRATE_NEVER
-};
 struct vt_upgrade_check {
     const struct vt_address *address;
     const struct vt_json *contract; /* the answer of contract.get */
     const struct vt_interface *deployed;
     const struct vt_cli_package *package;
-    enum vt_migrate_wish wish;
-    int is_forced; /* It leaves to the chain whatever the chain checks. */
+    int is_restoring; /* It restores former code, so `migrate` must not run. */
+    int is_forced;    /* It leaves to the chain whatever the chain checks. */
 };
-/* Refuses what the ledger would. Under rule version 2, it also refuses to run
- * `migrate` again, which that ledger allows. */
+/* Refuses what the ledger would. */
 int vt_remote_check_upgrade(struct vt_target *t,
                             const struct vt_upgrade_check *check);
 /* As in struct vt_target_ops. It reports the progress. */

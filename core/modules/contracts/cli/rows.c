@@ -59,19 +59,13 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .summary = "build a contract's package",
      .details = "Runs the language's compiler, checks the interface, loads the "
                 "code in the virtual machine and writes DIR/build/NAME.vtc. "
-                "For JavaScript and Python it also writes NAME.vti, an image "
-                "of the evaluated source, which needs rule version 3. "
-                "NAME.vtc is the image itself if only that can be deployed. "
-                "Python's NAME.vtc runs on MicroPython if it can, and its "
-                "NAME.vti on CPython. In every language, wording.ini and "
-                "[customers] go into NAME.vti too. "
+                "For JavaScript, TypeScript and Python, the package holds an "
+                "image of the evaluated source. "
                 "Other commands build by themselves when the source has "
                 "changed. VTCHAIN_SDK_DIR names other SDKs than the installed "
                 "ones.",
      .args = {SOURCE},
-     .options = {COUNT("rules", "3", "2..3",
-                       "rule version of the chain to build for"),
-                 PLUGINS},
+     .options = {PLUGINS},
      .example = "vtchain contract build counter",
      .run = vt_cmd_contract_build},
     {.path = "contract bindings",

@@ -81,7 +81,6 @@ static vt_status read_row(void *ctx, const char *section, const char *key,
     char word[VT_VALUE_SIZE];
 
     if (strcmp(section, "contract") != 0) {
-        project->names_interpreter |= strcmp(section, "python") == 0;
         return VT_OK; /* Other sections belong to the language's SDK. */
     }
     if (strcmp(key, "language") == 0) {
@@ -97,8 +96,7 @@ static vt_status read_row(void *ctx, const char *section, const char *key,
             VT_OK) {
             return vt_err_wrap(err, "%s: stored_values", where);
         }
-        project->stored_values =
-            strcmp(word, "copies") == 0 ? VT_STORED_COPIES : VT_STORED_CHECKED;
+        project->allows_copies = strcmp(word, "copies") == 0;
         return VT_OK;
     }
     if (strcmp(key, "data_version") == 0) {
@@ -398,9 +396,7 @@ int vt_project_compile(struct vt_cli *cli, const struct vt_project *project,
                        const char *root, const char *out_dir,
                        struct vt_buf *output)
 {
-    static const char *const modes[] = {[VT_STORED_WARN] = "warn",
-                                        [VT_STORED_CHECKED] = "checked",
-                                        [VT_STORED_COPIES] = "copies"};
+    const char *mode = project->allows_copies ? "copies" : "checked";
     char program[PATH_MAX + 32];
     char source[PATH_MAX];
     char target[PATH_MAX];
@@ -410,8 +406,7 @@ int vt_project_compile(struct vt_cli *cli, const struct vt_project *project,
 
     if (realpath(project->dir, source) == NULL ||
         realpath(out_dir, target) == NULL ||
-        setenv("VTCHAIN_STORED_VALUES", modes[project->stored_values], 1) !=
-            0) {
+        setenv("VTCHAIN_STORED_VALUES", mode, 1) != 0) {
         return vt_cli_failed(cli, "%s: %s", out_dir, strerror(errno));
     }
     (void)snprintf(program, sizeof program, "%s/%s/build", root,

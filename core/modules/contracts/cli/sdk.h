@@ -15,17 +15,13 @@
 #define VT_SDK_NAME_MAX 48u
 #define VT_SDK_OUTPUT_MAX 65536u /* bytes of a compiler's messages */
 
-/* The key stored_values. A source of release 0.2.0 has none. */
-enum vt_stored_values { VT_STORED_WARN, VT_STORED_CHECKED, VT_STORED_COPIES };
-
 /* A folder with a contract.ini. */
 struct vt_project {
     const char *dir; /* borrowed */
     char name[VT_SDK_NAME_MAX + 1];
     char language[16];
     uint64_t data_version; /* 0 if it has none */
-    enum vt_stored_values stored_values;
-    int names_interpreter; /* under [python] */
+    int allows_copies;     /* stored_values = copies */
 };
 
 /* Joins a folder and a name. */

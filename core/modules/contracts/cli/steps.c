@@ -67,7 +67,8 @@ int vt_tester_package(struct vt_tester *t, const char *source,
     t->packages[t->package_count].source = copy;
     t->packages[t->package_count++].package = package;
     *out = package;
-    code = vt_target_package(t->target, source, package);
+    code = vt_cli_package_open(t->target->cli, source, VT_REBUILD_IF_CHANGED,
+                               package);
     return code != 0 || package->interface != NULL
                ? code
                : vt_cli_bad_input(cli, "%s: a test needs an interface", source);

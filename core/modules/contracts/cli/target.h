@@ -99,14 +99,6 @@ static inline void vt_target_close(struct vt_target *t)
     }
 }
 
-/* Reads a package for this chain, or builds a folder if it has changed. */
-static inline int vt_target_package(const struct vt_target *t, const char *path,
-                                    struct vt_cli_package *out)
-{
-    return vt_cli_package_for(t->cli, path, VT_REBUILD_IF_CHANGED,
-                              vt_rules_version(t->rules), out);
-}
-
 /* How to run a method without any effect. `method` may be NULL. */
 static inline enum vt_invocation_mode vt_ask_mode(
     const struct vt_declaration *method, struct vt_amount amount)

@@ -24,35 +24,6 @@ int vt_interface_uses_data(const struct vt_interface *interface)
     return uses;
 }
 
-static int ask_rules(struct vt_cli *cli, uint64_t *version)
-{
-    SCOPED_JSON params = NULL;
-    struct vt_json_maker m;
-    int code;
-
-    vt_cli_chain_params(cli, &m);
-    code = vt_cli_call(cli, "chain.params", &m, 0, &params);
-    *version = vt_json_u64_or(params, "rules", 0);
-    return code;
-}
-
-int vt_remote_check_rules(struct vt_target *t,
-                          const struct vt_interface *interface)
-{
-    uint64_t version = VT_RULES_CONTRACT_DATA;
-
-    if (vt_interface_uses_data(interface) && ask_rules(t->cli, &version) != 0) {
-        return t->cli->exit_code;
-    }
-    return version >= VT_RULES_CONTRACT_DATA
-               ? 0
-               : vt_cli_fail(
-                     t->cli, VT_EXIT_FAILED, vt_tx_code_name(VT_TX_BAD_CODE),
-                     "indexes and data_version need rule version 3; the "
-                     "governors can run `vtchain chain upgrade %s --rules 3`",
-                     vt_cli_chain(t->cli));
-}
-
 /* ---- checking ------------------------------------------------------------ */
 
 struct asker {
@@ -84,28 +55,6 @@ static int is_package(const struct vt_json *json, const char *path,
            vt_hash_eq(&id, &package->id);
 }
 
-/* An upgrade that the ledger of rule version 2 would accept. */
-static int check_repetition(struct vt_cli *cli,
-                            const struct vt_upgrade_check *check,
-                            const struct vt_err *reason)
-{
-    uint64_t version;
-
-    if (ask_rules(cli, &version) != 0) {
-        return cli->exit_code;
-    }
-    if (version >= VT_RULES_CONTRACT_DATA ? check->is_forced
-                                          : check->wish == VT_MIGRATE_ANYWAY) {
-        return 0;
-    }
-    return vt_cli_fail(
-        cli, VT_EXIT_FAILED, vt_tx_code_name(VT_TX_BAD_MIGRATION), "%s",
-        version >= VT_RULES_CONTRACT_DATA
-            ? reason->text
-            : "migrate may convert the data a second time: remove it, "
-              "or use `vtchain contract upgrade --run-migrate` if it must run");
-}
-
 int vt_remote_check_upgrade(struct vt_target *t,
                             const struct vt_upgrade_check *check)
 {
@@ -130,20 +79,21 @@ int vt_remote_check_upgrade(struct vt_target *t,
     if (asker.code != 0) {
         return asker.code;
     }
-    if (upgrade.runs_migrate && check->wish == VT_MIGRATE_NEVER) {
+    if (upgrade.runs_migrate && check->is_restoring) {
         return vt_cli_fail(t->cli, VT_EXIT_FAILED,
                            vt_tx_code_name(VT_TX_BAD_MIGRATION),
                            "restoring this code would run its migrate again");
     }
     if (refusal == VT_TX_DONE && !upgrade.runs_migrate &&
-        check->wish != VT_MIGRATE_NEVER &&
+        !check->is_restoring &&
         vt_declaration_find(&upgrade.next->methods, vt_view_str("migrate")) !=
             NULL) {
         vt_cli_note(t->cli, "migrate does not run, because data_version stays "
                             "the same");
     }
-    if (refusal == VT_TX_BAD_MIGRATION) {
-        return check_repetition(t->cli, check, &err);
+    if (refusal == VT_TX_BAD_MIGRATION && !check->is_forced) {
+        return vt_cli_fail(t->cli, VT_EXIT_FAILED, vt_tx_code_name(refusal),
+                           "%s", err.text);
     }
     return refusal == VT_TX_DONE || check->is_forced
                ? 0

@@ -90,8 +90,8 @@ int vt_bench_token_new(struct vt_cli *cli, const struct vt_bench *bench,
     (void)snprintf(dir, sizeof dir, "%s/token", bench->net->dir);
     return vt_project_create(cli, dir, vt_cli_text(cli, "language"), "token") !=
                        0 ||
-                   vt_cli_package_for(cli, dir, VT_REBUILD_ALWAYS,
-                                      VT_RULES_NEWEST, &(*out)->package) != 0 ||
+                   vt_cli_package_open(cli, dir, VT_REBUILD_ALWAYS,
+                                       &(*out)->package) != 0 ||
                    share_native_code(cli, bench->net) != 0
                ? cli->exit_code
                : set_mode(cli, bench);

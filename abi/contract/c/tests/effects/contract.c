@@ -45,7 +45,7 @@ VT_METHOD(void, forgets, (vt_int, id))
     order.paid = true; /* lost */
     vt_put(revenue, order.total);
     found.value.total++;        /* lost */
-    mark(&other);               /* doubtful */
+    mark(&other);               /* lost */
     vt_append(&order.lines, 1); /* lost */
     /* This file is never run, so an empty list does no harm. */
     /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference) */
@@ -100,7 +100,7 @@ VT_METHOD(void, debits, (vt_int, from), (vt_int, to))
     Order order = vt_get(orders, from);
     Order other = vt_get(orders, to);
 
-    order.total -= 1; /* doubtful */
+    order.total -= 1; /* lost */
     vt_require(order.total >= 0, Closed, "empty");
     other.total += 1;
     SAVE(to, other);
@@ -118,7 +118,7 @@ VT_METHOD(void, branches, (vt_int, id))
     if (id == 1) {
         order.total = 1; /* lost */
     } else if (id == 2) {
-        order.total = 2; /* doubtful */
+        order.total = 2; /* lost */
         if (order.paid) {
             save(id, order);
         }
@@ -147,7 +147,7 @@ VT_METHOD(void, loops, (vt_int, id))
 
     while (vt_next(stock, &scan)) {
         scan.limit = 1;
-        scan.value += 1; /* doubtful */
+        scan.value += 1; /* lost */
         if (scan.key.id == id) {
             continue;
         }
@@ -166,7 +166,7 @@ VT_METHOD(void, points, (vt_int, id))
 
     order.total = 1;
     vt_put(orders, id, *pointer);
-    pointer->total = 2; /* doubtful */
+    pointer->total = 2; /* lost */
 }
 
 VT_METHOD(void, closes, (vt_int, id))
@@ -186,7 +186,7 @@ VT_METHOD(Order, creates, (vt_int, id))
         order.total = i;
         vt_put(orders, id + i, order);
     }
-    order.paid = true; /* doubtful */
+    order.paid = true; /* lost */
     return order;
 }
 

@@ -23,8 +23,6 @@ type held struct {
 	bound *step
 	// variables has that variable, and then those that share its memory.
 	variables []types.Object
-	// isNew is true if the value was stored there instead of read.
-	isNew bool
 	// isHelper is true if the function's caller may store its result.
 	isHelper bool
 }
@@ -60,7 +58,7 @@ func (e *effects) checkFlow(f *flow, isHelper bool) {
 			h := held{flow: f, bound: s, isHelper: isHelper}
 			for _, target := range e.changed(node) {
 				if h.storage, _, _ = e.origin(target); h.storage != "" && !h.isPassedOn(s, node) {
-					h.report(target.Pos(), e.isPlain(s, node), false)
+					h.report(target.Pos(), false)
 				}
 			}
 			variables, values := assignment(node)
@@ -71,7 +69,8 @@ func (e *effects) checkFlow(f *flow, isHelper bool) {
 				}
 			}
 			if call, ok := node.(*ast.CallExpr); ok {
-				if h.storage, h.key, h.isNew = e.writtenBy(call); h.isNew {
+				var isSet bool
+				if h.storage, h.key, isSet = e.writtenBy(call); isSet {
 					h.check(call.Args[len(call.Args)-1])
 				}
 			}
@@ -118,16 +117,6 @@ func isStatement(s *step, node ast.Node) bool {
 	}
 	_, isCall := node.(*ast.CallExpr)
 	return !isCall && s.node == node
-}
-
-// isPlain reports whether the step does nothing besides the change that the node makes.
-func (e *effects) isPlain(s *step, node ast.Node) bool {
-	if call, ok := node.(*ast.CallExpr); ok {
-		if f, _ := e.callee(call); f != nil && f.Pkg() == e.pkg {
-			return false
-		}
-	}
-	return isStatement(s, node)
 }
 
 // storageOf returns the name of the Cell or the Map that x is or selects from.
@@ -363,7 +352,7 @@ func (h *held) isPassedOn(s *step, change ast.Node) bool {
 	return has(s, func(call *ast.CallExpr) bool {
 		return len(h.writes(call)) > 0 && (call == change || !isStatement(s, change))
 	}) ||
-		!isStatement(s, change) && (h.isHelper || h.writesAfter(s, ""))
+		!isStatement(s, change) && (h.isHelper || h.writesAfter(s))
 }
 
 // stores reports whether the step stores the whole value anywhere, or the field
@@ -442,12 +431,10 @@ func (h held) check(variable ast.Expr) {
 			return h.holds(x) && (isReference(h.info.TypeOf(x)) || !slices.Contains(later.Call.Args, x))
 		})) && h.uses(node, "")
 	}
-	isShared := h.isNew || len(h.variables) > 1
 	for _, s := range h.steps {
 		if has(s, func(node ast.Node) bool { return isLate(node) && h.stores(&step{node: node}, "") }) {
 			return
 		}
-		isShared = isShared || h.moves(s) || has(s, isLate)
 	}
 	ends := func(s *step) bool { return h.replaces(s) || h.releases(s) }
 	reached := walk(h.bound, ends)
@@ -455,63 +442,51 @@ func (h held) check(variable ast.Expr) {
 		for node := range ast.Preorder(s.node) {
 			for _, target := range h.changes(node) {
 				if reached[s] && !ends(s) {
-					h.checkChange(s, node, target, isShared)
+					h.checkChange(s, node, target)
 				}
 			}
 		}
 	}
 }
 
-func (h *held) checkChange(at *step, change ast.Node, target ast.Expr, isShared bool) {
+func (h *held) checkChange(at *step, change ast.Node, target ast.Expr) {
 	field := h.fieldOf(target)
 	if _, isCall := change.(*ast.CallExpr); isCall && (h.stores(at, field) || h.moves(at)) {
 		return
 	}
 	// A value that has moved is not followed, so any later write may store it.
 	isSaved := func(s *step) bool {
-		return h.stores(s, field) || h.releases(s) || h.moves(s) && (h.isHelper || h.writesAfter(s, ""))
+		return h.stores(s, field) || h.releases(s) || h.moves(s) && (h.isHelper || h.writesAfter(s))
 	}
-	var isLost, isStored, isUsed bool
+	var isLost, isStored bool
 	for s := range walk(at, func(s *step) bool { return isSaved(s) || h.replaces(s) }) {
 		if isSaved(s) {
 			isStored = true
 		} else if s == h.end || h.replaces(s) {
 			isLost = true
 		}
-		isUsed = isUsed || s != at && s != h.bound && s.node != nil && h.uses(s.node, field)
 	}
 	// The result of a call may tell whether it has changed anything.
 	if isLost && (!isStored || isStatement(at, change)) {
-		isCertain := h.isPlain(at, change) && !isUsed && !isStored && !isShared && !h.writesAfter(at, h.storage)
-		h.report(target.Pos(), isCertain, isStored)
+		h.report(target.Pos(), isStored)
 	}
 }
 
-// writesAfter reports whether a later step writes the storage, or any if that is "".
-func (h *held) writesAfter(start *step, storage string) bool {
+// writesAfter reports whether a later step writes any storage.
+func (h *held) writesAfter(start *step) bool {
 	for s := range walk(start, func(*step) bool { return false }) {
-		if has(s, func(call *ast.CallExpr) bool {
-			storages := h.writes(call)
-			_, isWritten := storages[storage]
-			return isWritten || storage == "" && len(storages) > 0
-		}) {
+		if has(s, func(call *ast.CallExpr) bool { return len(h.writes(call)) > 0 }) {
 			return true
 		}
 	}
 	return false
 }
 
-// report refuses a source without stored_values only if the loss is certain.
-func (h *held) report(at token.Pos, isCertain, isPartial bool) {
+func (h *held) report(at token.Pos, isPartial bool) {
 	problem := "nothing stores it. Store it with Set"
 	if isPartial {
 		problem = "the call can succeed without storing it. Store it with Set on every path"
 	}
-	text := "UnstoredChange: this changes a copy of a value in " + h.storage + ", and " + problem +
-		", or change a copy of your own. " + wayOut
-	if isCertain {
-		h.refuse(at, "%s", text)
-	} else {
-		h.object(at, text)
-	}
+	h.refuse(at, "UnstoredChange: this changes a copy of a value in %s, and %s, or change a copy of your own. %s",
+		h.storage, problem, wayOut)
 }

@@ -19,8 +19,6 @@ const wayOut = "`stored_values = copies` under [contract] in contract.ini turns 
 type effects struct {
 	*generator
 	isChecked bool
-	// isStrict is false for sources of release 0.2.0, which must still build.
-	isStrict  bool
 	functions []*ast.FuncDecl
 	// named finds functions by name alone, which covers calls through interfaces.
 	named map[string][]*ast.FuncDecl
@@ -32,11 +30,10 @@ type effects struct {
 }
 
 func (g *generator) checkEffects() {
-	mode := os.Getenv("VTCHAIN_STORED_VALUES")
-	e := &effects{generator: g, isChecked: mode != "copies", isStrict: mode != "copies" && mode != "warn"}
+	e := &effects{generator: g, isChecked: os.Getenv("VTCHAIN_STORED_VALUES") != "copies"}
 	e.named, e.changes = map[string][]*ast.FuncDecl{}, map[types.Object]bool{}
 	e.flows = map[*ast.BlockStmt]*flow{}
-	g.write("_vtwire.IsStrict = %t", e.isStrict)
+	g.write("_vtwire.IsChecked = %t", e.isChecked)
 	for _, file := range g.files {
 		for _, declaration := range file.Decls {
 			if f, ok := declaration.(*ast.FuncDecl); ok && f.Body != nil {
@@ -83,9 +80,9 @@ func (e *effects) warn(at token.Pos, text string) {
 	}
 }
 
-// object refuses a statement, or only warns if the source has no stored_values.
+// object refuses a statement, or only warns under `stored_values = copies`.
 func (e *effects) object(at token.Pos, text string) {
-	if e.isStrict {
+	if e.isChecked {
 		e.refuse(at, "%s", text)
 	} else {
 		e.warn(at, text)
@@ -254,7 +251,7 @@ func (e *effects) checkVariables() {
 	for i, method := range methods {
 		for node := range ast.Preorder(method.Body) {
 			id, _ := node.(*ast.Ident)
-			if v := e.info.Uses[id]; e.isStrict && changedAt[v] != token.NoPos && !mayChange[i][v] {
+			if v := e.info.Uses[id]; e.isChecked && changedAt[v] != token.NoPos && !mayChange[i][v] {
 				e.refuse(changedAt[v], "%s is reset for every call, so %s at %s never sees this change. Keep it in a vt.Cell or a vt.Map. %s",
 					v.Name(), method.Name, e.place(id.Pos()), wayOut)
 			}

@@ -180,7 +180,7 @@ func SHA256(data []byte) []byte { return hash("sha256", data) }
 // Keccak256 returns the Keccak-256 of the data, as Ethereum uses it.
 func Keccak256(data []byte) []byte { return hash("keccak256", data) }
 
-// SM3 returns the SM3 hash of the data. It needs rule version 3.
+// SM3 returns the SM3 hash of the data.
 func SM3(data []byte) []byte { return hash("sm3", data) }
 
 // Verify returns the signer's address, and whether the signature is valid.

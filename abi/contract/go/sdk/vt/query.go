@@ -31,7 +31,7 @@ func (x *Index[K, V]) Select(limit int) Query[K, V] {
 func (m *Map[K, V]) Select(limit int) Query[K, V] { return Query[K, V]{entries: m, limit: limit} }
 
 // A Query selects entries of a Map or an Index. Its methods return a changed
-// copy. It needs rule version 3.
+// copy.
 type Query[K, V any] struct {
 	entries          *Map[K, V]
 	index            string

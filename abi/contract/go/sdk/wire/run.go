@@ -22,8 +22,8 @@ var (
 	// or exchanges with other contracts.
 	Events []any
 	Values []interface{ writeAny(any) bool }
-	// IsStrict is true under `stored_values = checked`.
-	IsStrict bool
+	// IsChecked is false under `stored_values = copies`.
+	IsChecked bool
 )
 
 // Finish ends the call with a result.
@@ -88,10 +88,10 @@ func settle() {
 
 // reportUnfinished fails the call if work is sure to be lost. A goroutine that
 // waits for a timer looks like one that waits for a job, and an old one may sleep
-// between rounds of housekeeping, so sources without stored_values get a warning.
+// between rounds of housekeeping, so `stored_values = copies` only warns of them.
 func reportUnfinished(hasNew, hasSleeper bool) {
 	const message = "goroutines outlast the method; wait for them"
-	if hasNew && hasSleeper || IsStrict && (hasNew || hasSleeper) {
+	if hasNew && hasSleeper || IsChecked && (hasNew || hasSleeper) {
 		abort(&Error{name: "Unfinished", message: message}, running.Place)
 	} else if hasNew || hasSleeper {
 		Begin()

@@ -53,11 +53,11 @@ func (s *Shop) Forgets(id int) Order {
 	order.Paid = true // lost
 	s.revenue.Set(order.Total)
 	ids := s.ids.Get()
-	slices.Sort(ids)      // doubtful
+	slices.Sort(ids)      // lost
 	ids = append(ids, id) // lost
 	other, _ := s.load(id)
-	other.mark()       // doubtful
-	empty(other.Lines) // doubtful
+	other.mark()       // lost
+	empty(other.Lines) // lost
 	lines := s.orders.Get(id).Lines
 	lines[0] = Line{} // lost
 	for _, each := range s.orders.Scan(vt.Range[int]{Limit: 9}) {
@@ -67,7 +67,7 @@ func (s *Shop) Forgets(id int) Order {
 	time.AfterFunc(time.Second, func() {}) // dropped
 	visits++                               // dropped
 	result := s.orders.Get(id)
-	result.Paid = true // doubtful
+	result.Paid = true // lost
 	return result
 }
 
@@ -118,7 +118,7 @@ func (s *Shop) Preview(id int) int {
 
 func (s *Shop) Debits(from, to int) error {
 	order, other := s.orders.Get(from), s.orders.Get(to)
-	order.Total-- // doubtful
+	order.Total-- // lost
 	if order.Total < 0 {
 		return errClosed
 	}
@@ -148,7 +148,7 @@ func (s *Shop) Paths(id int) error {
 	default:
 		s.save(id, order)
 	}
-	order.Total = 2 // doubtful
+	order.Total = 2 // lost
 	if id > 9 {
 		return nil
 	}
@@ -158,7 +158,7 @@ store:
 
 func (s *Shop) Loops(id int) {
 	for key, order := range s.orders.Scan(vt.Range[int]{Limit: 9}) {
-		order.Total++ // doubtful
+		order.Total++ // lost
 		if key == id {
 			continue
 		}
@@ -193,7 +193,7 @@ func (s *Shop) Creates(id int) {
 		order.Total = i
 		s.orders.Set(id+i, order)
 	}
-	order.Paid = true // doubtful
+	order.Paid = true // lost
 }
 
 //vt:internal

@@ -7,7 +7,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import vtchain.Chain;
 import vtchain.runtime.Faults;
 import vtchain.runtime.Intrinsic;
 
@@ -20,7 +19,6 @@ import vtchain.runtime.Intrinsic;
  */
 public class Changes {
     private final boolean enabled;
-    private final boolean isStrict;
     /** The copies of each key's value. Both maps are null in a view. */
     private Map<String, List<Copy>> byKey;
     private Map<Object, Snapshot> byValue;
@@ -33,17 +31,15 @@ public class Changes {
     private static final class Snapshot {
         private final Codec codec;
         private final Object value;
-        private final boolean wasRead;
         /** Its parts when it was first seen, and when it was last stored under any key. */
         private final Object[] firstParts;
         private Object[] parts;
         /** The number of places in copies that hold it. */
         private int uses;
 
-        Snapshot(Codec codec, Object value, boolean wasRead, Object[] parts) {
+        Snapshot(Codec codec, Object value, Object[] parts) {
             this.codec = codec;
             this.value = value;
-            this.wasRead = wasRead;
             this.firstParts = parts;
         }
 
@@ -70,10 +66,8 @@ public class Changes {
         }
     }
 
-    /** Unless it is strict, a late change to an object that the call has made only warns. */
-    public Changes(boolean enabled, boolean isStrict) {
+    public Changes(boolean enabled) {
         this.enabled = enabled;
-        this.isStrict = isStrict;
     }
 
     /** Begins a call that is no view. */
@@ -129,24 +123,21 @@ public class Changes {
         for (Map.Entry<String, List<Copy>> entry : byKey.entrySet()) {
             for (Copy copy : entry.getValue()) {
                 for (Snapshot snapshot : copy.snapshots) {
-                    if (byValue.remove(snapshot.value) != null && snapshot.differs()) {
-                        report(entry.getKey(), copy.site, isStrict || snapshot.wasRead);
-                    } else if (copy.wasRead && snapshot.wasStoredChanged()) {
-                        // Its own key has not been written since, or the copy would be gone.
-                        report(entry.getKey(), copy.site, isStrict);
+                    boolean isChanged =
+                            byValue.remove(snapshot.value) != null && snapshot.differs();
+                    // Its own key has not been written since, or the copy would be gone.
+                    if (isChanged || copy.wasRead && snapshot.wasStoredChanged()) {
+                        fail(entry.getKey(), copy.site);
                     }
                 }
             }
         }
     }
 
-    private static void report(String key, Site site, boolean fails) {
+    private static void fail(String key, Site site) {
         String text = "the value of " + describe(key) + " was changed, but not stored there"
                 + " afterwards; store it with put or set, or work on a copy";
-        if (fails) {
-            throw Faults.unstoredChange(text, site.file, site.line);
-        }
-        Chain.log(site.file + ":" + site.line + ": warning: " + text);
+        throw Faults.unstoredChange(text, site.file, site.line);
     }
 
     /** Adds the snapshots of a value to a copy. Storing a value anywhere renews them. */
@@ -158,7 +149,7 @@ public class Changes {
         if (codec.isMutable()) {
             Snapshot snapshot = byValue.get(value);
             if (snapshot == null) {
-                snapshot = new Snapshot(codec, value, isRead, parts);
+                snapshot = new Snapshot(codec, value, parts);
                 byValue.put(value, snapshot);
             }
             if (snapshot.uses++ == 0 || !isRead) {

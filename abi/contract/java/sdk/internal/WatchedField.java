@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
-import vtchain.Chain;
 import vtchain.runtime.Faults;
 
 /**
- * Fails or warns a call that changes an ordinary field, whose new value the next call would not
+ * Fails a call that changes an ordinary field, whose new value the next call would not
  * see. The translator generates a subclass for each such field.
  */
 public abstract class WatchedField {
@@ -19,20 +18,17 @@ public abstract class WatchedField {
     private String name;
     private String file;
     private int line;
-    private boolean fails;
     private long fingerprint;
 
     /** The owner is null for a static field. */
     public abstract Object value(Object fieldOwner);
 
-    final void watch(Object fieldOwner, String fieldName, String sourceFile, int sourceLine,
-            boolean isStrict) {
+    final void watch(Object fieldOwner, String fieldName, String sourceFile, int sourceLine) {
         if (!idle) {
             owner = fieldOwner;
             name = fieldName;
             file = sourceFile;
             line = sourceLine;
-            fails = isStrict;
             fingerprint = Fingerprint.of(value(owner));
             next = first;
             first = this;
@@ -52,10 +48,7 @@ public abstract class WatchedField {
                 String text = "the field " + field.name + " was changed, but only storage lasts"
                         + " beyond a call; keep state in a Cell or a StorageMap, or mark the field"
                         + " transient";
-                if (field.fails) {
-                    throw Faults.unstoredChange(text, field.file, field.line);
-                }
-                Chain.log(field.file + ":" + field.line + ": warning: " + text);
+                throw Faults.unstoredChange(text, field.file, field.line);
             }
         }
     }

@@ -198,7 +198,7 @@ pub fn keccak256(data: &[u8]) -> Vec<u8> {
     hash("keccak256", data)
 }
 
-/// Returns the SM3 hash of the data. It needs rule version 3.
+/// Returns the SM3 hash of the data.
 #[track_caller]
 pub fn sm3(data: &[u8]) -> Vec<u8> {
     hash("sm3", data)

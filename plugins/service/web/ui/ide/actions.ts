@@ -11,8 +11,6 @@ import { active, entries, filePaths, open, problems, saveAll, textOf } from './w
 
 export interface Package {
   package: string;
-  /** What a chain with rule version 3 gets instead. */
-  image_package?: string;
   size_bytes: number;
   interface: Interface;
 }

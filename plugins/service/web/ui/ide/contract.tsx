@@ -29,8 +29,7 @@ async function send(release: Release, dir: string, call?: FormCall): Promise<voi
 
 function Deployment({ dir, deployed, built }: Props & { deployed: Deployed; built?: Package }) {
   const isEvm = isSolidity(deployed.interface);
-  const isBehind = built && !isEvm
-    && ![built.package, built.image_package].includes(deployed.package);
+  const isBehind = built && !isEvm && built.package !== deployed.package;
   return (
     <>
       <div class="row">

@@ -51,14 +51,14 @@ impl Shop {
     pub fn forgets(&mut self, id: i64) -> Result<Order> {
         self.orders.get(&id).unwrap().paid = true; // lost
         self.orders.get(&id).unwrap().lines.push(1); // lost
-        self.load(id)?.mark(); // doubtful
+        self.load(id)?.mark(); // lost
         let mut order = self.orders.get(&id).ok_or(Failure::NoOrder)?;
         order.paid = true; // lost
         self.revenue.set(&order.total);
         let mut ids: Vec<i64> = self.ids.get().unwrap_or_default();
         ids.push(id); // lost
         if let Some(mut found) = self.orders.get(&id) {
-            found.mark(); // doubtful
+            found.mark(); // lost
         }
         match self.orders.get(&id) {
             Some(mut found) if id > 0 => found.total += 1, // lost
@@ -69,14 +69,14 @@ impl Shop {
         }
         let mut found = self.orders.get(&id);
         if let Some(inner) = &mut found {
-            inner.paid = true; // doubtful
+            inner.paid = true; // lost
         }
         Event::Paid { id }; // dropped
         Failure::NoOrder.because("none"); // dropped
         notify(); // dropped
         VISITS.fetch_add(1, Relaxed); // dropped
         let mut result = self.load(id)?;
-        result.paid = true; // doubtful
+        result.paid = true; // lost
         Ok(result)
     }
 
@@ -116,7 +116,7 @@ impl Shop {
     pub fn debits(&mut self, from: i64, to: i64) -> Result<()> {
         let mut order = self.orders.get(&from).unwrap();
         let mut other = self.orders.get(&to).unwrap();
-        order.total -= 1; // doubtful
+        order.total -= 1; // lost
         ensure!(order.total >= 0, Failure::NoOrder, "empty");
         other.total += 1;
         save!(self, to, other);
@@ -131,7 +131,7 @@ impl Shop {
             1 if order.paid => panic!("paid"),
             _ => self.save(id, &order),
         }
-        order.total = 2; // doubtful
+        order.total = 2; // lost
         if id > 9 {
             self.save(id, &order);
         }
@@ -156,7 +156,7 @@ impl Shop {
 
     pub fn median(&mut self) {
         let mut ids = self.ids.get().unwrap();
-        ids.sort(); // doubtful
+        ids.sort(); // lost
         emit(Event::Paid { id: ids[ids.len() / 2] });
     }
 
@@ -192,7 +192,7 @@ impl Shop {
         let mut order = Order::default();
         order.total = 1;
         self.orders.set(&id, &order);
-        order.paid = true; // doubtful
+        order.paid = true; // lost
     }
 
     #[internal]

@@ -17,9 +17,9 @@ static class Scratch
     public static int Steps;
 }
 
-/// <summary>Code that was right in release 0.2.0. Without stored_values, it gets warnings at most.</summary>
+/// <summary>Lost changes that only a call can find. contract.ini has no stored_values.</summary>
 [Contract]
-public class Older
+public class Changes
 {
     readonly StorageMap<int, Row> rows;
     readonly StorageCell<List<int>> queue;
@@ -29,7 +29,7 @@ public class Older
     {
         var row = new Row { Value = 1 };
         rows[1] = row;
-        row.Value += ++Scratch.Steps;
+        row.Value += 1;
         return row.Value;
     }
 
@@ -42,22 +42,11 @@ public class Older
         return due.Count;
     }
 
-    public int Estimate()
-    {
-        Account copy = account.Value;
-        copy.Balance += 5;
-        return copy.Balance;
-    }
+    public int Count() => ++Scratch.Steps;
 
     public void Forget() => rows[1].Value++;
 
-    public void TryDebit(int amount)
-    {
-        Account copy = account.Value;
-        copy.Balance -= amount;
-        if (copy.Balance >= 0)
-            account.Value = copy;
-    }
+    public void Open() => rows[1] = new Row();
 
     readonly StorageMap<int, Account> accounts;
 
