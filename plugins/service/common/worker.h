@@ -52,9 +52,9 @@ struct sv_worker {
 
 /* The members of the descriptor that all these services share. `minor` is that
  * of the oldest plugin ABI that the service works with. */
-#define SV_DESCRIPTOR(stem, minor)                                             \
+#define SV_DESCRIPTOR(stem)                                                    \
     .magic = VT_PLUGIN_MAGIC, .size = VT_UPTO(struct vt_plugin, self_test),    \
-    .abi_major = VT_ABI_MAJOR, .abi_minor = (minor), .protocol = 1,            \
+    .abi_major = VT_ABI_MAJOR, .abi_minor = 2, .protocol = 1,                  \
     .id = "org.vtchain." stem, .name = (stem), .version = "0.4.0",             \
     .vendor = "VTChain", .license = "Apache-2.0",                              \
     .url = "https://vtchain.org", .build = ""

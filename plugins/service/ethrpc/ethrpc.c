@@ -99,7 +99,7 @@ static const struct vt_iface ethrpc_ifaces[] = {
 static const struct vt_need ethrpc_needs[] = {SV_WORKER_NEEDS};
 
 VT_PLUGIN_DEFINE(ethrpc) = {
-    SV_DESCRIPTOR("ethrpc", 2),
+    SV_DESCRIPTOR("ethrpc"),
     .ifaces = VT_TAB(ethrpc_ifaces),
     .needs = VT_TAB(ethrpc_needs),
     .keys = VT_TAB(ethrpc_keys),

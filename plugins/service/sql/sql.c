@@ -147,7 +147,7 @@ static vt_status sql_put(struct vt_sv *sv, const struct vt_sv_event *event)
     return sv_worker_put(&sv->indexer.worker, event);
 }
 
-static const struct vt_service sql_table = {
+static const struct vt_service sql_base = {
     .size = VT_UPTO(struct vt_service, put),
     .flags = VT_SV_INDEX | VT_SV_POSTINGS,
     .create = sql_create,
@@ -155,11 +155,13 @@ static const struct vt_service sql_table = {
     .put = sql_put,
 };
 
-static const struct vt_iface sql_ifaces[] = {{VT_IF_SERVICE, &sql_table}};
+static const struct vt_extension sql_table = {
+    .size = VT_UPTO(struct vt_extension, cancel), .base = &sql_base};
+static const struct vt_iface sql_ifaces[] = {{VT_IF_EXTENSION, &sql_table}};
 static const struct vt_need sql_needs[] = {SV_WORKER_NEEDS};
 
 VT_PLUGIN_DEFINE(sql) = {
-    SV_DESCRIPTOR("sql", 2),
+    SV_DESCRIPTOR("sql"),
     .ifaces = VT_TAB(sql_ifaces),
     .needs = VT_TAB(sql_needs),
     .keys = VT_TAB(sql_keys),

@@ -323,7 +323,7 @@ static vt_status web_put(struct vt_sv *sv, const struct vt_sv_event *event)
     return VT_OK;
 }
 
-static const struct vt_service web_table = {
+static const struct vt_service web_base = {
     .size = VT_UPTO(struct vt_service, check),
     .create = web_create,
     .destroy = web_destroy,
@@ -331,11 +331,13 @@ static const struct vt_service web_table = {
     .check = web_check,
 };
 
-static const struct vt_iface web_ifaces[] = {{VT_IF_SERVICE, &web_table}};
+static const struct vt_extension web_table = {
+    .size = VT_UPTO(struct vt_extension, cancel), .base = &web_base};
+static const struct vt_iface web_ifaces[] = {{VT_IF_EXTENSION, &web_table}};
 static const struct vt_need web_needs[] = {SV_WORKER_NEEDS};
 
 VT_PLUGIN_DEFINE(web) = {
-    SV_DESCRIPTOR("web", 1),
+    SV_DESCRIPTOR("web"),
     .ifaces = VT_TAB(web_ifaces),
     .needs = VT_TAB(web_needs),
     .keys = VT_TAB(web_keys),

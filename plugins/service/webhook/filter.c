@@ -77,11 +77,6 @@ static int any(const json_t *items, const char *key,
     return 0;
 }
 
-static int lists_kind(const char *list, const json_t *action)
-{
-    return lists(list, json_object_get(action, "kind"));
-}
-
 /* Tests a member of each event that contracts have emitted. */
 static int any_event(const json_t *data, const char *key,
                      int (*test)(const char *list, const json_t *value),
@@ -110,12 +105,55 @@ static int is_posted_to(const char *list, const json_t *posting)
            lists_address(list, json_object_get(posting, "to"));
 }
 
-static int has_kind(const char *kinds, const json_t *data)
+/* A transaction may name an account anywhere, so an action with a recipient
+ * must itself be to or from the account. An invoice is only its merchant's:
+ * another merchant can use the same reference. */
+static int matches_action(const struct webhook_filter *filter, const json_t *tx,
+                          const json_t *action)
 {
-    const json_t *tx = json_object_get(data, "tx");
+    const json_t *kind = json_object_get(action, "kind");
+    const json_t *to = json_object_get(action, "to");
 
-    return kinds[0] == '\0' || lists_kind(kinds, tx) ||
-           any(json_object_get(tx, "actions"), "action", lists_kind, kinds);
+    return lists(filter->kinds, kind) &&
+           (filter->accounts[0] == '\0' ||
+            json_string_length(to) != ADDRESS_LEN ||
+            lists_address(filter->accounts, to) ||
+            (!lists("invoice_pay", kind) &&
+             lists_address(filter->accounts, json_object_get(tx, "sender"))));
+}
+
+/* Counts the matching actions, and appends them to `out` unless it is NULL. */
+static size_t match_actions(const struct webhook_filter *filter,
+                            const json_t *data, json_t *out)
+{
+    json_t *tx = json_object_get(data, "tx");
+    const json_t *items = json_object_get(tx, "actions");
+    size_t count = 0;
+
+    for (size_t i = 0; i <= json_array_size(items); i++) {
+        json_t *action =
+            i == 0 ? tx
+                   : json_object_get(json_array_get(items, i - 1), "action");
+
+        if (matches_action(filter, tx, action)) {
+            count++;
+            (void)json_array_append(out, action);
+        }
+    }
+    return count;
+}
+
+char *webhook_filter_actions(const struct webhook_filter *filter,
+                             const json_t *data)
+{
+    json_t *actions = json_array();
+    const size_t count = match_actions(filter, data, actions);
+    char *text = count == json_array_size(actions)
+                     ? json_dumps(actions, JSON_COMPACT)
+                     : NULL;
+
+    json_decref(actions);
+    return text;
 }
 
 int webhook_filter_accepts(const struct webhook_filter *filter,
@@ -136,7 +174,8 @@ int webhook_filter_accepts(const struct webhook_filter *filter,
     }
     return concerns_accounts(filter->accounts, data) &&
            (filter->wants_failed || lists("done", outcome)) &&
-           (is_timer || has_kind(filter->kinds, data)) &&
+           (is_timer || filter->kinds[0] == '\0' ||
+            match_actions(filter, data, NULL) > 0) &&
            (filter->contract_events[0] == '\0' ||
             any_event(data, "name", lists, filter->contract_events));
 }

@@ -22,5 +22,9 @@ int webhook_filter_has_addresses(const struct webhook_filter *filter);
 /* Returns 1 if an event passes every part that applies to its name. */
 int webhook_filter_accepts(const struct webhook_filter *filter,
                            const char *name, const json_t *data);
+/* Returns the actions that match `kinds` and `accounts` as a JSON array, which
+ * the caller frees, or NULL if there is no memory. */
+char *webhook_filter_actions(const struct webhook_filter *filter,
+                             const json_t *data);
 
 #endif

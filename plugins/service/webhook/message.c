@@ -133,21 +133,25 @@ static int make_id(const struct sv_event *event, const json_t *data,
 }
 
 int webhook_message_make(const struct sv_event *event, const json_t *data,
+                         const struct webhook_filter *filter,
                          struct webhook_message *out)
 {
-    const size_t size = event->len + FRAME_MAX;
+    char *actions = webhook_filter_actions(filter, data);
+    const size_t size =
+        event->len + FRAME_MAX + (actions == NULL ? 0 : strlen(actions));
     char when[TIME_SIZE];
 
-    out->body = make_id(event, data, out) ? malloc(size) : NULL;
-    if (out->body == NULL) {
-        return 0;
+    out->body =
+        actions != NULL && make_id(event, data, out) ? malloc(size) : NULL;
+    if (out->body != NULL) {
+        format_time(data, when);
+        out->len = (size_t)snprintf(out->body, size,
+                                    "{\"type\":\"chain.%.20s\",\"timestamp\":"
+                                    "\"%s\",\"actions\":%s,\"data\":%s}",
+                                    event->name, when, actions, event->data);
     }
-    format_time(data, when);
-    out->len = (size_t)snprintf(
-        out->body, size,
-        "{\"type\":\"chain.%.20s\",\"timestamp\":\"%s\",\"data\":%s}",
-        event->name, when, event->data);
-    return 1;
+    free(actions);
+    return out->body != NULL;
 }
 
 int webhook_message_sign(const struct webhook_message *message,

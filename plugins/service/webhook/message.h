@@ -7,6 +7,7 @@
 #define WEBHOOK_MESSAGE_H
 
 #include "../common/worker.h"
+#include "filter.h"
 
 #include <jansson.h>
 
@@ -31,6 +32,7 @@ long long webhook_now(void);
 int webhook_secret_parse(const char *text, struct webhook_secret *out);
 /* `data` is the event's parsed JSON. Returns 0 if there is no memory. */
 int webhook_message_make(const struct sv_event *event, const json_t *data,
+                         const struct webhook_filter *filter,
                          struct webhook_message *out);
 /* Signs one attempt, made at this Unix time. Returns 0 if there is no memory.
  */

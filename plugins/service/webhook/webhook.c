@@ -55,7 +55,7 @@ static const struct vt_key webhook_keys[] = {
     {"contract_events", VT_T_STRING, 0, "", "0..4000",
      "Only transactions that emit a contract event with one of these names.",
      "0.1"},
-    {"failed", VT_T_BOOL, 0, "on", NULL, "Also deliver failed transactions.",
+    {"failed", VT_T_BOOL, 0, "off", NULL, "Also deliver failed transactions.",
      "0.1"},
     {"ca", VT_T_PATH, 0, "", NULL,
      "Certificate authorities of the receiver; empty for the system's.", "0.1"},
@@ -89,7 +89,8 @@ static int attempt(struct vt_sv *sv, const struct sv_event *event,
         !webhook_filter_accepts(&sv->filter, event->name, data)) {
         sv_worker_add(&sv->worker, sv->metric_filtered, 1);
         is_done = 1;
-    } else if (data != NULL && webhook_message_make(event, data, &message)) {
+    } else if (data != NULL &&
+               webhook_message_make(event, data, &sv->filter, &message)) {
         is_done = webhook_endpoint_post(sv->endpoint, &message, outcome);
         sv_worker_add(&sv->worker, sv->metric_delivered, (uint64_t)is_done);
     }
@@ -237,18 +238,19 @@ static vt_status webhook_put(struct vt_sv *sv, const struct vt_sv_event *event)
     return sv_worker_put(&sv->worker, event);
 }
 
-static const struct vt_service webhook_table = {VT_UPTO(struct vt_service, put),
-                                                0,
-                                                webhook_create,
-                                                webhook_destroy,
-                                                webhook_put,
-                                                NULL};
+static const struct vt_service webhook_base = {
+    .size = VT_UPTO(struct vt_service, put),
+    .create = webhook_create,
+    .destroy = webhook_destroy,
+    .put = webhook_put};
+static const struct vt_extension webhook_table = {
+    .size = VT_UPTO(struct vt_extension, cancel), .base = &webhook_base};
 static const struct vt_iface webhook_ifaces[] = {
-    {VT_IF_SERVICE, &webhook_table}};
+    {VT_IF_EXTENSION, &webhook_table}};
 static const struct vt_need webhook_needs[] = {SV_WORKER_NEEDS};
 
 VT_PLUGIN_DEFINE(webhook) = {
-    SV_DESCRIPTOR("webhook", 1),
+    SV_DESCRIPTOR("webhook"),
     .ifaces = VT_TAB(webhook_ifaces),
     .needs = VT_TAB(webhook_needs),
     .keys = VT_TAB(webhook_keys),

@@ -134,14 +134,14 @@ payer=$(json .contract)
 soon test -s port
 check_calls
 cp "$ini" plain.ini
-hook all "$ca"
+hook all "$ca" "failed = on"
 hook rotated "$ca" "previous_secret = $other_secret" "events = final"
-hook payments "$ca" "kinds = invoke, transfer" "accounts = $bob" "failed = off"
+hook payments "$ca" "kinds = invoke, transfer" "accounts = $bob"
 hook transfers "$ca" "contract_events = Transfer"
 # The form vs1... of an address matches on the main chain too.
 hook sponsored "$ca" "accounts = $(vtchain key show carol | grep -o 'vs1.*')"
 hook notarized "$ca" "kinds = notarize"
-hook shop "$ca" "kinds = invoice_pay" "accounts = $bob" "failed = off"
+hook shop "$ca" "kinds = invoice_pay" "accounts = $bob"
 hook untrusted
 stop_node TERM 1
 start_node 1
@@ -174,12 +174,26 @@ expect 0 vtchain tx send "$bob" 1 --key alice --add-to order
 send tx compound order --key alice --sponsor "$carol"
 tee -a to_bob of_carol <last >notarized
 
-# A merchant hears of the payment of an invoice, and not of its creation.
-send invoices create 3 BVC --reference order-17 --key bob
+# A merchant hears only of payments of its own invoices. Alice's have the same
+# references; Bob pays one, and two are paid in transactions that also pay him.
+for reference in order-17 order-18 order-19; do
+    send invoices create 3 BVC --reference "$reference" --key bob
+    send invoices create 1 BVC --reference "$reference" --key alice
+done
+send invoices pay "$alice" order-17 --key bob
+expect 0 vtchain invoices pay "$alice" order-18 --key alice --add-to decoy
+expect 0 vtchain tx send "$bob" 1 --key alice --add-to decoy
+send tx compound decoy --key alice
+cat last >>to_bob
 send invoices pay "$bob" order-17 --key alice
-soon accepted shop last
-same "$(requests shop 204 '.data.tx | "\(.to) \(.reference) \(.amount)"')" \
-    "$bob order-17 3" "the paid invoice"
+cp last invoices
+expect 0 vtchain invoices pay "$alice" order-19 --key alice --add-to both
+expect 0 vtchain invoices pay "$bob" order-18 --key alice --add-to both
+send tx compound both --key alice
+cat last >>invoices
+soon accepted shop invoices
+same "$(requests shop 204 '.actions[] | "\(.to) \(.reference) \(.amount)"' | xargs)" \
+    "$bob order-17 3 $bob order-18 3" "the paid invoices"
 soon accepted sponsored of_carol
 soon accepted notarized notarized
 soon accepted all sent
@@ -200,8 +214,8 @@ same "$(grep -c '"untrusted"' received)" 0 "requests to an untrusted receiver"
 stop_node TERM 1
 cp plain.ini "$ini"
 hook all "$ca"
-hook timers "$ca" "events = timer" "accounts = $payer"
-hook "done" "$ca" "events = timer" "failed = off"
+hook timers "$ca" "events = timer" "accounts = $payer" "failed = on"
+hook "done" "$ca" "events = timer"
 hook paid "$ca" "events = transaction, timer" "contract_events = Paid"
 start_node 1
 soon is_subscribed 11
@@ -209,7 +223,7 @@ send contract call payer later --key alice
 soon accepted all sent
 soon has_requests timers 204 3
 same "$(requests timers 204 '"\(.type) \(.data.timer)"' | xargs)" \
-    "chain.timer 2 chain.timer 3 chain.timer 4" "the timers after the invoice's"
+    "chain.timer 7 chain.timer 8 chain.timer 9" "the timers after the invoices'"
 for name in "done" paid; do
     soon has_requests "$name" 204 2
     same "$(requests "$name" 204 '.data.run.events[].fields.amount' | xargs)" "5 6" \
