@@ -33,18 +33,15 @@ enum {
     CERTIFICATE,
     KEY,
     QUEUE,
-    TIMEOUT,
-    BLOCK_IN_ID
+    TIMEOUT
 };
 static const struct vt_key nats_keys[] = {
     {"url", VT_T_STRING, 0, "nats://127.0.0.1:4222", "1..500",
      "Server URLs, comma-separated.", "0.1"},
     {"subject", VT_T_STRING, 0, "vtchain", "1..40",
      "Subject prefix: SUBJECT.CHAIN.EVENT.", "0.1"},
-    {"stream", VT_T_STRING, 0, "", "0..60",
-     "JetStream stream that stores the events, created if missing; if empty, "
-     "only current subscribers get them.",
-     "0.1"},
+    {"stream", VT_T_STRING, 0, "VTCHAIN", "1..60",
+     "JetStream stream that stores the events, created if missing.", "0.1"},
     {"credentials", VT_T_PATH, 0, "", NULL,
      "File of the user's JWT and key; empty for none.", "0.1"},
     {"ca", VT_T_PATH, 0, "", NULL,
@@ -58,10 +55,6 @@ static const struct vt_key nats_keys[] = {
      "0.1"},
     {"timeout", VT_T_DURATION_NS, 0, "5s", "100ms..1m",
      "Wait for the server's answer.", "0.1"},
-    {"block_in_id", VT_T_BOOL, 0, "no", NULL,
-     "End each message's id in its block's id, so that a stream tells two "
-     "histories apart.",
-     "0.3"},
 };
 
 /* ---- the thread ---------------------------------------------------------- */
@@ -189,7 +182,6 @@ static void read_where(const struct vt_cfg *cfg, struct nats_where *where)
     text_of(cfg, CERTIFICATE, where->certificate, sizeof where->certificate);
     text_of(cfg, KEY, where->key, sizeof where->key);
     where->wait_ms = cfg->u64(cfg, TIMEOUT) / 1000000;
-    where->has_block_in_id = cfg->u64(cfg, BLOCK_IN_ID) != 0;
 }
 
 static vt_status nats_create(const struct vt_host *host,
@@ -238,29 +230,20 @@ static void nats_destroy(struct vt_sv *sv)
 
 /* ---- the descriptor ------------------------------------------------------ */
 
-static const struct vt_service nats_table = {
+static const struct vt_service nats_base = {
     .size = VT_UPTO(struct vt_service, put),
     .create = nats_create,
     .destroy = nats_destroy,
     .put = nats_put,
 };
 
-static const struct vt_iface nats_ifaces[] = {{VT_IF_SERVICE, &nats_table}};
+static const struct vt_extension nats_table = {
+    .size = VT_UPTO(struct vt_extension, cancel), .base = &nats_base};
+static const struct vt_iface nats_ifaces[] = {{VT_IF_EXTENSION, &nats_table}};
 static const struct vt_need nats_needs[] = {SV_WORKER_NEEDS};
 
 VT_PLUGIN_DEFINE(nats) = {
-    .magic = VT_PLUGIN_MAGIC,
-    .size = VT_UPTO(struct vt_plugin, self_test),
-    .abi_major = VT_ABI_MAJOR,
-    .abi_minor = 0,
-    .protocol = 1,
-    .id = "org.vtchain.nats",
-    .name = "nats",
-    .version = "0.4.0",
-    .vendor = "VTChain",
-    .license = "Apache-2.0",
-    .url = "https://vtchain.org",
-    .build = "",
+    SV_DESCRIPTOR("nats"),
     .ifaces = VT_TAB(nats_ifaces),
     .needs = VT_TAB(nats_needs),
     .keys = VT_TAB(nats_keys),

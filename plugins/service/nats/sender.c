@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * sender.c - see sender.h. Without a stream a batch is safe when the server
- * answers a ping behind it and has reported no error; with one each message is
- * acknowledged by itself.
+ * sender.c - see sender.h. JetStream acknowledges each message by itself.
  */
 #include "sender.h"
 
@@ -166,21 +164,18 @@ static natsStatus connect_to(struct nats_sender *sender)
         s = natsConnection_Connect(&sender->conn, opts);
     }
     natsOptions_Destroy(opts);
-    return s == NATS_OK && sender->where.stream[0] != '\0' ? open_stream(sender)
-                                                           : s;
+    return s == NATS_OK ? open_stream(sender) : s;
 }
 
 /* ---- a batch ------------------------------------------------------------- */
 
 /* JetStream must not take different events for duplicates. Another history has
- * the same positions, so the block's id can be added. Findings share the
+ * the same positions, so the block's id is added. Findings share the
  * position of the event before them, and get an FNV-1a hash of their data. */
-static void format_id(const struct nats_where *where,
-                      const struct sv_event *event, char out[NAME_SIZE])
+static void format_id(const struct sv_event *event, char out[NAME_SIZE])
 {
     static const char member[] = "\"block\":\"";
-    const char *block =
-        where->has_block_in_id ? strstr(event->data, member) : NULL;
+    const char *block = strstr(event->data, member);
     uint64_t hash = UINT64_C(0xcbf29ce484222325);
     char suffix[66] = "";
 
@@ -205,14 +200,13 @@ static natsStatus publish(struct nats_sender *sender, const struct sv_event *m)
 
     (void)snprintf(subject, sizeof subject, "%s.%s.%s", sender->where.subject,
                    m->chain, m->name);
-    format_id(&sender->where, m, id);
+    format_id(m, id);
     s = natsMsg_Create(&msg, subject, NULL, m->data, (int)m->len);
     if (s == NATS_OK) {
         s = natsMsgHeader_Set(msg, ID_HEADER, id);
     }
     if (s == NATS_OK) {
-        s = sender->js != NULL ? js_PublishMsgAsync(sender->js, &msg, NULL)
-                               : natsConnection_PublishMsg(sender->conn, msg);
+        s = js_PublishMsgAsync(sender->js, &msg, NULL);
     }
     natsMsg_Destroy(msg);
     return s;
@@ -221,13 +215,8 @@ static natsStatus publish(struct nats_sender *sender, const struct sv_event *m)
 static natsStatus confirm(struct nats_sender *sender)
 {
     jsPubOptions opts;
-    natsStatus s;
+    const natsStatus s = jsPubOptions_Init(&opts);
 
-    if (sender->js == NULL) {
-        return natsConnection_FlushTimeout(sender->conn,
-                                           (int64_t)sender->where.wait_ms);
-    }
-    s = jsPubOptions_Init(&opts);
     opts.MaxWait = (int64_t)sender->where.wait_ms;
     return s == NATS_OK ? js_PublishAsyncComplete(sender->js, &opts) : s;
 }
@@ -273,9 +262,8 @@ static const char *last_library_error(natsStatus s)
                                                   : words + 3;
 }
 
-/* A server answers the ping even after it has refused a message, and a refused
- * request to JetStream only times out. Both leave an error on the connection,
- * so that error takes precedence over s. */
+/* A refused request to JetStream only times out. It leaves an error on the
+ * connection, so that error takes precedence over s. */
 static enum nats_outcome judge(struct nats_sender *sender, natsStatus s)
 {
     const char *cause = NULL;

@@ -19,7 +19,6 @@ struct nats_where {
     char credentials[NATS_TEXT_MAX];
     char ca[NATS_TEXT_MAX], certificate[NATS_TEXT_MAX], key[NATS_TEXT_MAX];
     uint64_t wait_ms; /* for an answer */
-    int has_block_in_id;
 };
 
 enum nats_outcome {

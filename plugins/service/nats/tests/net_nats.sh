@@ -42,7 +42,7 @@ pay()
 # shellcheck disable=SC2317
 stream()
 {
-    "$VT_TEST_BUILD_DIR/plugins/service/nats/tests/read_stream" "$url" CHAINS \
+    "$VT_TEST_BUILD_DIR/plugins/service/nats/tests/read_stream" "$url" VTCHAIN \
         'vtchain.main.transaction' 2>/dev/null
 }
 
@@ -76,7 +76,6 @@ make_net
 bob=$(vtchain key address bob --keys "$net/keys")
 printf '\n[services]\nfanout = nats\n\n[service.fanout]\nchains = main\n%s\n' \
     "url = $url
-stream = CHAINS
 timeout = 1s" >>"$net/node1/node.ini"
 expect 0 vtchain config check "$net/node1/node.ini"
 : >sent
@@ -111,7 +110,7 @@ all_once "a node that was killed"
 
 # what it cannot do is said with the place
 stop_node TERM 1
-sed -i 's/^stream .*/streem = CHAINS/' "$net/node1/node.ini"
+sed -i 's/^timeout = 1s/streem = CHAINS/' "$net/node1/node.ini"
 run vtchain node "$net/node1/node.ini" --check
 [ "$code" != 0 ] || fail "an unknown key was taken"
 has "$err" "node.ini:" streem stream

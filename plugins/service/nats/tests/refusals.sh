@@ -19,6 +19,7 @@ configure_server()
     cat >server.conf <<END
 listen: $address
 max_payload: $3
+jetstream { store_dir: "$work/jetstream" }
 authorization {
     users = [{user: node, password: $1, permissions: {publish: {deny: "$2"}}},
              {user: reader, password: reader}]
@@ -45,8 +46,8 @@ is_refused()
 recovers()
 {
     configure_server secret none 1MB
-    eventually 60 grep -q " main/transaction/$1.1$" received
-    eventually 60 grep -q " main/final/$1$" received
+    eventually 60 grep -q " main/transaction/$1.1/" received
+    eventually 60 grep -q " main/final/$1/" received
     eventually 30 status_is 1 '.problems == []'
     has "$(metrics 1)" 'vtchain_nats_failing{chain="fanout"} 0'
 }
@@ -74,7 +75,8 @@ eventually 30 grep -q subscribed received
 
 make_chain raft 1
 printf '%s\n' '[services]' 'fanout = nats' '[service.fanout]' \
-    'events = transaction, final' "url = nats://node:secret@$address" >>"$ini"
+    'events = transaction, final' "url = nats://node:secret@$address" \
+    'timeout = 2s' >>"$ini"
 start_node 1
 # The cursor is stored before the first answer, so no stop can come too early.
 eventually 30 curl -s --noproxy '*' "http://$(api_of 1)/health"
@@ -101,18 +103,15 @@ pay
 eventually 30 is_refused "Authorization Violation"
 recovers "$height"
 
-stop_node TERM 1
-set_option "$ini" service.fanout block_in_id yes
-start_node 1
-ready 1
-pay
+# The id names the block, so JetStream keeps the events of another history.
 require on_node 1 block show "$height" --json
 eventually 60 grep -q " main/transaction/$height.1/$(json .id)$" received
 
-stop_node TERM 1
-set_option "$ini" service.fanout stream CHAINS
-start_node 1
-ready 1
+# A server that stores nothing gets no event.
+kill "$server_pid"
+wait "$server_pid"
+sed -i /^jetstream/d server.conf
+nats-server -c server.conf >server.log 2>&1 &
 pay
 eventually 30 is_refused "enable JetStream"
 expect 1 logged 1 node:secret
