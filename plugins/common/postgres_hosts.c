@@ -319,6 +319,20 @@ static int try_address(struct pg_connection *c, struct attempt *a)
     return note_cause(a, "its data is out of date");
 }
 
+/* One server often has an address of each family, as localhost does. */
+static int has_several_servers(const struct addrinfo *list)
+{
+    for (; list != NULL; list = list->ai_next) {
+        for (const struct addrinfo *at = list; at != NULL; at = at->ai_next) {
+            if (at->ai_family == list->ai_family &&
+                memcmp(at->ai_addr, list->ai_addr, at->ai_addrlen) != 0) {
+                return 1;
+            }
+        }
+    }
+    return 0;
+}
+
 static int try_name(struct pg_connection *c, struct attempt *a)
 {
     const struct addrinfo hints = {.ai_socktype = SOCK_STREAM};
@@ -329,6 +343,7 @@ static int try_name(struct pg_connection *c, struct attempt *a)
     if (error != 0) {
         return note_failure(a, gai_strerror(error));
     }
+    c->has_several_hosts |= has_several_servers(found);
     for (const struct addrinfo *at = found; at != NULL && !is_open;
          at = at->ai_next) {
         is_open =
@@ -362,6 +377,7 @@ static int try_hosts(struct pg_connection *c, struct attempt *a)
     const size_t first = c->host;
 
     a->causes[0] = '\0';
+    c->has_several_hosts = count > 1;
     for (size_t i = 0; i < count; i++) {
         c->host = (first + i) % count;
         if (try_host(c, a, c->host)) {

@@ -4,7 +4,6 @@
  */
 #include "connection.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -119,85 +118,18 @@ static int has_last_commit(struct pg_connection *c, const void *ctx)
            pg_number(c->rows, PG_WRITER) == session->writer;
 }
 
-static struct pg_target target_of(const struct pg_session *session)
-{
-    return (struct pg_target){.url = session->url,
-                              .sslmode = "verify-full",
-                              .connect_timeout_ms = CONNECT_TIMEOUT_MS,
-                              .needs_primary = 1,
-                              .needs_session = 1,
-                              .is_preferred = has_last_commit,
-                              .ctx = session};
-}
-
 int pg_open(struct pg_connection *c, const struct pg_session *session)
 {
-    const struct pg_target target = target_of(session);
+    const struct pg_target target = {.url = session->url,
+                                     .sslmode = "verify-full",
+                                     .connect_timeout_ms = CONNECT_TIMEOUT_MS,
+                                     .needs_primary = 1,
+                                     .needs_session = 1,
+                                     .is_preferred = has_last_commit,
+                                     .ctx = session};
 
     c->timeout_ms = session->timeout_ms;
     return pg_connect(c, &target) && configure(c, session);
-}
-
-struct search {
-    const struct pg_session *session;
-    int *is_found;
-    struct pg_rivals *rivals;
-};
-
-static struct pg_server server_of(const struct pg_connection *c)
-{
-    struct pg_server server = {.host = c->host};
-
-    (void)snprintf(server.address, sizeof server.address, "%s",
-                   PQhostaddr(c->handle));
-    return server;
-}
-
-static void forget_rival(struct pg_rivals *rivals, struct pg_server server)
-{
-    for (size_t i = 0; i < rivals->count; i++) {
-        if (rivals->servers[i].host == server.host &&
-            strcmp(rivals->servers[i].address, server.address) == 0) {
-            rivals->servers[i] = rivals->servers[--rivals->count];
-            return;
-        }
-    }
-}
-
-/* A holder that has waited long for a standby cannot commit any more. */
-static int has_rival(struct pg_connection *c, const void *ctx)
-{
-    const struct search *search = ctx;
-
-    pg_send_text(c,
-                 PG_COUNT_LOCKS
-                 "%" PRId64 " AND a.application_name <> '%s' "
-                 "AND (a.wait_event = 'SyncRep' AND a.query_start < now() - "
-                 "interval '1 s') IS NOT TRUE",
-                 (int64_t)search->session->lock, search->session->name);
-    *search->is_found = 0;
-    if (!pg_finish(c)) {
-        return 0;
-    }
-    forget_rival(search->rivals, server_of(c));
-    *search->is_found = pg_number(c->rows, 0) != 0;
-    return *search->is_found;
-}
-
-void pg_find_rivals(const struct pg_session *session, struct pg_rivals *rivals)
-{
-    int is_found = 0;
-    const struct search search = {session, &is_found, rivals};
-    struct pg_target target = target_of(session);
-    struct pg_connection c = {.timeout_ms = session->timeout_ms};
-
-    target.needs_session = 0;
-    target.is_preferred = has_rival;
-    target.ctx = &search;
-    if (pg_connect(&c, &target) && is_found && rivals->count < PG_RIVALS_MAX) {
-        rivals->servers[rivals->count++] = server_of(&c);
-    }
-    pg_disconnect(&c);
 }
 
 struct vt_view pg_bigint(uint8_t bytes[8], uint64_t value)

@@ -18,31 +18,11 @@ struct pg_session {
     int is_read_only;
     uint64_t number; /* of the last commit that is known to be stored */
     uint64_t writer; /* the token that is known to be stored, or 0 */
-    uint64_t lock;   /* the key of the store's advisory lock */
 };
 
 /* Connects to the host of the URL that accepts writes and has that commit. One
  * that lacks it is used only if all are known to lack it. Returns 1 or 0. */
 int pg_open(struct pg_connection *c, const struct pg_session *session);
-
-#define PG_RIVALS_MAX 8
-
-/* One host name may lead to several servers, which only the address tells
- * apart. The address of a Unix socket is empty. */
-struct pg_server {
-    size_t host; /* its place in the URL */
-    char address[64];
-};
-
-/* The servers on which another node had the store when they last answered. */
-struct pg_rivals {
-    size_t count;
-    struct pg_server servers[PG_RIVALS_MAX];
-};
-
-/* Asks the primaries whether a session of another name holds the store's lock
- * there, and updates `rivals`. A server leaves that list only by answering. */
-void pg_find_rivals(const struct pg_session *session, struct pg_rivals *rivals);
 
 /* The parameters are copied. */
 void pg_send(struct pg_connection *c, enum pg_statement statement, int count,

@@ -54,8 +54,8 @@ static const char *cure_of(const struct pg_connection *c)
         {"", "out of date",
          "make the newest primary answer; only if it is lost, truncate the "
          "marker"},
-        {"", "second primary",
-         "stop that node and the replaced primary, or try again in a minute"},
+        {"", "synchronous replication",
+         "set synchronous_standby_names, or Patroni's synchronous_mode_strict"},
         {"", "standby", "check the server's standbys"}};
 
     for (size_t i = 0; i < sizeof cures / sizeof *cures; i++) {

@@ -21,13 +21,19 @@ const char *const pg_statements[PG_STATEMENT_COUNT] = {
     [PG_LOCK] = "SELECT pg_advisory_lock($1::bigint)",
     [PG_AWAIT_UNLOCKED] = "SELECT pg_advisory_xact_lock($1::bigint)",
     /* A healthy commit waits for the standby too, but only for a moment. */
-    [PG_LOCK_IS_STUCK] = PG_COUNT_LOCKS
-    "$1::bigint AND a.wait_event = 'SyncRep' AND (a.query_start < now() - "
-    "current_setting('lock_timeout')::interval / 2) IS NOT FALSE",
+    [PG_LOCK_IS_STUCK] =
+        "SELECT count(*) FROM pg_locks l, pg_stat_get_activity(l.pid) a, "
+        "pg_database d WHERE l.locktype = 'advisory' AND l.granted "
+        "AND l.database = d.oid AND d.datname = current_database() "
+        "AND (l.classid::bigint << 32 | l.objid::bigint) = $1::bigint "
+        "AND a.wait_event = 'SyncRep' AND (a.query_start < now() - "
+        "current_setting('lock_timeout')::interval / 2) IS NOT FALSE",
     [PG_END_SESSIONS] =
         "SELECT pg_terminate_backend(pid) FROM pg_stat_get_activity(NULL) "
         "WHERE application_name = current_setting('application_name') "
         "AND pid <> pg_backend_pid()",
+    [PG_IS_SYNCHRONOUS] =
+        "SELECT current_setting('synchronous_standby_names') <> ''",
     [PG_HEAD] = "SELECT writer, number FROM head",
     [PG_CLAIM] = "UPDATE head SET writer = $1::bigint",
     [PG_CONFIRM] = "UPDATE head SET number = number RETURNING writer, number",

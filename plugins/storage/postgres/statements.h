@@ -21,13 +21,6 @@
 /* The first two columns of every result that is marked with "head". */
 enum pg_column { PG_WRITER, PG_NUMBER, PG_VALUE, PG_KEY };
 
-/* Counts the holders `a` of an advisory lock. The lock's key must follow. */
-#define PG_COUNT_LOCKS                                                         \
-    "SELECT count(*) FROM pg_locks l, pg_stat_get_activity(l.pid) a, "         \
-    "pg_database d WHERE l.locktype = 'advisory' AND l.granted "               \
-    "AND l.database = d.oid AND d.datname = current_database() "               \
-    "AND (l.classid::bigint << 32 | l.objid::bigint) = "
-
 enum pg_statement {
     PG_BEGIN,
     PG_COMMIT,
@@ -36,6 +29,7 @@ enum pg_statement {
     PG_AWAIT_UNLOCKED, /* (store id); holds the lock until the pipeline ends */
     PG_LOCK_IS_STUCK,  /* (store id) -> 1 if its holder waits for a standby */
     PG_END_SESSIONS,   /* ends the other sessions that have this one's name */
+    PG_IS_SYNCHRONOUS, /* -> 1 if commits wait for a standby, or 0 */
     PG_HEAD,           /* -> head */
     PG_CLAIM,          /* (writer) */
     PG_CONFIRM,        /* -> head, which is durable once the pipeline ends */

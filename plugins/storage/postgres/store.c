@@ -14,7 +14,6 @@
 #define SESSION_NAME_SIZE 48
 #define PAUSE_STEP_MS 25u
 #define PAUSE_MAX_MS 500u
-#define RIVAL_WAIT_MS 3000u
 
 void pg_log(const struct vt_db *db, uint32_t level, const char *text)
 {
@@ -23,30 +22,20 @@ void pg_log(const struct vt_db *db, uint32_t level, const char *text)
     }
 }
 
-/* The result borrows `name`. */
-static struct pg_session session_of(const struct vt_db *db, int is_writer,
-                                    char name[SESSION_NAME_SIZE])
-{
-    if (is_writer) {
-        (void)snprintf(name, SESSION_NAME_SIZE, "vtchain writer %" PRIu64,
-                       db->token);
-    }
-    return (struct pg_session){.url = db->url,
-                               .schema = db->marker.schema,
-                               .name = is_writer ? name : "vtchain reader",
-                               .timeout_ms = db->timeout_ms,
-                               .is_read_only = db->is_dry_run,
-                               .number = db->number,
-                               .writer = db->has_claimed ? db->token : 0,
-                               .lock = db->marker.id};
-}
-
 /* Readers try the writer's host first, as it is the most likely primary. */
 int pg_store_connect(struct vt_db *db, struct pg_connection *c)
 {
     char name[SESSION_NAME_SIZE];
-    const struct pg_session session = session_of(db, c == &db->writer, name);
+    const struct pg_session session = {
+        .url = db->url,
+        .schema = db->marker.schema,
+        .name = c == &db->writer ? name : "vtchain reader",
+        .timeout_ms = db->timeout_ms,
+        .is_read_only = db->is_dry_run,
+        .number = db->number,
+        .writer = db->has_claimed ? db->token : 0};
 
+    (void)snprintf(name, sizeof name, "vtchain writer %" PRIu64, db->token);
     if (c != &db->writer) {
         c->host = db->writer_host;
         return pg_open(c, &session);
@@ -64,33 +53,6 @@ static uint64_t now_ms(void)
 
     (void)clock_gettime(CLOCK_MONOTONIC, &now);
     return (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000;
-}
-
-/* A holder may be a session of this node's last run. At a start as at a
- * reconnection, it gets time to end, or to prove stuck. */
-int pg_store_exclude_rival(struct vt_db *db)
-{
-    char name[SESSION_NAME_SIZE];
-    const struct pg_session session = session_of(db, 1, name);
-    const struct pg_server *rival = &db->rivals.servers[0];
-    uint64_t deadline_ms;
-    char cause[sizeof db->writer.cause];
-
-    pg_find_rivals(&session, &db->rivals);
-    deadline_ms = now_ms() + RIVAL_WAIT_MS;
-    while (db->rivals.count > 0 && now_ms() < deadline_ms) {
-        (void)poll(NULL, 0, PAUSE_MAX_MS);
-        pg_find_rivals(&session, &db->rivals);
-    }
-    if (db->rivals.count == 0) {
-        return 1;
-    }
-    (void)snprintf(cause, sizeof cause,
-                   "another node or a lost session had it on a second primary, "
-                   "host number %zu at %s, when that last answered",
-                   rival->host + 1,
-                   rival->address[0] != '\0' ? rival->address : "its socket");
-    return pg_drop(&db->writer, cause);
 }
 
 int pg_store_retry(struct vt_db *db, const struct pg_connection *c,
@@ -139,8 +101,8 @@ vt_status pg_store_judge(const struct vt_db *db, const PGresult *rows,
     }
     if (pg_number(rows, PG_WRITER) != writer) {
         return pg_fail(err, VT_E_IO, db->dir,
-                       "another node has taken over this store, or a check by "
-                       "0.2.0: stop any such node and truncate the file %s",
+                       "another node has taken over this store: stop that "
+                       "node and truncate the file %s",
                        db->marker.schema);
     }
     return VT_OK;

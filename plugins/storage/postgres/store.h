@@ -40,7 +40,6 @@ struct vt_db {
     /* Only the owner of the write transaction changes these. */
     struct pg_connection writer;
     struct pg_marker marker;
-    struct pg_rivals rivals;
 
     /* A dry run has only read-only sessions, and no writer. A schema that it
      * would have created counts as empty. */
@@ -65,12 +64,6 @@ void pg_log(const struct vt_db *db, uint32_t level, const char *text);
 
 /* Opens the writer's connection, or any other. Returns 1 or 0. */
 int pg_store_connect(struct vt_db *db, struct pg_connection *c);
-
-/* Each primary has its own locks, and without synchronous replication two can
- * commit at once. Call it with the lock held, so that of two nodes that connect
- * together at least one sees the other. Returns 1, or 0 after dropping the
- * writer's connection. */
-int pg_store_exclude_rival(struct vt_db *db);
 
 /* After a failure of c: pauses and returns 1, or returns 0 to give up. */
 int pg_store_retry(struct vt_db *db, const struct pg_connection *c,

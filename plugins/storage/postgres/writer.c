@@ -20,6 +20,22 @@
 /* It ends a search among hosts whose answers keep changing. */
 #define SEARCH_ROUNDS_MAX 8
 
+/* Finishes the pipeline. Without a synchronous standby, a failover loses
+ * commits, and a replaced primary can commit for a second writer. A cluster
+ * manager may turn that off at any time, even while a commit waits, so the
+ * question follows each commit. */
+static int finish_synchronous(struct pg_connection *c)
+{
+    if (!c->has_several_hosts) {
+        return pg_finish(c);
+    }
+    pg_send(c, PG_IS_SYNCHRONOUS, 0, NULL);
+    return pg_finish(c) &&
+           (pg_number(c->rows, 0) != 0 ||
+            pg_drop(c, "url has several hosts, which needs synchronous "
+                       "replication"));
+}
+
 /* ---- a dry run ----------------------------------------------------------- */
 
 static vt_status check_may_create(struct vt_db *db, struct vt_err *err)
@@ -110,8 +126,8 @@ static vt_status take_over(struct vt_db *db, struct vt_err *err)
         return pg_fail_connection(err, db->dir, c);
     }
     writer = pg_number(c->rows, PG_WRITER);
-    /* A writer that has left without a commit, as the checks of release 0.2.0
-     * did, has changed nothing that this folder does not know. */
+    /* A writer that has left without a commit has changed nothing that this
+     * folder does not know. */
     if (db->marker.is_empty || writer == position->previous_writer ||
         pg_number(c->rows, PG_NUMBER) == position->number) {
         position->writer = writer;
@@ -211,13 +227,11 @@ static vt_status open_on_server(struct vt_db *db, int *is_final,
     struct pg_connection *c = &db->writer;
     vt_status status;
 
+    (void)finish_synchronous(c);
     pg_send(c, db->is_dry_run ? PG_AWAIT_UNLOCKED : PG_LOCK, 1,
             (struct vt_view[]){PG_BIGINT(db->marker.id)});
     pg_send(c, PG_EXISTS, 0, NULL);
     if (pg_finish(c)) {
-        if (!db->is_dry_run && !pg_store_exclude_rival(db)) {
-            return pg_fail_connection(err, db->dir, c);
-        }
         status = claim(db, err);
     } else if (strcmp(c->sqlstate, "55P03") == 0) {
         return refuse_held_lock(db, is_final, err);
@@ -289,6 +303,7 @@ static enum outcome reconnect(struct vt_db *db, enum outcome outcome,
                               struct vt_err *why)
 {
     struct pg_connection *c = &db->writer;
+    uint64_t number;
 
     (void)pg_store_connect(db, c);
     pg_send(c, PG_END_SESSIONS, 0, NULL);
@@ -301,11 +316,12 @@ static enum outcome reconnect(struct vt_db *db, enum outcome outcome,
         c->host++;
         return outcome;
     }
-    if (!pg_store_exclude_rival(db) || outcome != UNKNOWN) {
+    number = pg_number(c->rows, PG_NUMBER);
+    if (!finish_synchronous(c) || outcome != UNKNOWN) {
         return outcome;
     }
     db->resolved++;
-    return pg_number(c->rows, PG_NUMBER) > db->number ? STORED : NOT_STORED;
+    return number > db->number ? STORED : NOT_STORED;
 }
 
 static void send_batch(struct vt_db *db, struct pg_batch *batch)
@@ -323,7 +339,7 @@ static enum outcome attempt(struct vt_db *db, struct pg_batch *batch)
     pg_send(c, PG_BEGIN, 0, NULL);
     send_batch(db, batch);
     pg_send(c, PG_COMMIT, 0, NULL);
-    if (pg_finish(c)) {
+    if (finish_synchronous(c)) {
         return STORED;
     }
     /* Any other error is the server's word that it rolled back. */

@@ -140,7 +140,7 @@ class Case(unittest.TestCase):
             got = wait_for(lambda: store.answer() if store.has_answer() else waiting())
             return "" if got == "ok" else got
 
-        self.addCleanup(require_standby, "")
+        self.addCleanup(require_standby, "receiver")
         require_standby("absent")
         return wait_for(commit_waits)
 
@@ -238,7 +238,7 @@ class LostConnections(Case):
         sql(f"SELECT pg_cancel_backend({first})")
         wait_for(lambda: waiting(first))
         self.assertFalse(store.has_answer())
-        require_standby("")
+        require_standby("receiver")
         self.assertEqual(store.answer(), "ok")
         self.assertIn("resolved 1 commits", store.ask("stats"))
 
@@ -392,7 +392,7 @@ class ReplacedPrimary(Case):
         self.addCleanup(store.close)
         # Both databases share a server, so the new one lacks a standby too.
         wait_for(lambda: "refused" if store.has_answer() else waiting(but=stuck))
-        require_standby("")
+        require_standby("receiver")
         self.assertEqual(store.answer(), "ok")
         self.put(store, "a", "second")
         self.assertEqual(self.select("number", "head"), 2)
@@ -408,7 +408,7 @@ class ReplacedPrimary(Case):
         self.addCleanup(store.close)
         stuck = wait_for(waiting)
         wait_for(lambda: waiting(but=stuck))
-        require_standby("")
+        require_standby("receiver")
         self.assertEqual(store.answer(), "ok")
         self.put(store, "a", "second")
         self.assertEqual(self.select("number", "head"), number + 1)
@@ -441,86 +441,6 @@ class ReplacedPrimary(Case):
         self.assertIn("another node is writing", second.opened)
         self.put(first, "a", "still mine")
 
-    def test_a_second_node_that_meets_it_first_is_refused(self) -> None:
-        first = self.started()
-        sql(self.dump(), url_of(self.old.port))
-        copy = self.copy_folder()
-        self.put(first, "a", "second")
-        refusal = self.open(copy, url=self.url).opened
-        self.assertRegex(refusal, "^error VT_E_IO .* second primary, host number 2")
-        self.put(first, "a", "still mine")
-
-    def test_a_start_is_refused_while_a_node_still_writes_to_it(self) -> None:
-        self.started().close()
-        sql(self.dump(), url_of(self.old.port))
-        holder = self.open(self.copy_folder(), url=self.url)
-        self.put(holder, "a", "on the replaced primary")
-        url = url_of(self.relay.port, self.old.port)
-        self.assertIn("primary, host number 2 at 127.0.0.1,", self.open(url=url).opened)
-        holder.close()
-        wait_for(lambda: "" if sql(f"SELECT pid FROM {WRITERS}") else "gone")
-        self.assertEqual(self.open(url=url).ask("get a"), "first")
-
-    def test_a_start_waits_for_a_session_there_that_is_ending(self) -> None:
-        self.started().close()
-        sql(self.dump(), url_of(self.old.port))
-        holder = self.open(self.copy_folder(), url=self.url)
-        spy = Relay(self.old.port)
-        self.addCleanup(spy.close)
-        url = url_of(self.relay.port, spy.port)
-        store = Store(self.folder, {"url": url}, wait=False)
-        self.addCleanup(store.close)
-        wait_for(lambda: "asked" * (spy.pipelines > 2 or store.has_answer()))
-        holder.kill()
-        self.assertEqual(store.answer(), "ok")
-
-    def start_second_node(self) -> Store:
-        sql(self.dump(), url_of(self.old.port))
-        self.end_sessions()
-        second = self.open(self.copy_folder(), url=self.url)
-        self.put(second, "a", "by the second")
-        return second
-
-    def test_a_commit_waits_while_a_second_node_writes_to_it(self) -> None:
-        first = self.started(url=url_of(self.relay.port, self.old.port))
-        second = self.start_second_node()
-        self.send_and_let_it_search(first, "put a second")
-        self.assertFalse(first.has_answer())
-        self.assertEqual(self.select("number", "head"), 1)
-        second.close()
-        self.assertEqual(first.answer(), "ok")
-
-    def test_a_node_seen_there_counts_until_that_host_answers_again(self) -> None:
-        spy = Relay(self.old.port)
-        self.addCleanup(spy.close)
-        self.silence_rival(self.started(url=url_of(self.relay.port, spy.port)), spy)
-
-    def test_a_node_seen_there_counts_although_its_host_name_answers(self) -> None:
-        spy = Relay(self.old.port, ("127.0.0.2", self.relay.port))
-        self.addCleanup(spy.close)
-        url = url_of(self.relay.port).replace("127.0.0.1", "pair.test")
-        sanitizer = os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"
-        resolver = os.environ["PAIR_RESOLVER"]
-        with mock.patch.dict(os.environ, LD_PRELOAD=resolver, ASAN_OPTIONS=sanitizer):
-            first = self.started(url=url)
-        self.silence_rival(first, spy)
-
-    def silence_rival(self, first: Store, spy: Relay) -> None:
-        """The first node sees a second through `spy`, which then stops answering."""
-        second = self.start_second_node()
-        spy.pipelines = 0
-        first.send("put a second")
-        wait_for(lambda: "seen" * (spy.pipelines > 2))
-        spy.is_down = True
-        # So many requests last into the next reconnection.
-        self.relay.pipelines = 0
-        wait_for(lambda: "tried" * (self.relay.pipelines > 30 or first.has_answer()))
-        self.assertFalse(first.has_answer())
-        self.assertEqual(self.select("number", "head"), 1)
-        second.close()
-        spy.is_down = False
-        self.assertEqual(first.answer(), "ok")
-
     def test_reads_and_commits_skip_it(self) -> None:
         store = self.fail_over(url=url_of(self.relay.port, self.old.port, PORT))
         self.relay.is_down = True
@@ -549,7 +469,7 @@ class ReplacedPrimary(Case):
         store = self.started(url=self.url, timeout="2s")
         self.commit_without_standby(store)
         wait_for(lambda: self.relay.last_request.hex())
-        require_standby("")
+        require_standby("receiver")
         self.assertEqual(store.answer(), "ok")
 
     def test_it_is_no_damage_while_the_new_one_is_away(self) -> None:
@@ -615,10 +535,45 @@ class ReplacedPrimary(Case):
         self.assertEqual(self.marker.read_bytes(), marker)
         refusal = self.open(timeout="4s").opened
         self.assertRegex(refusal, "waits for a standby .* check the standbys$")
-        require_standby("")
+        require_standby("receiver")
         self.end_sessions()
         sql(f"DROP SCHEMA {self.marker.name} CASCADE;\n{replicated}")
         self.assertEqual(self.open().opened, "ok")
+
+
+class Asynchronous(Case):
+    def turn_replication_off(self) -> None:
+        self.addCleanup(self.set_standby, "receiver")
+        self.set_standby("")
+
+    def set_standby(self, name: str) -> None:
+        require_standby(name)
+        wait_for(lambda: "set" * (sql("SHOW synchronous_standby_names") == name))
+
+    def test_only_a_single_host_opens(self) -> None:
+        self.turn_replication_off()
+        refusal = self.open(url=url_of(self.relay.port, PORT)).opened
+        self.assertRegex(refusal, "several hosts.*: set synchronous_standby_names")
+        self.started(url=url_of(PORT).replace("127.0.0.1", "localhost"))
+
+    def test_the_addresses_of_one_name_are_several_hosts(self) -> None:
+        self.turn_replication_off()
+        url = url_of(PORT).replace("127.0.0.1", "pair.test")
+        sanitizer = os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"
+        resolver = os.environ["PAIR_RESOLVER"]
+        with mock.patch.dict(os.environ, LD_PRELOAD=resolver, ASAN_OPTIONS=sanitizer):
+            self.assertIn("several hosts", self.open(url=url).opened)
+
+    def test_a_commit_that_loses_its_standby_waits_for_the_next(self) -> None:
+        store = self.started(url=url_of(self.relay.port, PORT))
+        self.commit_without_standby(store)
+        self.relay.pipelines = 0
+        self.turn_replication_off()
+        wait_for(lambda: "tried" * (self.relay.pipelines > 20 or store.has_answer()))
+        self.assertFalse(store.has_answer())
+        self.set_standby("receiver")
+        self.assertEqual(store.answer(), "ok")
+        self.assertIn("resolved 1 commits", store.ask("stats"))
 
 
 class Space(Case):

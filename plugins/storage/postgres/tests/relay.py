@@ -14,11 +14,9 @@ SYNC = b"S\0\0\0\4"  # the message that ends a pipeline
 
 
 class Relay:
-    def __init__(
-        self, server_port: int, address: tuple[str, int] = ("127.0.0.1", 0)
-    ) -> None:
+    def __init__(self, server_port: int) -> None:
         self.server_port = server_port
-        self.listener = socket.create_server(address)
+        self.listener = socket.create_server(("127.0.0.1", 0))
         self.port: int = self.listener.getsockname()[1]
         self.fault: Optional[Fault] = None
         self.is_down = False
