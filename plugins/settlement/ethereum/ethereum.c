@@ -19,14 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum {
-    KEY_URL,
-    KEY_LOG_BLOCKS,
-    KEY_GAS_PRICE_MAX,
-    KEY_AFTER_RESTORE,
-    KEY_RELAYED,
-    KEY_FINALITY
-};
+enum { KEY_URL, KEY_LOG_BLOCKS, KEY_GAS_PRICE_MAX, KEY_RELAYED, KEY_FINALITY };
 static const struct vt_key ethereum_keys[] = {
     {"url", VT_T_STRING, VT_KF_SECRET, "http://127.0.0.1:8545", "1..512",
      "URL of the node's JSON-RPC interface; its host must be in `hosts`.",
@@ -36,10 +29,6 @@ static const struct vt_key ethereum_keys[] = {
      "0.1"},
     {"gas_price_max", VT_T_UINT, 0, "200", "1..1000000",
      "The most that the operator pays for a unit of gas, in gwei.", "0.1"},
-    {"after_restore", VT_T_BOOL, 0, "no", NULL,
-     "Whether a restore may have undone payouts, although neither the chain "
-     "nor the node says so.",
-     "0.3"},
     {"relayed", VT_T_STRING, 0, "", "0..256",
      "The outcomes of relayed payouts that nothing proves, such as `7:paid "
      "9:failed`.",
@@ -128,7 +117,6 @@ static vt_status ethereum_open(const struct vt_host *host,
     ad->span.blocks = ad->log_blocks;
     ad->finality = (enum eth_finality)cfg->u64(cfg, KEY_FINALITY);
     ad->price_cap = cfg->u64(cfg, KEY_GAS_PRICE_MAX) * ETH_GWEI;
-    ad->is_after_restore = cfg->u64(cfg, KEY_AFTER_RESTORE) != 0;
     (void)snprintf(ad->relayed, sizeof ad->relayed, " %.*s ", (int)relayed.len,
                    relayed.len == 0 ? "" : (const char *)relayed.ptr);
     *out = ad;

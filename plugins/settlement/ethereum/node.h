@@ -60,7 +60,6 @@ struct vt_ad {
     /* A ring of the payouts whose trace has failed. */
     struct eth_untraced untraced[ETH_UNTRACED_MAX];
     uint64_t untraced_count;
-    int is_after_restore;  /* so an undone payout may have any number */
     char relayed[256 + 3]; /* the option, between two spaces */
     struct eth_key key;
     struct eth_sent sent[ETH_PENDING_MAX]; /* indexed by nonce, as a ring */

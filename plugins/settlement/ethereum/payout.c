@@ -455,21 +455,6 @@ static int may_pass(struct vt_ad *ad, uint64_t number, const char *text)
              count_failure(ad, number) < ETH_TRACE_ATTEMPTS));
 }
 
-static void warn_untraced(const struct vt_ad *ad, const struct eth_log *log,
-                          const char *why)
-{
-    char transaction[2 + 2 * 32 + 1];
-    char line[512];
-
-    eth_to_text(log->transaction, 32, transaction);
-    (void)snprintf(line, sizeof line,
-                   "payout %" PRIu64 " counts as paid, but transaction %s "
-                   "relayed it and cannot be traced; if a restore has ever "
-                   "undone blocks, set after_restore = yes: %.256s",
-                   log->subject, transaction, why);
-    eth_warn(ad, line);
-}
-
 /* ---- without a trace ----------------------------------------------------- */
 
 /* A transaction in which another contract has called `pay`. */
@@ -633,23 +618,18 @@ static int shows_effect(struct vt_ad *ad, const struct eth_log *log,
            has_more_by(ad, order->to, log->height, log->height - 1, amount);
 }
 
-/* Anybody may relay a payout, so that alone must not hold it. The scan is
- * refused only if an undone payout may have the number, and nothing tells which
- * was paid. The operator then reads on without this payout. */
+/* Nobody may know of the restore that undid a payout with this number, so only
+ * an effect or the option `relayed` settles it. Otherwise the scan is refused,
+ * and the operator reads on without this payout. */
 static vt_status judge_untraced(struct vt_ad *ad, const struct relay *r,
-                                const char *why, int *is_other,
-                                struct vt_err *err)
+                                int *is_other, struct vt_err *err)
 {
     const uint64_t number = r->payout->number;
     char transaction[2 + 2 * 32 + 1];
     struct order undone = {0};
-    const int has_undone = find_undone(ad, r, &undone);
 
-    if (!has_undone && !ad->is_after_restore && !is_decided(ad, number)) {
-        warn_untraced(ad, r->log, why);
-        return VT_OK;
-    }
-    *is_other = has_undone && shows_effect(ad, r->log, &undone);
+    *is_other =
+        find_undone(ad, r, &undone) && shows_effect(ad, r->log, &undone);
     if (*is_other != shows_effect(ad, r->log, r->order)) {
         return VT_OK;
     }
@@ -709,8 +689,7 @@ static vt_status compare_relayed(struct vt_ad *ad, const struct relay *r,
                             ":failed: %.120s",
                             log->subject, log->subject, log->subject, why.text);
     }
-    return status == VT_OK ? VT_OK
-                           : judge_untraced(ad, r, why.text, is_other, err);
+    return status == VT_OK ? VT_OK : judge_untraced(ad, r, is_other, err);
 }
 
 /* The log has only the number, so the rest comes from the call. Its gas is no

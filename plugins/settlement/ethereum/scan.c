@@ -481,8 +481,6 @@ vt_status eth_scan(struct vt_ad *ad, const struct vt_ad_scan *scan,
                                           "a scan needs at least one block");
 
     out->is_reorganised = 0;
-    ad->is_after_restore |= VT_HAS(struct vt_ad_scan, scan, is_after_restore) &&
-                            scan->is_after_restore != 0;
     if (status == VT_OK) {
         status = fetch_logs(ad, &reading, err);
     }

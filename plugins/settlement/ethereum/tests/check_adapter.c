@@ -261,9 +261,8 @@ static void expect_failures(uint32_t status, const char *error, unsigned count)
 
 static void expect_untraced(void)
 {
-    ck_assert_uint_eq(outcome(), VT_AD_PAID);
-    ck_assert_ptr_nonnull(
-        strstr(node.warning, "counts as paid, but transaction 0x01"));
+    expect(scan_from(0), VT_E_DENIED, "or an undone one");
+    ck_assert_uint_eq(events.count, 0);
 }
 
 START_TEST(a_payout_fails_only_if_another_one_took_its_number)
@@ -361,7 +360,7 @@ static void show_payment(const char *to, uint8_t lost)
 }
 
 /* For ETH, and for a token. */
-START_TEST(an_untraced_payout_needs_proof_if_an_undone_one_may_exist)
+START_TEST(an_untraced_payout_needs_its_effect)
 {
     payout.token = _i == 0 ? "" : TOKEN;
     payout.amount_be[31] = 7;
@@ -375,9 +374,6 @@ START_TEST(an_untraced_payout_needs_proof_if_an_undone_one_may_exist)
     show_payment(RECIPIENT, 7); /* The input was a decoy. */
     ck_assert_uint_eq(outcome(), VT_AD_PAID);
 
-    after_restore = _i == 0;
-    host_knows_restore = _i != 0;
-    ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
     relay_undone(0);
     ck_assert_uint_eq(outcome(), VT_AD_PAID);
     show_payment(RECIPIENT, 8);
@@ -558,7 +554,7 @@ int main(void)
         tcase_add_test(tcase, tests[i]);
     }
     tcase_add_loop_test(
-        tcase, an_untraced_payout_needs_proof_if_an_undone_one_may_exist, 0, 2);
+        tcase, an_untraced_payout_needs_its_effect, 0, 2);
     add_plain_tests(tcase);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);

@@ -25,8 +25,7 @@ struct vt_ad_payout payout;
 struct vt_ad_scanned scanned;
 struct events events;
 
-uint64_t after_restore, finality;
-uint32_t host_knows_restore;
+uint64_t finality;
 const char *relayed = "";
 
 static uint64_t option_number(const struct vt_cfg *self, uint32_t index)
@@ -35,9 +34,6 @@ static uint64_t option_number(const struct vt_cfg *self, uint32_t index)
         VT_AT(struct vt_key, VT_PLUGIN_SYMBOL(ethereum).keys, index);
 
     (void)self;
-    if (strcmp(option->name, "after_restore") == 0) {
-        return after_restore;
-    }
     if (strcmp(option->name, "finality") == 0) {
         return finality;
     }
@@ -79,8 +75,7 @@ void set_up(void)
                               .is_mining = 1,
                               .syncing = "false",
                               .logs = json_array()};
-    key_bytes.len = locator.len = after_restore = finality =
-        host_knows_restore = 0;
+    key_bytes.len = locator.len = finality = 0;
     relayed = "";
     host_has_tokens = 0;
     ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
@@ -171,7 +166,6 @@ static struct vt_ad_scan begin_call(void)
     return (struct vt_ad_scan){
         .size = host_has_tokens ? VT_UPTO(struct vt_ad_scan, tokens)
                                 : VT_UPTO(struct vt_ad_scan, is_after_restore),
-        .is_after_restore = host_knows_restore,
         .height = 100,
         .until = 900,
         .vaults = {&vault, 1, sizeof vault},

@@ -35,9 +35,8 @@ extern struct vt_ad_payout payout;
 extern struct vt_ad_scanned scanned;
 extern struct events events;
 /* The options of the next start, and what the host passes. */
-extern uint64_t after_restore, finality;
+extern uint64_t finality;
 extern const char *relayed;
-extern uint32_t host_knows_restore;
 extern int host_has_tokens;
 
 /* The vault has one key and the slots 10 to 19. Its creation took nonce 0. */

@@ -70,15 +70,18 @@ def a_split_vote_is_taken_again(payout: Payout, block: int) -> None:
     assert payout()["state"] == "paid" and min(heights()) >= block, heights()
 
 
-def the_record_reaches_a_node_without_a_mark() -> None:
-    assert chain.call("custody.restore")["value"] is None
-    chain.refused("not_operator", "settlement", "restored", "--network", 1, key="bob")
-    chain.run("settlement", "restored", key="alice")
-    assert "custody_restored_ms" not in chain.call("chain.status")
+def a_payout_without_a_trace_or_an_effect_is_held() -> None:
     payout, _ = relay()
     pruned.refusal, pruned.relayed = "missing trie node", ""
     assert "or an undone one" in deposit(pruned)
     assert operate_both() == "" and payout()["state"] == "paid"
+
+
+def a_governor_records_a_restore() -> None:
+    assert chain.call("custody.restore")["value"] is None
+    chain.refused("not_operator", "settlement", "restored", "--network", 1, key="bob")
+    chain.run("settlement", "restored", key="alice")
+    assert "custody_restored_ms" not in chain.call("chain.status")
 
 
 def a_held_payout_catches_up_in_a_running_operator() -> None:
@@ -145,7 +148,8 @@ with Chain() as chain:
     relayed, relayed_at = relay()
     a_failing_trace_holds_only_its_payout(relayed)
     a_split_vote_is_taken_again(relayed, relayed_at)
-    the_record_reaches_a_node_without_a_mark()
+    a_payout_without_a_trace_or_an_effect_is_held()
+    a_governor_records_a_restore()
     a_held_payout_catches_up_in_a_running_operator()
     use_a_number_and_go_back()
     a_second_restore_starts_it_and_names_the_cure(a_used_number_does_not_start())
