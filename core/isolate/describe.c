@@ -185,7 +185,10 @@ static vt_status check_offers(struct vt_module *module, struct vt_tab offers,
 /* The one interface, by the kind that was asked for. */
 union offered {
     struct vt_consensus consensus;
-    struct vt_settlement settlement;
+    struct {
+        struct vt_adapter adapter;
+        struct vt_settlement settlement;
+    };
 };
 
 static struct vt_iface get_table(struct vt_rd *rd, enum vt_plugin_kind kind,
@@ -209,7 +212,9 @@ static struct vt_iface get_table(struct vt_rd *rd, enum vt_plugin_kind kind,
     out->settlement.finality_depth = vt_rd_u32(rd);
     out->settlement.retry_after_ns = vt_rd_u64(rd);
     vt_isolated_fill_settlement(&out->settlement);
-    return (struct vt_iface){VT_IF_SETTLEMENT, &out->settlement};
+    out->adapter.size = VT_UPTO(struct vt_adapter, audit);
+    out->adapter.anchors = &out->settlement;
+    return (struct vt_iface){VT_IF_ADAPTER, &out->adapter};
 }
 
 vt_status vt_isolated_describe(struct vt_isolated *s, struct vt_rd *answer,

@@ -35,8 +35,7 @@ const struct vt_tab vt_service_own_keys = VT_TAB(own_keys);
 
 static int uses_api(const struct vt_service_run *run)
 {
-    return run->module->extension != NULL &&
-           run->module->extension->start != NULL;
+    return run->module->extension->start != NULL;
 }
 
 static int has_one_chain(const struct vt_service_run *run)
@@ -220,7 +219,7 @@ vt_status vt_service_configure(struct vt_service_run *run,
             "[service.%s], and run it on a node that does not validate",
             entry->where, entry->name);
     }
-    /* A plugin of the draft may have an option of its own called rights. */
+    /* A plugin that makes no calls may have its own option called rights. */
     keys.count = uses_api(run) ? keys.count : OWN_RIGHTS;
     status = vt_rows_own(&run->rows, entry, keys, config->dir, err);
     if (status == VT_OK) {

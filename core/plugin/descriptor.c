@@ -414,14 +414,6 @@ static int adapter_is_incomplete(const struct reader *r, const void *table)
            ((t->flags & VT_ADF_BATCH) != 0 && t->costs == NULL);
 }
 
-static int service_is_incomplete(const struct reader *r, const void *table)
-{
-    const struct vt_service *t = table;
-
-    (void)r;
-    return t->create == NULL || t->destroy == NULL || t->put == NULL;
-}
-
 static int extension_is_incomplete(const struct reader *r, const void *table)
 {
     const struct vt_extension *t = table;
@@ -431,7 +423,7 @@ static int extension_is_incomplete(const struct reader *r, const void *table)
            (t->endpoints.count > 0 && (t->start == NULL || t->serve == NULL));
 }
 
-static int base_is_incomplete(const struct reader *r, const void *table)
+static int service_is_incomplete(const struct reader *r, const void *table)
 {
     const struct vt_service *t = table;
 
@@ -469,9 +461,7 @@ static const struct kind {
     KIND(VT_IF_SIGNATURE, signature, vt_signature, pk_check),
     KIND(VT_IF_ENGINE, engine, vt_vm_engine, sample_len),
     KIND(VT_IF_VM, vm, vt_vm_table, endless),
-    KIND(VT_IF_SETTLEMENT, settlement, vt_settlement, cost),
     KIND(VT_IF_ADAPTER, adapter, vt_adapter, audit),
-    KIND(VT_IF_SERVICE, service, vt_service, put),
     KIND(VT_IF_EXTENSION, extension, vt_extension, cancel),
     KIND(VT_IF_SIGNER, signer, vt_signer_table, sign),
 };
@@ -509,23 +499,17 @@ static vt_status take_table(const struct reader *r, const struct kind *kind,
 }
 
 /* Moves the stable table's anchors to m->settlement, and drops that table if
- * they were all it had. Anchors of the draft take precedence. */
+ * they were all it had. */
 static vt_status take_anchors(const struct reader *r, struct vt_module *m)
 {
     static const struct kind anchors =
         KIND(VT_IF_ADAPTER, settlement, vt_settlement, cost);
     struct vt_adapter *adapter = (struct vt_adapter *)(uintptr_t)m->adapter;
-    const struct vt_settlement *draft = m->settlement;
     vt_status status = VT_OK;
 
     if (adapter->anchors != NULL) {
-        m->settlement = NULL;
         status = take_table(r, &anchors, adapter->anchors, m);
         adapter->anchors = NULL;
-        if (draft != NULL) {
-            free_copy(m->settlement);
-            m->settlement = draft;
-        }
     }
     if (adapter->open == NULL) {
         vt_free(adapter);
@@ -534,11 +518,12 @@ static vt_status take_anchors(const struct reader *r, struct vt_module *m)
     return status;
 }
 
-/* Moves the stable table's base to m->service, in place of a draft's table. The
- * endpoints stay in the file, so their bounds are checked here. */
+/* Moves the stable table's base to m->service. The endpoints stay in the file,
+ * so their bounds are checked here. */
 static vt_status take_base(const struct reader *r, struct vt_module *m)
 {
-    struct kind base = KIND(VT_IF_EXTENSION, service, vt_service, put);
+    static const struct kind base =
+        KIND(VT_IF_EXTENSION, service, vt_service, put);
     const struct vt_tab *endpoints = &m->extension->endpoints;
 
     if (!tab_ok(r, endpoints, VT_UPTO(struct vt_sv_endpoint, reserved))) {
@@ -554,9 +539,6 @@ static vt_status take_base(const struct reader *r, struct vt_module *m)
             return bad(r, "an endpoint's text is missing or not UTF-8");
         }
     }
-    free_copy(m->service);
-    m->service = NULL;
-    base.is_incomplete = base_is_incomplete;
     return take_table(r, &base, m->extension->base, m);
 }
 

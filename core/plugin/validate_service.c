@@ -137,9 +137,7 @@ static vt_status v_create(const struct vt_host *host, const struct vt_cfg *cfg,
     }
     sv->real = feed;
     sv->w = w;
-    if (vt_host_module(host)->extension != NULL) {
-        sv->extension = vt_wrapped_of(vt_host_module(host)->extension)->inner;
-    }
+    sv->extension = vt_wrapped_of(vt_host_module(host)->extension)->inner;
     sv->next = atomic_load(&all);
     while (!atomic_compare_exchange_weak(&all, &sv->next, sv)) {
     }
@@ -247,18 +245,16 @@ void vt_validate_service(struct vt_module *module)
     struct vt_extension *e =
         vt_wrap(module->extension, sizeof *e, module->stem);
 
-    if (t == NULL || (e == NULL && module->extension != NULL)) {
+    if (t == NULL || e == NULL) {
         return;
     }
     t->create = v_create;
     t->destroy = v_destroy;
     t->put = t->put == NULL ? NULL : v_put;
-    if (e != NULL) {
-        e->start = e->start == NULL ? NULL : v_start;
-        e->serve = e->serve == NULL ? NULL : v_serve;
-        e->complete = e->complete == NULL ? NULL : v_complete;
-        e->cancel = e->cancel == NULL ? NULL : v_cancel;
-    }
+    e->start = e->start == NULL ? NULL : v_start;
+    e->serve = e->serve == NULL ? NULL : v_serve;
+    e->complete = e->complete == NULL ? NULL : v_complete;
+    e->cancel = e->cancel == NULL ? NULL : v_cancel;
     module->service = t;
     module->extension = e;
 }

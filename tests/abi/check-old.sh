@@ -62,10 +62,10 @@ for binaries in "$dir/old/"*-"$(uname -m)".tar.gz; do
     echo "plugins of ${old##*/} in today's host"
     set --
     for file in "$old"/*.so; do
-        # a draft may have changed: then the host says which one it knows
+        # a draft may have changed or ended, and the host then names it
         why=$("$build/vtchain" plugin check "$file" 2>&1) ||
             case $why in
-            *": interfaces: offers x."*", this host knows x."*)
+            *": interfaces: offers x."*)
                 echo "$why"
                 continue
                 ;;
@@ -99,7 +99,7 @@ for binaries in "$dir/old/"*-"$(uname -m)".tar.gz; do
             ;;
         *:postgres) continue ;; # It needs a server.
         esac
-        # services and settlements are drafts, of which nothing is promised
+        # ABI 1.0 had no stable interface for services and settlements.
         [ -d "$src/plugins/service/$stem" ] ||
             [ -d "$src/plugins/settlement/$stem" ] || set -- "$@" "$file"
     done

@@ -4,8 +4,8 @@
  * while it has a process to itself: its option `fault` says which. Without one
  * it settles at once.
  */
+#include <vt/adapter.h>
 #include <vt/plugin.h>
-#include <vt/settlement.h>
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -127,7 +127,7 @@ static vt_status cost(struct vt_st *st, const struct vt_st_request *request,
     return VT_OK;
 }
 
-static const struct vt_settlement table = {
+static const struct vt_settlement anchors = {
     .size = VT_UPTO(struct vt_settlement, cost),
     .retry_after_ns = 100000000,
     .create = create,
@@ -137,7 +137,9 @@ static const struct vt_settlement table = {
     .check_proof = check_proof,
     .cost = cost,
 };
-static const struct vt_iface ifaces[] = {{VT_IF_SETTLEMENT, &table}};
+static const struct vt_adapter table = {
+    .size = VT_UPTO(struct vt_adapter, audit), .anchors = &anchors};
+static const struct vt_iface ifaces[] = {{VT_IF_ADAPTER, &table}};
 
 VT_PLUGIN_DEFINE(faulty) = {
     .magic = VT_PLUGIN_MAGIC,

@@ -42,7 +42,7 @@ static const struct vt_module *load(const struct vt_adapter *table,
                                     int has_draft)
 {
     const struct vt_iface ifaces[] = {{VT_IF_ADAPTER, table},
-                                      {VT_IF_SETTLEMENT, &draft}};
+                                      {"x.settlement/1", &draft}};
     const struct vt_registry_policy policy = {.signature = 0};
     const struct vt_plugin plugin = {
         .magic = VT_PLUGIN_MAGIC,
@@ -65,7 +65,7 @@ static const struct vt_module *load(const struct vt_adapter *table,
     return module;
 }
 
-START_TEST(the_anchors_of_either_id_are_copied)
+START_TEST(only_the_anchors_of_the_stable_id_are_copied)
 {
     struct vt_adapter table = {.size = sizeof table, .anchors = &anchors};
     const struct vt_module *module = load(&table, 0);
@@ -77,7 +77,7 @@ START_TEST(the_anchors_of_either_id_are_copied)
     table = custody;
     table.anchors = &anchors;
     module = load(&table, 1);
-    ck_assert_uint_eq(module->settlement->finality_depth, 1);
+    ck_assert_uint_eq(module->settlement->finality_depth, 2);
     ck_assert_ptr_null(module->adapter->anchors);
     ck_assert_int_eq(vt_module_check_anchors(module, &err), VT_OK);
 
@@ -189,7 +189,7 @@ END_TEST
 int main(void)
 {
     const TTest *const all[] = {
-        the_anchors_of_either_id_are_copied, a_faulty_table_is_refused,
+        only_the_anchors_of_the_stable_id_are_copied, a_faulty_table_is_refused,
         later_members_are_null_unless_the_table_has_them,
         only_adapters_get_the_network_and_the_draft_keeps_its_limit};
     Suite *suite = suite_create("adapter");

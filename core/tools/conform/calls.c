@@ -335,8 +335,6 @@ void vt_calls_watch(struct vt_trial *t)
     }
     if (copy.service != NULL) {
         copy.service = vt_watch_service(copy.service);
-    }
-    if (copy.extension != NULL) {
         copy.extension = vt_watch_extension(copy.extension);
     }
     t->module = &copy;

@@ -162,7 +162,7 @@ void vt_mock_api_start(struct vt_mock_api *api, struct vt_trial *t,
     const struct vt_extension *table = t->module->extension;
     struct vt_err err = VT_ERR_INIT;
 
-    if (table == NULL || table->start == NULL) {
+    if (table->start == NULL) {
         return;
     }
     VT_EXPECT(t, vt_endpoints_check(table->endpoints, &err) == VT_OK, "%s",

@@ -50,9 +50,11 @@ static vt_status put(struct vt_sv *sv, const struct vt_sv_event *event)
     return VT_OK;
 }
 
-static const struct vt_service table = {
+static const struct vt_service base = {
     VT_UPTO(struct vt_service, put), 0, create, destroy, put, NULL};
-static const struct vt_iface ifaces[] = {{VT_IF_SERVICE, &table}};
+static const struct vt_extension table = {
+    .size = VT_UPTO(struct vt_extension, cancel), .base = &base};
+static const struct vt_iface ifaces[] = {{VT_IF_EXTENSION, &table}};
 
 VT_PLUGIN_DEFINE(herald) = {.magic = VT_PLUGIN_MAGIC,
                             .size = VT_UPTO(struct vt_plugin, self_test),

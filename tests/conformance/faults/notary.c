@@ -135,7 +135,7 @@ static vt_status cost(struct vt_st *st, const struct vt_st_request *request,
     return VT_OK;
 }
 
-static const struct vt_settlement table = {
+static const struct vt_settlement anchors = {
     .size = VT_UPTO(struct vt_settlement, cost),
     .finality_depth = 1,
     .retry_after_ns = 1000000,
@@ -145,7 +145,9 @@ static const struct vt_settlement table = {
     .poll = poll,
     .check_proof = check,
     .cost = cost};
-static const struct vt_iface ifaces[] = {{VT_IF_SETTLEMENT, &table}};
+static const struct vt_adapter table = {
+    .size = VT_UPTO(struct vt_adapter, audit), .anchors = &anchors};
+static const struct vt_iface ifaces[] = {{VT_IF_ADAPTER, &table}};
 static const struct vt_need needs[] = {
     {VT_SVC_NET, VT_UPTO(struct vt_svc_net, ask), 0}};
 
