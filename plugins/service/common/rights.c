@@ -6,13 +6,10 @@
 
 #include <string.h>
 
-#define RPC_NO_METHOD (-32601)
-
 int web_has_right(const json_t *response, const char *right)
 {
     const json_t *rights =
         json_object_get(json_object_get(response, "result"), "rights");
-    const json_t *error = json_object_get(response, "error");
 
     for (size_t i = 0; i < json_array_size(rights); i++) {
         const char *name = json_string_value(json_array_get(rights, i));
@@ -21,5 +18,5 @@ int web_has_right(const json_t *response, const char *right)
             return 1;
         }
     }
-    return json_integer_value(json_object_get(error, "code")) == RPC_NO_METHOD;
+    return 0;
 }

@@ -8,9 +8,7 @@
 
 #include <jansson.h>
 
-/* Did the node grant `right` in this JSON-RPC response? A node without the
- * method has no right `own`, so whoever it has served may do what `read` does.
- */
+/* Did the node grant `right` in this JSON-RPC response? */
 int web_has_right(const json_t *response, const char *right);
 
 #endif

@@ -21,7 +21,6 @@
 #define HTTP_UNAUTHORIZED 401
 #define HTTP_CONFLICT 409
 #define HTTP_TOO_MANY_REQUESTS 429
-#define RPC_NO_METHOD (-32601)
 #define RPC_NOT_FOUND (-32001)
 #define RPC_DENIED (-32005)
 #define HOUR_MS UINT64_C(3600000)
@@ -205,8 +204,7 @@ static int is_busy(const struct job *job)
     for (json_int_t id = CALL_ACCESS; id <= CALL_SUBJECT; id++) {
         const json_int_t code = error_of(job, id);
 
-        if (code != 0 && code != RPC_NOT_FOUND && code != RPC_DENIED &&
-            code != RPC_NO_METHOD) {
+        if (code != 0 && code != RPC_NOT_FOUND && code != RPC_DENIED) {
             return 1;
         }
     }

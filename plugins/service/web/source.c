@@ -212,7 +212,7 @@ static struct web_fetch *ask_node(struct source *s, const struct viewer *v)
                                         .ctx = s};
 
     (void)snprintf(target, sizeof target, "%s", s->target);
-    if (v->wish.is_reconnect) { /* This form also suits release 0.2.0. */
+    if (v->wish.is_reconnect) {
         web_position_write(position, 0, id);
         (void)snprintf(texts[0], sizeof texts[0], "Last-Event-ID: %s", id);
         (void)snprintf(texts[1], sizeof texts[1], "Last-Event-Block: %s",

@@ -394,11 +394,9 @@ class Proxy(Case):
         pruned.check(lambda _, method: str(site.call(method, token)), node)
         archive = pruned.Node(pruned.FOUND)
         node.answer = pruned.pruned(archive.url)
-        for node.access in {"result": {"rights": ["own"]}}, pruned.error(-32000, ""):
+        for node.access in {"result": {"rights": ["own"]}}, pruned.error(-32601, ""):
             self.assertEqual(site.call("tx.get", token)["error"], node.answer["error"])
         self.assertEqual(archive.tokens, [])
-        node.access = pruned.error(-32601, "release 0.2.0 has no such method")
-        self.assertIn("result", site.call("tx.get", token))
 
     def test_no_refusal_is_passed_on_after_a_lost_answer(self) -> None:
         self.start_mocks()

@@ -196,7 +196,7 @@ class Site(Case):
         for Node.access, statuses in (
                 (reader, [200, 404, 404, 404]), (owner, [200, 404, 403, 403]),
                 ({"result": {"rights": []}}, [403] * 4),
-                ({"error": {"code": -32601}}, [200, 404, 404, 404]),
+                ({"error": {"code": -32601}}, [503] * 4),
                 ({"error": {"code": -32000}}, [503] * 4)):
             self.assertEqual([self.get(f"/index/main/{query}").status for query
                               in ("status", "assets", "transactions", "events")],
