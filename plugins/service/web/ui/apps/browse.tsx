@@ -27,9 +27,6 @@ async function loadShelf(chain: string, pages: number, signal: AbortSignal): Pro
   const items: Shelf['items'] = [];
   let after: string | undefined;
   try {
-    // A chain with older rules has no applications.
-    const { rules } = await node.call('chain.status', {}, { signal });
-    if (Number(rules) < 2) return { chain, items };
     do {
       const page = await node.call('applications.list', { after, count: PAGE_SIZE }, { signal });
       items.push(...await Promise.all(page.items.map(({ name = '' }) =>

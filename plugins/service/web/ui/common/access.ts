@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the node allows this page, and which ways of signing in it offers.
-import { rpcCodes, RpcError, type ApiAccessGetResult, type Client } from '@vtchain/client';
+import type { ApiAccessGetResult, Client } from '@vtchain/client';
 import { decodeSignIn } from '@vtchain/client/sign-in';
 import { client, token } from './node.js';
 import { useQuery, type Query } from './query.js';
@@ -8,17 +8,8 @@ import { Store } from './store.js';
 
 export type Access = ApiAccessGetResult;
 
-/** A node of release 0.2.0 has no sign-in, and whoever sees one of its chains may read it. */
-const OLD_NODE: Access = {
-  rights: ['read', 'submit', 'subscribe'], account: null, principal: null, expires_ms: null,
-  audience: null, granted: false, sign_in: [], sign_in_max_ms: 0, oidc: null,
-};
-
 export function loadAccess(node: Client, signal?: AbortSignal): Promise<Access> {
-  return node.call('access.get', {}, { signal }).catch((error: unknown) => {
-    if (error instanceof RpcError && error.code === rpcCodes.method) return OLD_NODE;
-    throw error;
-  });
+  return node.call('access.get', {}, { signal });
 }
 
 export function useAccess(chain = 'main'): Query<Access> {

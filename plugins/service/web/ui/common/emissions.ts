@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What contracts emit, from the cheapest stream that the page's rights allow.
-import { formatAddress, parseAddress, type ApiRun, type EventData } from '@vtchain/client';
+import { formatAddress, parseAddress, type ApiRun } from '@vtchain/client';
 import { nodeFetch } from './node.js';
 import { subscribe, type Subscription } from './streams.js';
 
 /** Of one subscription. With more, the page takes the events of all contracts. */
 const CONTRACTS_MAX = 32;
-const NO_METHOD = -32601;
 
 /** The events of one transaction or timer. */
 export interface Emission {
@@ -18,12 +17,9 @@ export interface Emission {
   events: NonNullable<ApiRun['events']>;
 }
 
-/**
- * Who gets the events: anybody, the token's holder, a customer with the right `own`, or a caller
- * of a node that has no stream of contracts' events.
- */
+/** Who gets the events: anybody, the token's holder, or a customer with the right `own`. */
 export type Audience =
-  | { kind: 'public' | 'staff' | 'old' }
+  | { kind: 'public' | 'staff' }
   | { kind: 'customer'; account: string };
 
 export interface Follower extends Omit<Subscription, 'query' | 'isAnonymous' | 'onEvent'> {
@@ -56,15 +52,12 @@ async function askAccess(chain: string, isAnonymous: boolean, signal: AbortSigna
   const init = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body, signal };
   const response = await (isAnonymous ? fetch('/rpc', init) : nodeFetch('/rpc', init));
   if (!response.ok) throw new Error(`HTTP ${response.status}`);
-  return await response.json() as {
-    result?: { rights: string[]; account: string | null }; error?: { code: number };
-  };
+  return await response.json() as { result?: { rights: string[]; account: string | null } };
 }
 
 /** Throws if the node does not answer, and a RightsError if it gives this page no events. */
 export async function audienceOf(chain: string, signal: AbortSignal): Promise<Audience> {
-  const { result, error } = await askAccess(chain, false, signal);
-  if (error?.code === NO_METHOD) return { kind: 'old' };
+  const { result } = await askAccess(chain, false, signal);
   if (result?.rights.includes('subscribe')) {
     const anybody = await askAccess(chain, true, signal).catch(() => undefined);
     return { kind: anybody?.result?.rights.includes('subscribe') ? 'public' : 'staff' };
@@ -87,20 +80,14 @@ export function emissionOf(
 /** As `subscribe`. */
 export function followEmissions(follower: Follower): Promise<void> {
   const { chain, contracts, audience: { kind }, isShared, withCalls } = follower;
-  const query: Record<string, string> = { chain, types: 'transaction,timer' };
-  if (kind !== 'old') {
-    query.types = 'contract';
-    if (contracts.length > 0 && contracts.length <= CONTRACTS_MAX) {
-      query.contracts = contracts.toSorted().join();
-    }
-    if (isShared) query.shared = 'true';
-    else if (withCalls && kind !== 'customer') query.calls = 'true';
+  const query: Record<string, string> = { chain, types: 'contract' };
+  if (contracts.length > 0 && contracts.length <= CONTRACTS_MAX) {
+    query.contracts = contracts.toSorted().join();
   }
+  if (isShared) query.shared = 'true';
+  else if (withCalls && kind !== 'customer') query.calls = 'true';
   const onEvent = async (type: string, data: unknown) => {
-    const whole = data as EventData['transaction' | 'timer'];
-    const emission = type === 'contract' ? data as Emission
-      : emissionOf({ ...whole, id: 'tx' in whole ? whole.tx.id : null }, contracts);
-    if (emission) await follower.onEmission(emission);
+    if (type === 'contract') await follower.onEmission(data as Emission);
   };
   // A chain can become listed while its stream is open.
   const onRefusal = async () => {

@@ -21,8 +21,8 @@ export const holdText = catalogue({
     '可能还有更多。“vtchain account holds”会列出全部。',
   ],
   unavailable: [
-    'This node does not list held funds. That needs a full node of release 0.3.0 or later.',
-    '该节点不提供占用明细。此功能需要 0.3.0 或更高版本的全节点。',
+    'This node does not list held funds. That needs a full node.',
+    '该节点不提供占用明细。此功能需要全节点。',
   ],
   fromBlock: ['From block {height}', '区块 {height} 起'],
   until: ['Deadline:', '截止时间：'],
@@ -75,7 +75,7 @@ export interface Holds {
   height: number;
 }
 
-/** Returns null if the node is of an earlier release, or a light node. */
+/** Returns null on a light node. */
 export async function loadHolds(
   chain: string,
   address: string,
@@ -94,8 +94,7 @@ export async function loadHolds(
     }
     return holds;
   } catch (error) {
-    const code = error instanceof RpcError ? error.code : undefined;
-    if (code === rpcCodes.method || code === rpcCodes.elsewhere) return null;
+    if (error instanceof RpcError && error.code === rpcCodes.elsewhere) return null;
     throw error;
   }
 }

@@ -151,7 +151,7 @@ export class Inbox {
     const audience = await audienceOf(this.chain, signal);
     const isAnother =
       audience.kind === 'customer' && !isSameAddress(audience.account, this.account);
-    if (audience.kind === 'old' || isAnother) return false;
+    if (isAnother) return false;
     const done = new AbortController();
     await followEmissions({
       chain: this.chain, contracts: scope.contracts, audience, isPatient: true,

@@ -43,7 +43,7 @@ export async function loadPostedAssets(
   chain: string,
   address: string,
   signal: AbortSignal,
-): Promise<PostedAsset[] | 'tooOld' | 'notKept'> {
+): Promise<PostedAsset[] | 'notKept'> {
   const assets: PostedAsset[] = [];
   let after: string | undefined;
   try {
@@ -56,7 +56,6 @@ export async function loadPostedAssets(
   } catch (error) {
     const answer = error instanceof AccessError ? error.cause : error;
     if (!(answer instanceof RpcError)) throw error;
-    if (answer.code === rpcCodes.method) return 'tooOld';
     if (answer.code === rpcCodes.denied || answer.code === rpcCodes.elsewhere) return 'notKept';
     throw error;
   }

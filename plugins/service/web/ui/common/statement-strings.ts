@@ -28,10 +28,6 @@ export const t = catalogue({
     '该节点仅保存区块 {height} 起的明细，更早的收支已计入期初余额。',
   ],
   unavailable: ['This node provides no statements', '该节点不提供对账单'],
-  tooOld: [
-    'Statements need a node of release 0.3.0 or later. Ask its operator to upgrade it.',
-    '对账单需要 0.3.0 或更高版本的节点，请联系运营方升级。',
-  ],
   notKept: [
     'Statements need a node with the role “coordinator”. Ask the operator of this page for one.',
     '对账单需要具有“coordinator”角色的节点，请联系本页面的运营方。',

@@ -114,10 +114,9 @@ function Holds({ chain, address }: AccountProps) {
 function Standing({ chain, address }: AccountProps) {
   const query = useLive(chain, async (signal) => {
     const stake = await client(chain).call('stake.get', { address }, { signal });
-    // A chain of rule version 1 refuses the question.
     const bound = await client(chain)
-      .call('certificates.participant', { account: address }, { signal }).catch(() => null);
-    return { stake, participant: bound?.value, isEvm: await hasEvm(chain, signal) };
+      .call('certificates.participant', { account: address }, { signal });
+    return { stake, participant: bound.value, isEvm: await hasEvm(chain, signal) };
   }, address);
   const none = <span class="muted">{t('none')}</span>;
   return (

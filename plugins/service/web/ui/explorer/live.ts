@@ -2,7 +2,10 @@
 // The page asks for all heights once a second, and a view reloads when its chain has grown. So
 // the cost does not depend on how many blocks or transactions arrive, as it would with events.
 import { AccessError, type ApiChainSummary } from '@vtchain/client';
-import { client, isAway, session, setStale, Store, token, useStore } from '../common/index.js';
+import { faultOf } from '@vtchain/client/health';
+import {
+  client, isAway, route, session, setStale, Store, token, useStore,
+} from '../common/index.js';
 
 const POLL_MS = 1000;
 /** Rows stand still for this long after the pointer has moved over them. */
@@ -36,6 +39,14 @@ async function poll(): Promise<void> {
   if (JSON.stringify(next) !== JSON.stringify(chains.value)) chains.set(next);
 }
 
+/** A node that lags still answers, and even proves its old balances. */
+async function checkHealth(): Promise<void> {
+  const shown = chains.value.list?.find(({ name }) => name === route.value.path[0]);
+  const fault = shown && await client(shown.name).call('chain.status', {}, { timeoutMs: 0 })
+    .then(faultOf, () => undefined);
+  setStale(ticks, Boolean(fault));
+}
+
 export async function follow(): Promise<never> {
   addEventListener('pointermove', ({ target }) => {
     const isOverRows = target instanceof Element && target.closest('table');
@@ -43,6 +54,7 @@ export async function follow(): Promise<never> {
   });
   addEventListener('hashchange', () => (heldUntil = 0));
   session.subscribe(() => void poll());
+  ticks.subscribe(() => void checkHealth());
   token.subscribe(() => chains.set({}));
   for (;;) {
     if (!isAway.value && (!chains.value.list || !isHeld())) {

@@ -183,3 +183,22 @@ test('outage: the explorer does not say that a payment is unknown', async ({ net
   await page.goto(`${network.urls.explorer}#/main/search?q=${'6'.repeat(64)}`);
   await page.getByText('Nothing was found').waitFor();
 });
+
+test('outage: the pages say that a node lags', async (session) => {
+  const { network, page } = session;
+  const lag = () =>
+    editAnswers<object>(page, 'chain.status', (status) => ({ ...status, caught_up: false }));
+  await openWallet(session);
+  let restore = await lag();
+  const balances = page.getByText(/^Balances on main.* may be out of date/);
+  await balances.waitFor();
+  await look(page, 'lag');
+  await restore();
+  await balances.waitFor({ state: 'detached' });
+
+  await page.goto(`${network.urls.explorer}#/main/account/${network.address('bob')}`);
+  restore = await lag();
+  await page.getByText('This page is not live').waitFor();
+  await restore();
+  await page.getByText('This page is not live').waitFor({ state: 'detached' });
+});

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { formatAmount, rpcCodes } from '@vtchain/client';
+import { formatAmount } from '@vtchain/client';
 import type { Locator, Page } from 'playwright-core';
 import { PATIENCE_MS, test, type Session } from './support/index.js';
 import { confirm, editAnswers, go, look, openWallet, press } from './wallet.js';
@@ -204,21 +204,10 @@ async function straysAndFees(session: Session): Promise<void> {
   await setFee('0.0005');
 }
 
-/** Rule version 2 has none of these methods. */
-async function refuseNewMethods(page: Page): Promise<void> {
-  const refused = /^custody\.(quote|waiting|balance|slot_address|vault_proposal|asset_proposals)$/;
-  await page.route('**/rpc', (route) => {
-    const { id, method } = route.request().postDataJSON();
-    if (!refused.test(method)) return route.fallback();
-    const error = { code: rpcCodes.denied, message: `${method} needs rule version 3` };
-    return route.fulfill({ json: { jsonrpc: '2.0', id, error } });
-  });
-}
-
-async function olderRules(session: Session): Promise<void> {
+async function vaultCall(session: Session): Promise<void> {
   const { page } = session;
   const { cast } = outsideOf(session);
-  await refuseNewMethods(page);
+  await editAnswers<object>(page, 'custody.slot_address', (got) => ({ ...got, value: null }));
   await openWallet(session, 'bob');
 
   // The vault accepts the call exactly as the page spells it.
@@ -282,6 +271,6 @@ async function checksAndSurplus(session: Session): Promise<void> {
 if (process.env.VT_SETTLEMENT) {
   test('settlement: deposit LTC, pay somebody in ETH, and withdraw both', paymentAcrossLedgers);
   test('settlement: strays, a fee limit that is too low, and withdraw all', straysAndFees);
-  test('settlement: the pages work without the methods of rule version 3', olderRules);
+  test('settlement: a vault without plain addresses takes a call', vaultCall);
   test('settlement: unchecked vaults and assets, and a surplus', checksAndSurplus);
 }

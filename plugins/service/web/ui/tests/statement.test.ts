@@ -71,12 +71,11 @@ test('statement: the wallet has what a contract pays, and what failed', async (s
     `"'=HYPERLINK(""x"") <b>房租</b>"`);
   assert.equal(rows.find(({ reason }) => reason === 'contract')!.counterparty, escrow.address);
 
-  // A node of release 0.2.0 still lists the transactions, and one without the role says so.
-  await refuse(page, /^account\.(assets|statement)$/, rpcCodes.method);
-  await page.getByText('release 0.3.0 or later').waitFor();
+  // A node without statements says so, and lists the transactions if it can.
+  await refuse(page, /^account\.(assets|statement)$/, rpcCodes.denied);
+  await page.getByText('role “coordinator”').waitFor();
   await failed.waitFor();
   await refuse(page, /^(account\.(assets|statement)|tx\.list)$/, rpcCodes.denied);
-  await page.getByText('role “coordinator”').waitFor();
   await failed.waitFor({ state: 'detached' });
   await page.getByRole('alert').waitFor({ state: 'detached' });
 });
@@ -106,7 +105,7 @@ test('statement: held funds in the wallet, the explorer and the download', async
   await screenshots(page, 'explorer-holds');
   for (const id of ['7', '8']) await network.cli('exchange', 'cancel', id, '--key', 'trader');
   await shows(page, 'Nothing is held');
-  await refuse(page, /^account\.holds$/, rpcCodes.method);
+  await refuse(page, /^account\.holds$/, rpcCodes.elsewhere);
   await page.reload();
   await shows(page, 'does not list held funds');
   await refuse(page, /^account\.holds$/, rpcCodes.params);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { parseAddress } from '@vtchain/client';
 import { test, type Session } from './support/index.js';
 import {
-  completeMove, confirm, createSubchain, editAnswers, fundedKey, look, openWallet, press, refuses,
+  completeMove, confirm, createSubchain, fundedKey, look, openWallet, press, refuses,
   reviewMove,
 } from './wallet.js';
 
@@ -42,11 +42,6 @@ test('wallet: a transfer brings the present controls of its asset along', async 
     const { asset } = await held('slow');
     return (await network.client('slow').call('bank.controls', { asset })).value!;
   };
-  const restore = await editAnswers<{ name: string }>(page, 'chain.status',
-    (got) => (got.name === 'slow' ? { ...got, rules: 2 } : got));
-  await review();
-  await refuses(page, 'slow cannot enforce this asset’s controls');
-  await restore();
   await review();
   await arrives();
   assert.deepEqual((await copy()).controls, ['freeze', 'clawback']);

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the wallet says about a payment whose outcome it does not learn at once.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import {
-  decodeTransaction, encodePayload, Key, kinds, rpcCodes, toHex, TOKEN,
+  decodeTransaction, encodePayload, Key, kinds, MultisigAccount, Proposal, rpcCodes, toHex, TOKEN,
+  type SignedTransaction,
 } from '@vtchain/client';
 import type { BrowserContext, Page } from 'playwright-core';
 import { CONNECTION_ERRORS, test, until, type Session } from './support/index.js';
-import { approve, ask, fundedKey, go, look, openWallet, PASSWORD, press } from './wallet.js';
+import {
+  addAccount, approve, ask, fundedKey, go, look, openWallet, PASSWORD, press,
+} from './wallet.js';
 
 type Result = Record<string, unknown>;
 
@@ -19,8 +23,6 @@ class Wire {
   /** These methods reach the node, but their answers are lost. */
   unanswered = /^$/;
   edits: Record<string, (result: Result) => void> = {};
-  /** The chain seems to have this rule version. */
-  rules?: number;
   /** The chain's time and the node's clock seem to be so far behind. */
   lagMs = 0;
   /** The node seems to refuse every transaction with this code. */
@@ -50,10 +52,7 @@ class Wire {
       if (!edit && !isUnanswered && !isStatus) return route.fallback();
       try {
         const json = await (await route.fetch()).json();
-        if (json.result && isStatus) {
-          json.result.rules = this.rules ?? json.result.rules;
-          json.result.final_time_ms -= this.lagMs;
-        }
+        if (json.result && isStatus) json.result.final_time_ms -= this.lagMs;
         if (json.result) edit?.(json.result);
         const headers = { Date: new Date(Date.now() - this.lagMs).toUTCString() };
         await (isUnanswered ? route.abort() : route.fulfill({ json, headers }));
@@ -90,10 +89,44 @@ async function review(page: Page, to: string, amount: string): Promise<void> {
   await page.getByRole('dialog').getByText('simulation succeeded').waitFor();
 }
 
+/** Opens the wallet with an account that uses nonces. The result pays from another device. */
+async function openMultisig(session: Session, name: string) {
+  const { network, page } = session;
+  await fundedKey(network, name, '1');
+  const key = await Key.parse(readFileSync(network.keyFile(name), 'utf8'));
+  const keys = [key.publicKey, Key.generate().publicKey].map((one) => toHex(one)).sort();
+  const account = new MultisigAccount({ scheme: key.scheme, keys, threshold: 1, all: false });
+  await network.cli('tx', 'send', account.address, '100', '--key', 'alice');
+  await openWallet(session, name);
+  await addAccount(page, 'Set up a multi-signature account', 'Shared', async (dialog) => {
+    await dialog.getByLabel('Signers').fill(keys.join('\n'));
+    await dialog.getByLabel('Signatures needed').fill('1');
+  });
+  const node = network.client();
+  return async (amount: string) => {
+    const action = await node.payment({ to: network.address('bob'), amount });
+    const { nonce } = await node.call('account.get', { address: account.address });
+    const { chain_id: chainId } = await node.call('chain.status', {});
+    const fee = BigInt((await node.call('tx.fee', { kind: kinds.transfer.code, signatures: 2,
+      payload: toHex(encodePayload(action)) })).units);
+    const proposal = Proposal.create(account, action,
+      { chainId, nonce: BigInt(nonce), validUntil: 0n, gasLimit: 0n, fee });
+    await proposal.sign(key);
+    await node.wait(proposal.signed());
+  };
+}
+
+async function signAndSend(page: Page): Promise<void> {
+  if (await page.getByRole('button', { name: 'Collect signatures' }).count() === 0) {
+    return press(page, 'Sign and send');
+  }
+  for (const step of ['Collect signatures', 'Sign', 'Send']) await press(page, step);
+}
+
 /** Signs the open review, and leaves the payment pending with no attempt under way. */
 async function signAndReload(page: Page, wire: Wire): Promise<void> {
   const count = wire.submitted.length;
-  await press(page, 'Sign and send');
+  await signAndSend(page);
   await until('the wallet sends', () => wire.submitted.length > count);
   await reload(page);
 }
@@ -152,6 +185,7 @@ test('wallet: a pending payment survives reloads and outages, in every tab', asy
     (await network.client().call('tx.get', { id: decodeTransaction(raw).id })).where === 'waiting');
   await go(page, 'Overview');
   await page.locator('.hero').getByText('1,999.98').waitFor();
+  await page.getByText(/^Balances on main.* may be out of date/).waitFor();
   await look(page, 'pending');
   await review(other, payee, '778');
   assert.equal(await other.getByRole('dialog').locator('.notice.warning').count(), 0);
@@ -224,12 +258,8 @@ test('wallet: a request id is called expired only when that is certain', async (
 test('wallet: the outcome of a nonce is reported only when it is certain', async (session) => {
   const { network, page } = session;
   const payee = Key.generate().address;
-  await fundedKey(network, 'payer', '100');
-  const elsewhere = (amount: string) =>
-    network.cli('tx', 'send', network.address('bob'), amount, '--key', network.keyFile('payer'));
-  await openWallet(session, 'payer');
+  const elsewhere = await openMultisig(session, 'payer');
   const wire = await Wire.of(session);
-  wire.rules = 2;
 
   // The payment is made, but every answer about it is lost.
   wire.unanswered = /^tx\.(submit|get)$/;
@@ -260,32 +290,21 @@ test('wallet: the outcome of a nonce is reported only when it is certain', async
   wire.edits = {};
   await listed(page, '2', 'Replaced').waitFor();
 
-  // The wallet is told of a height that leaves the payment one block.
-  wire.dropped = /^tx\.submit$/;
-  wire.edits['account.get'] = (account) => (account.height = Number(account.height) - 9999);
-  await review(page, payee, '3');
-  wire.edits = {};
-  await signAndReload(page, wire);
-  await network.cli('tx', 'send', network.address('bob'), '1', '--key', 'alice');
-  await listed(page, '3', 'Expired').waitFor();
-  wire.dropped = /^$/;
-
   // These two follow a payment of another device that takes their funds.
   wire.edits['account.get'] = (account) => (account.next_nonce = Number(account.nonce) + 1);
   await review(page, payee, '60');
-  await press(page, 'Sign and send');
+  await signAndSend(page);
   await until('the node has it', async () => {
     const { id } = decodeTransaction(wire.submitted.at(-1)!);
     return (await network.client().call('tx.get', { id })).where === 'waiting';
   });
-  await press(page.getByRole('dialog').locator('.row'), 'Close');
+  await go(page, 'Overview');
   await elsewhere('50');
   await listed(page, '60', 'Failed').getByText('has paid its fee').waitFor();
   await review(page, payee, '40');
   await elsewhere('20');
-  await press(page, 'Sign and send');
-  await page.getByRole('dialog').getByText('Rejected').waitFor();
-  await page.getByRole('dialog').getByText('not enough funds').waitFor();
+  await signAndSend(page);
+  await page.getByText('not enough funds').first().waitFor();
   await reload(page);
   await listed(page, '40', 'Rejected').waitFor();
   await look(page, 'outcomes');
@@ -296,14 +315,11 @@ test('wallet: nothing is sent unstored, or unasked after an hour', async (sessio
   const { network, page } = session;
   const payee = Key.generate().address;
   await page.clock.install();
-  await openWallet(session, 'bob');
+  await openMultisig(session, 'sleeper');
   const wire = await Wire.of(session);
-  wire.rules = 2;
   await review(page, payee, '4');
-  // The review has the real expiry, and does not pass the salt off as a gas limit.
-  const shown = (await page.getByRole('dialog').textContent())!;
-  assert.match(shown, /Valid until block\d\d,\d{3}(?![\d,])/);
-  assert.doesNotMatch(shown, /Gas limit/);
+  // The review does not pass the salt off as a gas limit.
+  assert.doesNotMatch((await page.getByRole('dialog').textContent())!, /Gas limit/);
   await page.evaluate(() => {
     const { put } = IDBObjectStore.prototype;
     IDBObjectStore.prototype.put = () => {
@@ -311,12 +327,14 @@ test('wallet: nothing is sent unstored, or unasked after an hour', async (sessio
       throw new DOMException('the disk is full', 'QuotaExceededError');
     };
   });
-  await press(page, 'Sign and send');
+  await signAndSend(page);
   await page.getByText('could not store the transaction, so nothing was sent').waitFor();
   assert.equal(wire.submitted.length, 0);
 
   wire.dropped = /^tx\.submit$/;
-  await signAndReload(page, wire);
+  await press(page, 'Send');
+  await until('the wallet sends', () => wire.submitted.length > 0);
+  await reload(page);
   await page.clock.fastForward('01:00:01');
   await unlock(page);
   await wire.checked();
@@ -346,9 +364,29 @@ test('wallet: what another page got is pending, but only that page sends it', as
   assert.doesNotMatch(await approve(context), /pending/);
   await listed(page, '6', 'Pending').getByText(new URL(shop.url()).origin).waitFor();
   const second = ask(shop, origin, request);
-  assert.match(await approve(context), /Only one of the two/);
-  await first;
-  await network.client().wait(((await second).result as { id: string; raw: string }[])[0]!);
+  assert.match(await approve(context), /An equal transaction is still pending/);
+  for (const { result } of await Promise.all([first, second])) {
+    const [signed] = result as SignedTransaction[];
+    assert.ok(decodeTransaction(signed!.raw).requestId);
+    await network.client().wait(signed!);
+  }
   await page.getByText('Your latest transactions').waitFor({ state: 'detached' });
-  assert.deepEqual(wire.submitted, []);
+  assert.equal(wire.submitted.length, 0);
+
+  // A list has nonces. The wallet is told of a height that leaves it one block.
+  wire.edits['account.get'] = (account) => (account.height = Number(account.height) - 9999);
+  const list = ask(shop, origin, { ...request, transactions: [...transactions, ...transactions] });
+  assert.match(await approve(context), /Pay 6 BVC/);
+  await list;
+  wire.edits = {};
+  await network.cli('tx', 'send', network.address('bob'), '1', '--key', 'alice');
+  await listed(page, '6', 'Expired').nth(1).waitFor();
+
+  // What the page never sends expires. The node's clock seems an hour behind at the signing.
+  wire.lagMs = 3_600_000;
+  const kept = ask(shop, origin, request);
+  await approve(context);
+  await kept;
+  wire.lagMs = 0;
+  await listed(page, '6', 'Expired').nth(2).getByText('No block included it').waitFor();
 });

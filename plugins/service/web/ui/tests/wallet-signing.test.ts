@@ -114,7 +114,7 @@ test('wallet: governors approve a consensus switch and a parameter', async (sess
   );
   writeFileSync(
     'council.ini',
-    `[chain]\nname = council\nparent = main\nrules = 2\nconsensus = pbft
+    `[chain]\nname = council\nparent = main\nrules = 4\nconsensus = pbft
 genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
 [governors]\nalice = ${alice}\nbob = ${bob}\n[genesis]\n${alice} = 1000 CNL\n`,
   );
@@ -166,30 +166,19 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   await page.getByLabel('Blocks from now').fill('100000');
   await press(page, 'Review');
   await confirm(page, 'Change the chain’s rules');
-  await network.cli('chain', 'set', 'council', 'economy.burn_rate=50', '--key', 'bob');
+  const at = `--at=${(await status()).switch!.at}`;
+  await network.cli('chain', 'set', 'council', 'economy.burn_rate=50', at, '--key', 'bob');
   assert.equal((await status()).switch?.phase, 'scheduled');
 
-  // Rule version 3 records proposals and votes.
-  await until('the subchain has rule version 3', async () => {
-    const { rules, switch: pending, head_height } = await status();
-    if (rules === 2 && (!pending || Number(pending.at) >= 100_000)) {
-      const at = String(Number(head_height) + 200);
-      for (const key of ['alice', 'bob']) {
-        const options = ['--rules', '3', '--at', at, '--instead', '--key', key];
-        await network.cli('chain', 'upgrade', 'council', ...options);
-      }
-    }
-    return rules === 3;
-  });
   await network.cli('registrars', 'set', 'council', bob!, '--key', 'bob');
-  await page.getByText('Proposal 1').waitFor();
+  await page.getByText('Proposal 4').waitFor();
   await press(page, 'Vote against');
-  await confirm(page, 'Vote against proposal 1.');
+  await confirm(page, 'Vote against proposal 4.');
   await page.getByRole('button', { name: 'Take back my vote' }).waitFor();
   await look(page, 'proposals');
   await press(page, 'Approve');
   await confirm(page, 'Set the registrars');
-  await page.getByText('Took effect').waitFor();
+  await page.locator('.card', { hasText: 'Proposal 4' }).getByText('Took effect').waitFor();
   await network.cli('chain', 'archive', 'council', '--key', 'alice');
 });
 

@@ -286,7 +286,7 @@ test('wallet: move to a subchain, stake and vote there', async (session) => {
   const alice = (await network.cli('key', 'address', 'alice', '--subchain')).address as string;
   writeFileSync(
     'vault.ini',
-    `[chain]\nname = vault\nparent = main\nrules = 2\nconsensus = pbft
+    `[chain]\nname = vault\nparent = main\nrules = 4\nconsensus = pbft
 genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = GLD\ntoken_supply = 100000
 [election]\nevery = 10000\n[governors]\nalice = ${alice}\n[genesis]\n${alice} = 100000 GLD\n`,
   );

@@ -60,15 +60,6 @@ test('wallet: checks, a free send and claims when subchains close', async (sessi
   await refuses(page, 'gone has already paid a transfer with the next number');
   await restore();
 
-  // The holder has returned to its original key, and the destination's rules know no other.
-  await editAnswers<object>(page, 'moves.key', (got) => ({ ...got, value: { key: holder } }));
-  restore = await editAnswers<{ name: string }>(page, 'chain.status',
-    (got) => (got.name === 'gone' ? { ...got, rules: 2 } : got));
-  await reviewMove(page, 'main', 'gone', 'BVC');
-  await dialog.getByText(/whichever key|send_any_key/).first().waitFor({ state: 'attached' });
-  await press(dialog, 'Cancel');
-  await restore();
-
   await until('a transfer leaves before its deadline', () =>
     abandon(network, 'holder', 'main', 'gone', holder, 3n, 3000));
   await reviewAttestation(page, 'Refund');

@@ -70,11 +70,6 @@ export function voucherOf(source: string, asset: string): string {
   return toHex(taggedHash('VTC/movedasset/1', fromHex(source), fromHex(asset)));
 }
 
-/** The chain's rule version. */
-export async function loadRules(chain: Chain): Promise<number> {
-  return Number((await client(chain.name).call('chain.status', {})).rules ?? 1);
-}
-
 /** The token and the gas asset, and then all other assets that the account holds, by label. */
 export async function loadBalances(chain: string, address: string): Promise<ApiBalance[]> {
   const balances: ApiBalance[] = [];
@@ -103,7 +98,7 @@ export async function loadSchemes(chain: Chain): Promise<string[]> {
   return ((await loadParameters(chain.name))['chain.signatures'] ?? 'schnorr').split(/[\s,]+/);
 }
 
-/** Whether rule version 3 refuses payments to it. Older rules accept and lose them. */
+/** Whether the chain refuses payments to it. */
 export async function isDeadAddress(chain: Chain, address: string): Promise<boolean> {
   const bytes = parseAddress(address);
   const scheme = bytes[0]!;

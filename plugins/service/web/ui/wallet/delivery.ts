@@ -27,6 +27,8 @@ import {
 
 /** An idle chain makes no blocks, so a nonce may still be valid when nobody expects it. */
 const RESEND_MS = 3_600_000;
+/** Allows for validators whose clocks are behind the node's. */
+const SKEW_MS = 60_000;
 /** The next round is the retry. */
 const ONCE = { timeoutMs: 0 };
 /** Refusals whose meaning the next round finds out. */
@@ -118,13 +120,21 @@ async function checkNonce({ raw, chain }: Entry): Promise<'used' | 'expired' | u
   return expires(validUntil) && BigInt(account.height) >= validUntil ? 'expired' : undefined;
 }
 
+/** Only a submission makes a node prove an expiry, and by now the bytes can no longer run. */
+async function checkExpiry(entry: Entry): Promise<void> {
+  const { requestId } = decodeTransaction(entry.raw);
+  const now = requestId && (await client(entry.chain.name).time());
+  if (now && now > Number(requestId.expiresMs) + SKEW_MS) await resend(entry);
+}
+
 async function check(entry: Entry): Promise<void> {
   const { id, chain, handedTo } = entry;
   const nonce = await checkNonce(entry);
-  if (handedTo) return nonce === 'used' ? removeEntry(id) : undefined;
+  if (handedTo && nonce === 'used') return removeEntry(id);
   if (nonce === 'expired') return settle(id, { state: 'expired' });
   // A node that prunes may answer with an error.
   const known = await client(chain.name).call('tx.get', { id }, ONCE).catch(() => undefined);
+  if (handedTo) return known?.receipt ? removeEntry(id) : checkExpiry(entry);
   if (known && (await takeReceipt(id, known))) return;
   // With a used nonce nothing can be paid, and the node's answer tells who has used it.
   if (nonce === 'used' || (known?.where !== 'waiting' && !needsConsent(entry))) await resend(entry);
@@ -182,15 +192,17 @@ export async function send(
   void checkPending();
 }
 
-/** Keeps what another page will send until its nonce is used. Pieces of code are left out. */
+/** Keeps what another page will send until it runs or expires. Pieces of code are left out. */
 export function recordHandedOver(
   chain: Chain,
   signed: readonly SignedTransaction[],
   effects: Effects,
   handedTo: string,
+  signedHeight = 0,
 ): Promise<void> {
   const kept = signed.filter(({ raw }) => decodeTransaction(raw).action.kind !== 'upload');
-  return addEntries(kept.map((one) => ({ ...entryOf(chain, one, effects), handedTo })));
+  const origin = { handedTo, signedHeight };
+  return addEntries(kept.map((one) => ({ ...entryOf(chain, one, effects), ...origin })));
 }
 
 clock.subscribe(() => {

@@ -11,12 +11,11 @@ import {
   type RequestEnvelope,
   type SignedTransaction,
 } from '@vtchain/client';
-import { REQUEST_ID_RULES } from '@vtchain/client/requests';
 import { isMetered, salted } from '@vtchain/client/salt';
 import { encodeUnsigned, withSignature } from '@vtchain/client/transaction';
 import { client, decodeAction, type AnyAction } from '../common/index.js';
 import type { LinkTransaction } from '../common/wallet-link.js';
-import { keysOf, signerOf } from './accounts.js';
+import { keysOf, signerOf, signsAlone } from './accounts.js';
 import { prefixOf, unlessRefused, type Chain } from './chains.js';
 import { isTrade } from './gateway/flows.js';
 import { acceptsPasskeys, signWithPasskey } from './passkey.js';
@@ -26,9 +25,9 @@ import type { Account, SoleAccount } from './vault.js';
 
 /** As in the CLI: enough for eight more orders in each of two books that move meanwhile. */
 const SPARE_TRADE_GAS = 8 * 2 * 60_000;
-/** What the wallet sends at once expires after this time. A chain allows ten minutes. */
+/** A request id expires after this time. A chain allows ten minutes. */
 export const LIFETIME_MS = 9 * 60_000;
-/** On a chain without request ids, it expires after so many blocks. */
+/** A list with nonces expires after so many blocks. */
 const VALID_BLOCKS = 10_000;
 
 export type Spender = Exclude<Account, { kind: 'watch' }>;
@@ -47,9 +46,9 @@ export function draftOf(bytes: Uint8Array, chain: Chain): Draft {
 }
 
 /** `tx.fee` does not know the transactions for which a chain waives the fee. */
-function isFree(action: AnyAction, rules: number): boolean {
+function isFree(action: AnyAction): boolean {
   return (
-    (action.kind === 'switch' && rules >= 2) ||
+    action.kind === 'switch' ||
     action.kind === 'proposal_vote' ||
     (action.kind === 'exit' && ['claim', 'return_move'].includes(action.payload.act)) ||
     (action.kind === 'move' && ['claim', 'return'].includes(action.payload.act))
@@ -65,28 +64,24 @@ async function isFreeSend(chain: Chain, { action, sender }: DecodedTransaction):
 }
 
 /**
- * Gives each transaction its gas limit, the chain's minimum fee, and the next nonce with a salt.
- * One that `isSentAtOnce` gets a random request id instead. On a chain without those it expires by
- * height, unless it uses gas: its salt then needs that field.
+ * Gives each transaction its gas limit and the chain's minimum fee. A single one gets a random
+ * request id. A list must run in order, so it gets nonces, and expires by height unless it uses
+ * gas: its salt then needs that field. Several signers may take days, so theirs never expires.
  */
 export async function prepare(
   chain: Chain,
   account: Spender,
   list: readonly LinkTransaction[],
-  isSentAtOnce = false,
 ): Promise<Draft[]> {
   const node = client(chain.name);
-  const [status, state] = await Promise.all([
-    node.call('chain.status', {}),
-    node.call('account.get', { address: account.address, count: 1 }),
-  ]);
+  const state = await node.call('account.get', { address: account.address, count: 1 });
   if (state.next_nonce === null) throw new InputError(t('catchingUp'));
   if (account.kind === 'passkey' && !(await acceptsPasskeys(chain))) {
     throw new InputError(t('passkeyChain', { chain: chain.name }));
   }
   const sender = senderFor(account.address, keysOf(account));
-  const rules = Number(status.rules);
-  const expiresMs = isSentAtOnce && rules >= REQUEST_ID_RULES && (await node.time()) + LIFETIME_MS;
+  const isAlone = signsAlone(account);
+  const expiresMs = isAlone && list.length === 1 && (await node.time()) + LIFETIME_MS;
   const height = Number(state.height);
   const drafts: Draft[] = [];
   for (const { kind, payload, gasLimit } of list) {
@@ -98,10 +93,10 @@ export async function prepare(
     const priced = { kind, payload, gas: gas || undefined, signatures: sender.signatures };
     // An earlier transaction of the list may use up the free send.
     const isWaived =
-      isFree(decoded.action, rules) || (drafts.length === 0 && (await isFreeSend(chain, decoded)));
+      isFree(decoded.action) || (drafts.length === 0 && (await isFreeSend(chain, decoded)));
     const fee = isWaived ? 0 : (await node.call('tx.fee', priced)).units;
     const common = { chainId: chain.id, gasLimit: BigInt(gas), fee: BigInt(fee) };
-    const validUntil = isSentAtOnce && !isMetered(decoded) ? BigInt(height + VALID_BLOCKS) : 0n;
+    const validUntil = isAlone && !isMetered(decoded) ? BigInt(height + VALID_BLOCKS) : 0n;
     const envelope = expiresMs
       ? { ...common, requestId: randomRequest(expiresMs) }
       : salted({ ...common, nonce, validUntil }, decoded.action);

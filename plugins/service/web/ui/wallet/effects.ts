@@ -8,7 +8,7 @@ import { canonical, isSomebody } from './accounts.js';
 import { isParty, loadWords, type Words } from './call-wording.js';
 import { loadParameters, unlessRefused, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
-import { flowsOf, forecastOrder, isTrade, resultOf, type OrderOutcome } from './gateway/flows.js';
+import { flowsOf, isTrade, orderOutcomeOf, resultOf, type OrderOutcome } from './gateway/flows.js';
 import { checkMoves } from './move-checks.js';
 import { loadDoubts, type Doubt } from './recipients.js';
 import { signerRefusal } from './signers.js';
@@ -136,7 +136,7 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   const [first, ...others] = actions;
   const result = first && isTrade(first) && others.length === 0 ? resultOf(trial) : undefined;
   const isOrder = result !== undefined && first?.kind === 'order';
-  const order = isOrder ? await forecastOrder(chain, trial) : undefined;
+  const order = isOrder ? orderOutcomeOf(trial?.run) : undefined;
   let needsOwnOrders = false;
   for (const tx of all) {
     for (const action of actionsOf(chain, tx)) {

@@ -45,7 +45,7 @@ export interface Claim {
   code?: string;
 }
 
-/** Undefined if the node cannot tell, like one of an earlier release. */
+/** Undefined if the node cannot tell. */
 export function loadExit(parent: Chain, name: string): Promise<ApiExitGetResult | undefined> {
   return unlessRefused(client(parent.name).call('exit.get', { name }));
 }

@@ -26,12 +26,10 @@ import { fold } from './input.js';
 import { ChainField, Party, TaskForm, useChain, useFields, type ViewProps } from './parts.js';
 import {
   amendment,
-  digestOf,
   loadGovernance,
   switchAction,
   WITHDRAWAL,
   type Governance,
-  type Proposal,
   type RecordedProposal,
 } from './proposals.js';
 import { ReviewDialog, useReview } from './review.js';
@@ -44,59 +42,6 @@ interface Props extends Governance {
   address: string;
   /** Undefined unless the account may govern. */
   ask?: (action: Action) => void;
-}
-
-function ProposalCard(props: Props & { proposal: Proposal }) {
-  const {
-    chain,
-    chains,
-    address,
-    needed,
-    ask,
-    proposal: { action, stage, approvers, approvals },
-  } = props;
-  const isOpen = stage === 'proposed' || stage === 'rival';
-  const count = approvals ?? approvers.length;
-  return (
-    <Card
-      title={t('proposal')}
-      actions={<Badge tone={isOpen ? 'warning' : 'good'}>{t(`${stage}Stage`)}</Badge>}>
-      <div class="stack">
-        {action ? (
-          <ActionSummary chain={chain} chains={chains} action={action} />
-        ) : (
-          <Notice tone="warning">{t('proposalUnknown')}</Notice>
-        )}
-        <Facts
-          items={[
-            isOpen &&
-              needed !== undefined &&
-              count > 0 && [t('approvals'), t('someOf', { threshold: count, count: needed })],
-            approvers.length > 0 && [
-              t('approvedBy'),
-              approvers.map((who) => (
-                <div>
-                  <Party address={who} />
-                </div>
-              )),
-            ],
-          ]}
-        />
-        {ask && (
-          <div class="row end">
-            {stage === 'scheduled' && (
-              <Button onClick={() => ask(WITHDRAWAL)}>{t('withdraw')}</Button>
-            )}
-            {isOpen && action && !approvers.includes(address) && (
-              <Button variant="primary" onClick={() => ask(action)}>
-                {t('approve')}
-              </Button>
-            )}
-          </div>
-        )}
-      </div>
-    </Card>
-  );
 }
 
 function Voters({ votes }: { votes: RecordedProposal['votes'] }) {
@@ -212,11 +157,7 @@ function Propose({ chain, status, changeable, ask }: Props) {
   return (
     <Card title={t('propose')}>
       <TaskForm submit={t('review')} onSubmit={review}>
-        <Field
-          label={t('change')}
-          options={kinds.slice(0, Number(status.rules) >= 2 ? 2 : 1)}
-          {...bind('what')}
-        />
+        <Field label={t('change')} options={kinds} {...bind('what')} />
         {values.what === 'engine' ? (
           <>
             <Field
@@ -256,8 +197,11 @@ function Propose({ chain, status, changeable, ask }: Props) {
 }
 
 function Board(props: Props) {
-  const { status, governors, needed, proposals, recorded, ask } = props;
+  const { status, governors, needed, recorded, ask } = props;
   const isPending = recorded.some(({ state }) => state === 'open' || state === 'scheduled');
+  // Only an election schedules a change without a proposal.
+  const election = status.switch?.phase !== 'proposed' &&
+    !recorded.some(({ state }) => state === 'scheduled') && status.switch;
   return (
     <div class="grid top">
       <div class="stack">
@@ -266,10 +210,8 @@ function Board(props: Props) {
             <UserText text={status.switch_obstacle} />
           </Notice>
         )}
-        {proposals.map((proposal) => (
-          <ProposalCard {...props} proposal={proposal} />
-        ))}
-        {proposals.length === 0 && !isPending && (
+        {election && <Notice>{t('elected', { height: formatNumber(election.at) })}</Notice>}
+        {!isPending && (
           <Card>
             <p class="empty">{t('noProposals')}</p>
           </Card>
@@ -321,10 +263,7 @@ export function GovernanceView({ account, chains }: ViewProps) {
     action?.kind === 'switch' &&
     action !== WITHDRAWAL &&
     governance.data?.status.switch &&
-    (governance.data.status.switch.phase !== 'proposed' || governance.data.recorded.length === 0) &&
-    !governance.data.proposals.some(
-      (proposal) => proposal.action && digestOf(proposal.action) === digestOf(action),
-    );
+    governance.data.status.switch.phase !== 'proposed';
   return (
     <>
       <Heading title={t('governance')}>

@@ -47,10 +47,6 @@ export const keyStrings = {
   // The view Keys
   keys: ['Keys', '密钥'],
   keysHelp: ["Each chain has its own record of an account's keys.", '每条链各自记录账户的密钥。'],
-  noKeyRules: [
-    'Keys cannot be replaced on {chain}. That needs rule version 3.',
-    '无法在 {chain} 上更换密钥。此功能需要第 3 版规则。',
-  ],
   currentKey: ['Key', '当前密钥'],
   offeredTo: ['Offered to', '待接管的密钥'],
   limitedKeys: ['Limited keys', '受限密钥'],

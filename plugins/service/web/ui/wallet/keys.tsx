@@ -63,7 +63,7 @@ function ChainWarnings({ chain, chains }: { chain: Chain; chains: Chain[] }) {
       {!isNodeAway && answers.some(({ status }) => status === 'rejected') && (
         <Notice tone="warning">{t('recoveryUnknown', { chain: chain.name })}</Notice>
       )}
-      {answers.map((answer, i) => answer.status === 'fulfilled' && answer.value && (
+      {answers.map((answer, i) => answer.status === 'fulfilled' && (
         <RecoveryWarning account={spenders[i]!} chain={chain} keys={answer.value}
           object={() => setObjector(spenders[i])} />
       ))}
@@ -129,7 +129,7 @@ function ApprovalForm({ guardian, chain, ask }: { guardian: Spender; chain: Chai
   const review = async () => {
     const account = readRecipient(typed.account);
     const key = fold(typed.key) ? readKey(typed.key) : NOBODY;
-    const own = (await loadKeys(chain, account))?.guardians
+    const own = (await loadKeys(chain, account)).guardians
       .find(({ address }) => canonical(address) === guardian.address);
     if (!own) throw new InputError(t('notGuardian', { name: guardian.name, chain: chain.name }));
     if (key === NOBODY && !own.approves) throw new InputError(t('noApproval'));
@@ -216,7 +216,7 @@ export function KeysView({ account, chains }: ViewProps) {
       <OldKeyWarning {...{ chain, chains }} account={account.address}
         newKey={query.data?.offered} />
       <Loaded query={query}>
-        {(keys) => !keys ? <Notice>{t('noKeyRules', { chain: chain.name })}</Notice> : (
+        {(keys) => (
           <>
             {account.kind === 'passkey' && <DomainWarning keys={keys} />}
             <KeyFacts keys={keys} />

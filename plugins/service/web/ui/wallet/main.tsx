@@ -24,7 +24,7 @@ import { HistoryView } from './history.js';
 import { KeysView, RecoveryWarnings } from './keys.js';
 import { asked, isLinked } from './link.js';
 import { Notices } from './notices.js';
-import { AvailableChains, OutageWarning, useChoiceIsUnavailable } from './outage.js';
+import { AvailableChains, LagWarning, OutageWarning, useChoiceIsUnavailable } from './outage.js';
 import { Overview } from './overview.js';
 import type { ViewProps } from './parts.js';
 import { PendingList } from './pending.js';
@@ -113,6 +113,7 @@ function Unlocked({ wallet }: { wallet: Contents }) {
     return (
       <Frame name={t('wallet')} width="narrow" withToken>
         <OutageWarning />
+        <LagWarning chains={chains.data ?? []} />
         <Loaded query={chains}>
           {(list) => <RequestsView chains={list} readable={readable} />}
         </Loaded>
@@ -123,6 +124,7 @@ function Unlocked({ wallet }: { wallet: Contents }) {
     <Frame name={t('wallet')} nav={nav} withToken
       tools={<Tools wallet={wallet} chains={chains.data ?? []} />}>
       <OutageWarning />
+      <LagWarning chains={chains.data ?? []} />
       <RecoveryWarnings chains={chains.data ?? []} />
       <PendingList chains={chains.data ?? []} />
       {/* Keys can be backed up without a node. */}

@@ -3,9 +3,7 @@
 import { InputError, parseAddress, PASSKEY_SCHEME, type records } from '@vtchain/client';
 import { client, type AnyAction } from '../common/index.js';
 import { canonical } from './accounts.js';
-import {
-  isDeadAddress, itemsOf, loadChainList, loadRules, unlessRefused, type Chain,
-} from './chains.js';
+import { isDeadAddress, loadChainList, unlessRefused, type Chain } from './chains.js';
 import { loadExit } from './exits.js';
 import { checkControls } from './move-controls.js';
 import { acceptsPasskeys } from './passkey.js';
@@ -14,8 +12,6 @@ import { ownerKey, replacedKey } from './signers.js';
 import { t } from './strings.js';
 
 type Send = Extract<records.TxMove, { to: string }>;
-
-const KEYED_MOVE_RULES = 3;
 
 /** During a wind-down, a subchain's own assets may still go home, and everything may leave it. */
 async function checkOpen(from: Chain, to: Chain, asset: string): Promise<void> {
@@ -32,13 +28,8 @@ async function checkOpen(from: Chain, to: Chain, asset: string): Promise<void> {
   }
 }
 
-/** A customer's list lacks the transfers of others. Only nodes without customers need it. */
 async function nextNumber(from: Chain, to: Chain): Promise<number> {
-  const node = client(from.name);
-  const { next_outgoing } = await node.call('move.get', { id: to.id, number: 0 });
-  if (next_outgoing !== undefined) return Number(next_outgoing);
-  const [newest] = itemsOf(await node.call('move.list', { id: to.id, count: 1 }));
-  return newest ? Number(newest.number) + 1 : 0;
+  return Number((await client(from.name).call('move.get', { id: to.id, number: 0 })).next_outgoing);
 }
 
 /** The second look tells a rollback from another transfer that has left and arrived meanwhile. */
@@ -46,15 +37,6 @@ async function isNumberUsed(from: Chain, to: Chain): Promise<boolean> {
   const number = await nextNumber(from, to);
   const { arrived } = await client(to.name).call('move.get', { id: from.id, number });
   return arrived && (await nextNumber(from, to)) === number;
-}
-
-/**
- * Older rules take no transfer that names a key. Only original keys rule there, so an account that
- * has returned to that one needs no such protection.
- */
-export async function chooseAct(from: Chain, to: Chain, account: string): Promise<Send['act']> {
-  const hasReturned = (await replacedKey(from, account)) === canonical(account);
-  return hasReturned && (await loadRules(to)) < KEYED_MOVE_RULES ? 'send_any_key' : 'send';
 }
 
 /** A key that was replaced on one chain, perhaps after a theft, may still rule on the other. */

@@ -6,12 +6,10 @@ import {
 } from '@vtchain/client';
 import { client, isNotFound, receiptLabel } from '../common/index.js';
 import { canonical, isSomebody } from './accounts.js';
-import { loadRules, unlessRefused, voucherOf, type Chain } from './chains.js';
+import { unlessRefused, voucherOf, type Chain } from './chains.js';
 import type { Doubt } from './recipients.js';
 import { ownerKey, replacedKey } from './signers.js';
 import { t } from './strings.js';
-
-const CONTROLS_RULES = 3;
 
 type Controls = ApiAssetControls;
 
@@ -45,7 +43,7 @@ interface Arrival {
 
 /** Undefined if the asset has never had controls on this chain. */
 async function loadControls(chain: Chain, asset: string): Promise<Controls | undefined> {
-  if (asset === TOKEN || asset === GAS || (await loadRules(chain)) < CONTROLS_RULES) return;
+  if (asset === TOKEN || asset === GAS) return;
   return (await client(chain.name).call('bank.controls', { asset })).value ?? undefined;
 }
 
@@ -114,9 +112,6 @@ export async function proveControls(route: Route, height?: number) {
 
 async function proveChange(route: Route, source: Controls, copy?: Controls, height?: number) {
   const { from, to, asset } = route;
-  if ((await loadRules(to)) < CONTROLS_RULES) {
-    throw new InputError(t('controlsUnsupported', { chain: to.name }));
-  }
   const officers = newOfficers(source, copy);
   if (copy && officers.length === 0 && copy.controls.length <= source.controls.length) return;
   if (source.controls.length > 0) await Promise.all(officers.map((a) => checkOfficer(route, a)));

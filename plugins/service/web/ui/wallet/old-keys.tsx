@@ -21,14 +21,12 @@ interface Owner {
   chain: string;
   /** Undefined if the node does not say. */
   key?: string;
-  /** Whether the chain's rules are too old to replace a key. */
-  isFixed?: boolean;
 }
 
 async function loadOwner(chain: Chain, account: string): Promise<Owner> {
   try {
     const keys = await loadKeys(chain, account);
-    return { chain: chain.name, key: canonical(keys?.key ?? account), isFixed: !keys };
+    return { chain: chain.name, key: canonical(keys.key) };
   } catch {
     return { chain: chain.name };
   }
@@ -49,7 +47,6 @@ export function OldKeyWarning(props: Place & { account: string; newKey?: string 
     : all.filter((owner) => owner.chain !== chain.name && owner.key !== canonical(newKey));
   const differ = new Set(owners.map(({ key = account }) => key)).size > 1;
   if (newKey ? owners.length === 0 : !differ) return null;
-  const fixed = owners.filter(({ isFixed }) => isFixed);
   const wordingOf = (key: string) =>
     (newKey ? 'oldKeyRules' : key === account ? 'originalKeyRules' : 'keyRules');
   const title = newKey ? t('replacedOnlyHere', { chain: chain.name }) : t('keysDiffer');
@@ -64,7 +61,6 @@ export function OldKeyWarning(props: Place & { account: string; newKey?: string 
         </p>
       ))}
       <p>{fill(t('replaceEverywhere'), { command: <code>{ROTATE_COMMAND}</code> })}</p>
-      {fixed.length > 0 && <p>{t('noKeyRules', { chain: namesOf(fixed) })}</p>}
     </Notice>
   );
 }

@@ -28,7 +28,7 @@ export interface Entry extends SignedTransaction {
   signedHeight: number;
   /** The assets that it spends, to show its amounts while the node is away. */
   assets: Record<string, AssetInfo | undefined>;
-  /** The origin of the page that got it to send. The wallet never sends such a transaction. */
+  /** The origin of the page that got it to send. The wallet never sends it while it is valid. */
   handedTo?: string;
   /** Once this is set, one node's rejection no longer proves that no node has it. */
   wasResent?: boolean;

@@ -64,7 +64,7 @@ function Explanation({ entry }: { entry: Entry }) {
   return (
     <>
       <p>
-        {handedTo
+        {handedTo && state === 'pending'
           ? t('pendingHandedOver', { origin: handedTo })
           : t(LOOKS[state].help, { height: formatNumber(height) })}
       </p>

@@ -61,5 +61,5 @@ export async function loadKeyedReview(
   const payload = plain.payload.replace(real, standIn);
   const { drafts, effects } = await loadReview(chain, account, [{ ...plain, payload }]);
   const bytes = fromHex(toHex(drafts[0]!.bytes).replace(standIn, real));
-  return { drafts: [draftOf(bytes, chain)], effects };
+  return { drafts: [{ ...drafts[0]!, ...draftOf(bytes, chain) }], effects };
 }

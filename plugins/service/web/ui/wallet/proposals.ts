@@ -1,38 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a chain's governors are deciding. Approvals count only for equal payloads.
 import {
-  encodePayload,
   fromHex,
   kinds,
-  RpcError,
-  toHex,
-  AccessError,
   type Action,
   type ApiChainStatusResult,
   type ApiGovernorsProposal,
-  type ApiSwitchTransaction,
-  type ApiTransaction,
   type Kind,
   type Prefix,
 } from '@vtchain/client';
-import { taggedHash, utf8 } from '@vtchain/client/bytes';
+import { utf8 } from '@vtchain/client/bytes';
 import { client, decodeAction } from '../common/index.js';
 import { canonical } from './accounts.js';
 
-/** From rule version 3, the ledger records each proposal with its votes. */
 export interface RecordedProposal extends ApiGovernorsProposal {
   /** Undefined if the ledger has dropped the payload, or this wallet cannot read it. */
   action?: Action;
-}
-
-/** A pending change under earlier rules, or the result of an election. */
-export interface Proposal {
-  /** Undefined if this node no longer has the transaction that made the proposal. */
-  action?: Action;
-  stage: 'proposed' | 'scheduled' | 'sealing' | 'rival';
-  approvals?: number;
-  /** The governors of whom the node's history shows an approval. */
-  approvers: string[];
 }
 
 export interface Governance {
@@ -41,7 +24,6 @@ export interface Governance {
   /** Undefined if the validators govern. */
   needed?: number;
   changeable: { name: string; value: string }[];
-  proposals: Proposal[];
   recorded: RecordedProposal[];
 }
 
@@ -56,87 +38,6 @@ export function amendment(at: bigint, rules: number, name: string, value: string
   const dot = name.lastIndexOf('.');
   const change = `[${name.slice(0, dot)}]\n${name.slice(dot + 1)}=${value}\n`;
   return switchAction(at, 'rules', `[chain]\nrules = ${rules}\n${change}`);
-}
-
-function actionOf({ at, to = '', options_hex, members }: ApiSwitchTransaction): Action {
-  const validators = members.map(({ name = '', public_key, weight }) => ({
-    name,
-    pk: fromHex(public_key),
-    weight: BigInt(weight),
-  }));
-  const options = fromHex(options_hex);
-  return { kind: 'switch', payload: { at: BigInt(at), engine: to, options, members: validators } };
-}
-
-export function digestOf(action: Action): string {
-  return toHex(taggedHash('VTC/switch/1', encodePayload(action)));
-}
-
-/** A node may keep no history, or may have pruned the block. */
-function orNothing(error: unknown): ApiTransaction[] {
-  if (error instanceof RpcError || error instanceof AccessError) return [];
-  throw error;
-}
-
-/** The status has only a switch's digest, so its payload is looked up in recent transactions. */
-async function loadSwitches({ status, governors }: Governance): Promise<Proposal[]> {
-  const { name, switch: pending } = status;
-  if (!pending) return [];
-  const since = Number(pending.since);
-  const lists = await Promise.all([
-    client(name)
-      .call('block.get', { height: since, txs: true })
-      .then(({ txs }) => txs as ApiTransaction[], orNothing),
-    ...governors.map(({ address }) =>
-      client(name)
-        .call('tx.list', { address })
-        .then(
-          ({ txs }) =>
-            txs
-              .filter(({ height, receipt }) => Number(height) >= since && receipt?.code === 'done')
-              .map(({ tx }) => tx),
-          orNothing,
-        ),
-    ),
-  ]);
-  const sent = lists
-    .flat()
-    .filter((tx): tx is ApiSwitchTransaction => tx.kind === 'switch')
-    .map((tx) => ({ sender: canonical(tx.sender), action: actionOf(tx) }));
-  const proposal = (stage: Proposal['stage'], digest: string): Proposal => {
-    const equal = sent.filter(({ action }) => digestOf(action) === digest);
-    const approvers = governors
-      .map(({ address }) => address)
-      .filter((address) => equal.some(({ sender }) => sender === address));
-    const action = digest === digestOf(WITHDRAWAL) ? WITHDRAWAL : equal[0]?.action;
-    return { stage, action, approvers };
-  };
-  const rivals = pending.instead ? [proposal('rival', pending.instead.digest)] : [];
-  return [proposal(pending.phase, pending.digest), ...rivals];
-}
-
-async function loadMotions(chain: string): Promise<Proposal[]> {
-  const [{ proposed: access }, { proposed: registrars }] = await Promise.all([
-    client(chain).call('chain.channel', {}),
-    client(chain).call('chain.registrars', {}),
-  ]);
-  const motion = (action: Action, agreed: number | string): Proposal => ({
-    stage: 'proposed',
-    action,
-    approvals: Number(agreed),
-    approvers: [],
-  });
-  const motions: Proposal[] = [];
-  if (access) {
-    const { organisations, roles, certificates } = access;
-    const payload = { is_listed: access.access, organisations, roles, certificates };
-    motions.push(motion({ kind: 'channel', payload }, access.agreed));
-  }
-  if (registrars) {
-    const payload = { list: registrars.registrars };
-    motions.push(motion({ kind: 'registrars', payload }, registrars.agreed));
-  }
-  return motions;
 }
 
 const RECENT_PROPOSALS = 5;
@@ -183,14 +84,5 @@ export async function loadGovernance(chain: string, prefix: Prefix): Promise<Gov
   const stated = Number(parameters.find(({ name }) => name === 'chain.approvals')?.value);
   const needed = governors.length > 0 ? stated || (governors.length >> 1) + 1 : undefined;
   const changeable = parameters.filter(({ name, governed }) => governed && name !== 'chain.rules');
-  const governance = { status, governors, needed, changeable, proposals: [], recorded: [] };
-  if (Number(status.rules) >= 3) {
-    const recorded = await loadRecorded(chain, prefix);
-    const isElection =
-      status.switch?.phase !== 'proposed' && !recorded.some(({ state }) => state === 'scheduled');
-    const proposals = isElection ? (await loadSwitches(governance)).slice(0, 1) : [];
-    return { ...governance, proposals, recorded };
-  }
-  const proposals = await Promise.all([loadSwitches(governance), loadMotions(chain)]);
-  return { ...governance, proposals: proposals.flat() };
+  return { status, governors, needed, changeable, recorded: await loadRecorded(chain, prefix) };
 }

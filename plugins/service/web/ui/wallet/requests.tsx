@@ -29,7 +29,7 @@ import { loadTerms, signInTo } from './keyring.js';
 import { answer, asked, lastAsker, type Asked } from './link.js';
 import { fill, Problem } from './parts.js';
 import { findFile, loadKeyedReview, readFile } from './private-files.js';
-import { loadReview } from './review.js';
+import { loadReview, useRenewal } from './review.js';
 import { rememberSite, SignedIn } from './sign-in.js';
 import { t } from './strings.js';
 import { Summary } from './summary.js';
@@ -102,13 +102,14 @@ interface SignProps {
 }
 
 function SignRequest({ which, request, account, chain, chains }: SignProps) {
-  const { data, error } = useQuery(
+  const { data, error, reload } = useQuery(
     () =>
       request.method === 'sign'
         ? loadReview(chain, account, request.transactions)
         : loadKeyedReview(chain, account as KeyAccount, request),
     [account.address],
   );
+  useRenewal(reload);
   const hasGasLimits = request.method === 'sign' && request.transactions.every((tx) => tx.gasLimit);
   const willFail = data?.effects.willFail;
   // With a gas limit of its own, a developer may want the failure and its trace on the chain.
@@ -117,7 +118,7 @@ function SignRequest({ which, request, account, chain, chains }: SignProps) {
     // A browser shows one passkey prompt at a time.
     const signed = [];
     for (const draft of data!.drafts) signed.push(await sign(draft, account));
-    await recordHandedOver(chain, signed, data!.effects, which.origin);
+    await recordHandedOver(chain, signed, data!.effects, which.origin, data!.drafts[0]!.height);
     answer(which, signed);
   };
   return (

@@ -22,17 +22,16 @@ export async function loadReview(
   chain: Chain,
   account: Spender,
   list: readonly LinkTransaction[],
-  isSentAtOnce = false,
 ) {
   // The node's next nonce counts only the pending transactions that it has.
   await checkPending();
-  const drafts = await prepare(chain, account, list, isSentAtOnce);
+  const drafts = await prepare(chain, account, list);
   return { drafts, effects: await loadEffects(chain, drafts) };
 }
 
 /** A payment whose sender cannot pay the fee gets a sponsor, if one covers it. */
-async function loadOwnReview(chain: Chain, account: Spender, action: Action, isKey: boolean) {
-  const load = (what: Action) => loadReview(chain, account, [encodeAction(what)], isKey);
+async function loadOwnReview(chain: Chain, account: Spender, action: Action) {
+  const load = (what: Action) => loadReview(chain, account, [encodeAction(what)]);
   const plain = await load(action);
   if (action.kind !== 'transfer' && action.kind !== 'pay') return plain;
   if (!plain.effects.lacksFee) return plain;
@@ -41,6 +40,14 @@ async function loadOwnReview(chain: Chain, account: Spender, action: Action, isK
     if (sponsored.effects.fee <= feeMax) return sponsored;
   }
   return plain;
+}
+
+/** A request id expires, so a review that stays open needs a new one. */
+export function useRenewal(reload: () => unknown): void {
+  useEffect(() => {
+    const timer = setInterval(reload, LIFETIME_MS / 2);
+    return () => clearInterval(timer);
+  }, []);
 }
 
 /** It takes the focus from the button that the result has replaced. */
@@ -96,20 +103,14 @@ export function ReviewDialog({
   sequel,
   onClose,
 }: ReviewProps) {
-  // Several signers may take days, so their transaction does not expire.
-  const isKey = signsAlone(account);
   const review = useQuery(async () => {
-    const loaded = await loadOwnReview(chain, account, action, isKey);
+    const loaded = await loadOwnReview(chain, account, action);
     if (doubt) loaded.effects.doubts.push(doubt);
     return loaded;
   }, []);
   // The review is built again when the node comes back, but what was signed must stay.
   const signed = useRef<typeof review.data>();
-  // A request id expires, so a review that stays open gets a new one.
-  useEffect(() => {
-    const timer = setInterval(() => signed.current || review.reload(), LIFETIME_MS / 2);
-    return () => clearInterval(timer);
-  }, []);
+  useRenewal(() => signed.current || review.reload());
   const data = signed.current ?? review.data;
   const sending = useSending(data?.drafts[0]!.decoded.id);
   const { equal } = useConflicts(chain, data?.drafts ?? []);

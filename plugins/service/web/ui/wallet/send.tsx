@@ -21,7 +21,6 @@ import { availableOf } from './gateway/parts.js';
 import { useQuote } from './gateway/quote.js';
 import { t as gateway } from './gateway/strings.js';
 import { fold, readAmount, readRecipient } from './input.js';
-import { chooseAct } from './move-checks.js';
 import { MoveList, MoveSequel } from './move-list.js';
 import { loadLinks, MOVE_DEADLINE_MS } from './moves.js';
 import { ChainField, TaskForm, useChain, useFields, WatchOnly, type ViewProps } from './parts.js';
@@ -40,7 +39,7 @@ async function actionOf(chain: Chain, destination: Chain, typed: Typed): Promise
   const amount = readAmount(typed.amount, (await assetInfo(chain.name, asset)).decimals);
   if (destination.id !== chain.id) {
     const until_ms = BigInt(Date.now() + MOVE_DEADLINE_MS);
-    const act = await chooseAct(chain, destination, to);
+    const act = 'send';
     return { kind: 'move', payload: { act, chain: destination.id, to, asset, amount, until_ms } };
   }
   if (await isDeadAddress(chain, to)) throw new InputError(t('deadRecipient'));

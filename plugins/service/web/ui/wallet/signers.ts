@@ -6,17 +6,12 @@ import {
 } from '@vtchain/client';
 import { assetInfo, client, type AnyAction } from '../common/index.js';
 import { canonical, keyAccounts, keysOf, signerOf } from './accounts.js';
-import { loadRules, loadSchemes, unlessRefused, type Chain } from './chains.js';
+import { loadSchemes, unlessRefused, type Chain } from './chains.js';
 import { admitGuest } from './keyring.js';
 import { contents, type SoleAccount } from './vault.js';
 
-/** The rule version from which an account's key can be replaced. */
-const ROTATION_RULES = 3;
-
-/** Null only under older rules; a node that does not answer is an error. */
-export async function loadKeys(chain: Chain, account: string): Promise<ApiAccountKeys | null> {
+export async function loadKeys(chain: Chain, account: string): Promise<ApiAccountKeys> {
   const node = client(chain.name);
-  if ((await loadRules(chain)) < ROTATION_RULES) return null;
   // A light node answers only the first question, and a signed-in guardian only the second.
   const entry = await node.call('accounts.get', { account }).catch(async (error: unknown) => {
     if (!(error instanceof AccessError)) throw error;

@@ -42,7 +42,7 @@ export async function simulate(chain: Chain, tx: DecodedTransaction): Promise<Tr
   try {
     return await run(chain, tx);
   } catch (error) {
-    // Chains of rule version 1 and light nodes do not simulate, which must not stop a payment.
+    // Light nodes do not simulate, which must not stop a payment.
     if (error instanceof RpcError && (tx.gasLimit > 0n || !isMetered(tx))) return undefined;
     throw error;
   }

@@ -37,6 +37,12 @@ export const t = catalogue({
   status: ['Status', '状态'],
   full: ['The limit is {max}.', '数量上限为 {max}。'],
   tickFirst: ['Tick the box to confirm.', '请先勾选确认框。'],
+  lagTitle: ['Balances on {chains} may be out of date', '{chains} 链上的余额可能已过时'],
+  lagHelp: [
+    'The node is behind, has halted, or cannot reach the validators. Do not rely on these '
+      + 'balances, and do not repeat a payment that seems to be missing.',
+    '节点尚未同步、已停止或无法连接验证者。请勿依赖这些余额，也不要因为未看到某笔付款而重复支付。',
+  ],
   chainUnavailable: ['A chain is unavailable', '有链暂时不可用'],
   chainUnavailableHelp: [
     'The node cannot open one of its chains. Balances, payments and keys on that chain are '
@@ -317,11 +323,6 @@ export const t = catalogue({
       + 'to run “vtchain asset sync” for that chain, and then to allow the recipient.',
     '该资产在 {chain} 链上的许可名单尚未建立，未发送任何交易。请联系发行方先为该链运行“vtchain asset sync”，再许可收款方。',
   ],
-  controlsUnsupported: [
-    '{chain} cannot enforce this asset’s controls, so it takes none of it until its governors '
-      + 'upgrade its rules.',
-    '{chain} 链无法执行该资产的管控，在其治理方升级规则之前不接受该资产。',
-  ],
   controlsUnproven: [
     '{chain} does not know this asset’s present controls, and this node does not give you their '
       + 'proof. Ask the issuer to run “vtchain asset sync” for that chain.',
@@ -367,9 +368,8 @@ export const t = catalogue({
   ],
   archivedTitle: ['{chain} has stopped', '{chain} 链已停止'],
   archivedHelp: [
-    'If {parent} still has funds locked for it, “vtchain exit request {chain}” opens the claims. '
-      + 'That needs rule version 3 on {parent}.',
-    '若 {parent} 链上仍有为其锁定的资产，可用“vtchain exit request {chain}”开启领取。这要求 {parent} 链使用第 3 版规则。',
+    'If {parent} still has funds locked for it, “vtchain exit request {chain}” opens the claims.',
+    '若 {parent} 链上仍有为其锁定的资产，可用“vtchain exit request {chain}”开启领取。',
   ],
   claimUntil: [
     'From {time}, the governors may pay out what nobody has claimed.',
@@ -607,12 +607,8 @@ export const t = catalogue({
   ],
 
   // Governance
-  proposal: ['Proposal', '提案'],
+  elected: ['The elected validators take over after block {height}.', '当选的验证者将在区块 {height} 之后接任。'],
   noProposals: ['Nothing awaits approval', '暂无待批准的提案'],
-  proposedStage: ['Awaits approval', '待批准'],
-  rivalStage: ['Awaits approval as a replacement', '替代提案待批准'],
-  scheduledStage: ['Approved', '已批准'],
-  sealingStage: ['Taking effect', '即将生效'],
   numberedProposal: ['Proposal {id}', '提案 {id}'],
   openProposal: ['Open', '表决中'],
   scheduledProposal: ['Scheduled', '已排期'],
@@ -632,10 +628,6 @@ export const t = catalogue({
   approveSentence: ['Approve proposal {id}.', '赞成提案 {id}。'],
   againstSentence: ['Vote against proposal {id}.', '反对提案 {id}。'],
   withdrawSentence: ['Take back your vote on proposal {id}.', '撤回对提案 {id} 的投票。'],
-  proposalUnknown: [
-    'This node no longer has the text of the proposal. Approve it with the proposer’s command.',
-    '本节点已没有该提案的内容。请使用提案人的命令进行批准。',
-  ],
   approvals: ['Approvals', '批准数'],
   approvalsNeeded: ['Approvals needed', '所需批准数'],
   approvedBy: ['Approved by', '批准人'],

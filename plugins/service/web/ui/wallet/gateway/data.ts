@@ -39,7 +39,7 @@ export function useLive<T>(load: () => Promise<T>, keys: Parameters<typeof useQu
   return useQuery(load, keys, useStore(clock));
 }
 
-/** Older rule versions and light nodes refuse some lists, which must not stop a payment. */
+/** A light node refuses some lists, which must not stop a payment. */
 export async function scanIfOffered<T>(scan: Scan<T>): Promise<T[]> {
   return (await unlessRefused(scanAll(scan))) ?? [];
 }
@@ -122,8 +122,6 @@ export interface Ledger {
   proposedVault?: ApiVaultProposal;
   /** Whether that is the only vault, so that there are no deposit addresses. */
   isUnproven: boolean;
-  /** False before rule version 3, under which what is not credited is lost. */
-  hasStrays: boolean;
 }
 
 export interface Outside extends ApiOutsideAsset, Ledger {
@@ -136,9 +134,9 @@ async function loadLedger({ name }: Chain, network: ApiNetwork): Promise<Ledger>
   const params = { network: Number(network.number) };
   const [vaults, answer] = await Promise.all([
     scanAll((page) => client(name).call('custody.vaults', { ...params, ...page })),
-    unlessRefused(client(name).call('custody.vault_proposal', params)),
+    client(name).call('custody.vault_proposal', params),
   ]);
-  const proposed = answer?.value ?? undefined;
+  const proposed = answer.value ?? undefined;
   const isUnproven = proposed?.number === network.vault;
   const counts = isUnproven || Date.now() < Number(proposed?.proposed_ms) + PROPOSAL_MS;
   return {
@@ -146,7 +144,6 @@ async function loadLedger({ name }: Chain, network: ApiNetwork): Promise<Ledger>
     threshold: Number(vaults.at(-1)?.terms.threshold ?? 0),
     proposedVault: counts ? proposed : undefined,
     isUnproven,
-    hasStrays: answer !== undefined,
   };
 }
 
@@ -155,7 +152,7 @@ export async function loadOutside(chain: Chain): Promise<{ ledgers: Ledger[]; as
   const [networks, entries, proposals] = await Promise.all([
     scanAll((page) => node.call('custody.networks', page)),
     scanAll((page) => node.call('custody.assets', page)),
-    scanIfOffered((page) => node.call('custody.asset_proposals', page)),
+    scanAll((page) => node.call('custody.asset_proposals', page)),
   ]);
   const ledgers = await Promise.all(networks.map((network) => loadLedger(chain, network)));
   const assets = ledgers.flatMap((ledger) =>

@@ -15,7 +15,7 @@ import {
   Table,
   Time,
 } from '../../common/index.js';
-import { unlessRefused, type Chain } from '../chains.js';
+import type { Chain } from '../chains.js';
 import { WatchOnly } from '../parts.js';
 import { QrCode } from '../receive.js';
 import { Arrivals } from './arrivals.js';
@@ -31,13 +31,13 @@ const TONES = { credited: 'good', delayed: 'warning', undone: 'danger' } as cons
 
 type Props = PageProps & { waits: Wait[] };
 
-/** `plain` takes transfers without a memo. Older vaults and rule version 2 have none. */
+/** `plain` takes transfers without a memo. Older vaults have none. */
 async function loadAddress({ name }: Chain, params: { network: number; account: string }) {
   const entry = (await client(name).call('custody.address', params)).value;
   if (!entry) return null;
   const slot = { network: params.network, slot: entry.slot };
-  const named = await unlessRefused(client(name).call('custody.slot_address', slot));
-  return { ...entry, plain: named?.value?.plain };
+  const named = await client(name).call('custody.slot_address', slot);
+  return { ...entry, plain: named.value?.plain };
 }
 
 function Destination({ chain, account, ask, waits, outside }: Props & { outside: Outside }) {
@@ -86,7 +86,7 @@ function Destination({ chain, account, ask, waits, outside }: Props & { outside:
 
 function Instructions({ assets, ...page }: Props & { assets: Outside[] }) {
   const [outside, field] = useOutsideChoice(assets);
-  const { symbol, network, terms, proposal, isUnproven, hasStrays } = outside;
+  const { symbol, network, terms, proposal, isUnproven } = outside;
   const name = network.ledger.name ?? '';
   // Terms that nobody has checked may be wrong, so nothing invites a payment.
   if (proposal || isUnproven) {
@@ -120,9 +120,7 @@ function Instructions({ assets, ...page }: Props & { assets: Outside[] }) {
             ]}
           />
         </div>
-        <p class="muted small">
-          {t(hasStrays ? 'depositStrayHelp' : 'depositHelp', { symbol, network: name })}
-        </p>
+        <p class="muted small">{t('depositHelp', { symbol, network: name })}</p>
       </div>
     </Card>
   );

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What trades, payments and withdrawals take from their sender.
 import type { records } from '@vtchain/client';
-import { assetInfo, client, type AnyAction, type AssetInfo } from '../../common/index.js';
+import { assetInfo, type AnyAction, type AssetInfo } from '../../common/index.js';
 import { canonical } from '../accounts.js';
 import type { Chain } from '../chains.js';
 import type { Sum } from '../effects.js';
@@ -20,9 +20,6 @@ export function resultOf(trial?: Trial): bigint | undefined {
   const result = trial?.code === 'done' ? trial.run?.result : undefined;
   return typeof result === 'string' && /^\d+$/.test(result) ? BigInt(result) : undefined;
 }
-
-/** The rule version from which a receipt says what became of an order. */
-const MARKET_RULES = 3;
 
 type CutReason = 'unfilled' | 'too_many_orders' | 'rounding' | 'below_minimum' | 'self_trade';
 
@@ -50,12 +47,6 @@ export function orderOutcomeOf(run: Trial['run']): OrderOutcome | undefined {
     reason: cut?.reason,
     ownCancelled: own.length,
   };
-}
-
-/** Undefined under older rules, which do not say whether an order's rest was dropped. */
-export async function forecastOrder(chain: Chain, trial?: Trial) {
-  const { rules } = await client(chain.name).call('chain.status', {});
-  return Number(rules) >= MARKET_RULES ? orderOutcomeOf(trial?.run) : undefined;
 }
 
 /** The smallest units of the quote asset that a quantity costs, rounded up. */

@@ -40,7 +40,7 @@ function Verdict({ missing, audited_ms }: Outside) {
   );
 }
 
-/** What the operators read from the outside ledger. Rule version 2 has only the shortfall. */
+/** What the operators read from the outside ledger. An audit may have left only a shortfall. */
 function useCount(chain: Chain, { asset, terms, held, missing, audited_ms }: Outside) {
   const load = () => unlessRefused(client(chain.name).call('custody.balance', { asset }));
   const balance = useLive(load, [chain.name, asset]).data?.value;

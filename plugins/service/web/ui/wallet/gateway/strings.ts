@@ -138,11 +138,6 @@ export const t = catalogue({
   creditedAfter: ['Credited after', '入账条件'],
   confirmations: ['{count} confirmations', '{count} 次确认'],
   depositHelp: [
-    'Send only {symbol}, and only on {network}. Less than the minimum is neither credited nor '
-      + 'returned.',
-    '请仅通过 {network} 网络转入 {symbol}。低于最低金额的充值不会入账，也不会退回。',
-  ],
-  depositStrayHelp: [
     'Send only {symbol}, and only on {network}. Less than the minimum is not credited by itself.',
     '请仅通过 {network} 网络转入 {symbol}。低于最低金额的充值不会自动入账。',
   ],
