@@ -118,16 +118,16 @@ What a plugin for VTChain is compiled with: C headers with a manual page each,
 vtchain-1.pc, the macro VT_PLUGIN_INIT for autoconf and what the command
 `vtchain plugin new` makes projects from. There is no library to link with.
 
-%package -n libvtchain-client1
+%package -n libvtchain-client2
 Summary:        Blockchains whose consensus is a plugin - client library
 
-%description -n libvtchain-client1
+%description -n libvtchain-client2
 The shared library with which programs sign transactions, call contracts,
 follow events and check proofs on VTChain networks.
 
 %package -n libvtchain-client-devel
 Summary:        Blockchains whose consensus is a plugin - header for clients
-Requires:       libvtchain-client1%{?_isa} = %{version}-%{release}
+Requires:       libvtchain-client2%{?_isa} = %{version}-%{release}
 
 %description -n libvtchain-client-devel
 The header and the pkg-config file for C and C++ programs that use the client
@@ -160,9 +160,9 @@ rm %{buildroot}%{_libdir}/libvtchain-client.la
 # `make check` wants two processors for minutes and ports of its own
 build/vtchain --version
 
-%post -n libvtchain-client1 -p /sbin/ldconfig
+%post -n libvtchain-client2 -p /sbin/ldconfig
 
-%postun -n libvtchain-client1 -p /sbin/ldconfig
+%postun -n libvtchain-client2 -p /sbin/ldconfig
 
 %post -n vtchaind
 %{?systemd_post:%systemd_post vtchaind.service}
@@ -218,9 +218,9 @@ build/vtchain --version
 %{_datadir}/vtchain/plugin.map
 %{_mandir}/man3/*
 
-%files -n libvtchain-client1
+%files -n libvtchain-client2
 %license COPYING
-%{_libdir}/libvtchain-client.so.1*
+%{_libdir}/libvtchain-client.so.2*
 
 %files -n libvtchain-client-devel
 %license COPYING

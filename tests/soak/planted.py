@@ -48,7 +48,7 @@ def _pay_twice(workload: Workload) -> None:
     client = workload.network.client("main")
     payer, payee = workload.keys["ann"], workload.keys["ben"].address
     paid = insist("a payment", lambda: client.transfer(
-        payer, payee, 1, options=SendOptions(request_id="planted")))
+        payer, payee, "0.00000001", options=SendOptions(request_id="planted")))
     workload.network.wait_until_healthy()
     _expect(audit.statements(workload), doubled=paid.id)
 

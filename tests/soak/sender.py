@@ -3,14 +3,12 @@
 import itertools
 from collections import Counter
 from collections.abc import Callable
-from functools import partial
 from typing import TypeVar
 
 from book import Acknowledged, Book, Effects, units
 from network import Network
 from vtchain_client import (GAS, AccessError, Key, Outcome, OutcomeUnknownError,
-                            RejectedError, RpcError, SendOptions, UnavailableError)
-from vtchain_client.client import REQUEST_RULES
+                            RpcError, SendOptions, UnavailableError)
 from vtchain_client.layout import Payload
 from watch import Failure, wait_for
 
@@ -41,39 +39,26 @@ class Sender:
 
     def __init__(self, network: Network, book: Book, chain: str, hosts: str) -> None:
         self.chain, self.client = chain, network.client(chain, hosts)
-        self._network, self._book = network, book
+        self._book = book
         # A repeat goes to another node first.
         self._other = network.client(chain, hosts[::-1])
 
     def asset(self, name: str) -> str:
-        return insist(f"the asset {name}", lambda: self.client.units(0, name)[0])
+        return insist(f"the asset {name}", lambda: self.client.units("0", name)[0])
 
     def send(self, kind: str, key: Key, payload: Payload,
              effects: Callable[[int], Effects]) -> Outcome:
         """`effects` gives the changes besides the fee, from the units burned."""
         number, gas = next(_numbers), GAS_LIMIT if "metered" in payload.FLAGS else None
         what = f"the outcome of {kind} {number} on {self.chain}"
-        if self._network.rules >= REQUEST_RULES:
-            options = SendOptions(request_id=f"soak-{number}", gas_limit=gas)
-            outcome = insist(what, lambda: self.client.send(key, payload, options))
-            if number % 8 == 0:
-                again = insist(what, lambda: self._other.send(key, payload, options))
-                if (again.id, again.height) != (outcome.id, outcome.height):
-                    raise Failure(f"{what} was {outcome}, and then {again}")
-        else:
-            outcome = insist(what, partial(self._with_nonce, what, key, payload, gas),
-                             (*TRANSIENT, RejectedError))
+        options = SendOptions(request_id=f"soak-{number}", gas_limit=gas)
+        outcome = insist(what, lambda: self.client.send(key, payload, options))
+        if number % 8 == 0:
+            again = insist(what, lambda: self._other.send(key, payload, options))
+            if (again.id, again.height) != (outcome.id, outcome.height):
+                raise Failure(f"{what} was {outcome}, and then {again}")
         changes = Counter(effects(units(outcome.receipt["burned"])))
         changes[key.address, self.asset(GAS)] -= units(outcome.receipt["fee"])
         self._book.transactions.append(
             Acknowledged(kind, self.chain, outcome.id, outcome.height, dict(changes)))
         return outcome
-
-    def _with_nonce(self, what: str, key: Key, payload: Payload,
-                    gas: int | None) -> Outcome:
-        """If it raises an error of the SDK, the transaction will never run."""
-        try:
-            return self.client.send(key, payload,
-                                    SendOptions(ordered=True, gas_limit=gas))
-        except OutcomeUnknownError as error:
-            return insist(what, partial(self.client.wait, error.transaction))

@@ -172,7 +172,7 @@ class Calls(Job):
         amount = self.random.randrange(1, 10**6)
         action = insist("the call", partial(
             self.contract.action, "sendLater", payee, self.random.randrange(8000),
-            amount=amount, asset=self.share))
+            amount=str(amount), asset=self.share))
         self.sender.send("call", caller, action,
                          lambda _: {(caller.address, self.share): -amount})
         self.book.credits.append(Credit("main", payee, self.share, amount))

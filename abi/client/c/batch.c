@@ -138,7 +138,7 @@ static void deliver_many(vtc_client *client, vtc_tx *const *txs, size_t count,
         struct batch b = {.body = VT_BUF_INIT(BYTES_MAX)};
 
         fill(&b, txs + at, count - at, &failure);
-        sdk_run(client, SDK_SUBMISSION, 0, offer, &b, &failure);
+        sdk_run(client, SDK_ANY, 0, offer, &b, &failure);
         vt_buf_fini(&b.body);
         for (size_t i = 0; i < b.count; i++, at++) {
             results[at] = (vtc_error){0};

@@ -17,8 +17,6 @@
 
 struct sdk_verdict {
     uint64_t height, until_ms;
-    const char *fault; /* why the node's chain is not current, or NULL */
-    int is_fallback;   /* It is not healthy, but will do if no other node is. */
 };
 
 struct sdk_node {
@@ -67,7 +65,6 @@ struct vtc_tx {
     vtc_text id;
     struct vt_buf raw; /* hexadecimal, with its NUL */
     int may_be_held;   /* whether some node may have it */
-    int was_held;      /* the same, but no proven rejection clears it */
     struct vt_json *outcome;
 };
 
@@ -82,18 +79,17 @@ struct sdk_connection {
 
 /* What a node is needed for. */
 enum sdk_use {
-    SDK_READ,
-    SDK_SUBMISSION,
-    SDK_DIAGNOSIS, /* checks no node after the first round */
-    SDK_SEARCH     /* accepts only a healthy node */
+    SDK_HEALTHY,
+    /* The task is right on a node in any state, as a submission is, so it gets
+     * the others if no node is healthy. */
+    SDK_ANY
 };
 
 typedef void sdk_task(struct sdk_connection *connection, void *context,
                       vtc_error *error);
 /* Runs the task on one healthy node after another while they are unavailable. A
  * node that refuses access is not asked again. What one node does not find, the
- * others are asked for once. If none is healthy, it turns to those that answer.
- * A timeout of 0 is that of the client. */
+ * others are asked for once. A timeout of 0 is that of the client. */
 void sdk_run(vtc_client *client, enum sdk_use use, uint32_t timeout_ms,
              sdk_task *task, void *context, vtc_error *error);
 /* Makes the next run start with another node. */
@@ -121,18 +117,13 @@ void sdk_fail_request(const struct sdk_connection *connection, vt_status status,
 
 /* ---- health.c ------------------------------------------------------------ */
 
-enum sdk_use sdk_use_of(vtc_client *client, const char *method);
+enum sdk_use sdk_use_of(const char *method);
 /* Returns why a node with this chain.status is not healthy, or NULL. */
 const char *sdk_fault_of(const struct vt_json *status);
 /* Tells the program that no node is healthy, and returns its answer. */
 int sdk_report_outage(const vtc_client *client, const vtc_error *outage);
-/* Sets the error unless the node is healthy, or was chosen as the fallback a
- * moment ago. Even on a fallback, a read needs the client's writes. */
-struct sdk_verdict sdk_check_health(struct sdk_connection *connection,
-                                    enum sdk_use use, vtc_error *error);
-/* Lets a node pass the checks of the next moments, although it is unhealthy. */
-void sdk_choose_fallback(vtc_client *client, struct sdk_node *node,
-                         struct sdk_verdict verdict);
+/* Sets the error unless the node is healthy. */
+void sdk_check_health(struct sdk_connection *connection, vtc_error *error);
 void sdk_forget_health(vtc_client *client, struct sdk_node *node);
 /* Notes that the node has reported a transaction as final in this block. */
 void sdk_record_write(struct sdk_connection *connection, uint64_t height);
@@ -205,20 +196,19 @@ struct sdk_draft {
     vtc_tx *tx;
     const vtc_key *key;
     const vtc_send_options *options;
-    int needs_nonce; /* unless the options have a request id */
-    int is_repeat;   /* The request id is known to be used. */
+    int is_proposal;
+    int needs_nonce;
+    int is_repeat; /* The request id is known to be used. */
     struct vt_tx envelope;
     struct vt_buf payload, hex;
     uint64_t gas_decimals;
-    int has_request_ids;      /* The chain has the rule version for them. */
-    uint64_t resend_until_ms; /* Until then, one may replace a lost nonce. */
 };
 
 /* Checks the options, and settles the payload, the gas limit and the fee. Call
  * sdk_draft_end afterwards, also after an error. */
 void sdk_draft_begin(struct sdk_draft *draft, vtc_error *error);
 /* Fills in the rest for one attempt, and returns whether it has. The nonce is
- * the next one according to a node, and is only read with `needs_nonce`. */
+ * the next one according to a node. */
 int sdk_draft_complete(struct sdk_draft *draft, vtc_error *error);
 void sdk_draft_end(struct sdk_draft *draft);
 

@@ -304,12 +304,9 @@ vtc_text vtc_upload(vtc_client *client, const vtc_key *key, const void *file,
             piece_max / 2 >= VT_CODE_PIECE_MIN) {
             piece_max /= 2;
             *error = (vtc_error){0};
-        } else if ((error->kind == VTC_EXECUTION &&
-                    strcmp(error->code, "bad_piece") == 0) ||
-                   (error->kind == VTC_REJECTED &&
-                    strcmp(error->code, "replay") == 0)) {
-            /* Another program with this key has sent a piece or used the nonce.
-             */
+        } else if (error->kind == VTC_EXECUTION &&
+                   strcmp(error->code, "bad_piece") == 0) {
+            /* Another program with this key has sent a piece. */
             *error = (vtc_error){0};
             done = uploaded_bytes(client, key, id.text, size, error);
             count_setback(done <= piece.offset, &setbacks, error);

@@ -90,7 +90,6 @@ static void attempt(struct sdk_connection *c, void *context, vtc_error *error)
     sdk_record_write(c, vt_json_u64_or(d->result, "height", 0));
     /* The answer is only to the last copy that libcurl has sent. */
     tx->may_be_held |= vt_client_send_count(c->http) > 1;
-    tx->was_held |= tx->may_be_held;
     if (error->kind == VTC_REJECTED || error->kind == VTC_RPC) {
         /* Another attempt with this request id may run, or may have run. */
         tx->may_be_held |=
@@ -124,7 +123,7 @@ struct vt_json *sdk_deliver(vtc_tx *tx, const char *stage, uint32_t timeout_ms,
     if (!sdk_ok(error)) {
         return NULL;
     }
-    sdk_run(tx->client, SDK_SUBMISSION, timeout_ms, attempt, &d, error);
+    sdk_run(tx->client, SDK_ANY, timeout_ms, attempt, &d, error);
     if (!sdk_ok(error) && tx->may_be_held) {
         sdk_fail_unknown(tx, error);
     }

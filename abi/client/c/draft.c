@@ -6,14 +6,19 @@
 #include "client.h"
 
 #include "modules/compound/schema.h"
-#include "wire/salt.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 #include <time.h>
 
-#define REQUEST_RULES 3u /* the first rule version with request ids */
-#define REQUEST_EXPIRY_MS 300000u
+#define VALID_FOR_DEFAULT 1000u
+/* A proposal lasts as long as the chain allows, but at most a day. */
+#define PROPOSAL_MS_MAX 86400000u
+#define CLOCK_MARGIN_MS 60000u
+#define GAS_SALT_RANGE (1u << 14)
+/* Such a limit may be the chain's maximum, and the salt is under a thousandth
+ * of it. */
+#define GAS_AMPLE (1u << 24)
 /* The limit for a random id, and the least that a chain may set for a key. */
 #define EXPIRY_ALWAYS_MS 600000u
 
@@ -87,7 +92,6 @@ static void simulate(struct sdk_connection *c, struct sdk_draft *d,
                        "{\"caller\":\"%s\",\"payload\":\"%s\"}", caller.text,
                        sdk_hex(d->envelope.payload, &d->hex, error));
     const char *code;
-    uint64_t used;
 
     if (trial == NULL) {
         return;
@@ -98,10 +102,6 @@ static void simulate(struct sdk_connection *c, struct sdk_draft *d,
                      vt_json_text_or(trial, "text", code));
     } else if (!sdk_get_number(trial, "gas_estimate", &d->envelope.gas_limit)) {
         sdk_fail(error, VTC_UNAVAILABLE, "the node did not estimate the gas");
-    } else if (d->options->valid_for != 0 &&
-               sdk_get_number(trial, "gas_used", &used)) {
-        d->envelope.gas_limit = vt_salt_estimate(d->envelope.gas_limit, used,
-                                                 vtc_random_salt(error));
     }
 }
 
@@ -147,9 +147,37 @@ static void ask_fee(struct sdk_draft *d, vtc_error *error)
     }
 }
 
-static int needs_nonce(const vtc_send_options *o)
+static int is_metered(const struct vt_tx *envelope)
 {
-    return o->ordered != 0 || o->valid_for != 0;
+    return (sdk_record_of_kind(envelope->kind)->flags & VT_KIND_METERED) != 0;
+}
+
+/* A salt gives different ids to equal transactions that have one nonce or one
+ * key. Otherwise they would be one transaction, and both senders would get its
+ * receipt. */
+static uint64_t random_salt(vtc_error *error)
+{
+    uint64_t bits = 0;
+
+    sdk_random(&bits, sizeof bits, error);
+    return bits % (UINT64_C(1) << 52);
+}
+
+/* Unused gas is refunded, and a kind that is not metered ignores the limit. */
+static void salt_gas(struct sdk_draft *d, vtc_error *error)
+{
+    uint64_t *gas = &d->envelope.gas_limit;
+
+    if (!sdk_ok(error) || (!d->needs_nonce && d->options->request_id == NULL)) {
+        return;
+    }
+    if (!is_metered(&d->envelope)) {
+        *gas = random_salt(error);
+    } else if (d->needs_nonce) {
+        const uint64_t salt = random_salt(error) % GAS_SALT_RANGE;
+
+        *gas = *gas >= GAS_AMPLE ? *gas - salt : *gas + salt;
+    }
 }
 
 void sdk_draft_begin(struct sdk_draft *d, vtc_error *error)
@@ -157,33 +185,39 @@ void sdk_draft_begin(struct sdk_draft *d, vtc_error *error)
     const vtc_send_options *o = d->options;
 
     d->payload = (struct vt_buf)VT_BUF_INIT(VT_TX_MAX);
+    d->needs_nonce = o->ordered != 0 || o->valid_for != 0;
     if (d->tx->is_incomplete) {
         sdk_fail(error, VTC_INPUT,
                  "an action could not be added; make a new transaction");
     } else if (d->tx->count == 0) {
         sdk_fail(error, VTC_INPUT, "the count of actions must be at least 1");
-    } else if (o->request_id != NULL && needs_nonce(o)) {
+    } else if (o->request_id != NULL && d->needs_nonce) {
         sdk_fail(error, VTC_INPUT,
                  "a request id replaces the nonce, so it excludes ordered and "
                  "valid_for; use request_expiry_ms to limit the time");
     } else if (o->request_id != NULL) {
         sdk_set_request_key(&d->envelope, o->request_id, error);
-    } else if (o->request_expiry_ms != 0 &&
-               (d->needs_nonce || needs_nonce(o))) {
+    } else if (o->request_expiry_ms != 0 && d->needs_nonce) {
         sdk_fail(error, VTC_INPUT,
-                 "ordered, valid_for and a proposal without a request id use a "
-                 "nonce, so leave out request_expiry_ms");
+                 "ordered and valid_for use a nonce, so leave out "
+                 "request_expiry_ms");
+    } else if (d->is_proposal && !d->needs_nonce) {
+        /* Only a key may outlast ten minutes, so the random id counts as one.
+         */
+        d->envelope.guard = VT_GUARD_REQUEST_KEY;
+        sdk_random(&d->envelope.request_id, sizeof d->envelope.request_id,
+                   error);
     }
     if (!sdk_given(d->key, "the key", error)) {
         return;
     }
-    d->needs_nonce |= needs_nonce(o);
     make_payload(d, error);
     d->envelope.gas_limit = o->gas_limit;
     if (o->gas_limit == 0 && (d->envelope.kind == VT_TX_INVOKE ||
                               d->envelope.kind == VT_TX_COMPOUND)) {
-        sdk_run(d->tx->client, SDK_READ, 0, estimate_gas, d, error);
+        sdk_run(d->tx->client, SDK_HEALTHY, 0, estimate_gas, d, error);
     }
+    salt_gas(d, error);
     if (o->fee == NULL) {
         ask_fee(d, error);
     }
@@ -223,22 +257,6 @@ static uint64_t node_time_ms(const struct sdk_connection *c,
     return now_ms;
 }
 
-static int is_metered(const struct vt_tx *envelope)
-{
-    return (sdk_record_of_kind(envelope->kind)->flags & VT_KIND_METERED) != 0;
-}
-
-/* Tells attempts with one key apart. */
-static void salt_request(struct vt_tx *envelope, uint64_t expiry_ms,
-                         vtc_error *error)
-{
-    if (is_metered(envelope)) {
-        envelope->expires_ms -= vtc_random_salt(error) % (expiry_ms / 10 + 1);
-    } else {
-        envelope->gas_limit = vtc_random_salt(error);
-    }
-}
-
 /* Returns UINT64_MAX for a text that is no duration. */
 static uint64_t duration_ms(const char *text)
 {
@@ -258,84 +276,80 @@ static uint64_t duration_ms(const char *text)
     return UINT64_MAX;
 }
 
-/* The chain would refuse such an expiry only after everyone has signed. */
-static void check_expiry(struct sdk_connection *c, const vtc_send_options *o,
-                         vtc_error *error)
+/* Returns UINT64_MAX if the node does not know it, as a light node may not. */
+static uint64_t request_memory_ms(struct sdk_connection *c, vtc_error *error)
 {
-    SDK_JSON found = NULL;
-    const struct vt_json *all;
     vtc_error lookup = {0};
+    SDK_JSON found = sdk_call(c, "chain.params", &lookup, "{}");
+    const struct vt_json *all = vt_json_at(found, "parameters");
 
-    if (o->request_expiry_ms <= EXPIRY_ALWAYS_MS || !sdk_ok(error)) {
-        return;
+    if (sdk_ok(error) && lookup.kind != VTC_RPC) {
+        *error = lookup;
     }
-    if (o->request_id == NULL) {
+    for (size_t i = 0; i < vt_json_count(all); i++) {
+        const struct vt_json *one = vt_json_item(all, i);
+
+        if (strcmp(vt_json_text_or(one, "name", ""), "chain.request_memory") ==
+            0) {
+            return duration_ms(vt_json_text_or(one, "value", ""));
+        }
+    }
+    return UINT64_MAX;
+}
+
+/* The chain would refuse a long expiry only after everyone has signed. */
+static uint64_t choose_expiry(struct sdk_connection *c,
+                              const struct sdk_draft *d, vtc_error *error)
+{
+    const uint64_t given = d->options->request_expiry_ms;
+    uint64_t limit;
+
+    if (given == 0 && !d->is_proposal) {
+        return SDK_REQUEST_EXPIRY_MS;
+    }
+    if (given != 0 && given <= EXPIRY_ALWAYS_MS) {
+        return given;
+    }
+    if (d->envelope.guard != VT_GUARD_REQUEST_KEY) {
         sdk_fail(error, VTC_INPUT,
                  "the expiry may be at most 10 minutes; for more, give a "
                  "request id");
-        return;
+        return given;
     }
-    found = sdk_call(c, "chain.params", &lookup, "{}");
-    /* A light node may not know the limit. */
-    if (lookup.kind != VTC_RPC) {
-        *error = lookup;
+    limit = request_memory_ms(c, error);
+    if (given > limit) {
+        sdk_fail(error, VTC_INPUT,
+                 "the expiry may be at most %" PRIu64
+                 " ms, which is chain.request_memory",
+                 limit);
     }
-    all = vt_json_at(found, "parameters");
-    for (size_t i = 0; i < vt_json_count(all); i++) {
-        const char *name = vt_json_text_or(vt_json_item(all, i), "name", "");
-        const char *limit = vt_json_text_or(vt_json_item(all, i), "value", "");
-
-        if (strcmp(name, "chain.request_memory") == 0 &&
-            o->request_expiry_ms > duration_ms(limit)) {
-            sdk_fail(error, VTC_INPUT,
-                     "the expiry may be at most %.40s, which is "
-                     "chain.request_memory",
-                     limit);
-        }
-    }
+    limit = limit < PROPOSAL_MS_MAX ? limit : PROPOSAL_MS_MAX;
+    return given != 0 ? given : limit - CLOCK_MARGIN_MS;
 }
 
 static void choose_request(struct sdk_connection *c, struct sdk_draft *d,
                            const struct vt_json *status, vtc_error *error)
 {
-    const vtc_send_options *o = d->options;
-    const uint64_t rules = vt_json_u64_or(status, "rules", 1);
-    const uint64_t expiry_ms =
-        o->request_expiry_ms == 0 ? REQUEST_EXPIRY_MS : o->request_expiry_ms;
+    const uint64_t now_ms = node_time_ms(c, status, error);
+    const uint64_t expiry_ms = choose_expiry(c, d, error);
     struct vt_tx *envelope = &d->envelope;
 
-    d->has_request_ids = rules >= REQUEST_RULES;
-    if (o->request_id != NULL && rules < REQUEST_RULES) {
-        sdk_fail(error, VTC_INPUT,
-                 "a request id needs rule version %u, but the chain has "
-                 "version %" PRIu64 "; have its governors upgrade the rules, "
-                 "or send without a request id",
-                 REQUEST_RULES, rules);
-    } else if (o->request_id == NULL &&
-               (d->needs_nonce || rules < REQUEST_RULES)) {
-        envelope->guard = VT_GUARD_NONCE;
-        return;
-    } else if (o->request_id == NULL) {
-        envelope->guard = VT_GUARD_RANDOM_ID;
-        sdk_random(&envelope->request_id, sizeof envelope->request_id, error);
-    }
-    envelope->expires_ms = node_time_ms(c, status, error);
-    if (o->request_expiry_ms > (uint64_t)INT64_MAX - envelope->expires_ms) {
+    if (expiry_ms > (uint64_t)INT64_MAX - now_ms) {
         sdk_fail(error, VTC_INPUT, "request_expiry_ms is too large");
     }
-    check_expiry(c, o, error);
-    envelope->expires_ms += expiry_ms;
-    if (o->request_id == NULL) {
-        vt_request_id_add_expiry(envelope);
-    } else if (sdk_ok(error)) {
-        salt_request(envelope, expiry_ms, error);
+    envelope->expires_ms = now_ms + expiry_ms;
+    if (envelope->guard != VT_GUARD_REQUEST_KEY) {
+        sdk_set_random_id(envelope, error);
+    } else if (is_metered(envelope)) {
+        envelope->expires_ms -= random_salt(error) % (expiry_ms / 10 + 1);
     }
 }
 
 static void ask_nonce(struct sdk_connection *c, struct sdk_draft *d,
                       uint64_t height, const char *fault, vtc_error *error)
 {
-    const uint64_t valid_for = d->options->valid_for;
+    const uint64_t valid_for =
+        d->options->valid_for == 0 ? VALID_FOR_DEFAULT : d->options->valid_for;
     SDK_JSON account =
         sdk_call(c, "account.get", error, "{\"address\":\"%s\",\"count\":1}",
                  vtc_key_address(d->key).text);
@@ -345,11 +359,8 @@ static void ask_nonce(struct sdk_connection *c, struct sdk_draft *d,
                  fault != NULL ? fault : "it has not caught up yet");
         return;
     }
-    d->envelope.valid_until = valid_for == 0 || valid_for > UINT64_MAX - height
-                                  ? 0
-                                  : height + valid_for;
-    vt_salt_apply(&d->envelope, vtc_random_salt(error),
-                  is_metered(&d->envelope));
+    d->envelope.valid_until =
+        valid_for > UINT64_MAX - height ? 0 : height + valid_for;
 }
 
 static void check_recipients(struct sdk_connection *c,
@@ -358,6 +369,9 @@ static void check_recipients(struct sdk_connection *c,
     struct sdk_key_check check = {.client = c->client, .connection = c};
     struct vt_tx tx = d->envelope;
 
+    if (d->options->request_id == NULL) {
+        tx.guard = VT_GUARD_NONCE; /* A random id has no earlier attempt. */
+    }
     if (d->options->other_key == 0 &&
         sdk_known_parent(c->client, &check.parent)) {
         tx.sender = d->key->address;
@@ -383,10 +397,12 @@ static void ask_chain(struct sdk_connection *c, void *context, vtc_error *error)
                  c->node->args.endpoint, sdk_hash_text(id).text);
     } else {
         sdk_learn_parent(c->client, status);
-        choose_request(c, d, status, error);
+        if (!d->needs_nonce) {
+            choose_request(c, d, status, error);
+        }
         check_recipients(c, d, error);
     }
-    if (d->needs_nonce && d->options->request_id == NULL) {
+    if (d->needs_nonce) {
         ask_nonce(c, d, height, sdk_fault_of(status), error);
     }
 }
@@ -397,7 +413,7 @@ int sdk_draft_complete(struct sdk_draft *d, vtc_error *error)
     struct vt_amount most;
     vtc_text fee;
 
-    sdk_run(d->tx->client, SDK_READ, o->timeout_ms, ask_chain, d, error);
+    sdk_run(d->tx->client, SDK_HEALTHY, o->timeout_ms, ask_chain, d, error);
     if (o->fee != NULL) {
         (void)sdk_parse_amount(o->fee, d->gas_decimals, &d->envelope.fee,
                                error);

@@ -7,6 +7,8 @@
 #include "base/utf8.h"
 #include "wire/salt.h"
 
+#include <time.h>
+
 #define REQUEST_KEY_MAX 256u
 
 void sdk_random(void *out, size_t size, vtc_error *error)
@@ -34,12 +36,11 @@ void sdk_set_request_key(struct vt_tx *tx, const char *key, vtc_error *error)
     vt_request_id_of_key(text, &tx->request_id);
 }
 
-uint64_t vtc_random_salt(vtc_error *error)
+void sdk_set_random_id(struct vt_tx *tx, vtc_error *error)
 {
-    uint64_t bits = 0;
-
-    sdk_random(&bits, sizeof bits, error);
-    return sdk_ok(error) ? vt_salt_from_bits(bits) : 0;
+    tx->guard = VT_GUARD_RANDOM_ID;
+    sdk_random(&tx->request_id, sizeof tx->request_id, error);
+    vt_request_id_add_expiry(tx);
 }
 
 int sdk_parse_tx(const char *text, struct vt_buf *raw, struct vt_tx *out,
@@ -111,16 +112,21 @@ static void read_request(const struct vt_json *json, struct vt_tx *tx,
 {
     const uint64_t nonce = vt_json_u64_or(json, "nonce", 0);
 
+    tx->expires_ms = (uint64_t)time(NULL) * 1000 + SDK_REQUEST_EXPIRY_MS;
+    if (vt_json_at(json, "expires_ms") != NULL) {
+        read_number(json, "expires_ms", &tx->expires_ms, error);
+    }
     if (vt_json_at(json, "request_key") != NULL) {
         sdk_set_request_key(tx, vt_json_text_or(json, "request_key", ""),
                             error);
+    } else if (vt_json_at(json, "request_id") == NULL) {
+        sdk_set_random_id(tx, error);
     } else {
         tx->guard = vt_json_bool_or(json, "is_keyed", 0) ? VT_GUARD_REQUEST_KEY
                                                          : VT_GUARD_RANDOM_ID;
         (void)sdk_parse_hash(vt_json_text_or(json, "request_id", NULL),
                              "'request_id'", &tx->request_id, error);
     }
-    read_number(json, "expires_ms", &tx->expires_ms, error);
     (void)sdk_get_number(json, "valid_until", &tx->valid_until);
     if (tx->expires_ms > INT64_MAX) {
         sdk_fail(error, VTC_INPUT, "'expires_ms' must be below 2^63");
@@ -139,7 +145,8 @@ static void read_guard(const struct vt_json *json, struct vt_tx *tx,
         tx->version = VT_TX_VERSION_3;
     }
     if (vt_json_at(json, "request_key") != NULL ||
-        vt_json_at(json, "request_id") != NULL) {
+        vt_json_at(json, "request_id") != NULL ||
+        vt_json_at(json, "nonce") == NULL) {
         read_request(json, tx, error);
     } else {
         read_number(json, "nonce", &tx->nonce, error);

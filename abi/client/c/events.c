@@ -122,7 +122,7 @@ static int on_comment(void *context)
     vtc_subscription *s = context;
     vtc_error outage = {0};
 
-    sdk_run(s->client, SDK_SEARCH, GRACE_MS, note_healthy, s, &outage);
+    sdk_run(s->client, SDK_HEALTHY, GRACE_MS, note_healthy, s, &outage);
     if (outage.kind == VTC_UNAVAILABLE) {
         report_outage(s, &outage);
     }
@@ -184,7 +184,7 @@ void vtc_subscription_run(vtc_subscription *subscription, vtc_event_fn *handle,
         vtc_error failure = {0};
 
         s->lost = NULL;
-        sdk_run(s->client, SDK_DIAGNOSIS, 0, listen_to, s, &failure);
+        sdk_run(s->client, SDK_ANY, 0, listen_to, s, &failure);
         if (failure.kind == VTC_UNAVAILABLE) {
             report_outage(s, &failure);
             sdk_sleep(s->is_done ? 0 : GRACE_MS);

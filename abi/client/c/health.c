@@ -11,7 +11,7 @@
 #define VERDICT_MS 2000u
 
 /* Operators need these methods most when no node is healthy. */
-static int is_diagnostic(const char *method)
+enum sdk_use sdk_use_of(const char *method)
 {
     static const char *const starts[] = {"chain.status",
                                          "chain.draft_recovery",
@@ -22,26 +22,10 @@ static int is_diagnostic(const char *method)
 
     for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {
         if (strncmp(method, starts[i], strlen(starts[i])) == 0) {
-            return 1;
+            return SDK_ANY;
         }
     }
-    return !sdk_takes_chain(method);
-}
-
-enum sdk_use sdk_use_of(vtc_client *client, const char *method)
-{
-    const int is_lookup =
-        strcmp(method, "tx.get") == 0 || strcmp(method, "tx.proof") == 0;
-    uint64_t written;
-
-    if (is_diagnostic(method)) {
-        return SDK_DIAGNOSIS;
-    }
-    (void)pthread_mutex_lock(&client->lock);
-    written = client->written;
-    (void)pthread_mutex_unlock(&client->lock);
-    /* Until it has written, a lookup takes the nodes as a submission does. */
-    return is_lookup && written == 0 ? SDK_SUBMISSION : SDK_READ;
+    return sdk_takes_chain(method) ? SDK_HEALTHY : SDK_ANY;
 }
 
 int sdk_report_outage(const vtc_client *client, const vtc_error *outage)
@@ -65,43 +49,38 @@ const char *sdk_fault_of(const struct vt_json *status)
                                                    : "it has not caught up yet";
 }
 
-static struct sdk_verdict probe(struct sdk_connection *c, uint64_t written,
-                                vtc_error *error)
+/* Returns the height that the node has executed. */
+static uint64_t probe(struct sdk_connection *c, uint64_t written,
+                      vtc_error *error)
 {
     vtc_error failure = {0};
     SDK_JSON status = sdk_call(c, "chain.status", &failure, "{}");
-    struct sdk_verdict found = {0};
+    const char *fault = sdk_fault_of(status);
+    uint64_t height = 0;
 
-    (void)sdk_get_number(status, "executed_height", &found.height);
     if (failure.kind == VTC_ACCESS || failure.kind == VTC_RPC) {
-        found.height =
-            written; /* The client may have only the right to submit. */
-    } else if (!sdk_ok(&failure)) {
-        *error = failure;
-    } else {
-        found.fault = sdk_fault_of(status);
+        return written; /* The client may have only the right to submit. */
     }
-    return found;
+    (void)sdk_get_number(status, "executed_height", &height);
+    if (!sdk_ok(&failure)) {
+        *error = failure;
+    } else if (fault != NULL) {
+        sdk_fail(error, VTC_UNAVAILABLE, "%s: %s", c->node->args.endpoint,
+                 fault);
+    }
+    return height;
 }
 
 static void store(vtc_client *client, struct sdk_node *node,
-                  struct sdk_verdict verdict, uint64_t until_ms)
+                  struct sdk_verdict verdict)
 {
-    verdict.until_ms = until_ms;
     (void)pthread_mutex_lock(&client->lock);
     node->verdict = verdict;
     (void)pthread_mutex_unlock(&client->lock);
 }
 
-static int may_fall_back(enum sdk_use use, uint64_t height, uint64_t written)
+void sdk_check_health(struct sdk_connection *c, vtc_error *error)
 {
-    return use == SDK_SUBMISSION || (use == SDK_READ && height >= written);
-}
-
-struct sdk_verdict sdk_check_health(struct sdk_connection *c, enum sdk_use use,
-                                    vtc_error *error)
-{
-    const char *node = c->node->args.endpoint;
     struct sdk_verdict v;
     uint64_t written;
 
@@ -109,38 +88,24 @@ struct sdk_verdict sdk_check_health(struct sdk_connection *c, enum sdk_use use,
     written = c->client->written;
     v = c->node->verdict;
     (void)pthread_mutex_unlock(&c->client->lock);
-    if (sdk_now_ms() < v.until_ms &&
-        (v.is_fallback ? may_fall_back(use, v.height, written)
-                       : v.height >= written)) {
-        return v;
+    if (sdk_now_ms() < v.until_ms && v.height >= written) {
+        return;
     }
-    v = probe(c, written, error);
-    if (!sdk_ok(error)) {
-        return v;
-    }
+    v.height = probe(c, written, error);
+    v.until_ms = sdk_now_ms() + VERDICT_MS;
     if (v.height < written) {
         sdk_fail(error, VTC_UNAVAILABLE,
                  "%s: it is at block %" PRIu64
                  ", but this client has written to block %" PRIu64,
-                 node, v.height, written);
-    } else if (v.fault != NULL) {
-        sdk_fail(error, VTC_UNAVAILABLE, "%s: %s", node, v.fault);
-    } else {
-        store(c->client, c->node, v, sdk_now_ms() + VERDICT_MS);
+                 c->node->args.endpoint, v.height, written);
+    } else if (sdk_ok(error)) {
+        store(c->client, c->node, v);
     }
-    v.is_fallback = !sdk_ok(error) && may_fall_back(use, v.height, written);
-    return v;
-}
-
-void sdk_choose_fallback(vtc_client *client, struct sdk_node *node,
-                         struct sdk_verdict verdict)
-{
-    store(client, node, verdict, sdk_now_ms() + VERDICT_MS);
 }
 
 void sdk_forget_health(vtc_client *client, struct sdk_node *node)
 {
-    store(client, node, (struct sdk_verdict){0}, 0);
+    store(client, node, (struct sdk_verdict){0});
 }
 
 void sdk_record_write(struct sdk_connection *c, uint64_t height)

@@ -191,6 +191,9 @@ void sdk_sign(const vtc_key *key, struct vt_tx *tx, struct vt_buf *raw,
 void sdk_random(void *out, size_t size, vtc_error *error);
 /* Checks a caller's key, and sets the guard and the request id. */
 void sdk_set_request_key(struct vt_tx *tx, const char *key, vtc_error *error);
+/* Call it once the expiry is set. */
+void sdk_set_random_id(struct vt_tx *tx, vtc_error *error);
+#define SDK_REQUEST_EXPIRY_MS 300000u /* the default */
 /* Reads the argument of vtc_sign_transaction. *tx borrows from `payload`. */
 void sdk_read_envelope(const struct vt_json *json, struct vt_tx *tx,
                        struct vt_buf *payload, vtc_error *error);

@@ -339,7 +339,7 @@ vtc_value *vtc_tx_propose(vtc_tx *tx, const vtc_value *account,
     struct sdk_draft d = {.tx = tx,
                           .key = key,
                           .options = options == NULL ? &defaults : options,
-                          .needs_nonce = 1};
+                          .is_proposal = 1};
     vtc_value *proposal = NULL;
 
     if (!sdk_given(tx, "the transaction", error)) {

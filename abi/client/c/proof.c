@@ -6,6 +6,8 @@
 
 #include "light/inclusion.h"
 
+#include <stdio.h>
+
 struct header {
     struct vt_header fields; /* Its views are not kept. */
     struct vt_hash id;
@@ -95,9 +97,8 @@ static vtc_value *conclude(struct vt_json *proven, vtc_error *error)
     return sdk_owned(proven);
 }
 
-vtc_value *vtc_verify_transaction(const vtc_value *proof,
-                                  const char *trusted_block_id,
-                                  vtc_error *error)
+vtc_value *vtc_verify_inclusion(const vtc_value *proof,
+                                const char *trusted_block_id, vtc_error *error)
 {
     struct vt_json_maker m;
     struct vt_hash trusted;
@@ -109,6 +110,28 @@ vtc_value *vtc_verify_transaction(const vtc_value *proof,
     vt_json_begin(&m);
     verify(sdk_json(proof), &trusted, &m, error);
     return conclude(sdk_end(&m, error), error);
+}
+
+vtc_value *vtc_verify_transaction(const vtc_value *proof,
+                                  const char *trusted_block_id,
+                                  vtc_error *error)
+{
+    vtc_value *proven = vtc_verify_inclusion(proof, trusted_block_id, error);
+    const char *code = vtc_value_text(proven, "receipt.code");
+
+    if (code == NULL) {
+        sdk_fail(error, VTC_PROOF,
+                 "the proof has no receipt, so the transaction may have "
+                 "failed; ask for it again once the next block is final");
+    } else if (strcmp(code, "done") != 0) {
+        sdk_fail(error, VTC_EXECUTION,
+                 "the proof shows that the transaction failed: %s", code);
+        (void)snprintf(error->code, sizeof error->code, "%s", code);
+    } else {
+        return proven;
+    }
+    vtc_value_free(proven);
+    return NULL;
 }
 
 vtc_value *vtc_verify_entry(const char *entry, const char *proof,

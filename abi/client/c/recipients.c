@@ -75,7 +75,7 @@ struct question {
 static int ask(sdk_task *task, struct question q, vtc_error *error)
 {
     if (q.check->connection == NULL) {
-        sdk_run(q.check->client, SDK_SUBMISSION, 0, task, &q, error);
+        sdk_run(q.check->client, SDK_ANY, 0, task, &q, error);
     } else if (sdk_ok(error)) {
         task(q.check->connection, &q, error);
     }
@@ -259,7 +259,7 @@ void sdk_check_batch(vtc_client *client, vtc_tx *const *txs, size_t count,
     struct vt_tx tx;
 
     if (!sdk_known_parent(client, &k.parent)) {
-        sdk_run(client, SDK_SUBMISSION, 0, ask_parent, NULL, error);
+        sdk_run(client, SDK_ANY, 0, ask_parent, NULL, error);
         (void)sdk_known_parent(client, &k.parent);
     }
     for (size_t i = 0; i < count && k.parent.text[0] != '\0' && sdk_ok(error);

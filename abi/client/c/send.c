@@ -72,39 +72,6 @@ static void await_outcome(vtc_tx *tx, const vtc_send_options *o,
     }
 }
 
-static int is_rejected(const vtc_error *error, const char *code)
-{
-    return error->kind == VTC_REJECTED && strcmp(error->code, code) == 0;
-}
-
-/* What a node has had may have been cancelled on purpose. */
-static int may_resend(const struct sdk_draft *d)
-{
-    return d->has_request_ids && !d->tx->was_held &&
-           sdk_now_ms() < d->resend_until_ms;
-}
-
-static void back_off(uint32_t *pause)
-{
-    sdk_sleep(*pause);
-    *pause =
-        2 * *pause < RESIGN_PAUSE_MAX_MS ? 2 * *pause : RESIGN_PAUSE_MAX_MS;
-}
-
-/* Submits until the nonce is decided; a rival that waits may never run. */
-static void contest(struct sdk_draft *d, vtc_error *error)
-{
-    const uint32_t timeout_ms = d->options->timeout_ms;
-
-    for (uint32_t pause = RESIGN_PAUSE_FIRST_MS;; back_off(&pause)) {
-        vt_json_free(sdk_deliver(d->tx, "received", timeout_ms, error));
-        if (!is_rejected(error, "pool_underpriced") || !may_resend(d)) {
-            return;
-        }
-        *error = (vtc_error){0};
-    }
-}
-
 static uint32_t timeout_of(const struct sdk_draft *d)
 {
     return d->options->timeout_ms == 0 ? d->tx->client->timeout_ms
@@ -121,12 +88,11 @@ static void send_with_nonce(struct sdk_draft *d, vtc_error *error)
                               error)) {
         return;
     }
-    d->needs_nonce = 1;
     if (sdk_draft_complete(d, error)) {
         sdk_nonce_reserve(client, &nonce, d->envelope.nonce);
         d->envelope.nonce = nonce.number;
         sign(d, error);
-        contest(d, error);
+        vt_json_free(sdk_deliver(d->tx, "received", o->timeout_ms, error));
     }
     if (!sdk_ok(error)) {
         /* The next sender must find the nonce free. */
@@ -141,11 +107,7 @@ static void send_with_nonce(struct sdk_draft *d, vtc_error *error)
 
 static void attempt(struct sdk_draft *d, vtc_error *error)
 {
-    if (!d->needs_nonce && !sdk_draft_complete(d, error)) {
-        return;
-    }
-    if (!vt_tx_has_request_id(&d->envelope)) {
-        send_with_nonce(d, error);
+    if (!sdk_draft_complete(d, error)) {
         return;
     }
     sign(d, error);
@@ -157,45 +119,24 @@ static void attempt(struct sdk_draft *d, vtc_error *error)
     }
 }
 
-/* Returns 1, with the draft as it was and no error, if the transaction is to be
- * signed again because another writer had its nonce first. */
-static int try_nonce(struct sdk_draft *d, uint64_t deadline, vtc_error *error)
-{
-    const struct vt_tx before = d->envelope;
-
-    /* The caller may keep only the first transaction that on_signed gets. */
-    d->resend_until_ms = d->options->on_signed == NULL ? deadline : 0;
-    send_with_nonce(d, error);
-    if (!is_rejected(error, "replay") || !may_resend(d)) {
-        return 0;
-    }
-    *error = (vtc_error){0};
-    vt_buf_fini(&d->tx->raw);
-    d->envelope = before;
-    d->needs_nonce = 0;
-    d->resend_until_ms = 0;
-    return 1;
-}
-
 /* Expired bytes never run, and the key keeps all other attempts from running
  * twice, so it is safe to sign again. */
-static void send_first(struct sdk_draft *d, vtc_error *error)
+static void send_with_request_id(struct sdk_draft *d, vtc_error *error)
 {
     const vtc_send_options *o = d->options;
     const uint64_t deadline = sdk_now_ms() + timeout_of(d);
     uint32_t pause = RESIGN_PAUSE_FIRST_MS;
 
-    if (o->request_id == NULL && o->request_expiry_ms == 0 && !d->needs_nonce &&
-        !try_nonce(d, deadline, error)) {
-        return;
-    }
     attempt(d, error);
-    while (o->request_id != NULL && is_rejected(error, "request_expired") &&
+    while (o->request_id != NULL && error->kind == VTC_REJECTED &&
+           strcmp(error->code, "request_expired") == 0 &&
            sdk_now_ms() < deadline) {
         *error = (vtc_error){0};
         vt_buf_fini(&d->tx->raw);
         /* Each expired attempt makes an idle chain produce a block. */
-        back_off(&pause);
+        sdk_sleep(pause);
+        pause =
+            2 * pause < RESIGN_PAUSE_MAX_MS ? 2 * pause : RESIGN_PAUSE_MAX_MS;
         attempt(d, error);
     }
 }
@@ -215,8 +156,10 @@ void vtc_tx_send(vtc_tx *tx, const vtc_key *key,
         return;
     }
     sdk_draft_begin(&d, error);
-    if (sdk_ok(error)) {
-        send_first(&d, error);
+    if (sdk_ok(error) && d.needs_nonce) {
+        send_with_nonce(&d, error);
+    } else if (sdk_ok(error)) {
+        send_with_request_id(&d, error);
     }
     sdk_draft_end(&d);
 }

@@ -138,10 +138,10 @@ vtc_value *vtc_statement(vtc_client *client, const char *address,
         !sdk_parse_address(address, &parsed, error)) {
         return NULL;
     }
-    sdk_run(client, SDK_READ, 0, ask_page, &p, error);
+    sdk_run(client, SDK_HEALTHY, 0, ask_page, &p, error);
     first = vt_json_hold(p.last);
     while (visit_page(&p, visit, context, error)) {
-        sdk_run(client, SDK_READ, 0, ask_page, &p, error);
+        sdk_run(client, SDK_HEALTHY, 0, ask_page, &p, error);
     }
     vt_json_begin(&m);
     vt_json_put(&m, "opening", vt_json_at(first, "opening"));

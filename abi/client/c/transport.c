@@ -142,7 +142,7 @@ struct vt_json *sdk_rpc(vtc_client *client, const char *method,
     }
     if (sdk_given(client, "the client", error) &&
         sdk_given(method, "the method", error)) {
-        sdk_run(client, sdk_use_of(client, method), 0, make_call, &call, error);
+        sdk_run(client, sdk_use_of(method), 0, make_call, &call, error);
     }
     return call.result;
 }
@@ -162,34 +162,14 @@ struct run {
     vtc_client *client;
     sdk_task *task;
     void *context;
-    enum sdk_use use;
     int must_check;
     size_t first, refusals;
     uint8_t has_refused[SDK_NODES_MAX];
     vtc_error missing, refusal, failure;
-    /* Of the current round: */
-    struct sdk_verdict fallbacks[SDK_NODES_MAX];
-    int is_any_healthy;
+    int is_any_healthy; /* in the current round */
 };
 
-static void check_and_run(struct run *run, struct sdk_connection *c,
-                          int must_check, vtc_error *error)
-{
-    struct sdk_verdict verdict = {0};
-
-    if (must_check) {
-        verdict = sdk_check_health(c, run->use, error);
-    }
-    if (!sdk_ok(error)) {
-        run->fallbacks[c->node - run->client->nodes] = verdict;
-        return;
-    }
-    run->task(c, run->context, error);
-    run->is_any_healthy |= !verdict.is_fallback && error->kind != VTC_ACCESS;
-}
-
-static void run_on(struct run *run, struct sdk_node *node, int must_check,
-                   vtc_error *error)
+static void run_on(struct run *run, struct sdk_node *node, vtc_error *error)
 {
     vtc_client *client = run->client;
     struct sdk_connection c = {client, node, NULL};
@@ -204,7 +184,13 @@ static void run_on(struct run *run, struct sdk_node *node, int must_check,
                                      VTC_ACCESS, &why, error)) {
         return;
     }
-    check_and_run(run, &c, must_check, error);
+    if (run->must_check) {
+        sdk_check_health(&c, error);
+    }
+    if (sdk_ok(error)) {
+        run->is_any_healthy = 1;
+        run->task(&c, run->context, error);
+    }
     (void)pthread_mutex_lock(&client->lock);
     if (node->idle_count < SDK_IDLE_MAX) {
         node->idle[node->idle_count++] = c.http;
@@ -214,14 +200,13 @@ static void run_on(struct run *run, struct sdk_node *node, int must_check,
     vt_client_free(c.http);
 }
 
-/* These three return 1 if the answer is final. It may be *error. */
-static int ask_node(struct run *run, size_t index, int must_check,
-                    vtc_error *error)
+/* These two return 1 if the answer is final. It may be *error. */
+static int ask_node(struct run *run, size_t index, vtc_error *error)
 {
     vtc_client *client = run->client;
     vtc_error tried = {0};
 
-    run_on(run, &client->nodes[index], must_check, &tried);
+    run_on(run, &client->nodes[index], &tried);
     if (tried.kind == VTC_UNAVAILABLE) {
         run->failure = tried;
     } else if (tried.kind == VTC_ACCESS) {
@@ -245,59 +230,19 @@ static int ask_node(struct run *run, size_t index, int must_check,
     return 0;
 }
 
-/* Asks the unhealthy nodes that have answered, the highest first. */
-static int ask_fallbacks(struct run *run, vtc_error *error)
-{
-    vtc_client *client = run->client;
-
-    for (int is_first = 1;; is_first = 0) {
-        struct sdk_verdict *best = NULL;
-        vtc_error outage = {0};
-        size_t index;
-
-        for (size_t i = 0; i < client->node_count; i++) {
-            struct sdk_verdict *v =
-                &run->fallbacks[(run->first + i) % client->node_count];
-
-            if (v->is_fallback && (best == NULL || v->height > best->height)) {
-                best = v;
-            }
-        }
-        if (best == NULL) {
-            return 0;
-        }
-        index = (size_t)(best - run->fallbacks);
-        if (is_first && best->fault != NULL) {
-            sdk_fail(&outage, VTC_UNAVAILABLE, "%s: %s",
-                     client->nodes[index].args.endpoint, best->fault);
-            if (sdk_report_outage(client, &outage) != 0) {
-                run->failure = outage;
-                return 0;
-            }
-        }
-        sdk_choose_fallback(client, &client->nodes[index], *best);
-        best->is_fallback = 0;
-        if (ask_node(run, index, 0, error)) {
-            return 1;
-        }
-    }
-}
-
 static int run_round(struct run *run, vtc_error *error)
 {
     const size_t count = run->client->node_count;
 
-    memset(run->fallbacks, 0, sizeof run->fallbacks);
     run->is_any_healthy = 0;
     for (size_t i = 0; i < count; i++) {
         const size_t index = (run->first + i) % count;
 
-        if (!run->has_refused[index] &&
-            ask_node(run, index, run->must_check, error)) {
+        if (!run->has_refused[index] && ask_node(run, index, error)) {
             return 1;
         }
     }
-    return !run->is_any_healthy && ask_fallbacks(run, error);
+    return 0;
 }
 
 uint64_t sdk_now_ms(void)
@@ -330,16 +275,10 @@ void sdk_run(vtc_client *client, enum sdk_use use, uint32_t timeout_ms,
 {
     const uint64_t deadline =
         sdk_now_ms() + (timeout_ms == 0 ? client->timeout_ms : timeout_ms);
-    const int is_alone = client->node_count == 1;
-    /* The only node gets a submission in any state, so a first check would
-     * delay it. */
-    const int is_direct =
-        is_alone && (use == SDK_DIAGNOSIS || use == SDK_SUBMISSION);
+    const int is_direct = client->node_count == 1 && use == SDK_ANY;
     struct run run = {.client = client,
                       .task = task,
                       .context = context,
-                      /* There is no better node to wait for. */
-                      .use = use == SDK_SEARCH && is_alone ? SDK_READ : use,
                       .must_check = !client->allows_stale && !is_direct,
                       .first = client->current};
     uint32_t pause = BACKOFF_FIRST_MS;
@@ -347,10 +286,9 @@ void sdk_run(vtc_client *client, enum sdk_use use, uint32_t timeout_ms,
     while (sdk_ok(error) && !run_round(&run, error)) {
         uint16_t jitter = 0;
 
-        run.must_check |= use == SDK_SUBMISSION && !client->allows_stale;
         if (!sdk_ok(&run.missing)) {
             *error = run.missing;
-        } else if (use == SDK_DIAGNOSIS && run.must_check) {
+        } else if (use == SDK_ANY && run.must_check && !run.is_any_healthy) {
             run.must_check = 0;
         } else if (run.refusals == client->node_count ||
                    sdk_now_ms() >= deadline) {

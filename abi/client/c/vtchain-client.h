@@ -160,14 +160,11 @@ vtc_text vtc_key_file_address(const char *path, vtc_error *error);
  * `signer` is the address of the key, if that is not the sender's. */
 vtc_value *vtc_decode_transaction(const char *raw, vtc_error *error);
 /* Signs such an object without a node, and returns {id, raw}. `version` is
- * optional. In place of `nonce` and `valid_until` it may have `expires_ms`,
- * with your key as `request_key` or with 32 random bytes as `request_id`. */
+ * optional. Without `nonce` and `valid_until` it gets a request id: your key as
+ * `request_key`, 32 bytes as `request_id`, or else a random one. `expires_ms`
+ * is by default in 5 minutes by this machine's clock. */
 vtc_value *vtc_sign_transaction(const vtc_key *key, vtc_error *error,
                                 const char *format, ...) VTC_FORMAT(3);
-/* Returns a random height that no chain reaches. As `valid_until`, it gives
- * equal transactions different ids. Any thread may call it. It returns 0 with
- * VTC_SYSTEM if the system has no random numbers. */
-uint64_t vtc_random_salt(vtc_error *error);
 
 /* ---- clients ------------------------------------------------------------- */
 
@@ -179,13 +176,12 @@ typedef struct {
     const char *certificate_file, *key_file, *key_password_file;
     uint32_t timeout_ms;         /* How long a step is retried: 30 seconds. */
     uint32_t request_timeout_ms; /* How long one node may take: 10 seconds. */
-    /* If not 0, answers from nodes that are behind or cut off are accepted. */
+    /* If not 0, a read also accepts nodes that are behind or cut off, instead
+     * of waiting for a healthy one. */
     uintptr_t allow_stale;
     /* A subscription calls it repeatedly, on the thread of its run, while it
      * finds no healthy node. Unless it returns 0, the run ends with that error,
-     * which is borrowed. If no node is healthy, a call reports that
-     * here, on its own thread, and goes ahead if the answer is 0. The default
-     * writes a line to standard error. */
+     * which is borrowed. The default writes a line to standard error. */
     int (*on_outage)(void *context, const vtc_error *error);
     void *outage_context;
     void *reserved[5];
@@ -242,28 +238,24 @@ typedef struct {
     const char *fee_max; /* A higher fee is VTC_INPUT, and is not signed. */
     const char *sponsor; /* The account that has offered to pay the fee. */
     uint64_t gas_limit;  /* The default comes from a simulation. */
-    uint64_t valid_for;  /* Blocks until it expires; implies `ordered`. */
+    uint64_t valid_for;  /* Implies `ordered`; blocks to wait: 1,000. */
     uint32_t timeout_ms; /* Overrides that of the client. */
     int wait_for_proof;  /* Also waits for the block that proves the receipt. */
     /* Runs before any node sees the transaction: store vtc_tx_raw here to
      * survive a crash. Unless it returns 0, the signature is dropped and
-     * nothing is sent. It must not send with the same key. With it, a lost
-     * nonce fails as it does with `ordered`. Without `request_id`, delete the
-     * stored copy of a rejected transaction before you send the order again,
-     * or restoring and sending that copy could pay it a second time. */
+     * nothing is sent. It must not send with the same key. */
     int (*on_signed)(void *context, const vtc_tx *tx);
     void *context;
     /* Your name for the order, 1 to 256 bytes. The chain runs at most one
      * transaction for each sender and name while it remembers the name, which
-     * is a day by default. A repeat has the first outcome. It needs rule
-     * version 3. */
+     * is a day by default. A repeat has the first outcome. Without it, the
+     * transaction has a random id. */
     const char *request_id;
     /* How long a request may wait for a block: 5 minutes. Without
-     * `request_id`, it asks for a random id instead of a nonce, and may be at
-     * most 10 minutes. */
+     * `request_id`, it may be at most 10 minutes. */
     uintptr_t request_expiry_ms;
-    /* If not 0, it fails if another writer has the nonce first, instead of
-     * being sent with a random request id. */
+    /* If not 0, it has the account's next nonce, and fails if another writer
+     * has that first. */
     uintptr_t ordered;
     /* If not 0, it pays even a recipient that has replaced its key only on the
      * parent chain. Otherwise that is VTC_REJECTED with the code "other_key".
@@ -273,12 +265,10 @@ typedef struct {
 } vtc_send_options;
 
 /* Signs the transaction, submits it and waits until it is final. Another call
- * submits the same bytes and needs no key. They run at most once, but may run
- * then even if a node has rejected them earlier.
- * Within its timeout, the first call signs again, and calls `on_signed` again,
- * if an attempt with `request_id` has expired. From rule version 3 on, and only
- * without `on_signed`, it also signs again if another writer had the nonce
- * first, so that no node took the bytes. */
+ * submits the same bytes and needs no key. They run at most once; until they
+ * expire, that may be after a rejection. Within its timeout, the first call
+ * signs again, and calls `on_signed` again, if an attempt with `request_id` has
+ * expired. */
 void vtc_tx_send(vtc_tx *tx, const vtc_key *key,
                  const vtc_send_options *options, vtc_error *error);
 /* Makes and sends one transfer of the token. It returns the transaction also if
@@ -333,8 +323,8 @@ vtc_key *vtc_multisig_key(const vtc_value *account,
                           const vtc_key *const *members, size_t count,
                           vtc_error *error);
 
-/* Returns the proposal of what vtc_tx_send would sign. Without `request_id`, it
- * takes the account's next nonce. */
+/* Returns the proposal of what vtc_tx_send would sign. Signatures take time to
+ * collect, so by default it expires after about a day. */
 vtc_value *vtc_tx_propose(vtc_tx *tx, const vtc_value *account,
                           const vtc_send_options *options, vtc_error *error);
 /* The same without a node; `format` is that of vtc_sign_transaction. */
@@ -411,13 +401,17 @@ void vtc_subscription_stop(vtc_subscription *subscription);
 
 /* ---- proofs -------------------------------------------------------------- */
 
-/* Checks a result of tx.proof against a block that you trust: that of the
- * transaction, or the next one if the proof has the receipt. Returns
+/* Checks that a result of tx.proof shows a transaction that has succeeded. You
+ * trust the block after its own, which proves its receipt. Returns
  * {transaction, height, index, time_ms, receipt: {code, fee, burned}}, with
- * amounts in smallest units. Without `receipt`, it may have failed. */
+ * amounts in smallest units. One that has failed is VTC_EXECUTION. */
 vtc_value *vtc_verify_transaction(const vtc_value *proof,
                                   const char *trusted_block_id,
                                   vtc_error *error);
+/* Checks only that it is in a block, where it may have failed. The result lacks
+ * `receipt` if the proof does; the trusted block is then the transaction's. */
+vtc_value *vtc_verify_inclusion(const vtc_value *proof,
+                                const char *trusted_block_id, vtc_error *error);
 /* Checks the proof of a state entry, such as "account", whose key `format`
  * gives as an object. Returns its record, or NULL without an error if it is
  * proven to be absent. */

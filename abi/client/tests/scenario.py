@@ -277,7 +277,7 @@ class Scenario:
 
     def a_rejection_leaves_no_gap(self):
         self.connect()
-        first, refused, last = self.pay("1", "9999999", "2", key=ERIN)
+        first, refused, last = self.pay("1", "9999999", "2", key=ERIN, ordered=True)
         same((refused["error"], refused["code"]), ("RejectedError", "no_funds"))
         same(first["result"]["receipt"]["code"], "done")
         same(Decimal(last["result"]["receipt"]["fee"]), FEE)
@@ -287,40 +287,33 @@ class Scenario:
 
     def any_kind_can_be_sent(self):
         raw = self.dry_run("asset", "register", "GOLD", "--name", "Gold")["raw"]
-        send = {"key": ALICE, "raw": raw}
+        send = {"key": ALICE, "raw": raw, "ordered": True}
         self.sdk.ok("send", **send)
         failed = self.sdk.fails("ExecutionError", "send", **send)
         same((failed["code"], self.nonce()), ("asset_exists", 2))
         # Another program may use the key in between.
-        vtchain("notary", "add", "ab" * 32, "--key", ALICE, "--chain", "trade",
-                "--node", self.nodes[WITNESS])
-        same(self.paid("1")["receipt"]["code"], "done")
+        self.cli("notary", "add", "ab" * 32, "--nonce", 2)
+        same(self.paid("1", ordered=True)["receipt"]["code"], "done")
         same(self.sdk.fails("RpcError", "rpc", method="block.get",
                             params={"height": 10**9})["code"], "-32001n")
 
-    def python_takes_issuers_and_integers(self) -> None:
-        if not sys.argv[2].endswith(".py"):
+    def a_bare_integer_is_no_amount(self) -> None:
+        """The other languages have no function that would accept one."""
+        if not sys.argv[2].endswith((".js", ".py")):
             return
-        gold = f"{self.alice}/GOLD"
-        vtchain("asset", "issue", self.alice, "5", gold, "--key", ALICE,
-                "--chain", "trade", "--node", self.nodes[WITNESS])
-        decimals = vtchain("asset", "show", gold, "--chain", "trade",
-                           "--node", self.nodes[WITNESS])["decimals"]
-        replies = self.pay("2", "1n", "-1n", True, asset=gold)
-        same([reply.get("error") for reply in replies],
-             [None, None, "InputError", "InputError"])
-        same(Decimal(self.sdk.ok("balance", address=self.carol, asset=gold)),
-             2 + Decimal(10) ** -decimals)
-        for wrong in (f"{self.alice}/", "alice/GOLD"):
-            self.sdk.fails("InputError", "balance", address=self.carol, asset=wrong)
+        before = self.balance(self.carol)
+        for reply in self.pay("25n", "-1n", 25, True):
+            same(reply.get("error"), "InputError")
+            assert "whole units" in reply["message"], reply
+        same(self.balance(self.carol), before)
 
     def an_unknown_outcome_is_settled_once(self):
         before = self.balance(self.carol)
-        rival = self.dry_run("tx", "send", self.carol, "70")
+        rival = self.dry_run("tx", "send", self.carol, "70", "--nonce", self.nonce())
         self.connect(Relay(self.nodes[0], lambda _: True).address, timeout_ms=200)
         wait_until("node1 has caught up", lambda: self.nonce() == self.network.post(
             0, "account.get", {"chain": "trade", "address": self.alice})["nonce"])
-        [lost] = self.pay("7")
+        [lost] = self.pay("7", ordered=True)
         same(lost["error"], "OutcomeUnknownError")
         same(lost["transaction"], self.sdk.ok("last_signed"))
         self.connect()
@@ -333,8 +326,8 @@ class Scenario:
 
     def sign_many(self, count):
         """Returns Alice's next transactions, which each pay Carol 0.001."""
-        raw = self.dry_run("tx", "send", self.carol, "0.001")["raw"]
         first = self.nonce()
+        raw = self.dry_run("tx", "send", self.carol, "0.001", "--nonce", first)["raw"]
         start, end = 2 * NONCE_AT, 2 * (NONCE_AT + 8)
         return [reply["result"] for reply in self.sdk.ask_all("sign", [
             {"key": ALICE,
@@ -396,79 +389,36 @@ class Scenario:
             self.sdk.ok("balance", **read)
             same(set(sick.methods), {"chain.status"})
 
-    def the_highest_unhealthy_node_answers(self) -> None:
-        node, outage = self.nodes[WITNESS], Path("outage")
-        read = {"address": self.carol, "asset": "TRD"}
-
-        def answers(gateway: Gateway) -> bool:
-            gateway.methods.clear()
-            same(Decimal(self.sdk.ok("balance", **read)), self.balance(self.carol))
-            return "balance.get" in gateway.methods
-
+    def a_stale_read_is_an_error(self) -> None:
+        node, read = self.nodes[WITNESS], {"address": self.carol, "asset": "TRD"}
         for status, says in FAULTS:
-            low = Gateway(node, **status, executed_height=1)
-            high = Gateway(node, **status)
-            outage.unlink(missing_ok=True)
-            self.connect(low.url, high.url, timeout_ms=1, request_timeout_ms=60_000)
-            assert answers(high) and says in outage.read_text()
-            same(set(low.methods), {"chain.status"})
-        height = int(self.paid("1")["height"][:-1])
-        high.status["executed_height"] = height - 1
-        # "Not found" ends the verdict early.
-        self.sdk.ask("rpc", method="block.get", params={"height": 10**9})
-        wait_until("no node has the client's write",
-                   lambda: self.sdk.ask("balance", **read).get("error")
-                   == "UnavailableError")
-        del high.status["executed_height"]
-        low.status = {}
-        wait_until("the healthy node answers",
-                   lambda: "result" in self.sdk.ask("balance", **read) and answers(low))
-        outage.unlink()
-        assert answers(low) and not outage.exists()
-        self.connect(high.url, Gateway(node, **status).url, allow_stale=True)
-        assert answers(high) and not outage.exists()
+            for count in (1, 2):
+                sick = [Gateway(node, **status) for _ in range(count)]
+                urls = [gateway.url for gateway in sick]
+                self.connect(*urls, timeout_ms=1, request_timeout_ms=60_000)
+                self.sdk.fails("UnavailableError", "balance", says, **read)
+                self.sdk.fails("UnavailableError", "rpc", says, method="tx.get",
+                               params={"id": pruned.TX})
+                same(self.pay("1")[0].get("error"), "UnavailableError")
+                same({m for gateway in sick for m in gateway.methods}, {"chain.status"})
+                # An operator needs the status, and a submission is right on any node.
+                self.sdk.ok("rpc", method="chain.status", params={})
+                self.connect(*urls)
+                [signed] = self.sign_many(1)
+                same(self.sdk.ok("wait", **signed)["id"], signed["id"])
+                self.connect(*urls, allow_stale=True)
+                same(Decimal(self.sdk.ok("balance", **read)), self.balance(self.carol))
 
-    def the_only_node_answers_in_any_state(self) -> None:
-        read, outage = {"address": self.carol, "asset": "TRD"}, Path("outage")
-
-        def is_reported() -> bool:
-            """Reads, and requires a report if and only if the node was checked."""
-            outage.unlink(missing_ok=True)
-            sick.methods.clear()
-            same(Decimal(self.sdk.ok("balance", **read)), self.balance(self.carol))
-            self.sdk.fails("RpcError", "rpc", method="block.get",
-                           params={"height": 10**9})
-            same(outage.exists(), "chain.status" in sick.methods)
-            return outage.exists()
-
-        for status, says in FAULTS:
-            sick = Gateway(self.nodes[WITNESS], **status)
-            self.connect(sick.url, timeout_ms=1, request_timeout_ms=60_000)
-            assert is_reported() and says in outage.read_text()
-            wait_until("a verdict serves several calls", lambda: not is_reported())
-            height = int(self.pay("1")[0]["result"]["height"][:-1])
-        sick.status["executed_height"] = height - 1
-        wait_until("the verdict has expired",
-                   lambda: "error" in self.sdk.ask("balance", **read))
-        self.sdk.fails("UnavailableError", "balance", f"to block {height}", **read)
-        self.sdk.fails("UnavailableError", "rpc", f"to block {height}", method="tx.get",
-                       params={"id": pruned.TX})
-        # Only reads wait for the client's writes.
-        sick.methods.clear()
-        [signed] = self.sign_many(1)
-        same(self.submit_many([signed]), [None])
-        same(self.sdk.ok("wait", **signed)["id"], signed["id"])
-        assert "chain.status" not in sick.methods, sick.methods
-        del sick.status["executed_height"]
-        same(Decimal(self.sdk.ok("balance", **read)), self.balance(self.carol))
-        # The node is checked once a submission has failed.
-        outage.unlink(missing_ok=True)
-        refusals = ["pool_sender_full"]
-        sick.on_submit = lambda _: refusals.pop() if refusals else None
-        self.connect(sick.url)
-        same(self.sdk.ok("wait", **signed)["id"], signed["id"])
-        assert "halted" in outage.read_text()
-        outage.unlink()
+    def a_node_that_catches_up_is_awaited(self) -> None:
+        starting = Gateway(self.nodes[WITNESS], caught_up=False)
+        starting.failures["chain.status"] = [0, 503]
+        self.connect(starting.url, timeout_ms=90_000)
+        with ThreadPoolExecutor() as pool:
+            read = pool.submit(self.sdk.ok, "balance", address=self.carol, asset="TRD")
+            wait_until("the client has asked again", lambda: len(starting.methods) > 2)
+            same(set(starting.methods), {"chain.status"})
+            starting.status = {}
+            same(Decimal(read.result()), self.balance(self.carol))
 
     def reads_include_the_own_writes(self) -> None:
         node = self.nodes[WITNESS]
@@ -573,17 +523,13 @@ class Scenario:
         # Two workers upload the runtime's pieces at once, and deploy one contract.
         other = Adapter(sys.argv[4])
         self.network.processes.append(other.process)
-        # One of them has both attempts at its first piece rejected, and resumes.
-        gateway, refusals = Gateway(self.nodes[WITNESS]), ["replay"] * 2
-        gateway.on_submit = lambda _: refusals.pop() if refusals else None
-        other.ok("connect", nodes=[gateway.url], chain="trade")
+        other.ok("connect", nodes=[self.nodes[WITNESS]], chain="trade")
         with ThreadPoolExecutor() as pool:
             address, twin = pool.map(lambda sdk: sdk.ok("deploy", **deploy),
                                      [self.sdk, other])
         other.process.stdin.close()
         same((twin, other.process.wait(60)), (address, 0))
         same(self.sdk.ok("deploy", **deploy), address)
-        self.deployment = deploy | {"request_id": None}
         add = {"key": ALICE, "contract": address, "method": "add"}
         events = [{"name": "Added", "fields": {"step": "2n", "paid": "15000n"}}]
         called = self.sdk.ok("call", **add, args=["2n"], amount="1.5")
@@ -604,11 +550,12 @@ class Scenario:
         same(self.sdk.ok("view", contract=address, method="echo", args=[sample]),
              sample)
         # A simulated failure is free, and one in a block costs its fee.
-        nonce = self.nonce()
-        for limit, used in [(None, 0), (10**8, 1)]:
+        gas = self.balance(self.alice, "TGAS")
+        for limit, is_free in [(None, True), (10**8, False)]:
             failed = self.sdk.fails("ContractError", "call", "at most 100", **add,
                                     args=["101n"], gas_limit=limit)
-            same((failed["reason"], self.nonce()), ("TooMuch", nonce + used))
+            same(failed["reason"], "TooMuch")
+            same(self.balance(self.alice, "TGAS") == gas, is_free)
         same(self.sdk.fails("ContractError", "view", contract=address, method="echo",
                             args=["1n"])["reason"], "TypeError")
         self.sdk.fails("InputError", "call", **add, args=[0.5])
@@ -644,10 +591,10 @@ class Scenario:
         before, nonce = self.balance(self.carol), self.nonce()
         pay = {"to": self.carol, "amount": "2"}
         add = {"contract": self.probe, "method": "add"}
-        self.settle(self.sdk.ok("compound", key=ALICE,
+        self.settle(self.sdk.ok("compound", key=ALICE, ordered=True,
                                 actions=[pay, add | {"args": ["3n"]}, pay]))
         same(self.sdk.fails("ContractError", "compound", key=ALICE, actions=[
-            pay, add | {"args": ["101n"]}])["reason"], "TooMuch")
+            pay, add | {"args": ["101n"]}], ordered=True)["reason"], "TooMuch")
         for count in (0, 65):
             self.sdk.fails("InputError", "compound", "count", key=ALICE,
                            actions=[pay] * count)
@@ -688,7 +635,7 @@ class Scenario:
         expiring = {"valid_for": 1000}
         fixed_gas = {"gas_limit": 50_000}
         for options in ({}, expiring, sponsored, sponsored | expiring,
-                        sponsored | fixed_gas):
+                        sponsored | fixed_gas, sponsored | fixed_gas | expiring):
             before = self.balance(self.carol)
             with lagging_node(self.nodes[WITNESS]) as node:
                 self.connect(node)
@@ -706,25 +653,34 @@ class Scenario:
             same(self.sdk.fails("RejectedError", "wait", **stored)["code"], "replay")
             same(self.balance(self.carol) - before, 5)
 
-    def the_salt_never_raises_the_fee(self) -> None:
-        price = Decimal(self.rpc("chain.status")["gas_price"])
-        sponsor = self.network.accounts["erin"]
-        pay = ["tx", "send", self.carol, "1", "--sponsor", sponsor, "--key", ALICE,
-               "--chain", "trade", "--node", self.nodes[WITNESS]]
+    def equal_payments_are_all_paid(self) -> None:
+        """Even from a node that is behind, and with nothing left for a salt."""
+        before = self.balance(self.carol)
+        fixed = {"sponsor": self.network.accounts["erin"], "gas_limit": 50_000}
+        with lagging_node(self.nodes[WITNESS]) as node:
+            for options in ({}, {}, fixed, fixed):
+                self.connect(node)
+                signed = self.rpc("tx.get", id=self.paid("5", **options)["id"])["tx"]
+                same(int(signed["gas_limit"]), options.get("gas_limit", 0))
+        self.connect()
+        raw = self.dry_run("tx", "send", self.carol, "5")["raw"]
+        for signed in self.sdk.ask_all("sign_plainly", [{"key": ALICE, "raw": raw}] * 2):
+            self.check_random_id(signed["result"]["raw"])
+            self.sdk.ok("wait", **signed["result"])
+        same(self.balance(self.carol) - before, 30)
 
-        def gas_limit(sent):
-            signed = self.rpc("tx.get", id=sent["id"])["tx"]
-            same(Decimal(signed["fee"]), FEE + int(signed["gas_limit"]) * price)
-            return int(signed["gas_limit"])
+    def check_random_id(self, raw: str) -> None:
+        same(guard_of(raw), RANDOM_ID)
+        assert 200 < expiry_of(raw) / 1000 - time.time() <= 301, expiry_of(raw)
 
-        def by_sdk(**options):
-            return self.pay("1", sponsor=sponsor, valid_for=999, **options)[0]["result"]
-
-        estimate = gas_limit(vtchain(*pay))
-        for send in by_sdk, lambda: vtchain(*pay, "--valid-for", 999):
-            salts = [estimate - gas_limit(send()) for _ in range(2)]
-            assert min(salts) >= 0 and 0 < max(salts) < 1 << 14, salts
-        same(gas_limit(by_sdk(gas_limit=50_000)), 50_000)
+    def the_salt_fits_the_gas_limit(self) -> None:
+        self.connect()
+        # The second limit is the most that this chain allows.
+        for limit, sign in ((50_000, 1), (10**8, -1)):
+            paid = self.paid("1", sponsor=self.network.accounts["erin"], ordered=True,
+                             gas_limit=limit)
+            signed = self.rpc("tx.get", id=paid["id"])["tx"]
+            assert 0 <= sign * (int(signed["gas_limit"]) - limit) < 1 << 14, signed
 
     def the_command_line_salts_too(self) -> None:
         pay = ["tx", "send", self.carol, "5", "--key", ALICE, "--chain", "trade",
@@ -738,13 +694,19 @@ class Scenario:
     def the_options_choose_the_guard(self) -> None:
         self.connect()
         nonce = self.nonce()
-        for options, guard in [({}, NONCE), (WITH_RANDOM_ID, RANDOM_ID),
+        for options, guard in [({}, RANDOM_ID), (WITH_RANDOM_ID, RANDOM_ID),
                                ({"ordered": True}, NONCE),
                                ({"request_id": "x" * 256}, REQUEST_KEY),
                                ({"valid_for": 999}, NONCE)]:
             same(self.paid("1", **options)["repeated"], False)
             same(guard_of(self.last_raw()), guard)
-        same(self.nonce(), nonce + 3)
+        same(self.nonce(), nonce + 2)
+        self.paid("1")
+        self.check_random_id(self.last_raw())
+        for options, blocks in [({"ordered": True}, 1000), ({"valid_for": 500}, 500)]:
+            height = int(self.paid("1", **options)["height"][:-1])
+            last = int(self.sdk.ok("decode", raw=self.last_raw())[3].removesuffix("n"))
+            assert blocks - 100 < last - height < blocks, (last, height)
         self.paid("1", request_id="patient", request_expiry_ms=80_000_000)
         for wrong in ({"request_id": ""}, {"request_id": "密" * 86},
                       {"request_id": "a", "ordered": True},
@@ -769,16 +731,15 @@ class Scenario:
         self.paid("1", stray={"requester": "a"})
 
     def a_queued_send_keeps_its_timeout(self) -> None:
-        stuck = Gateway(self.nodes[WITNESS], quorum_reachable=False, caught_up=False)
+        stuck = Gateway(self.nodes[WITNESS])
         stuck.account = {"next_nonce": None}
         self.connect(stuck.url, timeout_ms=500, request_timeout_ms=60_000)
-        replies = self.pay(*"11111")
+        replies = self.pay(*"11111", ordered=True)
         same({reply.get("error") for reply in replies}, {"UnavailableError"})
         # Whoever gets the turn names the node's fault, and the others give up.
-        same({(" quorum " in reply["message"], "not signed" in reply["message"])
+        same({("caught up" in reply["message"], "not signed" in reply["message"])
               for reply in replies}, {(True, False), (False, True)})
         assert "tx.submit" not in stuck.methods, stuck.methods
-        Path("outage").unlink()
 
     def a_moving_queue_outlasts_the_timeout(self) -> None:
         slow, seen = Gateway(self.nodes[WITNESS]), set()
@@ -792,7 +753,7 @@ class Scenario:
         before = self.balance(self.carol)
         # The last payment queues for at least 15 delays, or 4.5 seconds.
         self.connect(slow.url, timeout_ms=3500, request_timeout_ms=60_000)
-        replies = self.pay(*["0.01"] * 16)
+        replies = self.pay(*["0.01"] * 16, ordered=True)
         self.connect()
         for reply in replies:
             # On a busy machine, finality may take longer than this timeout.
@@ -802,29 +763,13 @@ class Scenario:
             self.settle(reply["result"])
         same((len(seen), self.balance(self.carol) - before), (16, Decimal("0.16")))
 
-    def older_rules_get_nonces(self) -> None:
-        self.sdk.ok("connect", nodes=[self.nodes[WITNESS]], chain="scratch")
-        [refused] = self.pay("1", request_id="order")
-        assert refused.get("error") == "InputError", refused
-        assert "rule version" in refused["message"], refused
-        same([reply.get("error") for reply in self.pay("1", "1")], [None, None])
-        self.paid("1", **WITH_RANDOM_ID)
-        same(self.rpc("account.get", "scratch", address=self.alice)["nonce"], 3)
-        # A client that outlives an upgrade notices it.
-        gateway = Gateway(self.nodes[WITNESS])
-        self.connect(gateway.url)
-        for rules, guard in ((2, NONCE), (3, RANDOM_ID)):
-            gateway.status = {"rules": rules}
-            self.paid("1", **WITH_RANDOM_ID)
-            same(guard_of(self.last_raw()), guard)
-
     def contend(self, interfere: Callable[[str, int], str | None],
                 status: dict[str, Any] | None = None, gap: int = 0,
-                timeout_ms: int = 90_000, unobserved: bool = True,
-                **options: Any) -> tuple[str, list[int]]:
+                timeout_ms: int = 90_000, ordered: bool = True,
+                allow_stale: bool = False, **options: Any) -> tuple[str, list[int]]:
         """Pays once, while `interfere` gets each submission and its number.
 
-        Returns "done" or the error, and the guard of each transaction that was sent.
+        Returns "done" or the error, and the guard of the one transaction sent.
         """
         before, sent = self.balance(self.carol), []
 
@@ -837,81 +782,50 @@ class Scenario:
             gateway.on_submit = on_submit
             gateway.account = {"next_nonce": self.nonce() + gap}
         self.connect(*(gateway.url for gateway in gateways), timeout_ms=timeout_ms,
-                     request_timeout_ms=60_000)
-        [reply] = self.pay("1", unobserved=unobserved, **options)
-        if not unobserved:
-            # The callback's last transaction is the first one, and the only one.
-            same({self.last_raw()}, set(sent))
+                     request_timeout_ms=60_000, allow_stale=allow_stale)
+        [reply] = self.pay("1", ordered=ordered, **options)
+        same({self.last_raw()}, set(sent))
         if "result" in reply:
             same(reply["result"]["id"], self.sdk.ok("decode", raw=sent[-1])[0])
             same(self.balance(self.carol) - before, 1)
         elif reply["error"] == "RejectedError":
             same(self.balance(self.carol), before)
-        # Whatever was replaced can never run, even if somebody submits it again.
-        self.connect()
-        for raw in set(sent) - {sent[-1]}:
-            replaced = self.sdk.ok("decode", raw=raw)[0]
-            same(self.sdk.fails("RejectedError", "wait", id=replaced, raw=raw)["code"],
-                 "replay")
         result = reply["code"] if reply.get("error") == "RejectedError" else reply.get(
             "error", "done")
         return result, [*map(guard_of, dict.fromkeys(sent))]
 
     def take_the_nonce(self, _: str, number: int) -> None:
         if number == 1:
-            self.cli("tx", "send", self.network.accounts["erin"], "1")
+            self.cli("tx", "send", self.network.accounts["erin"], "1",
+                     "--nonce", self.nonce())
 
     def take_the_nonce_and_hang_up(self, raw: str, number: int) -> None:
         self.take_the_nonce(raw, number)
         if number == 1:
             raise ConnectionResetError
 
-    def a_lost_nonce_is_replaced_by_a_random_id(self) -> None:
-        resent = "done", [NONCE, RANDOM_ID]
-        same(self.contend(self.take_the_nonce), resent)
-        same(self.contend(self.take_the_nonce, asynchronous=True), resent)
-        # No history is needed to know that bytes which nobody had have not run.
-        same(self.contend(self.take_the_nonce, {"first_height": 2}), resent)
+    def an_order_is_signed_once(self) -> None:
+        def repeat_like_a_proxy(raw: str, _: int) -> None:
+            self.rpc("tx.submit", raw=raw, wait="final", timeout_ms=50_000)
 
-        def wait_then_run(raw: str, number: int) -> str | None:
-            self.take_the_nonce(raw, number - 1)
-            return "pool_underpriced" if number == 1 else None
-
-        same(self.contend(wait_then_run), resent)
-
-        def refuse_both(raw: str, number: int) -> str:
-            self.take_the_nonce(raw, number)
-            return "replay"
-
-        same(self.contend(refuse_both), ("replay", [NONCE, RANDOM_ID]))
-        for options in ({"ordered": True}, {"valid_for": 99}, {"status": {"rules": 2}}):
-            same(self.contend(self.take_the_nonce, **options), ("replay", [NONCE]))
-
-    def a_callback_gets_one_transaction(self) -> None:
         for options in ({}, {"asynchronous": True}):
-            same(self.contend(self.take_the_nonce, unobserved=False, **options),
-                 ("replay", [NONCE]))
+            same(self.contend(self.take_the_nonce, **options), ("replay", [NONCE]))
+            for interfere in (self.take_the_nonce, repeat_like_a_proxy):
+                same(self.contend(interfere, ordered=False, **options),
+                     ("done", [RANDOM_ID]))
+        same(self.contend(repeat_like_a_proxy), ("done", [NONCE]))
+        for code in ("replay", "pool_underpriced", "request_expired"):
+            same(self.contend(lambda *_: code, ordered=False), (code, [RANDOM_ID]))
 
-        def count_submissions(**options: Any) -> int:
-            refused: list[str] = []
-            same(self.contend(lambda raw, _: refused.append(raw) or "pool_underpriced",
-                              **options), ("pool_underpriced", [NONCE]))
-            return len(refused)
-
-        same(count_submissions(unobserved=False), count_submissions(ordered=True))
-
-    def a_deployment_is_signed_again_too(self) -> None:
-        """An SDK's own use of the callback does not count as the caller's."""
-        gateway, guards = Gateway(self.nodes[WITNESS]), []
-
-        def on_submit(raw: str) -> None:
-            guards.append(guard_of(raw))
-            self.take_the_nonce(raw, len(guards))
-
-        gateway.on_submit = on_submit
-        self.connect(gateway.url, timeout_ms=90_000, request_timeout_ms=60_000)
-        self.sdk.ok("deploy", **self.deployment, unobserved=True)
-        same([*dict.fromkeys(guards)], [NONCE, RANDOM_ID])
+    def a_failed_submission_is_no_success(self) -> None:
+        if sys.argv[2].endswith(".c"):  # It has no function that only submits.
+            return
+        self.connect()
+        raw = self.dry_run("asset", "register", "ZINC", "--name", "Zinc")["raw"]
+        first, second = (self.sdk.ok("sign_plainly", key=ALICE, raw=raw) for _ in "12")
+        same(self.sdk.ok("submit", **first), first["id"])
+        same(self.sdk.fails("ExecutionError", "submit", **second)["code"],
+             "asset_exists")
 
     def an_undecided_nonce_is_not_replaced(self) -> None:
         before = self.balance(self.carol)
@@ -926,8 +840,7 @@ class Scenario:
                 return answer or None
             return interfere
 
-        for answer in ("lost", "pool_underpriced"):
-            same(self.contend(run_but(answer, "")), ("done", [NONCE]))
+        same(self.contend(run_but("lost", "")), ("done", [NONCE]))
         # Behind one gateway, a pruned node refuses and a full one answers the rest.
         same(self.contend(run_but("lost", "replay", "")), ("done", [NONCE]))
         pruned_node = {"status": {"first_height": 2}, "timeout_ms": 600}
@@ -935,28 +848,22 @@ class Scenario:
              ("OutcomeUnknownError", [NONCE]))
         # A node that is still catching up does not know the transaction either.
         same(self.contend(run_but("lost", "replay"), {"caught_up": False},
-                          timeout_ms=600), ("OutcomeUnknownError", [NONCE]))
+                          timeout_ms=600, allow_stale=True),
+             ("OutcomeUnknownError", [NONCE]))
         # A lost answer is remembered through later refusals.
         doubts = "lost", "pool_underpriced", "replay"
         same(self.contend(run_but(*doubts), **pruned_node),
              ("OutcomeUnknownError", [NONCE]))
-        same(self.contend(run_but("pool_underpriced", *doubts, ""),
-                          {"first_height": 2}), ("done", [NONCE]))
+        same(self.contend(run_but(*doubts, ""), {"first_height": 2}), ("done", [NONCE]))
         same(self.contend(run_but("", "replay"), wait="executed", **pruned_node),
              ("OutcomeUnknownError", [NONCE]))
         same(self.contend(lambda *_: "pool_underpriced", timeout_ms=300),
              ("pool_underpriced", [NONCE]))
-        same(self.balance(self.carol) - before, 8)
+        same(self.balance(self.carol) - before, 7)
 
     def a_cancelled_payment_is_not_made(self) -> None:
         rejected = "replay", [NONCE]
         same(self.contend(self.take_the_nonce_and_hang_up), rejected)
-
-        def hang_up_between_refusals(raw: str, number: int) -> str | None:
-            self.take_the_nonce_and_hang_up(raw, number - 1)
-            return "pool_underpriced" if number in (1, 3) else None
-
-        same(self.contend(hang_up_between_refusals), rejected)
         for options in ({}, {"asynchronous": True}):
             filler, rival = self.filler_and_rival(2 * FEE)
 
@@ -971,7 +878,7 @@ class Scenario:
         """The rival, and a payment with its nonce, wait until the filler is sent."""
         send = "tx", "send", self.network.accounts["erin"]
         rival = self.dry_run(*send, "2", "--fee", fee, "--nonce", self.nonce() + 1)
-        return self.dry_run(*send, "1")["raw"], rival["raw"]
+        return self.dry_run(*send, "1", "--nonce", self.nonce())["raw"], rival["raw"]
 
     def submit_to(self, node: int, raw: str) -> None:
         # A competing transaction may have reached this node first.
@@ -981,11 +888,10 @@ class Scenario:
     def rivals_in_the_mempools_cost_no_second_payment(self) -> None:
         filler, rival = self.filler_and_rival(FEE)
 
-        def come_first(_: str, number: int) -> None:
-            if number <= 2:
-                self.submit_to(WITNESS, rival if number == 1 else filler)
-
-        same(self.contend(come_first, gap=1), ("done", [NONCE, RANDOM_ID]))
+        same(self.contend(lambda *_: self.submit_to(WITNESS, rival), gap=1),
+             ("pool_underpriced", [NONCE]))
+        for raw in (filler, rival):
+            self.rpc("tx.submit", raw=raw, wait="final", timeout_ms=50_000)
         filler, rival = self.filler_and_rival(FEE)
 
         def race(raw: str, number: int) -> None:
@@ -996,11 +902,10 @@ class Scenario:
 
         # Either transaction may win, and `contend` checks the balance.
         assert self.contend(race, gap=1) in [
-            ("done", [NONCE]), ("done", [NONCE, RANDOM_ID]), ("replay", [NONCE])]
-        self.share_a_key(WITNESS, unobserved=True)
-        self.share_a_key(0, **WITH_RANDOM_ID)
+            (result, [NONCE]) for result in ("done", "replay", "pool_underpriced")]
+        self.share_a_key(0)
 
-    def share_a_key(self, node: int, **options: Any) -> None:
+    def share_a_key(self, node: int) -> None:
         """Two programs pay at once, through the witness and `node`, and all succeed."""
         before = self.balance(self.carol)
         other = Adapter(sys.argv[4])
@@ -1009,7 +914,7 @@ class Scenario:
         self.connect(timeout_ms=90_000)
         with ThreadPoolExecutor() as pool:
             replies = sum(pool.map(lambda sdk: sdk.ok(
-                "pay", key=ALICE, to=self.carol, amounts=["1"] * 10, **options),
+                "pay", key=ALICE, to=self.carol, amounts=["1"] * 10),
                 [self.sdk, other]), [])
         other.process.stdin.close()
         assert all("result" in reply for reply in replies), replies
@@ -1171,7 +1076,7 @@ class Scenario:
         assert expiry_of(self.last_raw()) <= (time.time() + 301) * 1000
         # A nonce needs no time, and an hour is within the tolerance.
         self.connect(by_clock.url)
-        self.paid("1")
+        self.paid("1", ordered=True)
         by_clock.clock_offset = 3600
         self.connect(by_clock.url)
         assert self.paid("1", request_id="ahead")["repeated"]
@@ -1197,7 +1102,7 @@ class Scenario:
             same(reply.get("error"), "OutcomeUnknownError")
         # One node takes it and its answer is lost; the next one refuses it.
         gateway.on_submit = lambda _: "no_fee_funds"
-        for options in ({}, WITH_RANDOM_ID,
+        for options in ({}, {"ordered": True},
                         {"request_id": "open", "asynchronous": True}):
             self.connect(Relay(node, lambda _: True).address, gateway.url, **hurried)
             [lost] = self.pay("1", **options)
@@ -1220,7 +1125,9 @@ class Scenario:
             same((reply["code"], gateway.methods.count("tx.submit")), (code, 1))
 
     def a_light_node_proves_no_replay(self) -> None:
-        pay = ["tx", "send", self.carol, "--key", ALICE, "--node", self.nodes[WITNESS]]
+        nonce = self.rpc("account.get", "main", address=self.alice)["nonce"]
+        pay = ["tx", "send", self.carol, "--key", ALICE, "--node", self.nodes[WITNESS],
+               "--nonce", nonce]
         rival = vtchain(*pay, "1", "--dry-run")
         vtchain(*pay, "2")
         light = self.network.start_light(WITNESS)
@@ -1242,6 +1149,14 @@ class Scenario:
 
         self.sdk.ok("multisig_propose", account=account, to=self.carol, amount="1",
                     out="sdk.tx")
+        # Two equal proposals differ, and each leaves a day to collect the signatures.
+        self.sdk.ok("multisig_propose", account=account, to=self.carol, amount="1",
+                    out="equal.tx")
+        (*_, first, _, expiry), (*_, second, _, _) = (self.sdk.ok(
+            "decode", raw=json.loads(Path(file).read_text())["unsigned"] + "00" * 4)
+            for file in ("sdk.tx", "equal.tx"))
+        assert first != second, first
+        assert 86_000 < int(expiry.removesuffix("n")) / 1000 - time.time() < 86_400
         self.sdk.ok("multisig_sign", file="sdk.tx", key=carol, out="sdk-carol.part")
         vtchain("tx", "sign", "sdk.tx", "--key", ALICE, "--out", "sdk-alice.part")
         combined = vtchain("tx", "combine", "sdk.tx", "sdk-carol.part",
@@ -1435,12 +1350,22 @@ class Scenario:
         ordered = vtchain("tx", "send", self.carol, "1", "--request-id", "order-1001",
                           "--key", ALICE, "--chain", "trade", "--wait", "executed",
                           "--node", self.nodes[WITNESS])["id"]
-        for tx, code in [(self.call_id, "run_reverted"), (ordered, "done"),
-                         (paid, "done")]:
+        for tx in (self.call_id, ordered, paid):
             proof = self.rpc("tx.proof", id=tx)
             block = self.rpc("block.get", height=proof["height"] + 1)
-            same(self.sdk.ok("verify_transaction", proof=proof, block=block["id"]),
-                 {"id": tx, "code": code})
+            claim = {"proof": proof, "block": block["id"]}
+            if tx == self.call_id:
+                same(self.sdk.fails("ExecutionError", "verify_transaction", "failed",
+                                    **claim)["code"], "run_reverted")
+            else:
+                same(self.sdk.ok("verify_transaction", **claim),
+                     {"id": tx, "code": "done"})
+            same(self.sdk.ok("verify_inclusion", **claim), tx)
+            # Leaving the receipt out must not hide a failure.
+            bare = {"proof": {k: v for k, v in proof.items() if k != "executed"},
+                    "block": block["parent"]}
+            self.sdk.fails("ProofError", "verify_transaction", "no receipt", **bare)
+            same(self.sdk.ok("verify_inclusion", **bare), tx)
         executed = proof["executed"]
         for change in [{"tx": flip(proof["tx"], len(proof["tx"]) - 1)},
                        {"id": self.call_id}, {"executed": executed | {"code": 10}},
@@ -1493,7 +1418,7 @@ class Scenario:
 
     def archives_are_followed(self):
         def ask(url, method):
-            self.connect(url, ca=CA, token=pruned.TOKEN)
+            self.connect(url, ca=CA, token=pruned.TOKEN, allow_stale=True)
             params = {"id": pruned.TX} if method == "tx.get" else {}
             return str(self.sdk.ask("rpc", method=method, params=params))
 
@@ -1583,7 +1508,7 @@ class Scenario:
 
         first = pay(request_id="before the theft")["result"]
         ran = self.sdk.ok("last_signed")
-        pay()
+        pay(ordered=True)
         ran_with_nonce = self.sdk.ok("last_signed")
         vtchain(*rotate, "--key", "./stolen.key", *on_main)
 
@@ -1599,7 +1524,7 @@ class Scenario:
         assert "keep the request id" in message and "nothing" not in message, message
         same(pay(request_id="before the theft")["result"],
              first | {"repeated": True})
-        # On a subchain with older rules, only original keys rule.
+        # On a subchain without any rotation, only original keys rule.
         self.sdk.ok("connect", nodes=[self.nodes[WITNESS]], chain="scratch")
         same(pay().get("code"), "other_key")
         # A new client must find the parent itself, and what has run is no rejection.
@@ -1822,7 +1747,7 @@ class Scenario:
         start = self.rpc("chain.status")["final_height"] + 1
         self.connect(*self.nodes[:3])
         self.sdk.ok("subscribe", start=start, count=count + 1)
-        self.settle(self.paid("1"))
+        self.settle(self.paid("1", ordered=True))
 
         def kill_midway(number):
             if number == 20:
@@ -1832,7 +1757,7 @@ class Scenario:
         relays = [Relay(self.nodes[0], lambda number: number >= 5),
                   Relay(self.nodes[0], kill_midway)]
         self.connect(*(relay.address for relay in relays), *self.nodes[1:3])
-        replies = self.pay(*["1"] * count)
+        replies = self.pay(*["1"] * count, ordered=True)
         assert all("result" in reply for reply in replies), replies
         assert self.network.processes[0].poll() is not None, "no node was killed"
         self.settle(*(reply["result"] for reply in replies))
@@ -1860,10 +1785,10 @@ class Scenario:
              key_files_work_both_ways, signatures_match_the_node,
              envelopes_are_decoded_strictly, the_readme_pays,
              a_rejection_leaves_no_gap, any_kind_can_be_sent,
-             python_takes_issuers_and_integers,
+             a_bare_integer_is_no_amount,
              an_unknown_outcome_is_settled_once, many_are_submitted_at_once,
              a_silent_node_is_left, an_unhealthy_node_is_left,
-             the_highest_unhealthy_node_answers, the_only_node_answers_in_any_state,
+             a_stale_read_is_an_error, a_node_that_catches_up_is_awaited,
              reads_include_the_own_writes, a_subscription_leaves_a_cut_off_node,
              the_command_line_chooses_a_healthy_node,
              the_command_line_admits_a_lost_answer,
@@ -1871,11 +1796,11 @@ class Scenario:
              contracts_are_called_by_interface, a_migration_is_awaited,
              actions_are_atomic, a_sponsor_pays_fees_and_charges,
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
-             the_salt_never_raises_the_fee, the_options_choose_the_guard,
+             equal_payments_are_all_paid, the_salt_fits_the_gas_limit,
+             the_options_choose_the_guard,
              javascript_refuses_misspelt_options, a_queued_send_keeps_its_timeout,
              a_moving_queue_outlasts_the_timeout,
-             older_rules_get_nonces, a_lost_nonce_is_replaced_by_a_random_id,
-             a_callback_gets_one_transaction, a_deployment_is_signed_again_too,
+             an_order_is_signed_once, a_failed_submission_is_no_success,
              an_undecided_nonce_is_not_replaced, a_cancelled_payment_is_not_made,
              rivals_in_the_mempools_cost_no_second_payment, a_request_is_paid_once,
              a_random_id_begins_with_its_expiry_and_is_proven, a_freeze_is_proven,
@@ -1918,7 +1843,6 @@ def main():
         serve_tls("net/node4/node.ini")
         # The file has smallest units, of which the gas asset has 10^8 to one.
         configure("net/chains/trade.ini", "fees", transfer=int(CHARGE * 10**8))
-        configure("net/chains/scratch.ini", "chain", rules=2)
         configure("net/chains/trade.ini", "chain", signatures="schnorr, ed25519, p256")
         network.start()
         # The PKCS#11 libraries of the other languages have no Ed25519.

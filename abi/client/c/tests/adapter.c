@@ -161,6 +161,31 @@ static json_t *op_sign(json_t *r, vtc_error *e)
     return from_value(signed_tx, e);
 }
 
+static json_t *op_sign_plainly(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_key) key = signer_of(r, e);
+    VTC_AUTO(vtc_value) tx = vtc_decode_transaction(text(r, "raw"), e);
+    char *payload = vtc_value_json(vtc_value_at(tx, "payload"), e);
+    vtc_value *signed_tx = vtc_sign_transaction(
+        key, e,
+        "{\"chain_id\":\"%s\",\"gas_limit\":0,\"fee\":\"%s\",\"kind\":\"%s\","
+        "\"payload\":%s}",
+        vtc_value_text(tx, "chain_id"), vtc_value_text(tx, "fee"),
+        vtc_value_text(tx, "kind"), payload);
+
+    free(payload);
+    return from_value(signed_tx, e);
+}
+
+static json_t *op_verify_inclusion(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_value) proof = vtc_value_new(e, "%s", argument(r, "proof"));
+    VTC_AUTO(vtc_value)
+    proven = vtc_verify_inclusion(proof, text(r, "block"), e);
+
+    return json_pack("s?", vtc_value_text(proven, "transaction.id"));
+}
+
 static json_t *op_verify_transaction(json_t *r, vtc_error *e)
 {
     const char *block = text(r, "block");
@@ -319,8 +344,7 @@ static json_t *send_tx(vtc_tx *tx, const json_t *r, vtc_error *e)
         .ordered = json_is_true(json_object_get(r, "ordered")),
         .other_key = json_is_true(json_object_get(r, "other_key")),
         .wait_for_proof = stage != NULL && strcmp(stage, "executed") == 0,
-        .on_signed =
-            json_is_true(json_object_get(r, "unobserved")) ? NULL : remember};
+        .on_signed = remember};
     VTC_AUTO(vtc_key) key = file ? signer_of(r, e) : NULL;
 
     vtc_tx_send(tx, key, &options, e);
@@ -685,6 +709,8 @@ static const struct {
                   {"decode", op_decode},
                   {"sign", op_sign},
                   {"verify_transaction", op_verify_transaction},
+                  {"verify_inclusion", op_verify_inclusion},
+                  {"sign_plainly", op_sign_plainly},
                   {"verify_account", op_verify_account},
                   {"verify_holder", op_verify_holder},
                   {"verify_request", op_verify_request},

@@ -9,13 +9,12 @@
 need nm readelf
 library=$LD_LIBRARY_PATH/libvtchain-client.so
 header=$(find "$installation" -path '*/include/vtchain-client.h')
-has "$(readelf -d "$library")" "soname: [libvtchain-client.so.1]"
+has "$(readelf -d "$library")" "soname: [libvtchain-client.so.2]"
 symbols=$(nm -D --defined-only "$library" | awk '$2 != "A" { print $3 }' | sort)
 same "$(echo "$symbols" | sed 's/@.*//' | sort -u)" \
     "$(grep -v '^ */\{0,1\}\*\|^typedef' "$header" | grep -o 'vtc_[a-z_]*(' |
         tr -d '(' | sort -u)" "the exported symbols"
-has "$symbols" vtc_client_new@@VTCHAIN_CLIENT_1 vtc_pay@VTCHAIN_CLIENT_1 \
-    vtc_tx_send@VTCHAIN_CLIENT_1 vtc_pay@@VTCHAIN_CLIENT_2 vtc_tx_send@@VTCHAIN_CLIENT_2
+has "$symbols" vtc_client_new@@VTCHAIN_CLIENT_2
 for cxx in g++ clang++; do
     command -v $cxx >/dev/null || continue
     echo '#include <vtchain-client.h>' >header.cc

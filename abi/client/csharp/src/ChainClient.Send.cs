@@ -2,13 +2,17 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
+using System.Security.Cryptography;
 
 namespace VTChain.Client;
 
 // The way of a transaction: gas, fee, a request id or a nonce, signature, delivery and outcome.
 public sealed partial class ChainClient
 {
-    private const ulong RulesOfRequestIds = 3;
+    private const uint ValidForDefault = 1000;
+    // A proposal lasts as long as the chain allows, but at most a day.
+    private const double ProposalMsMax = 86_400_000;
+    private const double ClockMarginMs = 60_000;
     private const int ResignPauseFirstMs = 100;
     private const int ResignPauseMaxMs = 2000;
     // A node further ahead could keep a transaction until the ledger has forgotten its key.
@@ -20,18 +24,11 @@ public sealed partial class ChainClient
 
     private readonly ConcurrentDictionary<string, Nonces> _nonces = new();
     private string? _chainId;
-    // According to the node that answered last.
-    private volatile bool _hasRequestIds;
     // The name of the parent chain, or "", once a node has reported it.
     private volatile string? _parent;
 
     // What a node says about its chain, and the time there.
     private sealed record Chain(ApiChainStatusResult Status, long NowMs);
-
-    // Another transaction has used the nonce, and no node can have had this one.
-    private sealed class NonceLostException : Exception
-    {
-    }
 
     // Everything but the guard.
     private sealed record Draft(string Sender, Payload Payload, SendOptions Options, ulong Gas, UInt128 Fee,
@@ -40,21 +37,14 @@ public sealed partial class ChainClient
         public Envelope WithRequestId(Chain chain)
         {
             var expiryMs = (long)Options.Expiry.TotalMilliseconds;
-            var (chainId, expiresMs) = (chain.Status.ChainId, chain.NowMs + expiryMs);
-            if (Options.RequestId is not { } key)
-                return Envelope.Of(chainId, TransactionRequestId.Random(expiresMs), Gas, Fee);
-            // A salt tells attempts with one key apart.
-            var salt = Salt.Random();
-            if (Payload.IsMetered)
-                expiresMs -= (long)salt % ((expiryMs / 10) + 1);
-            return Envelope.Of(chainId, TransactionRequestId.OfKey(key, expiresMs), Payload.IsMetered ? Gas : salt, Fee);
+            var request = Options.RequestId is { } key
+                ? TransactionRequestId.OfKey(key, chain.NowMs + Salt.Expiry(Payload, expiryMs))
+                : TransactionRequestId.Random(chain.NowMs + expiryMs);
+            return Envelope.Of(chain.Status.ChainId, request, Gas, Fee);
         }
 
-        public Envelope WithNonce(Chain chain, ulong nonce)
-        {
-            var validUntil = Options.ValidFor == 0 ? 0 : chain.Status.FinalHeight + Options.ValidFor;
-            return Salt.Apply(new(chain.Status.ChainId, nonce, validUntil, Gas, Fee), Payload);
-        }
+        public Envelope WithNonce(Chain chain, ulong nonce) => new(chain.Status.ChainId, nonce,
+            chain.Status.FinalHeight + (Options.ValidFor == 0 ? ValidForDefault : Options.ValidFor), Gas, Fee);
 
         public async Task<SignedTransaction> SignAsync(ISigner signer, Envelope envelope,
             CancellationToken cancellationToken)
@@ -68,9 +58,8 @@ public sealed partial class ChainClient
     }
 
     /// <summary>
-    /// Sends a transaction of any kind, and waits for finality. By default it has the next nonce. If another
-    /// writer has that first, so that no node takes the transaction, it is signed again with a random request id.
-    /// That needs rule version 3, and <see cref="SendOptions.OnSigned"/> turns it off.
+    /// Sends a transaction of any kind, and waits for finality. By default it has a random request id, and
+    /// expires after 5 minutes.
     /// </summary>
     /// <exception cref="RejectedException">The chain did not take it.</exception>
     /// <exception cref="ExecutionException">It failed, in a block or in the simulation.</exception>
@@ -81,27 +70,8 @@ public sealed partial class ChainClient
     {
         var draft = await DraftAsync(Addresses.Of(signer), MultisigAccount.SignaturesOf(signer), payload,
             options ?? new(), cancellationToken).ConfigureAwait(false);
-        if (draft.Options is { WantsNonce: false, RequestId: null, RequestExpiry: null })
-        {
-            var clock = Stopwatch.StartNew();
-            // The caller may keep only the first transaction that OnSigned gets.
-            bool MayResend() => draft.Options.OnSigned is null && _hasRequestIds && !_transport.IsOver(clock);
-            try
-            {
-                return await SendWithNonceAsync(signer, draft, MayResend, cancellationToken).ConfigureAwait(false);
-            }
-            catch (NonceLostException)
-            {
-                // The second attempt has a random id.
-            }
-        }
-        if (!draft.Options.WantsNonce)
-        {
-            var chain = await AskChainAsync(draft, cancellationToken).ConfigureAwait(false);
-            if (chain.Status.Rules >= RulesOfRequestIds)
-                return await SendWithRequestIdAsync(signer, draft, chain, cancellationToken).ConfigureAwait(false);
-        }
-        return await SendWithNonceAsync(signer, draft, () => false, cancellationToken).ConfigureAwait(false);
+        return await (draft.Options.WantsNonce ? SendWithNonceAsync(signer, draft, cancellationToken)
+            : SendWithRequestIdAsync(signer, draft, cancellationToken)).ConfigureAwait(false);
     }
 
     /// <summary>Sends up to 64 actions in one transaction: all take effect, or none does.</summary>
@@ -113,12 +83,23 @@ public sealed partial class ChainClient
 
     /// <summary>
     /// Prepares a transaction for the members of an account to sign. Signatures take time to collect, so
-    /// it has the account's next nonce unless the options have a request id.
+    /// by default it expires after about a day.
     /// </summary>
     public async Task<Proposal> ProposeAsync(MultisigAccount account, Payload payload,
         SendOptions? options = null, CancellationToken cancellationToken = default)
     {
-        var draft = await DraftAsync(account.Address, account.Threshold, payload, options ?? new(),
+        options ??= new();
+        if (!options.WantsNonce)
+        {
+            options = options with
+            {
+                // Only a key may outlast ten minutes, so the random id is given as one.
+                RequestId = options.RequestId ?? RandomNumberGenerator.GetHexString(32),
+                RequestExpiry = options.RequestExpiry ?? TimeSpan.FromMilliseconds(Math.Min(
+                    await RequestMemoryMsAsync(cancellationToken).ConfigureAwait(false), ProposalMsMax) - ClockMarginMs),
+            };
+        }
+        var draft = await DraftAsync(account.Address, account.Threshold, payload, options,
             cancellationToken).ConfigureAwait(false);
         if (draft.Options.RequestId is not null)
         {
@@ -126,16 +107,21 @@ public sealed partial class ChainClient
             return Proposal.Create(account, draft.Payload,
                 draft.WithRequestId(await AskChainAsync(draft, cancellationToken).ConfigureAwait(false)));
         }
-        if (draft.Options.RequestExpiry is not null)
-            throw new InputException("a proposal without a RequestId has a nonce, so leave out RequestExpiry");
         var (chain, nonce) = await AskNonceAsync(draft, cancellationToken).ConfigureAwait(false);
         return Proposal.Create(account, draft.Payload, draft.WithNonce(chain, nonce));
     }
 
     /// <summary>Submits a transaction that no node has seen yet, and returns at a stage.</summary>
-    public Task<ApiTxSubmitResult> SubmitAsync(SignedTransaction transaction,
-        ApiStage stage = ApiStage.Received, CancellationToken cancellationToken = default) =>
-        new Delivery(_transport, transaction, mayBeHeld: false).RunAsync(stage, cancellationToken);
+    /// <exception cref="ExecutionException">The stage is final or later, and it has failed.</exception>
+    public async Task<ApiTxSubmitResult> SubmitAsync(SignedTransaction transaction,
+        ApiStage stage = ApiStage.Received, CancellationToken cancellationToken = default)
+    {
+        var result = await new Delivery(_transport, transaction, mayBeHeld: false).RunAsync(stage, cancellationToken)
+            .ConfigureAwait(false);
+        if (stage is ApiStage.Final or ApiStage.Executed && result.Receipt?.Code != "done")
+            await WaitAsync(transaction, Finality.Final, cancellationToken).ConfigureAwait(false);
+        return result;
+    }
 
     /// <summary>Submits transactions that no node has seen yet, in binary batches.</summary>
     /// <returns>
@@ -186,7 +172,7 @@ public sealed partial class ChainClient
 
     /// <summary>
     /// Submits a transaction that may have been sent, and waits for its outcome. These bytes run at most
-    /// once, but may run now even if a node has rejected them earlier.
+    /// once. Until they expire, that may be after a rejection.
     /// </summary>
     public Task<Outcome> WaitAsync(SignedTransaction transaction,
         Finality finality = Finality.Final, CancellationToken cancellationToken = default) =>
@@ -216,13 +202,14 @@ public sealed partial class ChainClient
             $"this {payload.GetType().Name} must be a transaction of its own, without a sponsor"),
     };
 
-    private async Task<Outcome> SendWithRequestIdAsync(ISigner signer, Draft draft, Chain chain,
+    private async Task<Outcome> SendWithRequestIdAsync(ISigner signer, Draft draft,
         CancellationToken cancellationToken)
     {
         await CheckExpiryAsync(draft.Options, cancellationToken).ConfigureAwait(false);
         var clock = Stopwatch.StartNew();
         for (var pause = ResignPauseFirstMs; ; pause = Math.Min(2 * pause, ResignPauseMaxMs))
         {
+            var chain = await AskChainAsync(draft, cancellationToken).ConfigureAwait(false);
             var transaction = await draft.SignAsync(signer, draft.WithRequestId(chain), cancellationToken)
                 .ConfigureAwait(false);
             try
@@ -236,7 +223,6 @@ public sealed partial class ChainClient
             {
                 // Each expired attempt makes an idle chain produce a block.
                 await Task.Delay(pause, cancellationToken).ConfigureAwait(false);
-                chain = await AskChainAsync(draft, cancellationToken).ConfigureAwait(false);
             }
         }
     }
@@ -248,6 +234,16 @@ public sealed partial class ChainClient
             return;
         if (options.RequestId is null)
             throw new InputException("RequestExpiry may be at most 10 minutes; for more, give a RequestId");
+        var limitMs = await RequestMemoryMsAsync(cancellationToken).ConfigureAwait(false);
+        if (options.Expiry.TotalMilliseconds > limitMs)
+        {
+            throw new InputException(
+                $"RequestExpiry may be at most {(long)limitMs / 1000} seconds, which is chain.request_memory");
+        }
+    }
+
+    private async Task<double> RequestMemoryMsAsync(CancellationToken cancellationToken)
+    {
         string limit;
         try
         {
@@ -257,7 +253,7 @@ public sealed partial class ChainClient
         // A light node may not know the limit.
         catch (RpcException)
         {
-            return;
+            return double.PositiveInfinity;
         }
         var (digits, unitMs) = limit switch
         {
@@ -268,18 +264,14 @@ public sealed partial class ChainClient
             [.. var count, 'd'] => (count, 86_400_000),
             _ => ("", 0),
         };
-        if (double.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number) &&
-            options.Expiry.TotalMilliseconds > number * unitMs)
-        {
-            throw new InputException($"RequestExpiry may be at most {limit}, which is chain.request_memory");
-        }
+        return double.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? number * unitMs : double.PositiveInfinity;
     }
 
-    private async Task<Outcome> SendWithNonceAsync(ISigner signer, Draft draft, Func<bool> mayResend,
-        CancellationToken cancellationToken)
+    private async Task<Outcome> SendWithNonceAsync(ISigner signer, Draft draft, CancellationToken cancellationToken)
     {
         var nonces = _nonces.GetOrAdd(Addresses.Of(signer), _ => new());
-        var (nonce, transaction) = await EnterPoolAsync(nonces, signer, draft, mayResend, cancellationToken)
+        var (nonce, transaction) = await EnterPoolAsync(nonces, signer, draft, cancellationToken)
             .ConfigureAwait(false);
         try
         {
@@ -305,7 +297,7 @@ public sealed partial class ChainClient
         var gas = options.GasLimit ?? (payload is not (TxCompound or TxInvoke) ? 0
             : await _transport.RunAsync(node => EstimateGasAsync(node, sender, payload, options, cancellationToken),
                 cancellationToken).ConfigureAwait(false));
-        var draft = new Draft(sender, payload, options, gas ?? 0, 0, IsRepeat: gas is null);
+        var draft = new Draft(sender, payload, options, Salt.Gas(payload, gas ?? 0, options), 0, IsRepeat: gas is null);
         if (options.Fee is { } fee)
         {
             var (_, units) = await ToUnitsAsync(fee, GasAsset, cancellationToken).ConfigureAwait(false);
@@ -319,18 +311,16 @@ public sealed partial class ChainClient
 
     // A repeat may fail only because its first attempt has run. Then the result is null, and tx.submit
     // will tell.
-    private async Task<ulong?> EstimateGasAsync(Connection node, string sender, Payload payload,
+    private static async Task<ulong?> EstimateGasAsync(Connection node, string sender, Payload payload,
         SendOptions options, CancellationToken cancellationToken)
     {
         try
         {
-            return await SimulateAsync(node, sender, payload, options.ValidFor, cancellationToken)
-                .ConfigureAwait(false);
+            return await SimulateAsync(node, sender, payload, cancellationToken).ConfigureAwait(false);
         }
         catch (VTChainException error)
             when (options.RequestId is { } key && error is ExecutionException or RejectedException or RpcException)
         {
-            CheckRules(await AskChainAsync(node, cancellationToken).ConfigureAwait(false), options);
             var first = await node.LedgerRequestAsync(sender, TransactionRequestId.HashKey(key),
                 cancellationToken: cancellationToken).ConfigureAwait(false);
             if (first.Value is null)
@@ -340,7 +330,7 @@ public sealed partial class ChainClient
     }
 
     private static async Task<ulong> SimulateAsync(Connection node, string sender, Payload payload,
-        ulong validFor, CancellationToken cancellationToken)
+        CancellationToken cancellationToken)
     {
         if (payload is TxInvoke invoke)
         {
@@ -348,17 +338,17 @@ public sealed partial class ChainClient
                 input: Wire.Hex(invoke.Input.Bytes.Span), asset: invoke.Asset, units: $"{invoke.Amount}",
                 cancellationToken: cancellationToken).ConfigureAwait(false);
             ExecutionException.ThrowIfFailed(call.Code, call.Text, call.Run);
-            return Salt.Estimate(call.GasEstimate, call.GasUsed, validFor);
+            return call.GasEstimate;
         }
         var trial = await node.TxSimulateAsync(sender, Wire.Hex(payload.Encode()),
             cancellationToken: cancellationToken).ConfigureAwait(false);
         ExecutionException.ThrowIfFailed(trial.Code, trial.Text, trial.Run);
-        return Salt.Estimate(trial.GasEstimate, trial.GasUsed, validFor);
+        return trial.GasEstimate;
     }
 
     // The nonce stays reserved if a node has taken the transaction.
     private async Task<(ulong Nonce, SignedTransaction Transaction)> EnterPoolAsync(Nonces nonces,
-        ISigner signer, Draft draft, Func<bool> mayResend, CancellationToken cancellationToken)
+        ISigner signer, Draft draft, CancellationToken cancellationToken)
     {
         ulong? nonce = null;
         await nonces.BeginTurnAsync(_transport.TimeoutMs, cancellationToken).ConfigureAwait(false);
@@ -368,7 +358,7 @@ public sealed partial class ChainClient
             nonce = nonces.Reserve(reported);
             var transaction = await draft.SignAsync(signer, draft.WithNonce(chain, nonce.Value), cancellationToken)
                 .ConfigureAwait(false);
-            await ContestAsync(transaction, mayResend, cancellationToken).ConfigureAwait(false);
+            await SubmitAsync(transaction, ApiStage.Received, cancellationToken).ConfigureAwait(false);
             nonces.MarkTaken();
             return (nonce.Value, transaction);
         }
@@ -380,29 +370,6 @@ public sealed partial class ChainClient
         finally
         {
             nonces.EndTurn();
-        }
-    }
-
-    // Submits until the nonce is decided; a rival that waits may never run.
-    private async Task ContestAsync(SignedTransaction transaction, Func<bool> mayResend,
-        CancellationToken cancellationToken)
-    {
-        var delivery = new Delivery(_transport, transaction, mayBeHeld: false);
-        for (var pause = ResignPauseFirstMs; ; pause = Math.Min(2 * pause, ResignPauseMaxMs))
-        {
-            try
-            {
-                await delivery.RunAsync(ApiStage.Received, cancellationToken).ConfigureAwait(false);
-                return;
-            }
-            // What a node has had may have been cancelled on purpose.
-            catch (RejectedException error)
-                when (error.Code is "replay" or "pool_underpriced" && !delivery.WasHeld && mayResend())
-            {
-                if (error.Code == "replay")
-                    throw new NonceLostException();
-                await Task.Delay(pause, cancellationToken).ConfigureAwait(false);
-            }
         }
     }
 
@@ -421,7 +388,6 @@ public sealed partial class ChainClient
         _transport.RunAsync(async node =>
         {
             var chain = await AskChainForExpiryAsync(node, cancellationToken).ConfigureAwait(false);
-            CheckRules(chain, draft.Options);
             await CheckRecipientsAsync(node, draft, cancellationToken).ConfigureAwait(false);
             return chain;
         }, cancellationToken);
@@ -440,7 +406,7 @@ public sealed partial class ChainClient
     {
         var chain = await AskChainAsync(node, cancellationToken).ConfigureAwait(false);
         var leadMs = chain.NowMs - DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
-        if (leadMs > NodeLeadMaxMs && chain.Status.Rules >= RulesOfRequestIds)
+        if (leadMs > NodeLeadMaxMs)
         {
             throw new AccessException(
                 $"{node.Url}: the node's time is {leadMs / 60_000} minutes ahead of this machine's, and an " +
@@ -456,18 +422,7 @@ public sealed partial class ChainClient
         Interlocked.CompareExchange(ref _chainId, status.ChainId, null);
         if (status.ChainId != _chainId)
             throw new AccessException($"{node.Url} serves the chain {status.ChainId}, not {_chainId}");
-        _hasRequestIds = status.Rules >= RulesOfRequestIds;
         _parent = status.Parent ?? "";
         return new(status, Math.Max(node.ClockMs, status.FinalTimeMs));
-    }
-
-    private static void CheckRules(Chain chain, SendOptions options)
-    {
-        if (options.RequestId is not null && chain.Status.Rules < RulesOfRequestIds)
-        {
-            throw new InputException(
-                $"a request id needs rule version 3, but this chain has version {chain.Status.Rules}; " +
-                "send without one, or have the governors run `vtchain chain upgrade`");
-        }
     }
 }

@@ -108,9 +108,8 @@ public sealed class Contract
             {
                 size = Math.Max(size / 2, PieceSizeMin);
             }
-            // Another program with this key has sent a piece or used the nonce.
-            catch (Exception error)
-                when (error is ExecutionException { Code: "bad_piece" } or RejectedException { Code: "replay" })
+            // Another program with this key has sent a piece.
+            catch (ExecutionException error) when (error.Code == "bad_piece")
             {
                 var tried = offset;
                 offset = await UploadedBytesAsync().ConfigureAwait(false);

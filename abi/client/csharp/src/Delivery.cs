@@ -11,9 +11,6 @@ internal sealed class Delivery(Transport transport, SignedTransaction transactio
 
     private bool _mayBeHeld = mayBeHeld;
 
-    /// <summary>Whether a node may have had the bytes before their last submission.</summary>
-    public bool WasHeld { get; private set; }
-
     public async Task<ApiTxSubmitResult> RunAsync(ApiStage stage, CancellationToken cancellationToken)
     {
         try
@@ -32,7 +29,6 @@ internal sealed class Delivery(Transport transport, SignedTransaction transactio
         CancellationToken cancellationToken)
     {
         var wasSentBefore = _mayBeHeld;
-        WasHeld |= wasSentBefore;
         var waitMs = Math.Min((long)node.Options.RequestTimeout.TotalMilliseconds / 2 + 1, WaitMsMax);
         _mayBeHeld = true;
         try

@@ -37,7 +37,7 @@ public sealed class ECDsaSigner : ISigner
         Address = Addresses.Of(this);
     }
 
-    public SignatureScheme Scheme => MoreSchemes.P256;
+    public SignatureScheme Scheme => SignatureScheme.P256;
 
     public ReadOnlyMemory<byte> PublicKey { get; }
 

@@ -1,18 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
 
 namespace VTChain.Client;
-
-/// <summary>What a check has found. The fault is null if the node's status names none.</summary>
-internal sealed record Verdict(Connection Node, ulong Height, string? Fault, long Expiry)
-{
-    // The copies of a verdict share it.
-    private readonly StrongBox<bool> _isReported = new();
-
-    /// <summary>Returns true once for each check.</summary>
-    public bool TryReport() => !Interlocked.Exchange(ref _isReported.Value, true);
-}
 
 /// <summary>Decides whether a node may answer: it is current and has the client's writes.</summary>
 internal sealed class Health
@@ -23,34 +12,30 @@ internal sealed class Health
     private readonly Dictionary<Connection, Verdict> _verdicts = [];
     private ulong _written;
 
+    private sealed record Verdict(ulong Height, long Expiry);
+
     private sealed record Status(
         [property: JsonPropertyName("executed_height")] ulong Height = 0,
         [property: JsonPropertyName("halted")] bool IsHalted = false,
         [property: JsonPropertyName("quorum_reachable")] bool HasQuorum = true,
         [property: JsonPropertyName("caught_up")] bool HasCaughtUp = true);
 
-    /// <summary>The last block in which this client has seen a transaction of its own.</summary>
-    public ulong Written
+    /// <exception cref="UnavailableException">The node is not healthy.</exception>
+    public async Task CheckAsync(Connection node, CancellationToken cancellationToken)
     {
-        get
-        {
-            lock (_lock)
-                return _written;
-        }
-    }
-
-    /// <summary>Returns a recent verdict, or asks the node.</summary>
-    public async Task<Verdict> CheckAsync(Connection node, CancellationToken cancellationToken)
-    {
+        ulong written;
         lock (_lock)
         {
-            if (_verdicts.TryGetValue(node, out var known) && known.Height >= _written &&
+            written = _written;
+            if (_verdicts.TryGetValue(node, out var known) && known.Height >= written &&
                 Environment.TickCount64 < known.Expiry)
-                return known;
+                return;
         }
-        var (height, fault) = await ProbeAsync(node, Written, cancellationToken).ConfigureAwait(false);
+        var (height, fault) = await ProbeAsync(node, written, cancellationToken).ConfigureAwait(false);
+        if (fault is not null || height < written)
+            throw node.Unavailable(fault ?? $"it is at block {height}, but this client has written to block {written}");
         lock (_lock)
-            return _verdicts[node] = new(node, height, fault, Environment.TickCount64 + VerdictMs);
+            _verdicts[node] = new(height, Environment.TickCount64 + VerdictMs);
     }
 
     public void Forget(Connection node)

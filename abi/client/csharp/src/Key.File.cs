@@ -18,7 +18,7 @@ public sealed partial class Key
     {
         [SignatureScheme.Schnorr] = "schnorr",
         [SignatureScheme.Ed25519] = "ed25519",
-        [MoreSchemes.P256] = "p256",
+        [SignatureScheme.P256] = "p256",
     };
 
     /// <summary>

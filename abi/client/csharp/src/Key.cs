@@ -8,16 +8,10 @@ public enum SignatureScheme
 {
     Schnorr = 1,
     Ed25519 = 2,
-}
-
-/// <summary>Further values of <see cref="SignatureScheme"/>, whose members stay those of release 0.2.0.</summary>
-public static class MoreSchemes
-{
     /// <summary>That of a <see cref="MultisigAccount"/>. No single key has it.</summary>
-    public const SignatureScheme Multisig = (SignatureScheme)3;
-
+    Multisig = 3,
     /// <summary>ECDSA on the curve P-256.</summary>
-    public const SignatureScheme P256 = (SignatureScheme)4;
+    P256 = 4,
 }
 
 /// <summary>
@@ -53,7 +47,7 @@ public sealed partial class Key : ISigner
         {
             SignatureScheme.Schnorr => Native.SchnorrPair(secret),
             SignatureScheme.Ed25519 => Native.Ed25519Pair(secret),
-            MoreSchemes.P256 => ([], ECDsaSigner.PublicKeyOf(secret.ToArray())),
+            SignatureScheme.P256 => ([], ECDsaSigner.PublicKeyOf(secret.ToArray())),
             _ => throw new InputException($"the scheme is Schnorr, Ed25519 or P256, not {scheme}"),
         };
         _secret = secret.ToArray();
@@ -84,7 +78,7 @@ public sealed partial class Key : ISigner
     {
         if (digest.Length != Wire.HashSize)
             throw new InputException($"a key signs a hash of {Wire.HashSize} bytes");
-        if (Scheme == MoreSchemes.P256)
+        if (Scheme == SignatureScheme.P256)
             return new(ECDsaSigner.Sign(_secret, digest));
         return new(Scheme == SignatureScheme.Schnorr
             ? Native.SchnorrSign(_pair, digest.Span) : Native.Ed25519Sign(_pair, digest.Span));

@@ -17,7 +17,7 @@ public sealed class MultisigAccount
 
     private sealed class Members(MultisigAccount account, SortedDictionary<int, ISigner> signers) : ISigner
     {
-        public SignatureScheme Scheme => MoreSchemes.Multisig;
+        public SignatureScheme Scheme => SignatureScheme.Multisig;
 
         public ReadOnlyMemory<byte> PublicKey => account.PublicKey;
 
@@ -45,7 +45,7 @@ public sealed class MultisigAccount
             throw new InputException($"the threshold is {threshold}, but must be from 1 to {_keys.Length}");
         (Scheme, Threshold) = (scheme, threshold);
         PublicKey = [(byte)scheme, (byte)threshold, (byte)_keys.Length, .. Wire.FromHex(string.Concat(_keys))];
-        Address = OwnAddress = Addresses.Of(MoreSchemes.Multisig, PublicKey);
+        Address = OwnAddress = Addresses.Of(SignatureScheme.Multisig, PublicKey);
     }
 
     /// <summary>The scheme of the members' keys.</summary>
@@ -99,7 +99,7 @@ public sealed class MultisigAccount
 
     /// <summary>Returns how many signatures the fee of a signer's transaction must cover.</summary>
     internal static int SignaturesOf(ISigner signer) =>
-        signer.Scheme == MoreSchemes.Multisig ? signer.PublicKey.Span[1] : 1;
+        signer.Scheme == SignatureScheme.Multisig ? signer.PublicKey.Span[1] : 1;
 
     internal static MultisigAccount ReadFrom(JsonElement file)
     {

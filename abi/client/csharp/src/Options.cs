@@ -35,12 +35,11 @@ public sealed class ClientOptions
     /// <summary>How long one node may take for one request.</summary>
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Also accepts answers from nodes that are behind or cut off.</summary>
+    /// <summary>Also reads from nodes that are behind or cut off, instead of waiting for a healthy one.</summary>
     public bool AllowStale { get; init; }
 
     /// <summary>
     /// A subscription calls it repeatedly while it finds no healthy node, and ends if it throws.
-    /// If no node is healthy, a call reports that here and goes ahead.
     /// The default writes a line to standard error.
     /// </summary>
     public Action<UnavailableException> OnOutage { get; init; } = error =>
@@ -73,17 +72,14 @@ public sealed record SendOptions
 
     /// <summary>
     /// The chain runs at most one transaction of the sender under this key, such as an order number.
-    /// It has 1 to 256 bytes of UTF-8, and needs rule version 3.
+    /// It has 1 to 256 bytes of UTF-8. The default is a random id.
     /// </summary>
     public string? RequestId { get; init; }
 
-    /// <summary>
-    /// How long a transaction with a request id may wait for a block; 5 minutes by default. Without
-    /// <see cref="RequestId"/>, it asks for a random id instead of a nonce.
-    /// </summary>
+    /// <summary>How long a transaction with a request id may wait for a block; 5 minutes by default.</summary>
     public TimeSpan? RequestExpiry { get; init; }
 
-    /// <summary>Fails if another writer has the nonce first, instead of sending with a random request id.</summary>
+    /// <summary>Uses the account's next nonce, and fails if another writer has that first.</summary>
     public bool Ordered { get; init; }
 
     /// <summary>
@@ -92,19 +88,18 @@ public sealed record SendOptions
     /// </summary>
     public bool OtherKey { get; init; }
 
-    /// <summary>Unless it is 0, the transaction has a nonce and expires after this many blocks.</summary>
+    /// <summary>Implies <see cref="Ordered"/>, and expires after this many blocks instead of 1,000.</summary>
     public uint ValidFor { get; init; }
 
     /// <summary>
-    /// Runs before any node sees the transaction. Store it here to survive a crash. With it, a lost
-    /// nonce fails as it does with <see cref="Ordered"/>. It runs again only if an attempt with
-    /// <see cref="RequestId"/> expires and another one is signed. Without a request id, delete the stored
-    /// copy of a rejected transaction before you send the order again, or
-    /// <see cref="ChainClient.WaitAsync"/> could pay it a second time.
+    /// Runs before any node sees the transaction. Store it here to survive a crash. It runs again only if
+    /// an attempt with <see cref="RequestId"/> expires and another one is signed.
     /// </summary>
     public Func<SignedTransaction, Task>? OnSigned { get; init; }
 
-    internal TimeSpan Expiry => RequestExpiry ?? TimeSpan.FromMinutes(5);
+    internal static TimeSpan ExpiryDefault => TimeSpan.FromMinutes(5);
+
+    internal TimeSpan Expiry => RequestExpiry ?? ExpiryDefault;
 
     internal bool WantsNonce => Ordered || ValidFor != 0;
 

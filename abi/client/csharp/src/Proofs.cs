@@ -40,10 +40,23 @@ public static class Proofs
 
     private static readonly Layout Hash = new(Wire.HashSize);
 
-    /// <summary>Checks a result of <c>tx.proof</c>.</summary>
+    /// <summary>Checks that a result of <c>tx.proof</c> shows a transaction that has succeeded.</summary>
+    /// <param name="trustedBlockId">The block after the transaction's, which proves its receipt.</param>
+    /// <exception cref="ProofException">The proof is false or malformed, or has no receipt.</exception>
+    /// <exception cref="ExecutionException">The transaction has failed.</exception>
+    public static ProvenTransaction VerifyTransaction(ApiTxProof proof, string trustedBlockId, string prefix = "vt")
+    {
+        var proven = VerifyInclusion(proof, trustedBlockId, prefix);
+        var code = proven.Receipt?.Code ?? throw new ProofException("the proof has no receipt, so the " +
+            "transaction may have failed; ask for it again once the next block is final");
+        ExecutionException.ThrowIfFailed(code, $"the proof shows that the transaction failed: {code}", null);
+        return proven;
+    }
+
+    /// <summary>Checks only that a transaction is in a block, where it may have failed.</summary>
     /// <param name="trustedBlockId">The transaction's block, or the next if the proof has the receipt.</param>
     /// <exception cref="ProofException">The proof is false or malformed.</exception>
-    public static ProvenTransaction VerifyTransaction(ApiTxProof proof, string trustedBlockId,
+    public static ProvenTransaction VerifyInclusion(ApiTxProof proof, string trustedBlockId,
         string prefix = "vt") => AsProof(() =>
     {
         var inclusion = proof.Block ?? throw new ProofException("the transaction is not final");
@@ -70,6 +83,11 @@ public static class Proofs
     /// <inheritdoc cref="VerifyTransaction(ApiTxProof, string, string)"/>
     public static ProvenTransaction VerifyTransaction(JsonElement proof, string trustedBlockId,
         string prefix = "vt") => VerifyTransaction(AsProof(() => proof.As<ApiTxProof>()), trustedBlockId, prefix);
+
+    /// <summary>Checks the inclusion in a proof that is still JSON.</summary>
+    /// <inheritdoc cref="VerifyInclusion(ApiTxProof, string, string)"/>
+    public static ProvenTransaction VerifyInclusion(JsonElement proof, string trustedBlockId,
+        string prefix = "vt") => VerifyInclusion(AsProof(() => proof.As<ApiTxProof>()), trustedBlockId, prefix);
 
     /// <summary>Checks a state proof. Returns null if it proves that the entry is absent.</summary>
     /// <exception cref="ProofException">The proof is false or malformed.</exception>

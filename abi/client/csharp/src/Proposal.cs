@@ -43,7 +43,7 @@ public sealed class Proposal
     /// <summary>Needs no node. <see cref="ChainClient.ProposeAsync"/> finds the envelope for you.</summary>
     public static Proposal Create(MultisigAccount account, Payload payload, Envelope envelope) =>
         new(account, Transaction.EncodeUnsigned(account.Address == account.OwnAddress ? null : account.Address,
-            MoreSchemes.Multisig, account.PublicKey, payload, envelope));
+            SignatureScheme.Multisig, account.PublicKey, payload, envelope));
 
     public static Proposal Load(string path) => MultisigFile.Load(path, Parse);
 

@@ -3,26 +3,27 @@ using System.Security.Cryptography;
 
 namespace VTChain.Client;
 
-/// <summary>Gives equal transactions different ids. core/wire/salt.h defines the method.</summary>
-public static class Salt
+/// <summary>
+/// Gives different ids to equal transactions that have one nonce or one key. Otherwise they would be one
+/// transaction, and both senders would get its receipt.
+/// </summary>
+internal static class Salt
 {
-    private const ulong Min = 1UL << 52;
     private const ulong GasRange = 1UL << 14;
+    // Such a limit may be the chain's maximum, and the salt is under a thousandth of it.
+    private const ulong GasAmple = 1UL << 24;
 
-    /// <summary>Returns a random height that no chain reaches, for <see cref="Envelope.ValidUntil"/>.</summary>
-    public static ulong Random() =>
-        Min + (BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) % Min);
-
-    internal static Envelope Apply(Envelope envelope, Payload payload)
+    // Unused gas is refunded, and a kind that is not metered ignores the limit.
+    public static ulong Gas(Payload payload, ulong limit, SendOptions options)
     {
-        var salt = Random();
-        if (envelope.ValidUntil == 0)
-            return envelope with { ValidUntil = salt };
-        if (!payload.IsMetered)
-            return envelope with { GasLimit = salt };
-        return envelope;
+        if (!payload.IsMetered && (options.WantsNonce || options.RequestId is not null))
+            return Random();
+        var salt = options.WantsNonce ? Random() % GasRange : 0;
+        return limit >= GasAmple ? limit - salt : limit + salt;
     }
 
-    internal static ulong Estimate(ulong gas, ulong used, ulong validFor) =>
-        validFor != 0 && gas > used ? gas - (Random() % GasRange % (((gas - used) / 4) + 1)) : gas;
+    public static long Expiry(Payload payload, long expiryMs) =>
+        payload.IsMetered ? expiryMs - ((long)Random() % ((expiryMs / 10) + 1)) : expiryMs;
+
+    private static ulong Random() => BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) % (1UL << 52);
 }

@@ -45,7 +45,7 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
         {
             var opened = await RunAsync(node => node.WithinAsync(node.Options.RequestTimeout,
                 limit => ConnectAsync(node, limit), cancellationToken),
-                null, Use.Diagnostic, cancellationToken).ConfigureAwait(false);
+                null, Use.Any, cancellationToken).ConfigureAwait(false);
             if (opened is not ({ } node, { } lines))
             {
                 await Task.Delay(Grace, cancellationToken).ConfigureAwait(false);
@@ -61,7 +61,7 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
                     if (isComment)
                     {
                         hasMoved = await RunAsync(healthy => Task.FromResult(healthy != node), Grace,
-                            Use.Search, cancellationToken).ConfigureAwait(false);
+                            Use.Healthy, cancellationToken).ConfigureAwait(false);
                         continue;
                     }
                     if (next is null)
@@ -109,12 +109,7 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
             $"{node.Url}/events?chain={Uri.EscapeDataString(node.Options.Chain)}&from={start}" +
             $"&types={string.Join(',', _types.Keys)}&proof={(proof ? "true" : "false")}");
         if (!string.IsNullOrEmpty(_after))
-        {
-            var parts = _after.Split('@', 2);
-            request.Headers.Add("Last-Event-ID", parts[0]);
-            if (parts.Length == 2)
-                request.Headers.Add("Last-Event-Block", parts[1]);
-        }
+            request.Headers.Add("Last-Event-ID", _after);
         var response = await node.SendAsync(request, cancellationToken).ConfigureAwait(false);
         return (node, PipeReader.Create(
             await response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false)));

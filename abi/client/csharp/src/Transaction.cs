@@ -12,11 +12,18 @@ public sealed record Envelope(
     // What the node reports as the nonce of a transaction with a request id.
     internal const ulong NoNonce = (1UL << 53) - 1;
 
-    /// <summary>1, which every chain accepts, or 3, which needs rule version 3.</summary>
+    /// <summary>The version of the encoding, 1 or 3.</summary>
     public ushort Version { get; init; } = 1;
 
     /// <summary>In version 3, it replaces the nonce and the last height.</summary>
     public TransactionRequestId? RequestId { get; init; }
+
+    /// <summary>
+    /// Makes an envelope with which each signed transaction gets a random request id. That expires in
+    /// 5 minutes by this machine's clock.
+    /// </summary>
+    public static Envelope Of(string chainId, ulong gasLimit, UInt128 fee) =>
+        new(chainId, NoNonce, 0, gasLimit, fee) { Version = 3 };
 
     /// <summary>Makes an envelope of version 3 with a request id.</summary>
     public static Envelope Of(string chainId, TransactionRequestId requestId, ulong gasLimit, UInt128 fee) =>
@@ -93,7 +100,7 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
             var account = form == FormAccount ? r.Address() : null;
             var scheme = (SignatureScheme)(byte)r.Number(new(1));
             var (keyMax, signatureMax) =
-                scheme == MoreSchemes.Multisig ? (1027, 4130) : isVersion3 ? (4096, 8192) : (64, 256);
+                scheme == SignatureScheme.Multisig ? (1027, 4130) : isVersion3 ? (4096, 8192) : (64, 256);
             var signer = Addresses.Of(scheme, ReadAtMost(r, keyMax, "public key"), prefix);
             if (account == signer)
                 throw new InputException("the transaction names its key's own account");
@@ -124,6 +131,11 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
                 throw new InputException("an envelope has version 1 or 3, and only 3 has a request id");
             if (account is not null)
                 envelope = envelope with { Version = Version3 };
+            if (envelope is { Version: Version3, Nonce: Envelope.NoNonce, RequestId: null })
+            {
+                var expires = DateTimeOffset.UtcNow + SendOptions.ExpiryDefault;
+                envelope = envelope with { RequestId = TransactionRequestId.Random(expires.ToUnixTimeMilliseconds()) };
+            }
             w.Number(envelope.Version, new(2));
             if (envelope.Version == Version3)
                 w.Number(account is null ? FormOwnKey : FormAccount, new(1));

@@ -8,14 +8,10 @@ namespace VTChain.Client;
 /// <summary>What a run is for, which decides how it goes on when no node is healthy.</summary>
 internal enum Use
 {
-    /// <summary>It warns, and takes a node that has the client's writes.</summary>
-    Read,
-    /// <summary>It warns, and takes any node.</summary>
-    Submission,
-    /// <summary>It takes any node without a warning.</summary>
-    Diagnostic,
     /// <summary>It waits for a healthy node.</summary>
-    Search,
+    Healthy,
+    /// <summary>It is right on a node in any state, as a submission is, so it takes the others.</summary>
+    Any,
 }
 
 /// <summary>Retries and failover among the nodes of one chain.</summary>
@@ -47,11 +43,11 @@ internal sealed class Transport : RpcMethods, IDisposable
 
     public override Task<T> CallAsync<T>(string method,
         IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken = default) =>
-        RunAsync(node => node.CallAsync<T>(method, parameters, cancellationToken), null, UseOf(method),
-            cancellationToken);
+        RunAsync(node => node.CallAsync<T>(method, parameters, cancellationToken), null,
+            IsDiagnostic(method) ? Use.Any : Use.Healthy, cancellationToken);
 
     public Task<T> RunAsync<T>(Func<Connection, Task<T>> task, CancellationToken cancellationToken) =>
-        RunAsync(task, null, Use.Read, cancellationToken);
+        RunAsync(task, null, Use.Healthy, cancellationToken);
 
     /// <summary>
     /// Runs a task on one healthy node after another while they are unavailable. A node that refuses
@@ -60,17 +56,14 @@ internal sealed class Transport : RpcMethods, IDisposable
     public async Task<T> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, Use use,
         CancellationToken cancellationToken)
     {
-        var mustCheck = !_allowStale && !(use == Use.Diagnostic && _nodes.Length == 1);
-        // The only node gets a submission in any state, so a first check would delay it.
-        var isDirect = use == Use.Submission && _nodes.Length == 1;
+        var mustCheck = !_allowStale && !(use == Use.Any && _nodes.Length == 1);
         var (clock, first) = (Stopwatch.StartNew(), _current);
-        var run = new Run<T>(this, [.. _nodes[first..], .. _nodes[..first]], use, task, cancellationToken);
+        var run = new Run<T>(this, [.. _nodes[first..], .. _nodes[..first]], task, cancellationToken);
         for (var pause = FirstPauseSeconds; ; pause = Math.Min(2 * pause, LongestPauseSeconds))
         {
-            if (await (mustCheck && !isDirect ? run.AskHealthyFirstAsync() : run.AskAnyAsync()).ConfigureAwait(false))
+            if (await run.AskEachAsync(mustCheck).ConfigureAwait(false))
                 return run.Result;
-            isDirect = false;
-            if (use == Use.Diagnostic && mustCheck && run.Missing is null)
+            if (use == Use.Any && !run.IsAnyHealthy)
             {
                 mustCheck = false;
                 continue;
@@ -84,7 +77,7 @@ internal sealed class Transport : RpcMethods, IDisposable
 
     /// <summary>Runs a task that submits transactions.</summary>
     public Task<T> SubmitAsync<T>(Func<Connection, Task<T>> task, CancellationToken cancellationToken) =>
-        RunAsync(task, null, Use.Submission, cancellationToken);
+        RunAsync(task, null, Use.Any, cancellationToken);
 
     /// <summary>The client's timeout, in the range that a wait accepts.</summary>
     public int TimeoutMs => _timeout == Timeout.InfiniteTimeSpan
@@ -102,10 +95,6 @@ internal sealed class Transport : RpcMethods, IDisposable
     }
 
     public void Dispose() => _http.Dispose();
-
-    // Until the client has written, a lookup takes the nodes as a submission does.
-    private Use UseOf(string method) => IsDiagnostic(method) ? Use.Diagnostic
-        : method is "tx.get" or "tx.proof" && Health.Written == 0 ? Use.Submission : Use.Read;
 
     // Operators need these methods most when no node is healthy.
     private static bool IsDiagnostic(string method) => MethodsWithoutChain.Contains(method) ||
@@ -144,8 +133,8 @@ internal sealed class Transport : RpcMethods, IDisposable
         return handler;
     }
 
-    /// <summary>The rounds of one task. Each of its methods returns whether it has succeeded.</summary>
-    private sealed class Run<T>(Transport transport, List<Connection> nodes, Use use,
+    /// <summary>The rounds of one task.</summary>
+    private sealed class Run<T>(Transport transport, List<Connection> nodes,
         Func<Connection, Task<T>> task, CancellationToken cancellationToken)
     {
         private VTChainException? _refusal, _failure;
@@ -153,6 +142,8 @@ internal sealed class Transport : RpcMethods, IDisposable
         public T Result { get; private set; } = default!;
 
         public RpcException? Missing { get; private set; }
+
+        public bool IsAnyHealthy { get; private set; }
 
         public bool IsHopeless => Missing is not null || nodes.Count == 0;
 
@@ -163,73 +154,21 @@ internal sealed class Transport : RpcMethods, IDisposable
             _refusal?.InnerException is RpcException answer &&
             answer.Details?.Member("reason")?.ToString() == "no_statements";
 
-        public Task<bool> AskAnyAsync() => AttemptEachAsync([.. nodes], AskAsync);
-
-        public async Task<bool> AskHealthyFirstAsync()
+        // Returns whether the task has succeeded, and notes the failures after which another node may help.
+        public async Task<bool> AskEachAsync(bool mustCheck)
         {
-            var (written, isAnyHealthy) = (transport.Health.Written, false);
-            Dictionary<Connection, Verdict> unhealthy = [];
-            if (await AttemptEachAsync([.. nodes], AskIfHealthyAsync).ConfigureAwait(false))
-                return true;
-            if (isAnyHealthy || use is not (Use.Read or Use.Submission))
-            {
-                foreach (var node in unhealthy.Keys)
-                    transport.Health.Forget(node);
-                return false;
-            }
-            var usable = unhealthy.Values.Where(verdict => use == Use.Submission || verdict.Height >= written)
-                .OrderByDescending(verdict => verdict.Height).Select(verdict => verdict.Node);
-            return await AttemptEachAsync(usable, node => WarnAndAskAsync(unhealthy[node])).ConfigureAwait(false);
-
-            async Task<bool> AskIfHealthyAsync(Connection node)
-            {
-                var verdict = await transport.Health.CheckAsync(node, cancellationToken).ConfigureAwait(false);
-                var fault = verdict.Height >= written ? verdict.Fault
-                    : $"it is at block {verdict.Height}, but this client has written to block {written}";
-                if (fault is not null)
-                {
-                    (unhealthy[node], _failure) = (verdict, node.Unavailable(fault));
-                    return false;
-                }
-                isAnyHealthy = true;
-                return await AskAsync(node).ConfigureAwait(false);
-            }
-        }
-
-        private Task<bool> WarnAndAskAsync(Verdict verdict)
-        {
-            try
-            {
-                if (verdict.Fault is { } fault && verdict.TryReport())
-                    transport.OnOutage(verdict.Node.Unavailable(fault));
-            }
-            catch
-            {
-                // A handler that throws refuses the node, so the next call must ask it again.
-                transport.Health.Forget(verdict.Node);
-                throw;
-            }
-            return AskAsync(verdict.Node);
-        }
-
-        private async Task<bool> AskAsync(Connection node)
-        {
-            Result = await task(node).ConfigureAwait(false);
-            transport._current = Array.IndexOf(transport._nodes, node);
-            return true;
-        }
-
-        // Notes the failures after which another node may help.
-        private async Task<bool> AttemptEachAsync(IEnumerable<Connection> turns, Func<Connection, Task<bool>> step)
-        {
-            foreach (var node in turns)
+            IsAnyHealthy = false;
+            foreach (var node in nodes.ToArray())
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 try
                 {
-                    if (await step(node).ConfigureAwait(false))
-                        return true;
-                    continue;
+                    if (mustCheck)
+                        await transport.Health.CheckAsync(node, cancellationToken).ConfigureAwait(false);
+                    IsAnyHealthy = true;
+                    Result = await task(node).ConfigureAwait(false);
+                    transport._current = Array.IndexOf(transport._nodes, node);
+                    return true;
                 }
                 catch (UnavailableException error)
                 {

@@ -45,6 +45,8 @@ sealed class Adapter
             "new_key" => NewKey(),
             "decode" => Fields(Decoded()),
             "sign" => await Transaction.SignAsync(Signer(), Decoded().Payload!, Decoded().Envelope),
+            "sign_plainly" => await Transaction.SignAsync(Signer(), Decoded().Payload!,
+                Envelope.Of(Decoded().Envelope.ChainId, 0, Decoded().Envelope.Fee)),
             "connect" => Connect(),
             "rpc" => await RpcAsync(),
             "balance" => await _client.GetBalanceAsync(Text("address"), Text("asset")),
@@ -62,6 +64,7 @@ sealed class Adapter
                 await ActionAsync(request), Options()),
             "last_signed" => _signed,
             "wait" => await _client.WaitAsync(new(Text("id"), Text("raw"))),
+            "submit" => (await _client.SubmitAsync(new(Text("id"), Text("raw")), ApiStage.Final)).Id,
             "submit_many" => await Task.WhenAll((await SubmitManyAsync(
                 request["transactions"]!.AsArray().Select(
                     tx => new SignedTransaction((string)tx!["id"]!, (string)tx["raw"]!))))
@@ -76,6 +79,8 @@ sealed class Adapter
             "subscribe" => Subscribe(),
             "collect" => (await _events).Select(e => new { e.Id, tx = e.Data.GetProperty("tx").GetProperty("id") }),
             "verify_transaction" => VerifyTransaction(),
+            "verify_inclusion" => Proofs.VerifyInclusion(
+                JsonElement.Parse(request["proof"]!.ToJsonString()), Text("block")).Transaction.Id,
             "verify_account" =>
                 Proofs.VerifyEntry(AccountEntry.KeyOf(Text("address")), Text("proof"), Text("root"))?.Token,
             "verify_holder" =>
@@ -159,7 +164,7 @@ sealed class Adapter
         Ordered = (bool?)_request["ordered"] ?? false,
         OtherKey = (bool?)_request["other_key"] ?? false,
         Sponsor = (string?)_request["sponsor"],
-        OnSigned = (bool?)_request["unobserved"] == true ? null : transaction => Task.FromResult(_signed = transaction),
+        OnSigned = transaction => Task.FromResult(_signed = transaction),
     };
 
     object Record()

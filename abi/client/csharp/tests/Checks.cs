@@ -80,9 +80,8 @@ static class Checks
 
     static async Task KeysKeepTheirAccounts()
     {
-        Same(string.Join(' ', Enum.GetValues<SignatureScheme>()), "Schnorr Ed25519");
         var payment = new TxTransfer { To = Somebody, Asset = ChainClient.TokenAsset, Amount = 1 };
-        foreach (var scheme in Enum.GetValues<SignatureScheme>().Append(MoreSchemes.P256))
+        foreach (var scheme in Enum.GetValues<SignatureScheme>().Except([SignatureScheme.Multisig]))
         {
             var key = Key.Generate(scheme).ForAccount(Somebody);
             var signed = await Transaction.SignAsync(key, payment, new(ChainClient.TokenAsset, 0, 0, 0, 1));

@@ -68,7 +68,7 @@ func (c *Client) deliverMany(ctx context.Context, txs []SignedTransaction, mayBe
 		b := newBatch(txs[len(results):])
 		b.mayBeHeld = mayBeHeld
 		if failure == nil {
-			failure = c.failover.retry(ctx, c.timeout, forSubmission, func(n *node) error { return b.offer(ctx, n) })
+			failure = c.failover.retry(ctx, c.timeout, onAnyNode, func(n *node) error { return b.offer(ctx, n) })
 		}
 		for i, tx := range b.txs {
 			var err error

@@ -58,11 +58,11 @@ type Config struct {
 	Timeout time.Duration
 	// RequestTimeout is how long a node has for an answer; 10 seconds by default.
 	RequestTimeout time.Duration
-	// AllowStale also accepts answers from nodes that are behind or cut off.
+	// AllowStale also reads from nodes that are behind or cut off, instead of waiting for a
+	// healthy one.
 	AllowStale bool
 	// A subscription calls OnOutage repeatedly while it finds no healthy node; cancel
-	// its context to end it. If no node is healthy, a call reports that here
-	// and goes ahead. The default is a warning through log/slog.
+	// its context to end it. The default is a warning through log/slog.
 	OnOutage func(error)
 }
 
@@ -77,8 +77,6 @@ type Client struct {
 	chainID  atomic.Pointer[Hash]
 	nonces   sync.Map // Address to *nonces
 	assets   sync.Map // string to api.AssetGetResult
-	// hasOldRules tells whether the chain took no request ids when the last envelope was made.
-	hasOldRules atomic.Bool
 	// parent is the name of the parent chain, or "", once a node has reported it.
 	parent atomic.Pointer[string]
 }
@@ -133,7 +131,7 @@ func (c *Client) Call(ctx context.Context, method string, params, result any) er
 	if target := reflect.ValueOf(result); target.Kind() != reflect.Pointer || target.IsNil() {
 		return badInput("the result of %s needs a pointer, not %T", method, result)
 	}
-	return c.failover.retry(ctx, c.timeout, c.failover.health.useOf(method), func(n *node) error {
+	return c.failover.retry(ctx, c.timeout, useOf(method), func(n *node) error {
 		return n.Call(ctx, method, params, result)
 	})
 }

@@ -59,15 +59,14 @@ func testAccount() *MultisigAccount {
 
 func TestAProposalAndASignerMakeTheSameBytes(t *testing.T) {
 	account, payload := testAccount(), &records.TxNotarize{}
-	for _, envelope := range []FullEnvelope{
-		// Release 0.2.0 allowed a literal without field names.
-		{Envelope: Envelope{Hash{}, 4, 0, 0, nil}}, {Envelope: Envelope{Nonce: 4}, Version3: true},
-		{Envelope: Envelope{Nonce: noNonce}, Version3: true, RequestID: Must(KeyedRequestID("a", time.UnixMilli(7)))},
+	for _, envelope := range []Envelope{
+		{Nonce: 4}, {Nonce: 4, Version3: true},
+		{Nonce: noNonce, Version3: true, RequestID: Must(KeyedRequestID("a", time.UnixMilli(7)))},
 	} {
 		proposal := Must(NewProposal(account, payload, envelope))
 		combined := Must(proposal.Combine(Must(proposal.Sign(testKey()))))
-		direct := Must(SignFullTransaction(Must(account.Signer(testKey())), payload, envelope))
-		shown := proposal.Transaction.FullEnvelope()
+		direct := Must(SignTransaction(Must(account.Signer(testKey())), payload, envelope))
+		shown := proposal.Transaction.Envelope
 		if shown.Fee = nil; !slices.Equal(combined.Raw, direct.Raw) || !reflect.DeepEqual(shown, envelope) {
 			t.Errorf("%+v gave %+v, %x and %x", envelope, shown, combined.Raw, direct.Raw)
 		}
@@ -78,9 +77,9 @@ func TestTheExpiryFollowsTheClockOfTheNode(t *testing.T) {
 	for _, now := range []time.Time{time.Now().Add(-time.Hour), time.Now().Add(time.Hour)} {
 		c := serve(t, func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Date", now.UTC().Format(http.TimeFormat))
-			fmt.Fprint(w, `{"result": {"rules": 3}}`)
+			fmt.Fprint(w, `{"result": {}}`)
 		})
-		proposal := Must(c.Propose(t.Context(), testAccount(), &records.TxNotarize{}, WithFee("1"), WithRequestID("a")))
+		proposal := Must(c.Propose(t.Context(), testAccount(), &records.TxNotarize{}, WithFee("1"), WithRequestID("a"), RequestExpiry(5*time.Minute)))
 		if left := time.UnixMilli(proposal.Transaction.RequestID.ExpiresMs).Sub(now); left < 4*time.Minute || left > 30*time.Minute {
 			t.Errorf("it expires %v after the node's time", left)
 		}
@@ -90,7 +89,7 @@ func TestTheExpiryFollowsTheClockOfTheNode(t *testing.T) {
 func TestCancellationAfterSubmissionIsAnUnknownOutcome(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	c := fakeNode(t, 1, func() string { cancel(); return "" })
-	_, err := c.Send(ctx, testKey(), &records.TxNotarize{})
+	_, err := c.Send(ctx, testKey(), &records.TxNotarize{}, Ordered())
 	unknown := as[OutcomeUnknownError](err)
 	if unknown == nil || !errors.Is(err, context.Canceled) {
 		t.Fatalf("got %#v", err)
@@ -108,7 +107,7 @@ func TestNothingIsSentAfterAFailureOrCancellationInOnSigned(t *testing.T) {
 	diskFull := errors.New("disk full")
 	var nonces []uint64
 	for _, want := range []error{diskFull, context.Canceled} {
-		_, err := c.Send(ctx, testKey(), &records.TxNotarize{}, OnSigned(func(tx SignedTransaction) error {
+		_, err := c.Send(ctx, testKey(), &records.TxNotarize{}, Ordered(), OnSigned(func(tx SignedTransaction) error {
 			nonces = append(nonces, Must(DecodeTransaction(tx.Raw)).Nonce)
 			if want == diskFull {
 				return diskFull

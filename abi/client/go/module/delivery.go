@@ -11,12 +11,18 @@ import (
 )
 
 // Submit submits a transaction that no node has seen yet, and returns at the stage.
+// From the stage "final" on, one that has failed gives the error of [Client.Wait].
 func (c *Client) Submit(ctx context.Context, tx SignedTransaction, stage api.Stage) (api.TxSubmitResult, error) {
-	return c.deliver(ctx, tx, stage, false)
+	result, err := c.deliver(ctx, tx, stage, false)
+	if err == nil && (stage == api.StageFinal || stage == api.StageExecuted) &&
+		(result.Receipt == nil || result.Receipt.Code != "done") {
+		_, err = c.Wait(ctx, tx)
+	}
+	return result, err
 }
 
 // Wait submits a transaction that may have been sent, and waits for its outcome. These bytes
-// run at most once, but may run now even if a node has rejected them earlier.
+// run at most once. Until they expire, that may be after a rejection.
 // Of the options, only [UntilExecuted] applies.
 func (c *Client) Wait(ctx context.Context, tx SignedTransaction, options ...SendOption) (*Outcome, error) {
 	result, err := c.deliver(ctx, tx, collect(options).stage, true)
@@ -40,17 +46,9 @@ func (c *Client) Wait(ctx context.Context, tx SignedTransaction, options ...Send
 // deliver submits the same bytes again and again; the chain executes them at most once.
 // Once any node may hold them, only a proven rejection is a known outcome.
 func (c *Client) deliver(ctx context.Context, tx SignedTransaction, stage api.Stage, mayBeHeld bool) (api.TxSubmitResult, error) {
-	return c.deliverTracked(ctx, tx, stage, &mayBeHeld)
-}
-
-// deliverTracked sets wasHeld when it submits bytes that a node may have already. Not even a
-// proven rejection clears it.
-func (c *Client) deliverTracked(ctx context.Context, tx SignedTransaction, stage api.Stage, wasHeld *bool) (api.TxSubmitResult, error) {
 	var result api.TxSubmitResult
-	mayBeHeld := *wasHeld
-	err := c.failover.retry(ctx, c.timeout, forSubmission, func(n *node) (err error) {
+	err := c.failover.retry(ctx, c.timeout, onAnyNode, func(n *node) (err error) {
 		wasSentBefore := mayBeHeld
-		*wasHeld = *wasHeld || wasSentBefore
 		mayBeHeld = true
 		// The node must answer before the request times out.
 		waitMs := uint64(min(n.timeout.Milliseconds()/2+1, 60_000))

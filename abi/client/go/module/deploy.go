@@ -77,7 +77,7 @@ func (c *Client) Deploy(ctx context.Context, signer Signer, d Deployment, option
 	switch {
 	case outcome.Run != nil:
 		contract.Address = outcome.Run.Contract
-	case outcome.Repeated:
+	case !collect(options).needsNonce():
 		digest := wire.TaggedHash("VTC/contractaddress/2", outcome.ID[:])
 		copy(contract.Address[1:], digest[:])
 	default:
@@ -105,8 +105,8 @@ func (c *Client) Upload(ctx context.Context, signer Signer, data []byte) (Hash, 
 		case rejected != nil && rejected.Code == "too_large" && size > pieceBytesMin:
 			// The chain limits transactions to less than the usual size.
 			size = max(size/2, pieceBytesMin)
-		case failed != nil && failed.Code == "bad_piece", rejected != nil && rejected.Code == "replay":
-			// Another program with this key has sent a piece or used the nonce.
+		case failed != nil && failed.Code == "bad_piece":
+			// Another program with this key has sent a piece.
 			tried := offset
 			if offset, err = c.uploadedBytes(ctx, signer, id, len(data)); err != nil {
 				return id, err

@@ -3,12 +3,15 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
 	"vtchain/client/api"
 	"vtchain/client/records"
 )
+
+const validForDefault = 1000
 
 // A draft is a transaction that still lacks its envelope.
 type draft struct {
@@ -19,8 +22,6 @@ type draft struct {
 	keyed   *RequestID
 	// isRepeat means that the key is known to be used.
 	isRepeat bool
-	// mayResend, if set, reports whether a random id may still replace a lost nonce.
-	mayResend func() bool
 }
 
 // newDraft checks the options and settles the gas limit.
@@ -67,7 +68,7 @@ func (d *draft) estimateGas(ctx context.Context, n *node, method string, params 
 		err = failureOf(trial.Code, trial.Text, trial.Run, nil)
 	}
 	if err == nil {
-		d.gasLimit = saltedEstimate(trial, d.validFor)
+		*d.gasLimit = uint64(trial.GasEstimate)
 	}
 	if err == nil || d.keyed == nil || as[UnavailableError](err) != nil {
 		return err
@@ -83,7 +84,7 @@ func (d *draft) estimateGas(ctx context.Context, n *node, method string, params 
 }
 
 // envelopeFor returns an envelope with a request id, or with the next nonce according to one node.
-func (c *Client) envelopeFor(ctx context.Context, d draft) (envelope FullEnvelope, err error) {
+func (c *Client) envelopeFor(ctx context.Context, d draft) (envelope Envelope, err error) {
 	err = c.failover.run(ctx, c.timeout, func(n *node) (err error) {
 		envelope, err = c.prepare(ctx, n, d)
 		return err
@@ -91,52 +92,46 @@ func (c *Client) envelopeFor(ctx context.Context, d draft) (envelope FullEnvelop
 	return envelope, err
 }
 
-func (c *Client) prepare(ctx context.Context, n *node, d draft) (FullEnvelope, error) {
+func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error) {
 	status, err := n.rpc().ChainStatus(ctx)
 	if err != nil {
-		return FullEnvelope{}, err
+		return Envelope{}, err
 	}
 	id := status.ChainID
 	if c.chainID.CompareAndSwap(nil, &id); id != *c.chainID.Load() {
-		return FullEnvelope{}, &AccessError{n.url, fmt.Sprintf("it serves the chain %v, not %v", id, c.chainID.Load())}
+		return Envelope{}, &AccessError{n.url, fmt.Sprintf("it serves the chain %v, not %v", id, c.chainID.Load())}
 	}
-	c.hasOldRules.Store(status.Rules < requestRules)
-	envelope := FullEnvelope{Envelope: Envelope{ChainID: id, GasLimit: *d.gasLimit}}
-	if envelope.RequestID, err = d.chooseRequest(n, status); err != nil {
-		return FullEnvelope{}, err
+	envelope := Envelope{ChainID: id, GasLimit: d.saltedGas()}
+	if !d.needsNonce() {
+		if envelope.RequestID, err = d.chooseRequest(ctx, n, status); err != nil {
+			return Envelope{}, err
+		}
 	}
 	if c.parent.Store(&status.Parent); status.Parent != "" && !d.allowsOtherKey {
 		keys := newKeyCheck(func(question func(*node) error) error { return question(n) }, status.Parent)
 		if err := keys.check(ctx, d.sender.address(), d.payload, d.keyed); err != nil {
-			return FullEnvelope{}, err
+			return Envelope{}, err
 		}
 	}
 	if envelope.RequestID == nil {
 		if envelope.Nonce, err = n.nextNonce(ctx, d.sender.address(), status); err != nil {
-			return FullEnvelope{}, err
+			return Envelope{}, err
 		}
-		if d.validFor > 0 {
-			envelope.ValidUntil = uint64(status.FinalHeight) + d.validFor
-		}
-		envelope = envelope.salted(d)
-	} else if err := d.checkExpiry(ctx, n); err != nil {
-		return FullEnvelope{}, err
-	} else if envelope.RequestID.Keyed {
-		envelope.saltRequest(d)
+		envelope.ValidUntil = uint64(status.FinalHeight) + cmp.Or(d.validFor, validForDefault)
 	}
 	if d.fee != nil {
 		envelope.Fee, err = ParseAmount(*d.fee, uint8(status.Gas.Decimals))
 		return envelope, err
 	}
 	price, err := n.rpc().TxFee(ctx, api.TxFeeParams{
-		Kind: uint64(records.KindOf(d.payload)), Payload: d.encoded, Gas: d.gasLimit,
+		Kind: uint64(records.KindOf(d.payload)), Payload: d.encoded, Gas: &envelope.GasLimit,
 		Signatures: d.sender.threshold(),
 	})
 	if err != nil {
-		return FullEnvelope{}, err
+		return Envelope{}, err
 	}
 	if envelope.Fee, err = ParseAmount(price.Units, 0); err != nil {
-		return FullEnvelope{}, n.unavailable("its fee is malformed")
+		return Envelope{}, n.unavailable("its fee is malformed")
 	}
 	return envelope, nil
 }

@@ -62,7 +62,7 @@ type Event struct {
 	ID     string     `json:"-"`
 	Height api.Number `json:"height"`
 	TimeMs int64      `json:"time_ms"`
-	// Block is the id of the event's block. EventHalted and nodes of release 0.2.0 omit it.
+	// Block is the id of the event's block. EventHalted omits it.
 	Block string `json:"block"`
 
 	// EventFinal has the block's id, and the ids of its first 1000 transactions.
@@ -92,7 +92,7 @@ func (c *Client) Events(ctx context.Context, subscription Subscription) iter.Seq
 		err := c.pinStart(ctx, &s.Position)
 		for err == nil {
 			var events *eventStream
-			err = c.failover.retry(ctx, c.timeout, forDiagnosis, func(n *node) (err error) {
+			err = c.failover.retry(ctx, c.timeout, onAnyNode, func(n *node) (err error) {
 				events, err = n.subscribe(ctx, s)
 				return err
 			})
@@ -106,7 +106,7 @@ func (c *Client) Events(ctx context.Context, subscription Subscription) iter.Seq
 			}
 			hasMoved := false
 			mustMove := func() bool {
-				c.reportOutage(c.failover.retry(ctx, grace, forSearch, func(healthy *node) error {
+				c.reportOutage(c.failover.run(ctx, grace, func(healthy *node) error {
 					hasMoved = healthy != events.node
 					return nil
 				}))
@@ -165,11 +165,7 @@ func (n *node) subscribe(ctx context.Context, s Subscription) (*eventStream, err
 		query.Set("types", strings.Join(types, ","))
 	}
 	if s.After != "" {
-		id, block, hasBlock := strings.Cut(s.After, "@")
-		header.Set("Last-Event-ID", id)
-		if hasBlock {
-			header.Set("Last-Event-Block", block)
-		}
+		header.Set("Last-Event-ID", s.After)
 	} else {
 		query.Set("from", strconv.FormatUint(s.From, 10))
 	}

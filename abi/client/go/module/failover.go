@@ -40,28 +40,20 @@ func (f *failover) warn(err error) {
 
 // run retries a task that reads.
 func (f *failover) run(ctx context.Context, timeout time.Duration, task func(*node) error) error {
-	return f.retry(ctx, timeout, forRead, task)
+	return f.retry(ctx, timeout, onHealthyNode, task)
 }
 
 // retry runs task on one healthy node after another while they are unavailable.
 // A node that refuses access is not asked again in this run. What one node does not
 // find, the others are asked for once.
 func (f *failover) retry(ctx context.Context, timeout time.Duration, purpose use, task func(*node) error) error {
-	isAlone := len(f.nodes) == 1
-	if purpose == forSearch && isAlone {
-		purpose = forRead // There is no better node to wait for.
-	}
 	began, first := time.Now(), f.current.Load()
 	r := retries{
-		failover: f, purpose: purpose, task: task, nodes: slices.Concat(f.nodes[first:], f.nodes[:first]),
-		// The only node gets a submission in any state, so a first check would delay it.
-		mustCheck: !f.allowStale && !(isAlone && (purpose == forDiagnosis || purpose == forSubmission)),
+		failover: f, task: task, nodes: slices.Concat(f.nodes[first:], f.nodes[:first]),
+		mustCheck: !f.allowStale && !(len(f.nodes) == 1 && purpose == onAnyNode),
 	}
 	for pause := backoffFirst; !r.round(ctx); pause = min(2*pause, backoffMax) {
-		if purpose == forSubmission {
-			r.mustCheck = !f.allowStale
-		}
-		if purpose == forDiagnosis && r.mustCheck && r.missing == nil {
+		if purpose == onAnyNode && !r.isAnyHealthy {
 			r.mustCheck = false
 			continue
 		}
@@ -80,52 +72,30 @@ func (f *failover) retry(ctx context.Context, timeout time.Duration, purpose use
 // retries is the state of one call of [failover.retry].
 type retries struct {
 	*failover
-	purpose   use
 	task      func(*node) error
 	nodes     []*node
 	mustCheck bool
+	// isAnyHealthy tells whether a node got the task in the last round.
+	isAnyHealthy bool
 
 	answer, missing, refusal, failure error
 }
 
-// round asks each node once, and reports whether r.answer is final. If none is healthy,
-// it turns to those that answered, the highest first.
+// round asks each node once, and reports whether r.answer is final.
 func (r *retries) round(ctx context.Context) bool {
-	type fallback struct {
-		node *node
-		verdict
-	}
-	var fallbacks []fallback
-	isAnyHealthy := false
+	r.isAnyHealthy = false
 	for _, n := range slices.Clone(r.nodes) {
 		if r.answer = ctx.Err(); r.answer != nil {
 			return true
 		}
-		var found verdict
 		var err error
 		if r.mustCheck {
-			found, err = r.health.check(ctx, n, r.purpose)
+			err = r.health.check(ctx, n)
 		}
 		if err == nil {
-			err = r.task(n)
-			isAnyHealthy = isAnyHealthy || !found.isFallback && as[AccessError](err) == nil
-		} else if found.isFallback {
-			fallbacks = append(fallbacks, fallback{n, found})
+			r.isAnyHealthy, err = true, r.task(n)
 		}
 		if r.settle(n, err) {
-			return true
-		}
-	}
-	if isAnyHealthy {
-		return false
-	}
-	slices.SortStableFunc(fallbacks, func(a, b fallback) int { return cmp.Compare(b.height, a.height) })
-	for i, f := range fallbacks {
-		r.health.store(f.node, f.verdict.renewed())
-		if i == 0 && f.fault != "" {
-			r.warn(f.node.unavailable(f.fault))
-		}
-		if r.answer = ctx.Err(); r.answer != nil || r.settle(f.node, r.task(f.node)) {
 			return true
 		}
 	}

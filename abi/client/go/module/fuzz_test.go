@@ -61,7 +61,7 @@ func seeds() [][]byte {
 	key := testKey()
 	compound := Must(records.Compound(key.Address(), &records.TxNotarize{Note: "a"}, &records.TxTransfer{}))
 	account := testAccount()
-	proposal := Must(NewProposal(account, compound, FullEnvelope{RequestID: &RequestID{}}))
+	proposal := Must(NewProposal(account, compound, Envelope{RequestID: &RequestID{}}))
 	return [][]byte{
 		FormatMultisig(account), FormatMultisig(proposal), FormatMultisig(Must(proposal.Sign(key))),
 		Must(records.Encode(compound)), Must(SignTransaction(key, compound, Envelope{})).Raw,

@@ -20,26 +20,18 @@ var diagnostic = regexp.MustCompile(`^(chain\.(status|draft_recovery|resume_voti
 type use int
 
 const (
-	forRead use = iota
-	forSubmission
-	// forDiagnosis checks no node after the first round.
-	forDiagnosis
-	// forSearch accepts only a healthy node.
-	forSearch
+	onHealthyNode use = iota
+	// onAnyNode suits a task that is right on a node in any state, as a submission is. It gets
+	// the other nodes if none is healthy.
+	onAnyNode
 )
 
-func (h *health) useOf(method string) use {
+func useOf(method string) use {
 	// Operators need these methods most when no node is healthy.
 	if !api.TakesChain(method) || diagnostic.MatchString(method) {
-		return forDiagnosis
+		return onAnyNode
 	}
-	h.lock.Lock()
-	defer h.lock.Unlock()
-	// Until the client has written, a lookup takes the nodes as a submission does.
-	if (method == "tx.get" || method == "tx.proof") && h.written == 0 {
-		return forSubmission
-	}
-	return forRead
+	return onHealthyNode
 }
 
 // health decides whether a node may answer: it is current and has the client's writes.
@@ -52,41 +44,27 @@ type health struct {
 type verdict struct {
 	height uint64
 	expiry time.Time
-	// fault says why the node's chain is not current.
-	fault string
-	// isFallback means that the node is not healthy, but will do if no other is.
-	isFallback bool
 }
 
-func (v verdict) renewed() verdict {
-	v.expiry = time.Now().Add(verdictLifetime)
-	return v
-}
-
-// check returns an UnavailableError unless the node is healthy, or was chosen as the
-// fallback a moment ago. Even on a fallback, a read needs the client's writes.
-func (h *health) check(ctx context.Context, n *node, purpose use) (verdict, error) {
+// check returns an UnavailableError unless the node is healthy.
+func (h *health) check(ctx context.Context, n *node) error {
 	h.lock.Lock()
 	written, known := h.written, n.verdict
 	h.lock.Unlock()
-	willDo := func(v verdict) bool { return purpose == forSubmission || purpose == forRead && v.height >= written }
-	if time.Now().Before(known.expiry) &&
-		(known.isFallback && willDo(known) || !known.isFallback && known.height >= written) {
-		return known, nil
+	if time.Now().Before(known.expiry) && known.height >= written {
+		return nil
 	}
 	height, fault, err := probe(ctx, n, written)
-	found := verdict{height: height, fault: fault}
 	switch {
 	case err != nil:
-		return found, err
+		return err
+	case fault != "":
+		return n.unavailable(fault)
 	case height < written:
-		fault = fmt.Sprintf("it is at block %d, but this client has written to block %d", height, written)
-	case fault == "":
-		h.store(n, found.renewed())
-		return found, nil
+		return n.unavailable(fmt.Sprintf("it is at block %d, but this client has written to block %d", height, written))
 	}
-	found.isFallback = willDo(found)
-	return found, n.unavailable(fault)
+	h.store(n, verdict{height, time.Now().Add(verdictLifetime)})
+	return nil
 }
 
 func (h *health) forget(n *node) { h.store(n, verdict{}) }

@@ -178,7 +178,7 @@ func (s multisigSigner) Sign(id Hash) (_ []byte, err error) {
 // A Proposal is a transaction of a multisig account that waits for its signatures.
 type Proposal struct {
 	// Transaction is a decoded copy. Show it to each member before it signs.
-	Transaction *FullTransaction
+	Transaction *DecodedTransaction
 
 	account  *MultisigAccount
 	unsigned []byte
@@ -191,7 +191,7 @@ type Signature struct {
 }
 
 // NewProposal needs no node. [Client.Propose] fills in the envelope for you.
-func NewProposal(account *MultisigAccount, payload records.Payload, envelope FullEnvelope) (*Proposal, error) {
+func NewProposal(account *MultisigAccount, payload records.Payload, envelope Envelope) (*Proposal, error) {
 	unsigned, err := encodeUnsigned(account.identity(), payload, envelope)
 	if err != nil {
 		return nil, err
@@ -200,7 +200,7 @@ func NewProposal(account *MultisigAccount, payload records.Payload, envelope Ful
 }
 
 func decodeProposal(account *MultisigAccount, unsigned []byte) (*Proposal, error) {
-	tx, err := DecodeFullTransaction(slices.Concat(unsigned, wire.Sized(nil)))
+	tx, err := DecodeTransaction(slices.Concat(unsigned, wire.Sized(nil)))
 	if err != nil {
 		return nil, err
 	}
@@ -210,8 +210,8 @@ func decodeProposal(account *MultisigAccount, unsigned []byte) (*Proposal, error
 	return &Proposal{tx, account, unsigned}, nil
 }
 
-// Propose prepares what [Client.Send] would sign. Without [WithRequestID], it takes the
-// account's next nonce.
+// Propose prepares what [Client.Send] would sign. Signatures take time to collect, so by
+// default it expires after about a day.
 func (c *Client) Propose(ctx context.Context, account *MultisigAccount, payload records.Payload, options ...SendOption) (_ *Proposal, err error) {
 	if sponsor := collect(options).sponsor; sponsor != (Address{}) {
 		if payload, err = records.Compound(sponsor, payload); err != nil {
@@ -222,9 +222,19 @@ func (c *Client) Propose(ctx context.Context, account *MultisigAccount, payload 
 	if err != nil {
 		return nil, err
 	}
-	d.isOrdered = d.keyed == nil
-	if d.isOrdered && d.requestExpiry != 0 {
-		return nil, badInput("a proposal without a request id has a nonce, so leave out RequestExpiry")
+	if d.keyed == nil && !d.needsNonce() {
+		// Only a key may outlast ten minutes, so the random id is given as one.
+		d.keyed = &RequestID{ID: Hash(randomBytes(len(Hash{}))), Keyed: true}
+	}
+	if d.keyed != nil && d.requestExpiry == 0 {
+		err = c.failover.run(ctx, c.timeout, func(n *node) error {
+			limit, err := n.requestMemory(ctx)
+			d.requestExpiry = min(limit, proposalExpiryMax) - clockMargin
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
 	}
 	envelope, err := c.envelopeFor(ctx, d)
 	if err != nil {

@@ -47,24 +47,24 @@ func WithSponsor(sponsor Address) SendOption { return func(o *sendOptions) { o.s
 
 // WithRequestID names the order with a key of 1 to 256 bytes. The chain runs at most one
 // transaction for each sender and key while it remembers the key, which is a day by default.
-// A repeat returns the first outcome. It needs rule version 3.
+// A repeat returns the first outcome. The default is a random id.
 func WithRequestID(key string) SendOption { return func(o *sendOptions) { o.requestKey = &key } }
 
 // RequestExpiry is how long a transaction with a request id may wait for a block: 5 minutes
-// by default. Without [WithRequestID], it asks for a random id instead of a nonce, and may be
-// at most 10 minutes.
+// by default. Without [WithRequestID], it may be at most 10 minutes.
 func RequestExpiry(expiry time.Duration) SendOption {
 	return func(o *sendOptions) { o.requestExpiry = expiry }
 }
 
-// Ordered fails if another writer has the nonce first, instead of sending with a random request id.
+// Ordered uses the account's next nonce, and fails if another writer has that first.
 func Ordered() SendOption { return func(o *sendOptions) { o.isOrdered = true } }
 
 // AllowOtherKey pays even a recipient that has replaced its key only on the parent chain.
 // Otherwise that is a [*RejectedError] with the code "other_key".
 func AllowOtherKey() SendOption { return func(o *sendOptions) { o.allowsOtherKey = true } }
 
-// ValidFor uses a nonce, and lets the transaction expire after a number of blocks.
+// ValidFor is how many blocks a transaction with a nonce may wait: 1,000 by default.
+// It implies [Ordered].
 func ValidFor(blocks uint32) SendOption {
 	return func(o *sendOptions) { o.validFor = uint64(blocks) }
 }
@@ -74,10 +74,7 @@ func UntilExecuted() SendOption { return func(o *sendOptions) { o.stage = api.St
 
 // OnSigned runs store before any node sees the transaction. Store it there to survive a
 // crash. If store fails, nothing is sent. It must not send with the same key.
-// With it, a lost nonce fails as it does with [Ordered]. It runs again only if an attempt
-// with [WithRequestID] expires and another one is signed. Without a request id, delete the
-// stored copy of a rejected transaction before you send the order again, or [Client.Wait]
-// could pay it a second time.
+// It runs again only if an attempt with [WithRequestID] expires and another one is signed.
 func OnSigned(store func(SignedTransaction) error) SendOption {
 	return func(o *sendOptions) { o.onSigned = store }
 }

@@ -100,9 +100,27 @@ func parentOf(tag string, node, sibling Hash, isRight bool) Hash {
 	return wire.TaggedHash(tag, node[:], sibling[:])
 }
 
-// VerifyTransaction checks a result of "tx.proof", or returns a [*ProofError]. The caller
-// trusts a block to be final: the transaction's, or the next if the proof has the receipt.
+// VerifyTransaction checks that a result of "tx.proof" shows a transaction that has succeeded.
+// The caller trusts the block after the transaction's, which proves its receipt. A false proof
+// is a [*ProofError], and a transaction that has failed an [*ExecutionError].
 func VerifyTransaction(proof api.TxProof, trustedBlock Hash) (*ProvenTransaction, error) {
+	proven, err := VerifyInclusion(proof, trustedBlock)
+	if err != nil {
+		return nil, err
+	}
+	if proven.Receipt == nil {
+		return nil, &ProofError{"the proof has no receipt, so the transaction may have failed; " +
+			"ask for it again once the next block is final"}
+	}
+	if code := proven.Receipt.Code; code != "done" {
+		return nil, &ExecutionError{code, "the proof shows that the transaction failed: " + code, nil}
+	}
+	return proven, nil
+}
+
+// VerifyInclusion checks only that a transaction is in a block, where it may have failed. The
+// caller trusts that block, or the next if the proof has the receipt.
+func VerifyInclusion(proof api.TxProof, trustedBlock Hash) (*ProvenTransaction, error) {
 	if proof.Block == nil {
 		return nil, &ProofError{"the transaction is not final"}
 	}

@@ -62,7 +62,7 @@ func (k *keyCheck) check(ctx context.Context, sender Address, payload records.Pa
 // checkBatch returns the first refusal, the failure of a request, or nil.
 func (k *keyCheck) checkBatch(ctx context.Context, txs []SignedTransaction) error {
 	for i := 0; i < len(txs) && k.parent != ""; i++ {
-		tx, err := DecodeFullTransaction(txs[i].Raw)
+		tx, err := DecodeTransaction(txs[i].Raw)
 		if err != nil {
 			continue // The node judges it.
 		}
@@ -145,7 +145,7 @@ func (n *node) hasRequest(ctx context.Context, sender Address, request *RequestI
 
 // isKnown reports whether the node has it already. To reject it would invite a second payment.
 func (k *keyCheck) isKnown(ctx context.Context, signed SignedTransaction) (isKnown bool, err error) {
-	tx, malformed := DecodeFullTransaction(signed.Raw)
+	tx, malformed := DecodeTransaction(signed.Raw)
 	if malformed != nil {
 		return false, nil
 	}
@@ -165,7 +165,7 @@ func (k *keyCheck) isKnown(ctx context.Context, signed SignedTransaction) (isKno
 // newBatchCheck retries each of its questions on any node.
 func (c *Client) newBatchCheck(ctx context.Context) (*keyCheck, error) {
 	k := newKeyCheck(func(question func(*node) error) error {
-		return c.failover.retry(ctx, c.timeout, forSubmission, question)
+		return c.failover.retry(ctx, c.timeout, onAnyNode, question)
 	}, "")
 	if parent := c.parent.Load(); parent != nil {
 		k.parent = *parent

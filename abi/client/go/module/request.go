@@ -7,6 +7,7 @@ import (
 	"context"
 	"encoding/binary"
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 	"time"
@@ -17,14 +18,15 @@ import (
 )
 
 const (
-	// requestRules is the first rule version with request ids.
-	requestRules         = 3
 	requestKeyMax        = 256
 	requestExpiryDefault = 5 * time.Minute
 	// requestExpiryAlways is the limit for a random id, and the least that a chain may set for a key.
 	requestExpiryAlways = 10 * time.Minute
 	// A node further ahead could keep a transaction until the ledger has forgotten its key.
 	nodeLeadMax = 2 * time.Hour
+	// A proposal lasts as long as the chain allows, but at most a day.
+	proposalExpiryMax = 24 * time.Hour
+	clockMargin       = time.Minute
 )
 
 // A RequestID protects a transaction of version 3 against replay in place of a nonce.
@@ -70,24 +72,22 @@ func (o sendOptions) keyedRequest() (*RequestID, error) {
 
 func (o sendOptions) needsNonce() bool { return o.isOrdered || o.validFor > 0 }
 
-// chooseRequest returns the request id of the next attempt, or nil if it needs a nonce.
-func (d draft) chooseRequest(n *node, status api.ChainStatusResult) (*RequestID, error) {
+// chooseRequest returns the request id of the next attempt.
+func (d draft) chooseRequest(ctx context.Context, n *node, status api.ChainStatusResult) (*RequestID, error) {
 	// The last block of an idle chain is old, so its time is only a lower bound.
 	now := time.UnixMilli(max(status.FinalTimeMs, n.now().UnixMilli()))
-	expires := now.Add(cmp.Or(d.requestExpiry, requestExpiryDefault))
-	switch {
-	case d.keyed != nil && status.Rules < requestRules:
-		return nil, badInput("a request id needs rule version %d, but the chain has version %d; "+
-			"have its governors upgrade the rules, or send without a request id", requestRules, max(status.Rules, 1))
-	case d.keyed == nil && (status.Rules < requestRules || d.needsNonce()):
-		return nil, nil
-	case time.Until(now) > nodeLeadMax:
+	if time.Until(now) > nodeLeadMax {
 		return nil, &AccessError{n.url, fmt.Sprintf("the node's time is %d minutes ahead of this machine's, and "+
 			"an expiry allows for 120; correct this machine's clock, or use another node", time.Until(now)/time.Minute)}
-	case d.keyed != nil:
-		return &RequestID{d.keyed.ID, true, expires.UnixMilli()}, nil
 	}
-	return RandomRequestID(expires), nil
+	if err := d.checkExpiry(ctx, n); err != nil {
+		return nil, err
+	}
+	expiry := cmp.Or(d.requestExpiry, requestExpiryDefault)
+	if d.keyed == nil {
+		return RandomRequestID(now.Add(expiry)), nil
+	}
+	return &RequestID{d.keyed.ID, true, now.Add(d.saltedExpiry(expiry)).UnixMilli()}, nil
 }
 
 // checkExpiry refuses what the chain would refuse only after everyone has signed.
@@ -98,21 +98,29 @@ func (d draft) checkExpiry(ctx context.Context, n *node) error {
 	if d.keyed == nil {
 		return badInput("the expiry may be at most 10 minutes; for more, give a request id")
 	}
+	limit, err := n.requestMemory(ctx)
+	if d.requestExpiry > limit {
+		return badInput("the expiry may be at most %v, which is chain.request_memory", limit)
+	}
+	return err
+}
+
+// requestMemory is unlimited if the node does not know it, as a light node may not.
+func (n *node) requestMemory(ctx context.Context) (time.Duration, error) {
 	found, err := n.rpc().ChainParams(ctx)
 	if as[RPCError](err) != nil {
-		return nil // A light node may not know the limit.
+		err = nil
 	}
 	for _, parameter := range found.Parameters {
 		if parameter.Name != "chain.request_memory" {
 			continue
 		}
-		limit, _ := time.ParseDuration(parameter.Value)
 		if days, err := strconv.Atoi(strings.TrimSuffix(parameter.Value, "d")); err == nil {
-			limit = time.Duration(days) * 24 * time.Hour
+			return time.Duration(days) * 24 * time.Hour, nil
 		}
-		if limit > 0 && d.requestExpiry > limit {
-			return badInput("the expiry may be at most %s, which is chain.request_memory", parameter.Value)
+		if limit, err := time.ParseDuration(parameter.Value); err == nil {
+			return limit, nil
 		}
 	}
-	return err
+	return math.MaxInt64, err
 }

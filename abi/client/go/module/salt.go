@@ -3,51 +3,39 @@
 package client
 
 import (
-	"cmp"
-	"crypto/rand"
 	"encoding/binary"
+	"time"
 
-	"vtchain/client/api"
 	"vtchain/client/records"
 )
 
+// A salt gives different ids to equal transactions that have one nonce or one key. Otherwise
+// they would be one transaction, and both senders would get its receipt.
 const (
-	saltMin  = 1 << 52
 	gasRange = 1 << 14
+	// Such a limit may be the chain's maximum, and the salt is under a thousandth of it.
+	gasAmple = 1 << 24
 )
 
-// RandomSalt returns a random height that no chain reaches, for [Envelope.ValidUntil].
-func RandomSalt() uint64 {
-	var bits [8]byte
-	rand.Read(bits[:]) // It never returns an error.
-	return saltMin + binary.LittleEndian.Uint64(bits[:])%saltMin
-}
+func randomSalt() uint64 { return binary.LittleEndian.Uint64(randomBytes(8)) % (1 << 52) }
 
-// salted gives equal transactions different ids. core/wire/salt.h defines the method.
-func (e FullEnvelope) salted(d draft) FullEnvelope {
-	switch salt := RandomSalt(); {
-	case e.ValidUntil == 0:
-		e.ValidUntil = salt
-	case !records.IsMetered(d.payload):
-		e.GasLimit = salt
+// saltedGas costs nothing: unused gas is refunded, and a kind that is not metered ignores the limit.
+func (d draft) saltedGas() uint64 {
+	switch gas := *d.gasLimit; {
+	case !records.IsMetered(d.payload) && (d.needsNonce() || d.keyed != nil):
+		return randomSalt()
+	case !d.needsNonce():
+		return gas
+	case gas >= gasAmple:
+		return gas - randomSalt()%gasRange
+	default:
+		return gas + randomSalt()%gasRange
 	}
-	return e
 }
 
-// saltRequest tells attempts with one key apart.
-func (e *FullEnvelope) saltRequest(d draft) {
+func (d draft) saltedExpiry(expiry time.Duration) time.Duration {
 	if !records.IsMetered(d.payload) {
-		e.GasLimit = RandomSalt()
-		return
+		return expiry
 	}
-	expiryMs := cmp.Or(d.requestExpiry, requestExpiryDefault).Milliseconds()
-	e.RequestID.ExpiresMs -= int64(RandomSalt()) % (expiryMs/10 + 1)
-}
-
-func saltedEstimate(trial api.TxSimulateResult, validFor uint64) *uint64 {
-	gas, used := uint64(trial.GasEstimate), uint64(trial.GasUsed)
-	if validFor > 0 && gas > used {
-		gas -= RandomSalt() % gasRange % ((gas-used)/4 + 1)
-	}
-	return &gas
+	return expiry - time.Duration(randomSalt())%(expiry/10+1)
 }

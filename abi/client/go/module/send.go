@@ -4,15 +4,11 @@ package client
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"vtchain/client/api"
 	"vtchain/client/records"
 )
-
-// errNonceLost never reaches the caller, because the transaction is then signed again.
-var errNonceLost = errors.New("another transaction has used the nonce, and no node can have had this one")
 
 // An Outcome is a transaction that is final and has succeeded.
 type Outcome struct {
@@ -60,9 +56,7 @@ func (c *Client) Transfer(ctx context.Context, signer Signer, payment Payment, o
 }
 
 // Send signs a transaction of any kind, and waits until it is final. It runs at most once.
-// By default it has the next nonce. If another writer has that first, so that no node takes the
-// transaction, it is signed again with a random request id. That needs rule version 3, and
-// [OnSigned] turns it off.
+// By default it has a random request id, and expires after 5 minutes.
 func (c *Client) Send(ctx context.Context, signer Signer, payload records.Payload, options ...SendOption) (*Outcome, error) {
 	if collect(options).sponsor != (Address{}) {
 		return c.SendAll(ctx, signer, []records.Payload{payload}, options...)
@@ -85,17 +79,6 @@ func (c *Client) send(ctx context.Context, signer Signer, payload records.Payloa
 		return nil, err
 	}
 	began := time.Now()
-	if d.keyed == nil && d.requestExpiry == 0 && !d.needsNonce() {
-		first := d
-		first.mayResend = func() bool {
-			// The caller may keep only the first transaction that OnSigned gets.
-			return d.onSigned == nil && !c.hasOldRules.Load() && time.Since(began) < c.timeout
-		}
-		outcome, err := c.attemptInTurn(ctx, signer, first, options)
-		if !errors.Is(err, errNonceLost) {
-			return outcome, err
-		}
-	}
 	for pause := backoffFirst; ; pause = min(2*pause, backoffMax) {
 		outcome, err := c.attempt(ctx, signer, d, options)
 		// Expired bytes never run, and the key keeps all other attempts from running twice.
@@ -116,10 +99,6 @@ func (c *Client) attempt(ctx context.Context, signer Signer, d draft, options []
 	if err != nil {
 		return nil, err
 	}
-	if envelope.RequestID == nil {
-		// The nonce is only valid if it was read in the account's turn.
-		return c.attemptInTurn(ctx, signer, d, options)
-	}
 	tx, err := c.signAndSubmit(ctx, signer, d, envelope)
 	if err != nil {
 		return nil, err
@@ -128,7 +107,6 @@ func (c *Client) attempt(ctx context.Context, signer Signer, d draft, options []
 }
 
 func (c *Client) attemptInTurn(ctx context.Context, signer Signer, d draft, options []SendOption) (*Outcome, error) {
-	d.isOrdered = true
 	stored, _ := c.nonces.LoadOrStore(senderOf(signer), newNonces())
 	account := stored.(*nonces)
 	tx, nonce, err := c.enterMempool(ctx, account, signer, d)
@@ -166,8 +144,8 @@ func (c *Client) enterMempool(ctx context.Context, account *nonces, signer Signe
 	return tx, envelope.Nonce, err
 }
 
-func (c *Client) signAndSubmit(ctx context.Context, signer Signer, d draft, envelope FullEnvelope) (SignedTransaction, error) {
-	tx, err := SignFullTransaction(signer, d.payload, envelope)
+func (c *Client) signAndSubmit(ctx context.Context, signer Signer, d draft, envelope Envelope) (SignedTransaction, error) {
+	tx, err := SignTransaction(signer, d.payload, envelope)
 	if err == nil && d.onSigned != nil {
 		err = d.onSigned(tx)
 	}
@@ -175,20 +153,6 @@ func (c *Client) signAndSubmit(ctx context.Context, signer Signer, d draft, enve
 		return tx, err
 	}
 	// No refusal may hide that an earlier attempt has run.
-	wasHeld := d.isRepeat
-	for pause := backoffFirst; ; pause = min(2*pause, backoffMax) {
-		_, err = c.deliverTracked(ctx, tx, api.StageReceived, &wasHeld)
-		// What a node has had may have been cancelled on purpose.
-		if wasHeld || d.mayResend == nil || !d.mayResend() {
-			return tx, err
-		}
-		if rejectionCode(err) == "replay" {
-			return tx, errNonceLost
-		}
-		// A rival that waits may never run, so the nonce is not decided yet.
-		if rejectionCode(err) != "pool_underpriced" {
-			return tx, err
-		}
-		sleep(ctx, pause)
-	}
+	_, err = c.deliver(ctx, tx, api.StageReceived, d.isRepeat)
+	return tx, err
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/big"
 	"slices"
+	"time"
 
 	"vtchain/client/api"
 	"vtchain/client/internal/wire"
@@ -35,15 +36,16 @@ type Envelope struct {
 	GasLimit   uint64
 	// Fee is in smallest units of the gas asset.
 	Fee *big.Int
+	// RequestID replaces Nonce and ValidUntil.
+	RequestID *RequestID
+	// Version3 chooses the encoding of version 3 for a transaction with a nonce too.
+	Version3 bool
 }
 
-// A FullEnvelope is an [Envelope] with what version 3 adds.
-type FullEnvelope struct {
-	Envelope
-	// RequestID replaces Nonce and ValidUntil. It needs rule version 3.
-	RequestID *RequestID
-	// Version3 chooses the encoding of rule version 3 for a transaction with a nonce too.
-	Version3 bool
+// NewEnvelope returns an envelope without a nonce. Unless you set its RequestID, each transaction
+// that is signed with it gets a random one, which expires in 5 minutes by this machine's clock.
+func NewEnvelope(chainID Hash, gasLimit uint64, fee *big.Int) Envelope {
+	return Envelope{ChainID: chainID, Nonce: noNonce, GasLimit: gasLimit, Fee: fee}
 }
 
 // A SignedTransaction can be stored as JSON and sent again after a restart.
@@ -56,6 +58,8 @@ type SignedTransaction struct {
 type DecodedTransaction struct {
 	ID     Hash
 	Sender Address
+	// Signer is the address of the key that signs. It differs from Sender for [SignerFor].
+	Signer Address
 	Envelope
 	Kind uint16
 	// Payload is nil if the kind is newer than this SDK, or if PayloadBytes is malformed.
@@ -63,28 +67,8 @@ type DecodedTransaction struct {
 	PayloadBytes []byte
 }
 
-// A FullTransaction is a [DecodedTransaction] with what version 3 adds.
-type FullTransaction struct {
-	DecodedTransaction
-	// Signer is the address of the key that signs. It differs from Sender for [SignerFor].
-	Signer Address
-	// RequestID is nil if the transaction has a nonce.
-	RequestID *RequestID
-	Version3  bool
-}
-
-// FullEnvelope returns what it takes to sign the transaction again.
-func (tx *FullTransaction) FullEnvelope() FullEnvelope {
-	return FullEnvelope{tx.Envelope, tx.RequestID, tx.Version3}
-}
-
 // SignTransaction signs without a node. [Client.Send] fills in the envelope for you.
 func SignTransaction(signer Signer, payload records.Payload, envelope Envelope) (SignedTransaction, error) {
-	return SignFullTransaction(signer, payload, FullEnvelope{Envelope: envelope})
-}
-
-// SignFullTransaction signs without a node, and can give the transaction a request id.
-func SignFullTransaction(signer Signer, payload records.Payload, envelope FullEnvelope) (SignedTransaction, error) {
 	body, err := encodeUnsigned(identityOf(signer), payload, envelope)
 	if err != nil {
 		return SignedTransaction{}, err
@@ -97,7 +81,7 @@ func SignFullTransaction(signer Signer, payload records.Payload, envelope FullEn
 	return SignedTransaction{id, append(body, wire.Sized(signature)...)}, nil
 }
 
-func encodeUnsigned(sender identity, payload records.Payload, envelope FullEnvelope) ([]byte, error) {
+func encodeUnsigned(sender identity, payload records.Payload, envelope Envelope) ([]byte, error) {
 	data, err := records.Encode(payload)
 	if err != nil {
 		return nil, err
@@ -105,6 +89,9 @@ func encodeUnsigned(sender identity, payload records.Payload, envelope FullEnvel
 	fee, err := wire.Amount(envelope.Fee)
 	if err != nil {
 		return nil, badInput("fee: %w", err)
+	}
+	if envelope.RequestID == nil && envelope.Nonce == noNonce {
+		envelope.RequestID = RandomRequestID(time.Now().Add(requestExpiryDefault))
 	}
 	form, account := byte(formOwnKey), []byte(nil)
 	if sender.account != nil {
@@ -124,7 +111,7 @@ func encodeUnsigned(sender identity, payload records.Payload, envelope FullEnvel
 		wire.Uint(uint64(records.KindOf(payload)), 2), wire.Sized(data)), nil
 }
 
-func (e FullEnvelope) encodeGuard() ([]byte, error) {
+func (e Envelope) encodeGuard() ([]byte, error) {
 	nonce := slices.Concat(wire.Uint(e.Nonce, 8), wire.Uint(e.ValidUntil, 8))
 	request, guard := e.RequestID, byte(guardRandomID)
 	switch {
@@ -144,16 +131,7 @@ func (e FullEnvelope) encodeGuard() ([]byte, error) {
 
 // DecodeTransaction decodes the bytes of a transaction. It does not verify the signature.
 // One with a request id has the placeholder Nonce 2^53 - 1.
-func DecodeTransaction(raw []byte) (*DecodedTransaction, error) {
-	tx, err := DecodeFullTransaction(raw)
-	if err != nil {
-		return nil, err
-	}
-	return &tx.DecodedTransaction, nil
-}
-
-// DecodeFullTransaction is [DecodeTransaction] with the signer and the request id.
-func DecodeFullTransaction(raw []byte) (tx *FullTransaction, err error) {
+func DecodeTransaction(raw []byte) (tx *DecodedTransaction, err error) {
 	r := wire.Reader{Rest: raw}
 	version := r.Uint(2)
 	keyMax, signatureMax, form := 64, 256, uint64(formOwnKey)
@@ -170,7 +148,7 @@ func DecodeFullTransaction(raw []byte) (tx *FullTransaction, err error) {
 	if form > formAccount {
 		return nil, badInput("the transaction has a reserved form")
 	}
-	tx = new(FullTransaction)
+	tx = new(DecodedTransaction)
 	tx.ChainID = r.Hash()
 	if form == formAccount {
 		r.Fill(tx.Sender[:])

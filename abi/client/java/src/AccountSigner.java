@@ -16,11 +16,6 @@ record AccountSigner(String address, Signer key) implements Signer {
     }
 
     @Override
-    public int schemeCode() {
-        return key.schemeCode();
-    }
-
-    @Override
     public Bytes publicKey() {
         return key.publicKey();
     }

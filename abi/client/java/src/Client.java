@@ -78,8 +78,8 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Sends a transaction of any kind, and waits for finality. From rule version 3 on, it has a
-     * request id unless the options ask for a nonce.
+     * Sends a transaction of any kind, and waits for finality. By default it has a random request
+     * id, and expires after 5 minutes.
      */
     public Outcome send(Signer signer, Payload payload, SendOptions options) {
         return sender.send(signer, payload, options);
@@ -95,16 +95,24 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Prepares a transaction for the members of an account to sign. It has the account's next
-     * nonce, unless the options have a request id.
+     * Prepares a transaction for the members of an account to sign. Signatures take time to
+     * collect, so by default it expires after about a day.
      */
     public Proposal propose(MultisigAccount account, Payload payload, SendOptions options) {
         return sender.propose(account, payload, options);
     }
 
-    /** Submits a transaction that no node has seen yet, and returns when it reaches a stage. */
+    /**
+     * Submits a transaction that no node has seen yet, and returns when it reaches a stage. From
+     * the final stage on, one that has failed throws as in {@link #await}.
+     */
     public Api.TxSubmitResult submit(SignedTransaction transaction, Api.Stage stage) {
-        return new Delivery(transaction, stage, false).run(transport, null);
+        var result = new Delivery(transaction, stage, false).run(transport, null);
+        if ((stage == Api.Stage.FINAL || stage == Api.Stage.EXECUTED)
+                && (result.receipt() == null || !"done".equals(result.receipt().code()))) {
+            await(transaction);
+        }
+        return result;
     }
 
     /**
@@ -130,7 +138,7 @@ public final class Client implements AutoCloseable {
 
     /**
      * Submits a transaction that may have been sent, and waits for its outcome. These bytes run at
-     * most once, but may run now even if a node has rejected them earlier. Of the options, it uses
+     * most once. Until they expire, that may be after a rejection. Of the options, it uses
      * the timeout and {@link SendOptions#withProvenReceipt}.
      */
     public Outcome await(SignedTransaction transaction, SendOptions options) {
@@ -278,7 +286,7 @@ public final class Client implements AutoCloseable {
             return this;
         }
 
-        /** Also accepts answers from nodes that are behind or cut off. */
+        /** Also reads from nodes that are behind or cut off, instead of waiting for another. */
         public Builder allowStale(boolean isAllowed) {
             allowsStale = isAllowed;
             return this;
@@ -286,8 +294,7 @@ public final class Client implements AutoCloseable {
 
         /**
          * A subscription calls the handler repeatedly while it finds no healthy node, and passes
-         * its exceptions on to the reader. If no node is healthy, a call reports that to the
-         * handler and goes ahead. The default is a warning through {@link System.Logger}.
+         * its exceptions on to the reader. The default is a warning through {@link System.Logger}.
          */
         public Builder onOutage(Consumer<UnavailableException> handler) {
             onOutage = Objects.requireNonNull(handler);

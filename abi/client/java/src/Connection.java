@@ -148,11 +148,7 @@ final class Connection implements Request.Caller {
     Response events(String query, String lastId) {
         var request = request("/events?chain=" + URLEncoder.encode(chain, UTF_8) + "&" + query);
         if (lastId != null) {
-            String[] parts = lastId.split("@", 2);
-            request.header("Last-Event-ID", parts[0]);
-            if (parts.length == 2) {
-                request.header("Last-Event-Block", parts[1]);
-            }
+            request.header("Last-Event-ID", lastId);
         }
         try {
             return open(request);

@@ -25,17 +25,11 @@ final class Delivery {
     private final SignedTransaction transaction;
     private final Api.Stage stage;
     private boolean mayBeHeld;
-    private boolean wasHeld;
 
     Delivery(SignedTransaction transaction, Api.Stage stage, boolean mayBeHeld) {
         this.transaction = transaction;
         this.stage = stage;
         this.mayBeHeld = mayBeHeld;
-    }
-
-    /** Whether a node may have had the bytes before their last submission. */
-    boolean wasHeld() {
-        return wasHeld;
     }
 
     Api.TxSubmitResult run(Transport transport, Duration timeout) {
@@ -55,7 +49,6 @@ final class Delivery {
 
     private Api.TxSubmitResult attempt(Connection node) {
         boolean wasSentBefore = mayBeHeld;
-        wasHeld |= wasSentBefore;
         mayBeHeld = true;
         try {
             return node.rpc().txSubmit(transaction.raw()).wait_(stage)

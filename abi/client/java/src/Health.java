@@ -5,7 +5,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.annotations.SerializedName;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
@@ -16,11 +15,7 @@ final class Health {
             "chain\\.(status|draft_recovery|resume_voting)|(backup|events|monitor)\\..*");
 
     /** What a check has found. The fault is null if the node's status names none. */
-    record Verdict(Connection node, long height, String fault, long madeAt, AtomicBoolean isNew) {
-        Verdict(Connection node, long height, String fault) {
-            this(node, height, fault, System.nanoTime(), new AtomicBoolean(true));
-        }
-    }
+    private record Verdict(long height, String fault, long madeAt) {}
 
     private record Status(@SerializedName("executed_height") long height, boolean halted,
             @SerializedName("quorum_reachable") Boolean hasQuorum,
@@ -34,21 +29,23 @@ final class Health {
         return Rpc.NODE_METHODS.contains(method) || DIAGNOSTIC.matcher(method).matches();
     }
 
-    /** Returns a recent verdict, or asks the node. */
-    Verdict check(Connection node) {
+    /** Throws {@link UnavailableException} unless the node is healthy. */
+    void check(Connection node) {
         long needed = written.get();
         Verdict verdict = verdicts.get(node);
-        if (verdict == null || verdict.height() < needed
-                || System.nanoTime() - verdict.madeAt() >= VERDICT_NANOS) {
-            verdict = probe(node, needed);
-            verdicts.put(node, verdict);
+        if (verdict != null && verdict.height() >= needed
+                && System.nanoTime() - verdict.madeAt() < VERDICT_NANOS) {
+            return;
         }
-        return verdict;
-    }
-
-    /** Returns the last block in which this client has seen a transaction of its own. */
-    long written() {
-        return written.get();
+        verdict = probe(node, needed);
+        if (verdict.fault() != null) {
+            throw node.unavailable(verdict.fault(), null);
+        }
+        if (verdict.height() < needed) {
+            throw node.unavailable("it is at block " + verdict.height()
+                    + ", but this client has written to block " + needed, null);
+        }
+        verdicts.put(node, verdict);
     }
 
     void forget(Connection node) {
@@ -57,8 +54,8 @@ final class Health {
 
     /** Notes that the node has reported a transaction as final in this block. */
     void recordWrite(Connection node, long height) {
-        verdicts.computeIfPresent(node, (key, known) -> new Verdict(node,
-                Math.max(known.height(), height), known.fault(), known.madeAt(), known.isNew()));
+        verdicts.computeIfPresent(node, (key, known) -> new Verdict(
+                Math.max(known.height(), height), known.fault(), known.madeAt()));
         written.accumulateAndGet(height, Math::max);
     }
 
@@ -67,10 +64,12 @@ final class Health {
         try {
             status = node.call("chain.status", new JsonObject(), Status.class);
         } catch (AccessException | RpcException refused) {
-            return new Verdict(node, needed, null); // The client may only have the right to submit.
+            // The client may only have the right to submit.
+            return new Verdict(needed, null, System.nanoTime());
         }
-        return new Verdict(node, status.height(),
-                faultOf(status.halted(), status.hasQuorum(), status.hasCaughtUp()));
+        return new Verdict(status.height(),
+                faultOf(status.halted(), status.hasQuorum(), status.hasCaughtUp()),
+                System.nanoTime());
     }
 
     /** Returns why such a node is not healthy, or null. */

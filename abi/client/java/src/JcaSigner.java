@@ -51,15 +51,7 @@ public final class JcaSigner implements Signer {
 
     @Override
     public Scheme scheme() {
-        if (isP256) {
-            throw P256.hasNoScheme();
-        }
-        return Scheme.ED25519;
-    }
-
-    @Override
-    public int schemeCode() {
-        return isP256 ? Scheme.P256_CODE : Scheme.ED25519.code;
+        return isP256 ? Scheme.P256 : Scheme.ED25519;
     }
 
     @Override

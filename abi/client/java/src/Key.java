@@ -9,7 +9,6 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
 public final class Key implements Signer {
     private static final int SIZE = 32;
 
-    /** Null for a P-256 key. */
     private final Scheme scheme;
     private final Bytes secret;
     private final Bytes publicKey;
@@ -27,16 +26,14 @@ public final class Key implements Signer {
         this.account = account;
     }
 
-    static Key ofP256(Bytes secret) {
-        return new Key(null, secret, P256.publicKey(secret), null);
-    }
-
     private static Bytes publicKeyOf(Scheme scheme, Bytes secret) {
         if (secret.size() != SIZE) {
             throw new InputException("a secret key has 32 bytes");
         }
         return switch (scheme) {
             case SCHNORR -> Schnorr.publicKey(secret);
+            case P256 -> P256.publicKey(secret);
+            case MULTISIG -> throw new InputException("use MultisigAccount for several keys");
             case ED25519 -> {
                 var point = new byte[Ed25519.PUBLIC_KEY_SIZE];
                 Ed25519.generatePublicKey(secret.data, 0, point, 0);
@@ -91,15 +88,7 @@ public final class Key implements Signer {
 
     @Override
     public Scheme scheme() {
-        if (scheme == null) {
-            throw P256.hasNoScheme();
-        }
         return scheme;
-    }
-
-    @Override
-    public int schemeCode() {
-        return scheme == null ? Scheme.P256_CODE : scheme.code;
     }
 
     @Override
@@ -123,7 +112,7 @@ public final class Key implements Signer {
         if (digest.size() != Hashes.SIZE) {
             throw new InputException("a key signs a hash of 32 bytes");
         }
-        if (scheme == null) {
+        if (scheme == Scheme.P256) {
             return P256.sign(secret, digest);
         }
         if (scheme == Scheme.SCHNORR) {

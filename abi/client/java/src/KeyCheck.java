@@ -82,7 +82,7 @@ final class KeyCheck {
     /** To reject what the node has already would invite a second payment. */
     boolean isKnown(SignedTransaction transaction) {
         return decode(transaction).filter(found -> asker.ask(node ->
-                SignedTransaction.decodeRequestId(transaction.raw())
+                Optional.ofNullable(found.envelope().requestId())
                         .filter(request -> hasRequest(node, found.sender(), request.id()))
                         .isPresent()
                 || !node.rpc().txGet(found.id()).send().where().equals("unknown"))).isPresent();

@@ -74,8 +74,7 @@ final class KeyFile {
                     Bytes.fromHex(file.group("nonce")), file.group("clear"),
                     Bytes.fromHex(file.group("secret") + file.group("tag")));
         }
-        Key key = file.group("scheme").equals("p256") ? Key.ofP256(secret)
-                : new Key(Scheme.valueOf(file.group("scheme").toUpperCase(Locale.ROOT)), secret);
+        Key key = new Key(Scheme.valueOf(file.group("scheme").toUpperCase(Locale.ROOT)), secret);
         if (!key.publicKey().toString().equals(file.group("publicKey"))
                 || !key.address().equals(file.group("address"))) {
             throw new InputException(
@@ -124,8 +123,7 @@ final class KeyFile {
     }
 
     static String format(Key key, Bytes secret, char[] password) {
-        String scheme = key.schemeCode() == Scheme.P256_CODE
-                ? "p256" : key.scheme().name().toLowerCase(Locale.ROOT);
+        String scheme = key.scheme().name().toLowerCase(Locale.ROOT);
         String clear = HEADING.formatted(scheme, key.publicKey(), key.ownAddress());
         if (password == null) {
             return clear + "protection = plain\nsecret = " + secret + "\n";

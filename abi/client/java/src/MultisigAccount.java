@@ -22,9 +22,6 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
  *     null for their {@linkplain #ownAddress own}.
  */
 public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys, String address) {
-    /** The scheme code of such an account. */
-    static final int SCHEME = 3;
-
     private static final int KEYS_MAX = 16;
     private static final int KEY_SIZE = 32;
 
@@ -32,12 +29,7 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys, St
             implements Signer {
         @Override
         public Scheme scheme() {
-            return account.scheme();
-        }
-
-        @Override
-        public int schemeCode() {
-            return SCHEME;
+            return Scheme.MULTISIG;
         }
 
         @Override
@@ -60,6 +52,9 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys, St
     }
 
     public MultisigAccount {
+        if (scheme != Scheme.SCHNORR && scheme != Scheme.ED25519) {
+            throw new InputException("the keys of an account must be Schnorr or Ed25519 keys");
+        }
         keys = keys.stream().sorted().toList();
         if (keys.size() < 2 || keys.size() > KEYS_MAX
                 || keys.stream().distinct().count() < keys.size()) {
@@ -79,7 +74,7 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys, St
             throw new InputException(
                     "the threshold is " + threshold + ", but must be from 1 to " + keys.size());
         }
-        address = address == null ? Addresses.of(SCHEME, encode(scheme, threshold, keys))
+        address = address == null ? Addresses.of(Scheme.MULTISIG.code, encode(scheme, threshold, keys))
                 : Addresses.format(Addresses.parse(address));
     }
 
@@ -112,7 +107,7 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys, St
 
     /** Returns the address that follows from the keys and the threshold. */
     public String ownAddress() {
-        return Addresses.of(SCHEME, publicKey());
+        return Addresses.of(Scheme.MULTISIG.code, publicKey());
     }
 
     /** Returns these members as the keys of an account that has rotated to them. */
@@ -130,7 +125,7 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys, St
 
     /** Returns how many signatures the fee of a signer's transaction must cover. */
     static int signaturesOf(Signer signer) {
-        return signer.schemeCode() == SCHEME ? signer.publicKey().data[1] : 1;
+        return signer.scheme() == Scheme.MULTISIG ? signer.publicKey().data[1] : 1;
     }
 
     static MultisigAccount readFrom(JsonObject file) {

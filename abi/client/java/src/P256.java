@@ -21,11 +21,6 @@ final class P256 {
 
     private P256() {}
 
-    static InputException hasNoScheme() {
-        return new InputException("a P-256 key has no Scheme; use schemeCode(), and forward that"
-                + " method in a signer that wraps another");
-    }
-
     static Bytes publicKey(Bytes secret) {
         BigInteger scalar = number(secret, 0);
         if (scalar.signum() == 0 || scalar.compareTo(CURVE.getN()) >= 0) {

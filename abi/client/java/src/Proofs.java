@@ -33,10 +33,25 @@ public final class Proofs {
     private Proofs() {}
 
     /**
-     * Checks a result of {@code tx.proof}. The trusted block is the transaction's, or the next one
-     * if the proof has the receipt.
+     * Checks that a result of {@code tx.proof} shows a transaction that has succeeded. The trusted
+     * block is the one after the transaction's, which proves its receipt. A transaction that has
+     * failed is an {@link ExecutionException}.
      */
     public static ProvenTransaction verifyTransaction(Api.TxProof proof, String trustedBlockId) {
+        ProvenTransaction proven = verifyInclusion(proof, trustedBlockId);
+        check(proven.receipt().isPresent(), "the proof has no receipt, so the transaction may have"
+                + " failed; ask for it again once the next block is final");
+        String code = proven.receipt().get().code();
+        ExecutionException.check(
+                code, "the proof shows that the transaction failed: " + code, null, null);
+        return proven;
+    }
+
+    /**
+     * Checks only that a transaction is in a block, where it may have failed. The trusted block is
+     * that one, or the next if the proof has the receipt.
+     */
+    public static ProvenTransaction verifyInclusion(Api.TxProof proof, String trustedBlockId) {
         Bytes trusted = Hashes.parse(trustedBlockId);
         check(proof.block() != null, "the transaction is not final");
         try {

@@ -15,29 +15,22 @@ public final class Proposal {
     private final MultisigAccount account;
     private final Bytes unsigned;
     private final SignedTransaction.Decoded transaction;
-    private final FullEnvelope envelope;
 
     private Proposal(MultisigAccount account, Bytes unsigned) {
         this.account = account;
         this.unsigned = unsigned;
         String raw = SignedTransaction.assemble(unsigned, Bytes.EMPTY).raw();
         this.transaction = SignedTransaction.decode(raw);
-        this.envelope = SignedTransaction.decodeEnvelope(raw);
-        if (!SignedTransaction.decodeSigner(raw).equals(account.ownAddress())) {
+        if (!transaction.signer().equals(account.ownAddress())) {
             throw new InputException("the transaction's sender is not this account");
         }
     }
 
     /** Makes a proposal without a node. {@link Client#propose} finds the envelope for you. */
     public static Proposal of(MultisigAccount account, Payload payload, Envelope envelope) {
-        return of(account, payload, new FullEnvelope(envelope));
-    }
-
-    /** Makes a proposal without a node, and can give it a request id. */
-    public static Proposal of(MultisigAccount account, Payload payload, FullEnvelope envelope) {
         String named = account.address().equals(account.ownAddress()) ? null : account.address();
         return new Proposal(account, SignedTransaction.unsigned(
-                named, MultisigAccount.SCHEME, account.publicKey(), payload, envelope));
+                named, Scheme.MULTISIG.code, account.publicKey(), payload, envelope));
     }
 
     public static Proposal load(Path file) {
@@ -56,11 +49,6 @@ public final class Proposal {
     /** Returns what the members are asked to sign. Check it before you do. */
     public SignedTransaction.Decoded transaction() {
         return transaction;
-    }
-
-    /** Returns the envelope of {@link #transaction} with its request id. */
-    public FullEnvelope envelope() {
-        return envelope;
     }
 
     public MemberSignature sign(Signer member) {

@@ -3,33 +3,30 @@ package vtchain.client;
 
 import java.security.SecureRandom;
 
-/** Gives equal transactions different ids. core/wire/salt.h defines the method. */
-public final class Salt {
-    private static final long MIN = 1L << 52;
+/**
+ * Gives different ids to equal transactions that have one nonce or one key. Otherwise they would
+ * be one transaction, and both senders would get its receipt.
+ */
+final class Salt {
     private static final long GAS_RANGE = 1L << 14;
+    /** Such a limit may be the chain's maximum, and the salt is under a thousandth of it. */
+    private static final long GAS_AMPLE = 1L << 24;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Salt() {}
 
-    /** Returns a random height that no chain reaches, for {@link Envelope#validUntil}. */
-    public static long random() {
-        return MIN + RANDOM.nextLong(MIN);
-    }
-
-    static Envelope apply(Envelope envelope, Payload payload) {
-        long validUntil = envelope.validUntil();
-        long gas = envelope.gasLimit();
-        if (validUntil == 0) {
-            validUntil = random();
-        } else if (!Ledger.isMetered(payload.transactionKind())) {
-            gas = random();
+    /** Unused gas is refunded, and a kind that is not metered ignores the limit. */
+    static long gas(Payload payload, long limit, SendOptions options) {
+        if (!Ledger.isMetered(payload.transactionKind())
+                && (options.wantsNonce() || options.requestId != null)) {
+            return RANDOM.nextLong(1L << 52);
         }
-        return new Envelope(envelope.chainId(), envelope.nonce(), validUntil, gas, envelope.fee());
+        long salt = options.wantsNonce() ? RANDOM.nextLong(GAS_RANGE) : 0;
+        return limit >= GAS_AMPLE ? limit - salt : limit + salt;
     }
 
-    static long estimate(long gas, long used, long validFor) {
-        return validFor != 0 && gas > used
-                ? gas - random() % GAS_RANGE % ((gas - used) / 4 + 1)
-                : gas;
+    static long expiry(Payload payload, long expiryMs) {
+        return Ledger.isMetered(payload.transactionKind())
+                ? expiryMs - RANDOM.nextLong(expiryMs / 10 + 1) : expiryMs;
     }
 }

@@ -5,10 +5,11 @@ package vtchain.client;
 public enum Scheme {
     /** BIP 340 on secp256k1, the default of {@code vtchain key new}. */
     SCHNORR(1),
-    ED25519(2);
-
-    /** The {@link Signer#schemeCode} of ECDSA on the curve P-256, which has no constant here. */
-    public static final int P256_CODE = 4;
+    ED25519(2),
+    /** That of a {@link MultisigAccount}. No single key has it. */
+    MULTISIG(3),
+    /** ECDSA on the curve P-256. */
+    P256(4);
 
     final int code;
 

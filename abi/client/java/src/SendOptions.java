@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 public final class SendOptions implements Cloneable {
     public static final SendOptions DEFAULT = new SendOptions();
 
-    private static final long EXPIRY_DEFAULT_MS = 300_000;
+    static final long EXPIRY_DEFAULT_MS = 300_000;
     private static final long EXPIRY_DAYS_MAX = 36_500;
 
     // Null means that the client or the chain decides. Only a fresh copy is ever written to.
@@ -51,17 +51,14 @@ public final class SendOptions implements Cloneable {
 
     /**
      * The chain runs at most one transaction of the sender under this key, such as an order number.
-     * It has 1 to 256 bytes of UTF-8, and needs rule version 3.
+     * It has 1 to 256 bytes of UTF-8. The default is a random id.
      */
     public SendOptions withRequestId(String key) {
         SignedTransaction.hashKey(key);
         return copy(options -> options.requestId = key);
     }
 
-    /**
-     * How long a transaction with a request id may wait for a block; 5 minutes by default. Without
-     * {@link #withRequestId}, it asks for a random id instead of a nonce.
-     */
+    /** How long a transaction with a request id may wait for a block; 5 minutes by default. */
     public SendOptions withRequestExpiry(Duration limit) {
         if (limit.compareTo(Duration.ofMillis(1)) < 0 || limit.toDays() > EXPIRY_DAYS_MAX) {
             throw new InputException(
@@ -70,7 +67,7 @@ public final class SendOptions implements Cloneable {
         return copy(options -> options.requestExpiry = limit);
     }
 
-    /** Fails if another writer has the nonce first, instead of sending with a random request id. */
+    /** Uses the account's next nonce, and fails if another writer has that first. */
     public SendOptions withOrdered() {
         return copy(options -> options.isOrdered = true);
     }
@@ -83,7 +80,7 @@ public final class SendOptions implements Cloneable {
         return copy(options -> options.allowsOtherKey = true);
     }
 
-    /** The transaction has a nonce, and expires after this many blocks. */
+    /** Implies {@link #withOrdered}, and expires after this many blocks instead of 1,000. */
     public SendOptions withValidFor(long blocks) {
         if (blocks < 0) {
             throw new InputException("a transaction cannot be valid for " + blocks + " blocks");
@@ -97,11 +94,8 @@ public final class SendOptions implements Cloneable {
     }
 
     /**
-     * The listener runs before any node sees the transaction. Store it to survive a crash. With it,
-     * a lost nonce fails as it does with {@link #withOrdered}. It runs again only if an attempt
-     * with {@link #withRequestId} expires and another one is signed. Without a request id, delete
-     * the stored copy of a rejected transaction before you send the order again, or
-     * {@link Client#await} could pay it a second time.
+     * The listener runs before any node sees the transaction. Store it to survive a crash. It runs
+     * again only if an attempt with {@link #withRequestId} expires and another one is signed.
      */
     public SendOptions withOnSigned(Consumer<SignedTransaction> listener) {
         return copy(options -> options.onSigned = Objects.requireNonNull(listener));

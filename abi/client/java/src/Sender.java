@@ -2,6 +2,7 @@
 package vtchain.client;
 
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +19,10 @@ import vtchain.client.SignedTransaction.RequestId;
 
 /** Prices a transaction, chooses a request id or a nonce, and follows it to its outcome. */
 final class Sender {
-    private static final long RULES_OF_REQUEST_IDS = 3;
+    private static final long VALID_FOR_DEFAULT = 1000;
+    /** A proposal lasts as long as the chain allows, but at most a day. */
+    private static final long PROPOSAL_MS_MAX = 86_400_000;
+    private static final long CLOCK_MARGIN_MS = 60_000;
     private static final long RESIGN_PAUSE_FIRST_MS = 100;
     private static final long RESIGN_PAUSE_MAX_MS = 2000;
     /** The limit for a random id, and the least that a chain may set for a key. */
@@ -41,26 +44,18 @@ final class Sender {
                     : Amounts.toUnits(options.fee, (int) chain.status().gas().decimals());
         }
 
-        FullEnvelope withRequestId(Chain chain) {
+        Envelope withRequestId(Chain chain) {
             long expiryMs = options.expiryMs();
-            long expiresMs = chain.nowMs() + expiryMs;
-            String chainId = chain.status().chainId();
-            if (options.requestId == null) {
-                return new FullEnvelope(chainId, RequestId.random(expiresMs), gas, fee(chain));
-            }
-            // A salt tells attempts with one key apart.
-            boolean isMetered = Ledger.isMetered(payload.transactionKind());
-            long salt = Salt.random();
-            var request = RequestId.ofKey(
-                    options.requestId, expiresMs - (isMetered ? salt % (expiryMs / 10 + 1) : 0));
-            return new FullEnvelope(chainId, request, isMetered ? gas : salt, fee(chain));
+            var request = options.requestId == null ? RequestId.random(chain.nowMs() + expiryMs)
+                    : RequestId.ofKey(
+                            options.requestId, chain.nowMs() + Salt.expiry(payload, expiryMs));
+            return new Envelope(chain.status().chainId(), request, gas, fee(chain));
         }
 
         Envelope withNonce(Chain chain, long nonce) {
-            Api.ChainStatusResult status = chain.status();
-            long validUntil = options.validFor == 0 ? 0 : status.finalHeight() + options.validFor;
-            return Salt.apply(
-                    new Envelope(status.chainId(), nonce, validUntil, gas, fee(chain)), payload);
+            long validUntil = chain.status().finalHeight()
+                    + (options.validFor == 0 ? VALID_FOR_DEFAULT : options.validFor);
+            return new Envelope(chain.status().chainId(), nonce, validUntil, gas, fee(chain));
         }
     }
 
@@ -68,17 +63,10 @@ final class Sender {
 
     private record Submitted(SignedTransaction transaction, long nonce) {}
 
-    /** Another transaction has used the nonce, and no node can have had this one. */
-    private static final class NonceLost extends RuntimeException {
-        private static final long serialVersionUID = 1;
-    }
-
     private final Transport transport;
     private final Map<String, Nonces> accounts = new ConcurrentHashMap<>();
     /** Null until the first node has answered, unless the user gave it. */
     private final AtomicReference<String> chainId;
-    /** The rule version that a node reported last. */
-    private volatile long lastRules;
     /** The name of the parent chain, or ""; null until a node has reported it. */
     private volatile String parent;
 
@@ -94,41 +82,28 @@ final class Sender {
     Outcome send(Signer signer, Payload action, SendOptions options) {
         Draft draft =
                 draft(signer.address(), MultisigAccount.signaturesOf(signer), action, options);
-        if (options.wantsNonce()) {
-            return sendWithNonce(signer, draft, () -> false);
-        }
-        if (options.requestId == null && options.requestExpiry == null) {
-            long start = System.nanoTime();
-            // The caller may keep only the first transaction that the listener gets.
-            BooleanSupplier mayResend = () -> options.onSigned == null
-                    && lastRules >= RULES_OF_REQUEST_IDS
-                    && !transport.isOver(start, options.timeout);
-            try {
-                return sendWithNonce(signer, draft, mayResend);
-            } catch (NonceLost lost) {
-                // The second attempt has a random id.
-            }
-        }
-        Chain chain = askChain(draft);
-        return chain.status().rules() >= RULES_OF_REQUEST_IDS
-                ? sendWithRequestId(signer, draft, chain)
-                : sendWithNonce(signer, draft, () -> false);
+        return options.wantsNonce()
+                ? sendWithNonce(signer, draft) : sendWithRequestId(signer, draft);
     }
 
-    /** Signatures take time to collect, so it has a nonce unless the options have a request id. */
-    Proposal propose(MultisigAccount account, Payload action, SendOptions options) {
+    Proposal propose(MultisigAccount account, Payload action, SendOptions given) {
+        SendOptions options = given.wantsNonce() ? given : lasting(given);
         Draft draft = draft(account.address(), account.threshold(), action, options);
         if (options.requestId != null) {
             checkExpiry(options);
             return Proposal.of(account, draft.payload(), draft.withRequestId(askChain(draft)));
         }
-        if (options.requestExpiry != null) {
-            throw new InputException(
-                    "a proposal without a request id has a nonce, so leave out the request expiry");
-        }
         Account found = transport.run(options.timeout, node -> lookUp(node, draft));
         return Proposal.of(
                 account, draft.payload(), draft.withNonce(found.chain(), found.nextNonce()));
+    }
+
+    /** Only a key may outlast ten minutes, so a proposal's random id is given as one. */
+    private SendOptions lasting(SendOptions given) {
+        SendOptions options = given.requestId != null
+                ? given : given.withRequestId(KeyFile.random(Hashes.SIZE).toString());
+        return options.requestExpiry != null ? options : options.withRequestExpiry(Duration
+                .ofMillis(Math.min(requestMemoryMs(options), PROPOSAL_MS_MAX) - CLOCK_MARGIN_MS));
     }
 
     Outcome await(SignedTransaction transaction, SendOptions options) {
@@ -166,14 +141,14 @@ final class Sender {
         return transport.submit(null, question);
     }
 
-    private Outcome sendWithRequestId(Signer signer, Draft draft, Chain first) {
+    private Outcome sendWithRequestId(Signer signer, Draft draft) {
         SendOptions options = draft.options();
         checkExpiry(options);
         long start = System.nanoTime();
         long pause = RESIGN_PAUSE_FIRST_MS;
-        for (Chain chain = first; ; chain = askChain(draft)) {
-            var transaction =
-                    SignedTransaction.sign(signer, draft.payload(), draft.withRequestId(chain));
+        while (true) {
+            var transaction = SignedTransaction.sign(
+                    signer, draft.payload(), draft.withRequestId(askChain(draft)));
             options.reportSigned(transaction);
             try {
                 return settle(transaction, options, draft.isRepeat());
@@ -200,29 +175,30 @@ final class Sender {
             throw new InputException(
                     "the expiry may be at most 10 minutes; for more, give a request id");
         }
-        Matcher limit = DURATION.matcher(requestMemory(options));
-        if (limit.matches()
-                && expiryMs > Long.parseLong(limit.group(1)) * UNIT_MS.get(limit.group(2))) {
-            throw new InputException("the expiry may be at most " + limit.group()
-                    + ", which is chain.request_memory");
+        long limitMs = requestMemoryMs(options);
+        if (expiryMs > limitMs) {
+            throw new InputException("the expiry may be at most " + limitMs / 1000
+                    + " seconds, which is chain.request_memory");
         }
     }
 
-    private String requestMemory(SendOptions options) {
+    /** A light node may not know the limit, which then counts as infinite. */
+    private long requestMemoryMs(SendOptions options) {
         try {
             return transport.run(options.timeout, node -> node.rpc().chainParams().send())
                     .parameters().stream().filter(one -> one.name().equals("chain.request_memory"))
-                    .map(Api.Parameter::value).findAny().orElse("");
+                    .map(one -> DURATION.matcher(one.value())).filter(Matcher::matches)
+                    .map(limit -> Long.parseLong(limit.group(1)) * UNIT_MS.get(limit.group(2)))
+                    .findAny().orElse(Long.MAX_VALUE);
         } catch (RpcException error) {
-            // A light node may not know the limit.
-            return "";
+            return Long.MAX_VALUE;
         }
     }
 
-    private Outcome sendWithNonce(Signer signer, Draft draft, BooleanSupplier mayResend) {
+    private Outcome sendWithNonce(Signer signer, Draft draft) {
         Nonces nonces = accounts.computeIfAbsent(signer.address(), address -> new Nonces());
         Submitted submitted = nonces.inTurn(transport.limit(draft.options().timeout),
-                () -> signAndSubmit(signer, draft, nonces, mayResend));
+                () -> signAndSubmit(signer, draft, nonces));
         boolean isFinal = false;
         try {
             Outcome outcome = await(submitted.transaction(), draft.options());
@@ -272,7 +248,7 @@ final class Sender {
         String data = payload.encode().toString();
         OptionalLong limit = options.gasLimit != null
                 ? OptionalLong.of(options.gasLimit) : estimate(sender, payload, options);
-        long gas = limit.orElse(0);
+        long gas = Salt.gas(payload, limit.orElse(0), options);
         BigInteger quote = options.fee != null ? null : transport.run(options.timeout, node -> {
             var request = node.rpc().txFee(payload.transactionKind(), data).gas(gas);
             return (signatures == 1 ? request : request.signatures(signatures)).send().units();
@@ -290,7 +266,7 @@ final class Sender {
         }
         return transport.run(options.timeout, node -> {
             try {
-                return OptionalLong.of(simulate(node, sender, payload, options.validFor));
+                return OptionalLong.of(simulate(node, sender, payload));
             } catch (ExecutionException | RejectedException | RpcException error) {
                 if (options.requestId == null || !isUsed(node, sender, options)) {
                     throw error;
@@ -300,28 +276,26 @@ final class Sender {
         });
     }
 
-    private static long simulate(Connection node, String sender, Payload payload, long validFor) {
+    private static long simulate(Connection node, String sender, Payload payload) {
         if (payload instanceof Ledger.TxInvoke call) {
             var trial = node.rpc().contractSimulate()
                     .address(call.contract()).package_(call.code()).caller(sender)
                     .input(Bytes.fromText(call.input()).toString())
                     .asset(call.asset()).units(call.amount().toString()).send();
             ExecutionException.check(trial.code(), trial.text(), trial.run(), null);
-            return Salt.estimate(trial.gasEstimate(), trial.gasUsed(), validFor);
+            return trial.gasEstimate();
         }
         var trial = node.rpc().txSimulate(sender, payload.encode().toString()).send();
         ExecutionException.check(trial.code(), trial.text(), trial.run(), null);
-        return Salt.estimate(trial.gasEstimate(), trial.gasUsed(), validFor);
+        return trial.gasEstimate();
     }
 
     private boolean isUsed(Connection node, String sender, SendOptions options) {
-        checkRules(askChain(node), options);
         String id = SignedTransaction.hashKey(options.requestId);
         return node.rpc().ledgerRequest(sender, id).send().value() != null;
     }
 
-    private Submitted signAndSubmit(
-            Signer signer, Draft draft, Nonces nonces, BooleanSupplier mayResend) {
+    private Submitted signAndSubmit(Signer signer, Draft draft, Nonces nonces) {
         SendOptions options = draft.options();
         Account account = transport.run(options.timeout, node -> lookUp(node, draft));
         long nonce = nonces.reserve(account.nextNonce());
@@ -329,37 +303,11 @@ final class Sender {
             var transaction = SignedTransaction.sign(
                     signer, draft.payload(), draft.withNonce(account.chain(), nonce));
             options.reportSigned(transaction);
-            contest(transaction, options, mayResend);
+            new Delivery(transaction, Api.Stage.RECEIVED, false).run(transport, options.timeout);
             return new Submitted(transaction, nonce);
         } catch (Throwable error) {
             nonces.release(nonce, false);
             throw error;
-        }
-    }
-
-    /** Submits until the nonce is decided; a rival that waits may never run. */
-    private void contest(
-            SignedTransaction transaction, SendOptions options, BooleanSupplier mayResend) {
-        var delivery = new Delivery(transaction, Api.Stage.RECEIVED, false);
-        long pause = RESIGN_PAUSE_FIRST_MS;
-        while (true) {
-            try {
-                delivery.run(transport, options.timeout);
-                return;
-            } catch (RejectedException error) {
-                // What a node has had may have been cancelled on purpose.
-                if (delivery.wasHeld() || !mayResend.getAsBoolean()) {
-                    throw error;
-                }
-                if (error.code().equals("replay")) {
-                    throw new NonceLost();
-                }
-                if (!error.code().equals("pool_underpriced")) {
-                    throw error;
-                }
-            }
-            transport.sleep(pause);
-            pause = Math.min(2 * pause, RESIGN_PAUSE_MAX_MS);
         }
     }
 
@@ -378,7 +326,6 @@ final class Sender {
     private Chain askChain(Draft draft) {
         return transport.run(draft.options().timeout, node -> {
             Chain chain = askChainForExpiry(node);
-            checkRules(chain, draft.options());
             checkRecipients(node, draft);
             return chain;
         });
@@ -399,7 +346,7 @@ final class Sender {
     private Chain askChainForExpiry(Connection node) {
         Chain chain = askChain(node);
         long leadMs = chain.nowMs() - System.currentTimeMillis();
-        if (leadMs > NODE_LEAD_MAX_MS && chain.status().rules() >= RULES_OF_REQUEST_IDS) {
+        if (leadMs > NODE_LEAD_MAX_MS) {
             throw node.refusal("the node's time is " + leadMs / 60_000 + " minutes ahead of this"
                     + " machine's, and an expiry allows for 120; correct this machine's clock,"
                     + " or use another node", null);
@@ -414,17 +361,7 @@ final class Sender {
         if (!Objects.equals(chain.chainId(), chainId.get())) {
             throw node.refusal("it serves the chain " + chain.chainId() + ", not " + chainId, null);
         }
-        lastRules = chain.rules();
         parent = Objects.requireNonNullElse(chain.parent(), "");
         return new Chain(chain, Math.max(node.clockMs(), chain.finalTimeMs()));
-    }
-
-    private static void checkRules(Chain chain, SendOptions options) {
-        long rules = chain.status().rules();
-        if (options.requestId != null && rules < RULES_OF_REQUEST_IDS) {
-            throw new InputException("a request id needs rule version 3, but this chain has"
-                    + " version " + rules + "; send without one, or have the governors run"
-                    + " `vtchain chain upgrade`");
-        }
     }
 }

@@ -17,10 +17,13 @@ public record SignedTransaction(String id, String raw) implements Serializable {
     private static final int KEY_SIZE_MAX = 256;
     private static final String DOMAIN = "VTC/tx/1";
 
-    /** The content of a transaction. */
-    public record Decoded(String id, String sender, Envelope envelope, Payload payload) {}
-
-    private record Content(Decoded decoded, String signer, FullEnvelope envelope) {}
+    /**
+     * The content of a transaction.
+     *
+     * @param signer The address of the key that signs; see {@link Signer#forAccount}.
+     */
+    public record Decoded(
+            String id, String sender, String signer, Envelope envelope, Payload payload) {}
 
     /**
      * What protects a transaction of version 3 against replay in place of a nonce.
@@ -44,19 +47,14 @@ public record SignedTransaction(String id, String raw) implements Serializable {
 
     /** Signs without a node. */
     public static SignedTransaction sign(Signer signer, Payload payload, Envelope envelope) {
-        return sign(signer, payload, new FullEnvelope(envelope));
-    }
-
-    /** Signs without a node, and can give the transaction a request id. */
-    public static SignedTransaction sign(Signer signer, Payload payload, FullEnvelope envelope) {
-        Bytes body = unsigned(AccountSigner.namedBy(signer), signer.schemeCode(),
+        Bytes body = unsigned(AccountSigner.namedBy(signer), signer.scheme().code,
                 signer.publicKey(), payload, envelope);
         return assemble(body, signer.sign(idOf(body)));
     }
 
     /** Encodes everything before the signature. The account is null if it is the key's own. */
     static Bytes unsigned(
-            String account, int scheme, Bytes publicKey, Payload payload, FullEnvelope envelope) {
+            String account, int scheme, Bytes publicKey, Payload payload, Envelope envelope) {
         Bytes data = payload.encode();
         boolean isVersion3 = envelope.version() == VERSION_3 || account != null;
         if (!isVersion3 && (envelope.version() != VERSION || envelope.requestId() != null)) {
@@ -101,11 +99,14 @@ public record SignedTransaction(String id, String raw) implements Serializable {
         return Hashes.tagged("VTC/requestkey/1", data).toString();
     }
 
-    private static void writeGuard(Writer out, FullEnvelope envelope, boolean isVersion3) {
-        RequestId request = envelope.requestId();
+    private static void writeGuard(Writer out, Envelope envelope, boolean isVersion3) {
+        RequestId request = envelope.requestId() == null && envelope.nonce() == Envelope.NO_NONCE
+                && isVersion3
+                ? RequestId.random(System.currentTimeMillis() + SendOptions.EXPIRY_DEFAULT_MS)
+                : envelope.requestId();
         if (request != null) {
             if (envelope.validUntil() != 0
-                    || envelope.nonce() != 0 && envelope.nonce() != FullEnvelope.NO_NONCE) {
+                    || envelope.nonce() != 0 && envelope.nonce() != Envelope.NO_NONCE) {
                 throw new InputException(
                         "a request id replaces the nonce and validUntil; leave them 0");
             }
@@ -124,28 +125,13 @@ public record SignedTransaction(String id, String raw) implements Serializable {
 
     /**
      * Reads the hexadecimal bytes of a transaction. It does not verify the signature. One with a
-     * {@linkplain #decodeRequestId request id} has the placeholder nonce 2^53 - 1.
+     * request id has the placeholder nonce 2^53 - 1.
      */
     public static Decoded decode(String raw) {
-        return read(Bytes.fromHex(raw)).decoded();
+        return read(Bytes.fromHex(raw));
     }
 
-    /** Reads the address of the key that signs; see {@link Signer#forAccount}. */
-    public static String decodeSigner(String raw) {
-        return read(Bytes.fromHex(raw)).signer();
-    }
-
-    /** Reads the request id of a transaction. The result is empty if it has a nonce. */
-    public static Optional<RequestId> decodeRequestId(String raw) {
-        return Optional.ofNullable(decodeEnvelope(raw).requestId());
-    }
-
-    /** Reads the envelope with its version and request id, as it takes to sign it again. */
-    public static FullEnvelope decodeEnvelope(String raw) {
-        return read(Bytes.fromHex(raw)).envelope();
-    }
-
-    private static Content read(Bytes raw) {
+    private static Decoded read(Bytes raw) {
         return Reader.decode("transaction", raw, in -> {
             boolean isVersion3 = readVersion(in, raw.size()) == VERSION_3;
             long form = isVersion3 ? in.number(1) : FORM_OWN_KEY;
@@ -155,7 +141,7 @@ public record SignedTransaction(String id, String raw) implements Serializable {
             String chainId = in.hash();
             String account = form == FORM_ACCOUNT ? in.address() : null;
             int scheme = (int) in.number(1);
-            boolean isMultisig = scheme == MultisigAccount.SCHEME;
+            boolean isMultisig = scheme == Scheme.MULTISIG.code;
             var keyLimits = new Limits(4, 0, isMultisig ? 1027 : isVersion3 ? 4096 : 64);
             var signatureLimits = new Limits(4, 0, isMultisig ? 4130 : isVersion3 ? 8192 : 256);
             String signer = Addresses.of(scheme, in.bytes(keyLimits));
@@ -163,16 +149,16 @@ public record SignedTransaction(String id, String raw) implements Serializable {
                 throw new InputException("it names its key's own account");
             }
             Optional<RequestId> requestId = isVersion3 ? readRequestId(in) : Optional.empty();
-            long nonce = requestId.isPresent() ? FullEnvelope.NO_NONCE : in.number(8);
+            long nonce = requestId.isPresent() ? Envelope.NO_NONCE : in.number(8);
             long validUntil = requestId.isPresent() ? 0 : in.number(8);
-            var envelope = new FullEnvelope(chainId, nonce, validUntil, in.number(8),
+            var envelope = new Envelope(chainId, nonce, validUntil, in.number(8),
                     in.amount(Limits.AMOUNT), isVersion3 ? VERSION_3 : VERSION,
                     requestId.orElse(null));
             var payload = new Payload.Raw((int) in.number(2), in.bytes(Limits.SIZED));
             Bytes id = idOf(in.consumed());
             in.at("signature").bytes(signatureLimits);
-            return new Content(new Decoded(id.toString(), account == null ? signer : account,
-                    envelope.basic(), typed(payload)), signer, envelope);
+            return new Decoded(id.toString(), account == null ? signer : account, signer,
+                    envelope, typed(payload));
         });
     }
 

@@ -3,21 +3,15 @@ package vtchain.client;
 
 /**
  * Whatever can sign for an account: a {@link Key}, or your own bridge to an HSM. A signer that
- * wraps another must also forward {@link #address} and {@link #schemeCode}.
+ * wraps another must also forward {@link #address}.
  */
 public interface Signer {
-    /** It throws {@link InputException} for a P-256 key, which only {@link #schemeCode} names. */
     Scheme scheme();
 
     Bytes publicKey();
 
     /** Signs the 32 bytes of a transaction's id. */
     Bytes sign(Bytes digest);
-
-    /** Returns the scheme's code on the chain, also for P-256 and a {@link MultisigAccount}. */
-    default int schemeCode() {
-        return scheme().code;
-    }
 
     /** Returns the account that it signs for in the {@code vt1...} form, as subchains accept it. */
     default String address() {
@@ -26,7 +20,7 @@ public interface Signer {
 
     /** Returns the address that follows from the public key. */
     default String ownAddress() {
-        return Addresses.of(schemeCode(), publicKey());
+        return Addresses.of(scheme().code, publicKey());
     }
 
     /**

@@ -109,7 +109,7 @@ public final class Subscription<T> implements Iterator<T>, Iterable<T>, AutoClos
     private void connect() {
         hasMoved = false;
         try {
-            response = transport.run(null, Transport.Use.DIAGNOSTIC, candidate -> {
+            response = transport.run(null, Transport.Use.ANY, candidate -> {
                 node = candidate;
                 return isClosed ? null : candidate.events(query, lastId);
             });
@@ -124,7 +124,7 @@ public final class Subscription<T> implements Iterator<T>, Iterable<T>, AutoClos
 
     private boolean mustMove() {
         try {
-            hasMoved = transport.run(GRACE, Transport.Use.SEARCH, healthy -> healthy != node);
+            hasMoved = transport.run(GRACE, healthy -> healthy != node);
         } catch (UnavailableException error) {
             transport.reportOutage(error);
         }

@@ -6,11 +6,9 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -21,14 +19,10 @@ final class Transport implements Request.Caller {
 
     /** What a run is for, which decides how it goes on when no node is healthy. */
     enum Use {
-        /** It warns, and takes a node that has the client's writes. */
-        READ,
-        /** It warns, and takes any node. */
-        SUBMISSION,
-        /** It takes any node without a warning. */
-        DIAGNOSTIC,
         /** It waits for a healthy node. */
-        SEARCH,
+        HEALTHY,
+        /** It is right on a node in any state, as a submission is, so it takes the others. */
+        ANY,
     }
 
     final Health health = new Health();
@@ -50,10 +44,7 @@ final class Transport implements Request.Caller {
 
     @Override
     public <T> T call(String method, JsonObject params, Type type) {
-        // Until the client has written, a lookup takes the nodes as a submission does.
-        boolean isLookup = List.of("tx.get", "tx.proof").contains(method) && health.written() == 0;
-        Use use = Health.isDiagnostic(method) ? Use.DIAGNOSTIC
-                : isLookup ? Use.SUBMISSION : Use.READ;
+        Use use = Health.isDiagnostic(method) ? Use.ANY : Use.HEALTHY;
         return run(null, use, node -> node.call(method, params, type));
     }
 
@@ -65,29 +56,26 @@ final class Transport implements Request.Caller {
      * @param timeout Null for the client's.
      */
     <T> T run(Duration timeout, Function<Connection, T> task) {
-        return run(timeout, Use.READ, task);
+        return run(timeout, Use.HEALTHY, task);
     }
 
     /** Runs a task that submits transactions. */
     <T> T submit(Duration timeout, Function<Connection, T> task) {
-        return run(timeout, Use.SUBMISSION, task);
+        return run(timeout, Use.ANY, task);
     }
 
     <T> T run(Duration timeout, Use use, Function<Connection, T> task) {
-        boolean mustCheck = !allowsStale && !(use == Use.DIAGNOSTIC && nodes.size() == 1);
-        // The only node gets a submission in any state, so a first check would delay it.
-        boolean isDirect = use == Use.SUBMISSION && nodes.size() == 1;
+        boolean mustCheck = !allowsStale && !(use == Use.ANY && nodes.size() == 1);
         long start = System.nanoTime();
-        var run = new Run<>(use, task);
+        var run = new Run<>(task);
         for (long pause = BACKOFF_FIRST_MS; ; pause = Math.min(2 * pause, BACKOFF_MAX_MS)) {
-            if (mustCheck && !isDirect ? run.askHealthyFirst() : run.askAny()) {
+            if (run.askEach(mustCheck)) {
                 return run.result;
             }
-            isDirect = false;
             if (run.missing != null) {
                 throw run.missing;
             }
-            if (use == Use.DIAGNOSTIC && mustCheck) {
+            if (use == Use.ANY && !run.isAnyHealthy) {
                 mustCheck = false;
                 continue;
             }
@@ -149,15 +137,14 @@ final class Transport implements Request.Caller {
     /** The rounds of one task. Each of its methods returns whether it has succeeded. */
     private final class Run<T> {
         private final List<Connection> candidates = new ArrayList<>(nodes);
-        private final Use use;
         private final Function<Connection, T> task;
         private T result;
+        private boolean isAnyHealthy;
         private UnavailableException failure;
         private AccessException refusal;
         private RpcException missing;
 
-        Run(Use use, Function<Connection, T> task) {
-            this.use = use;
+        Run(Function<Connection, T> task) {
             this.task = task;
             Collections.rotate(candidates, -current);
         }
@@ -168,75 +155,22 @@ final class Transport implements Request.Caller {
                     && refusal.isForLackOfStatements() ? failure : refusal;
         }
 
-        boolean askAny() {
-            return List.copyOf(candidates).stream()
-                    .anyMatch(node -> attempt(node, () -> ask(node)));
+        boolean askEach(boolean mustCheck) {
+            isAnyHealthy = false;
+            return List.copyOf(candidates).stream().anyMatch(node -> ask(node, mustCheck));
         }
 
-        boolean askHealthyFirst() {
-            long written = health.written();
-            var healthy = new ArrayList<Connection>();
-            var unhealthy = new ArrayList<Health.Verdict>();
-            for (Connection node : List.copyOf(candidates)) {
-                if (attempt(node, () -> {
-                    Health.Verdict verdict = health.check(node);
-                    if (verdict.fault() == null && verdict.height() >= written) {
-                        healthy.add(node);
-                        return ask(node);
-                    }
-                    unhealthy.add(verdict);
-                    failure = node.unavailable(verdict.height() >= written ? verdict.fault()
-                            : "it is at block " + verdict.height()
-                                    + ", but this client has written to block " + written, null);
-                    return false;
-                })) {
-                    return true;
-                }
-            }
-            if (healthy.isEmpty() && (use == Use.READ || use == Use.SUBMISSION)) {
-                return askUnhealthy(unhealthy, use == Use.READ ? written : 0);
-            }
-            unhealthy.forEach(verdict -> health.forget(verdict.node()));
-            return false;
-        }
-
-        private boolean askUnhealthy(List<Health.Verdict> verdicts, long needed) {
-            verdicts.sort(Comparator.comparingLong(Health.Verdict::height).reversed());
-            for (Health.Verdict verdict : verdicts) {
-                Connection node = verdict.node();
-                if (verdict.height() >= needed && attempt(node, () -> {
-                    if (verdict.fault() != null && verdict.isNew().getAndSet(false)) {
-                        warn(verdict);
-                    }
-                    return ask(node);
-                })) {
-                    return true;
-                }
-            }
-            return false;
-        }
-
-        /** A handler that throws refuses the node, so the next call must ask it again. */
-        private void warn(Health.Verdict verdict) {
-            try {
-                onOutage.accept(verdict.node().unavailable(verdict.fault(), null));
-            } catch (RuntimeException error) {
-                health.forget(verdict.node());
-                throw error;
-            }
-        }
-
-        private boolean ask(Connection node) {
-            result = task.apply(node);
-            current = nodes.indexOf(node);
-            return true;
-        }
-
-        /** Notes the failures of a step after which another node may help. */
-        private boolean attempt(Connection node, BooleanSupplier step) {
+        /** Notes the failures after which another node may help. */
+        private boolean ask(Connection node, boolean mustCheck) {
             checkRunning();
             try {
-                return step.getAsBoolean();
+                if (mustCheck) {
+                    health.check(node);
+                }
+                isAnyHealthy = true;
+                result = task.apply(node);
+                current = nodes.indexOf(node);
+                return true;
             } catch (UnavailableException error) {
                 failure = error;
             } catch (AccessException error) {

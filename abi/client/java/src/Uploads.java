@@ -28,15 +28,13 @@ public final class Uploads {
                     size = Math.max(size / 2, PIECE_BYTES_MIN);
                     continue;
                 }
-                if (!error.code().equals("replay")) {
-                    throw error;
-                }
+                throw error;
             } catch (ExecutionException error) {
                 if (!error.code().equals("bad_piece")) {
                     throw error;
                 }
             }
-            // Another program with this key has sent a piece or used the nonce.
+            // Another program with this key has sent a piece.
             int tried = offset;
             offset = uploadedBytes(client, signer, id, data.size());
             if (offset <= tried && ++setbacks > SETBACKS_MAX) {

@@ -41,6 +41,7 @@ import vtchain.client.Api;
 import vtchain.client.Bytes;
 import vtchain.client.Client;
 import vtchain.client.Contract;
+import vtchain.client.Envelope;
 import vtchain.client.Event;
 import vtchain.client.EventOptions;
 import vtchain.client.JcaSigner;
@@ -191,6 +192,7 @@ public final class Adapter {
             case "new_key" -> newKey(args);
             case "decode" -> decode(args.text("raw"));
             case "sign" -> sign(args.key(), args.text("raw"));
+            case "sign_plainly" -> signPlainly(args.key(), args.text("raw"));
             case "connect" -> connect(args);
             case "rpc" -> rpc(args.text("method"), args.json().getAsJsonObject("params"));
             case "balance" -> client.balance(args.text("address"), args.text("asset"));
@@ -209,6 +211,8 @@ public final class Adapter {
                     payment(args), options(args));
             case "last_signed" -> signed;
             case "wait" -> client.await(new SignedTransaction(args.text("id"), args.text("raw")));
+            case "submit" -> client.submit(
+                    new SignedTransaction(args.text("id"), args.text("raw")), Api.Stage.FINAL).id();
             case "submit_many" -> submitMany(args);
             case "deploy" -> deploy(args);
             case "view" -> args.text("method").equals("get")
@@ -220,6 +224,8 @@ public final class Adapter {
             case "subscribe" -> subscribe(args);
             case "collect" -> joined(collected);
             case "verify_transaction" -> verifyTransaction(args);
+            case "verify_inclusion" ->
+                    Proofs.verifyInclusion(proof(args), args.text("block")).transaction().id();
             case "verify_account" -> verifyAccount(args);
             case "verify_holder" -> verifyHolder(args);
             case "verify_request" -> verifyRequest(args);
@@ -265,16 +271,21 @@ public final class Adapter {
         Stream<Object> fields = Stream.of(tx.id(), tx.sender(),
                 Long.toUnsignedString(tx.envelope().nonce()),
                 Long.toUnsignedString(tx.envelope().validUntil()), tx.envelope().fee());
-        Stream<Object> request = SignedTransaction.decodeRequestId(raw).stream()
+        Stream<Object> request = Stream.ofNullable(tx.envelope().requestId())
                 .flatMap(found -> Stream.of(found.id(), found.isKeyed(), found.expiresMs()));
-        Stream<String> signer =
-                Stream.of(SignedTransaction.decodeSigner(raw)).filter(key -> !key.equals(tx.sender()));
+        Stream<String> signer = Stream.of(tx.signer()).filter(key -> !key.equals(tx.sender()));
         return Stream.concat(Stream.concat(fields, request), signer).toList();
     }
 
     private static Object sign(Signer key, String raw) {
-        return SignedTransaction.sign(key, SignedTransaction.decode(raw).payload(),
-                SignedTransaction.decodeEnvelope(raw));
+        var tx = SignedTransaction.decode(raw);
+        return SignedTransaction.sign(key, tx.payload(), tx.envelope());
+    }
+
+    private static Object signPlainly(Signer key, String raw) {
+        var tx = SignedTransaction.decode(raw);
+        return SignedTransaction.sign(
+                key, tx.payload(), new Envelope(tx.envelope().chainId(), 0, tx.envelope().fee()));
     }
 
     private Object connect(Args args) {
@@ -316,10 +327,7 @@ public final class Adapter {
     }
 
     private SendOptions options(Args args) {
-        SendOptions options = SendOptions.DEFAULT;
-        if (!"true".equals(args.text("unobserved"))) {
-            options = options.withOnSigned(transaction -> signed = transaction);
-        }
+        SendOptions options = SendOptions.DEFAULT.withOnSigned(transaction -> signed = transaction);
         if (args.has("fee")) {
             options = options.withFee(Amounts.parse(args.text("fee")));
         }
@@ -484,9 +492,12 @@ public final class Adapter {
                 .map(Ledger.RequestEntry::tx).orElse(null);
     }
 
+    private static Api.TxProof proof(Args args) {
+        return Json.parse(args.json().get("proof").toString(), Api.TxProof.class);
+    }
+
     private static Object verifyTransaction(Args args) {
-        var proof = Json.parse(args.json().get("proof").toString(), Api.TxProof.class);
-        var proven = Proofs.verifyTransaction(proof, args.text("block"));
+        var proven = Proofs.verifyTransaction(proof(args), args.text("block"));
         return Map.of(
                 "id", proven.transaction().id(), "code", proven.receipt().orElseThrow().code());
     }

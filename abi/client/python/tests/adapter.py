@@ -89,10 +89,10 @@ def account_of(text: str) -> vt.MultisigAccount:
 class Operations:
     pool = ThreadPoolExecutor(64)
 
-    def options(self, request_expiry_ms=None, unobserved=False, **options):
+    def options(self, request_expiry_ms=None, **options):
         expiry = request_expiry_ms and request_expiry_ms / 1000
-        on_signed = None if unobserved else lambda tx: setattr(self, "signed", tx)
-        return vt.SendOptions(on_signed=on_signed, request_expiry=expiry, **options)
+        return vt.SendOptions(on_signed=lambda tx: setattr(self, "signed", tx),
+                              request_expiry=expiry, **options)
 
     def record(self, record, bytes):
         value = vt.decode_record([*RECORDS.values()][record], bytes)
@@ -122,6 +122,11 @@ class Operations:
     def sign(self, key, raw):
         decoded = vt.decode_transaction(raw)
         return vt.sign_transaction(signer_of(key), decoded.payload, decoded.envelope)
+
+    def sign_plainly(self, key, raw):
+        tx = vt.decode_transaction(raw)
+        envelope = vt.Envelope(tx.envelope.chain_id, fee=tx.envelope.fee)
+        return vt.sign_transaction(signer_of(key), tx.payload, envelope)
 
     def connect(self, ca=None, certificate=None, certificate_key=None,
                 timeout_ms=30_000, request_timeout_ms=10_000, **options):
@@ -196,6 +201,9 @@ class Operations:
     def wait(self, id, raw):
         return self.client.wait(vt.SignedTransaction(id, raw))
 
+    def submit(self, id, raw):
+        return self.client.submit(vt.SignedTransaction(id, raw), "final")["id"]
+
     def submit_many(self, transactions, **options):
         signed = (vt.SignedTransaction(**fields) for fields in transactions)
         return [describe(error) if error else {"result": None}
@@ -241,6 +249,9 @@ class Operations:
     def verify_transaction(self, proof, block):
         proven = vt.verify_transaction(proof, block)
         return {"id": proven.transaction.id, "code": proven.receipt.code}
+
+    def verify_inclusion(self, proof, block):
+        return vt.verify_inclusion(proof, block).transaction.id
 
     def verify_account(self, address, proof, root):
         account = vt.verify_entry(Account, {"address": address}, proof, root)

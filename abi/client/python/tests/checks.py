@@ -63,7 +63,7 @@ def a_blocking_client_refuses_to_skip_a_coroutine() -> None:
     async def store(_: vt.SignedTransaction) -> None:
         pass
 
-    before = client.rpc.account_get(address=ALICE.address)["next_nonce"]
+    before = client.balance(PAYEE)
     for options in (vt.SendOptions(on_signed=store),
                     vt.SendOptions(on_signed=lambda transaction: store(transaction))):
         try:
@@ -72,7 +72,7 @@ def a_blocking_client_refuses_to_skip_a_coroutine() -> None:
             assert "AsyncClient" in str(error), error
         else:
             raise AssertionError("it has paid")
-    assert client.rpc.account_get(address=ALICE.address)["next_nonce"] == before
+    assert client.balance(PAYEE) == before
 
 
 def a_statement_covers_its_period() -> None:
@@ -117,7 +117,7 @@ def damaged_multisig_files_are_input_errors() -> None:
 
 def a_wrapped_signer_keeps_its_account() -> None:
     payment, envelope = client.payment(PAYEE, "1"), vt.Envelope(vt.TOKEN, 0, 0, 0, 1)
-    for address, sender in [(PAYEE, PAYEE), ("hsm.example:1792", ALICE.address)]:
+    for address, sender in [(PAYEE, PAYEE), (None, ALICE.address)]:
         wrapper = SimpleNamespace(scheme=ALICE.scheme, public_key=ALICE.public_key,
                                   sign=ALICE.sign, address=address)
         raw = vt.sign_transaction(wrapper, payment, envelope).raw

@@ -13,8 +13,8 @@ from .errors import (AccessError, ContractError, ExecutionError, InputError,
 from .events import Event
 from .key import AccountSigner, Key, Signer, load_signer
 from .multisig import MultisigAccount, MultisigSigner, Proposal, Signature
-from .proof import Header, decode_header, verify_entry, verify_transaction
-from .salt import random_salt
+from .proof import (Header, decode_header, verify_entry, verify_inclusion,
+                    verify_transaction)
 from .signin import sign_in
 from .statement import Statement
 from .transaction import (Envelope, RequestId, SignedTransaction, decode_transaction,
@@ -30,6 +30,6 @@ __all__ = [
     "TOKEN", "UnavailableError", "VTChainError", "address_of", "decode_header",
     "decode_record", "decode_transaction", "encode_record", "entry_key",
     "format_address", "format_amount", "load_signer", "parse_address", "parse_amount",
-    "random_salt", "sign_in", "sign_transaction", "upload", "verify_entry",
+    "sign_in", "sign_transaction", "upload", "verify_entry", "verify_inclusion",
     "verify_transaction",
 ]

@@ -27,8 +27,9 @@ def parse_amount(amount: str | Decimal, decimals: int) -> int:
     text = format(amount, "f") if isinstance(amount, Decimal) else amount
     pattern = r"([0-9]{1,39})(?:\.([0-9]{1,39}))?"
     if not isinstance(text, str) or not (match := re.fullmatch(pattern, text)):
-        raise InputError(f"{amount!r} is not an amount; "
-                         "give a Decimal or a string such as '12.5'")
+        raise InputError(f"{amount!r} is not an amount; give whole units as a Decimal "
+                         "or a string such as '12.5', or convert smallest units with "
+                         f"format_amount(units, {decimals})")
     fraction = (match[2] or "").rstrip("0")
     if len(fraction) > decimals:
         raise InputError(f"'{text}' has more than the asset's {decimals} "

@@ -96,7 +96,7 @@ class AsyncClient:
     async def balance(self, address: str, asset: str = TOKEN) -> Decimal:
         return await self.run(self.client.balance, address, asset)
 
-    async def transfer(self, signer: AnySigner, to: str, amount: str | Decimal | int, *,
+    async def transfer(self, signer: AnySigner, to: str, amount: str | Decimal, *,
                        asset: str = TOKEN, memo: str = "",
                        options: SendOptions = SendOptions()) -> Outcome:
         return await self.run(self.client.transfer, signer, to, amount, asset=asset,
@@ -131,7 +131,7 @@ class AsyncClient:
         return await self.run(self.client.wait_for_migration, contract)
 
     async def deploy(self, signer: AnySigner, package: bytes, *args: Any,
-                     runtime: bytes | None = None, amount: str | Decimal | int = "0",
+                     runtime: bytes | None = None, amount: str | Decimal = "0",
                      asset: str = TOKEN,
                      options: SendOptions = SendOptions()) -> "AsyncContract":
         return AsyncContract(self, await self.run(
@@ -162,7 +162,7 @@ class AsyncContract:
         return await self.client.run(self.contract.view, method, *args, caller=caller)
 
     async def call(self, signer: AnySigner, method: str, *args: Any,
-                   amount: str | Decimal | int = "0", asset: str = TOKEN,
+                   amount: str | Decimal = "0", asset: str = TOKEN,
                    options: SendOptions = SendOptions()) -> CallResult:
         return await self.client.run(self.contract.call, signer, method, *args,
                                      amount=amount, asset=asset,

@@ -93,7 +93,7 @@ def deliver_many(transport: Transport, transactions: Iterable[SignedTransaction]
         batch.may_be_held = may_be_held
         try:
             if not failure:
-                transport.run(batch.offer, timeout, may_skip_check=True)
+                transport.run(batch.offer, timeout, is_lenient=True)
         except VTChainError as error:
             failure = error
         results += [None if is_taken else settle(transaction, batch.may_be_held)

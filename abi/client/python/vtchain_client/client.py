@@ -3,10 +3,10 @@
 import inspect
 import math
 import re
+import secrets
 import ssl
 import time
 from collections.abc import Callable, Generator, Iterable, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -19,7 +19,7 @@ from .api import (ApiContractSimulateResult, ApiReceipt, ApiRun, ApiStage,
                   ApiTxSimulateResult, ApiTxSubmitResult, Methods)
 from .batch import deliver_many
 from .codec import encode_record
-from .compound import compound
+from .compound import compound, gas_estimate
 from .connection import Connection, Endpoint
 from .delivery import deliver
 from .errors import (AccessError, ContractError, ExecutionError, InputError,
@@ -33,32 +33,29 @@ from .multisig import MultisigAccount, Proposal
 from .nonces import Nonces
 from .recipients import Ask, KeyCheck, ask_parent, is_known
 from .records import TxCompound, TxTransfer
-from .salt import salted, salted_estimate, salted_request
+from .salt import salted_expiry, salted_gas
 from .statement import Statement
-from .transaction import (Envelope, RequestId, SignedTransaction, hash_request_key,
-                          sign_transaction)
+from .transaction import (EXPIRY_DEFAULT, Envelope, RequestId, SignedTransaction,
+                          hash_request_key, sign_transaction)
 from .transport import Transport, log_outage
 
 # "executed" also waits for the block that proves the receipt.
 Finality = Literal["final", "executed"]
 Simulation = Callable[[Connection], ApiContractSimulateResult | ApiTxSimulateResult]
-# The first rule version that has request ids.
-REQUEST_RULES = 3
 # The limit of a random id's expiry, and the least that a chain may set for a key.
 EXPIRY_ALWAYS_MS = 600_000
 # A node further ahead could keep a transaction until the ledger has forgotten its key.
 NODE_LEAD_MAX_MS = 7_200_000
 UNIT_MS = {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
-EXPIRY_DEFAULT = 300
+# A proposal lasts as long as the chain allows, but at most a day.
+PROPOSAL_MS_MAX = 86_400_000
+CLOCK_MARGIN_MS = 60_000
+VALID_FOR_DEFAULT = 1000
 MIGRATION_POLL = 0.25
 RESIGN_PAUSE_FIRST = 0.1
 RESIGN_PAUSE_MAX = 2.0
 CANNOT_AWAIT = ("a Client cannot await `on_signed`, so the transaction was not sent; "
                 "give a plain function, or use AsyncClient")
-
-
-class _NonceLost(Exception):
-    """Another transaction has used the nonce, and no node can have had this one."""
 
 
 def _expiry_ms(options: "SendOptions") -> int:
@@ -86,36 +83,38 @@ class SendOptions:
     gas_limit: int | None = None
     # The address of an account that has offered to pay the fee.
     sponsor: str | None = None
-    # The transaction expires after this many blocks; by default it never does.
+    # How many blocks a transaction with a nonce may wait; 1,000 by default. It implies
+    # `ordered`.
     valid_for: int = 0
     # Overrides the client's `timeout`.
     timeout: float | None = None
     # Runs before any node sees the transaction. Store it here to survive a crash.
-    # With it, a lost nonce fails as it does with `ordered`. It runs again only if an
-    # attempt with `request_id` expires and another one is signed. Unless you give
-    # `request_id`, delete the stored copy of a rejected transaction before you send the
-    # order again, or `wait` could pay it a second time.
+    # It runs again only if an attempt with `request_id` expires and another is signed.
     on_signed: Callable[[SignedTransaction], object] | None = None
     # Your name for the order. The chain runs one transaction for each sender and name.
+    # The default is a random id.
     request_id: str | None = None
-    # How many seconds an attempt with a request id may wait for a block; 300 by
-    # default. Without `request_id`, it asks for a random id instead of a nonce.
+    # How many seconds a transaction with a request id may wait; 300 by default.
     request_expiry: float | timedelta | None = None
-    # Fails if another writer has the nonce first, instead of sending with a random id.
+    # Uses the account's next nonce, and fails if another writer has that first.
     ordered: bool = False
     # Pays even a recipient that has replaced its key only on the parent chain.
     # Otherwise that is a RejectedError with the code "other_key".
     other_key: bool = False
 
+    @property
+    def uses_nonce(self) -> bool:
+        return bool(self.ordered or self.valid_for)
+
     def __post_init__(self) -> None:
         _expiry_ms(self)
         _check_switch("other_key", self.other_key)
-        if self.request_expiry is not None and (self.ordered or self.valid_for):
+        if self.request_expiry is not None and self.uses_nonce:
             raise InputError("`ordered` and `valid_for` use a nonce, so leave out "
                              "`request_expiry`; `valid_for` limits the blocks")
         if self.request_id is not None:
             hash_request_key(self.request_id)
-            if self.ordered or self.valid_for:
+            if self.uses_nonce:
                 raise InputError("`request_id` replaces `ordered` and `valid_for`; "
                                  "use `request_expiry` to limit the time")
 
@@ -144,10 +143,9 @@ class Client:
         """A step retries for `timeout` seconds, and leaves a node that is silent for
         `request_timeout`. With `chain_id`, the client signs only for that chain.
 
-        `allow_stale` also accepts answers from nodes that are behind or cut off. A
-        subscription calls `on_outage` repeatedly while it finds no healthy node, and
-        ends if that raises an exception. If no node is healthy, a call reports
-        that to `on_outage` and goes ahead.
+        A read waits for a healthy node, unless `allow_stale` also accepts those that
+        are behind or cut off. A subscription calls `on_outage` repeatedly while it
+        finds no healthy node, and ends if that raises an exception.
         """
         if isinstance(nodes, str) or not nodes:
             raise InputError("give the addresses of one or more nodes as a list")
@@ -157,8 +155,6 @@ class Client:
             [Connection(e, chain, request_timeout, tls) for e in endpoints], timeout,
             allow_stale, on_outage)
         self._chain_id = chain_id and chain_id.lower()
-        # The rule version that a node reported last.
-        self._rules = REQUEST_RULES
         # The name of the parent chain, or "", once a node has reported it.
         self._parent: str | None = None
         self._nonces: dict[str, Nonces] = {}
@@ -173,43 +169,31 @@ class Client:
         """Calls any method with retries and failover; `rpc` has typed functions."""
         return self._transport.run(
             partial(Connection.call, method=method, params=params),
-            is_lenient=is_diagnostic(method),
-            may_skip_check=self._transport.health.is_plain_lookup(method))
+            is_lenient=is_diagnostic(method))
 
     def balance(self, address: str, asset: str = TOKEN) -> Decimal:
         """Returns a balance in whole units."""
         found = self.rpc.balance_get(address=address, asset=asset_parameter(asset))
         return Decimal(found["amount"])
 
-    def units(self, amount: str | Decimal | int,
-              asset: str = TOKEN) -> tuple[str, int]:
-        """Returns the asset's id, and the amount in its smallest units.
-
-        An `int` is in smallest units already.
-        """
+    def units(self, amount: str | Decimal, asset: str = TOKEN) -> tuple[str, int]:
+        """Returns the asset's id, and the amount in its smallest units."""
         if asset not in self._assets:
             found = self.rpc.asset_get(asset=asset_parameter(asset))
             self._assets[asset] = found["id"], int(found["decimals"])
         asset_id, decimals = self._assets[asset]
-        if isinstance(amount, int):
-            if isinstance(amount, bool) or amount < 0:
-                raise InputError(f"{amount!r} is not a number of smallest units")
-            return asset_id, amount
         return asset_id, parse_amount(amount, decimals)
 
-    def payment(self, to: str, amount: str | Decimal | int, *, asset: str = TOKEN,
+    def payment(self, to: str, amount: str | Decimal, *, asset: str = TOKEN,
                 memo: str = "") -> TxTransfer:
         """Returns the action of `transfer`, for `send`."""
         asset, units = self.units(amount, asset)
         return TxTransfer(to=to, asset=asset, amount=units, memo=memo)
 
-    def transfer(self, signer: AnySigner, to: str, amount: str | Decimal | int, *,
+    def transfer(self, signer: AnySigner, to: str, amount: str | Decimal, *,
                  asset: str = TOKEN, memo: str = "",
                  options: SendOptions = SendOptions()) -> Outcome:
-        """Pays whole units, or with an `int` smallest units.
-
-        The asset is an id, a native symbol or ISSUER/SYMBOL.
-        """
+        """Pays whole units. The asset is an id, a native symbol or ISSUER/SYMBOL."""
         payload = self.payment(to, amount, asset=asset, memo=memo)
         return self.send(signer, payload, options)
 
@@ -225,12 +209,16 @@ class Client:
                 options: SendOptions = SendOptions()) -> Proposal:
         """Prepares what `send` would sign, for the members of the account to sign.
 
-        Unless the options have a request id, it takes the account's next nonce.
+        Signatures take time to collect, so by default it expires after about a day.
         """
-        if options.request_id is None and options.request_expiry is not None:
-            raise InputError("a proposal without `request_id` has a nonce, so leave "
-                             "out `request_expiry`")
-        options = replace(options, ordered=options.request_id is None)
+        if not options.uses_nonce:
+            # Only a key may outlast ten minutes, so the random id is given as one.
+            options = replace(options,
+                              request_id=options.request_id or secrets.token_hex(16))
+            if options.request_expiry is None:
+                limit_ms = min(self._transport.run(_request_memory_ms), PROPOSAL_MS_MAX)
+                options = replace(options,
+                                  request_expiry=(limit_ms - CLOCK_MARGIN_MS) / 1000)
         payload, options, _ = self._complete(account, payload, options)
         return Proposal.create(account, payload,
                                self._envelope(account, payload, options))
@@ -247,8 +235,16 @@ class Client:
 
     def submit(self, transaction: SignedTransaction, stage: ApiStage = "received",
                timeout: float | None = None) -> ApiTxSubmitResult:
-        """Submits a transaction that no node has seen yet, and returns at `stage`."""
-        return deliver(self._transport, transaction, stage, False, timeout)
+        """Submits a transaction that no node has seen yet, and returns at `stage`.
+
+        From "final" on, a transaction that has failed raises an error as in `wait`.
+        """
+        result = deliver(self._transport, transaction, stage, False, timeout)
+        receipt = result.get("receipt")
+        if stage in ("final", "executed") and not (
+                receipt and receipt["code"] == "done"):
+            self.wait(transaction, timeout=timeout)
+        return result
 
     def submit_many(self, transactions: Iterable[SignedTransaction],
                     timeout: float | None = None, *,
@@ -266,7 +262,7 @@ class Client:
         given = list(transactions)
         if other_key or not given:
             return deliver_many(self._transport, given, timeout)
-        ask: Ask = partial(self._transport.run, timeout=timeout, may_skip_check=True)
+        ask: Ask = partial(self._transport.run, timeout=timeout, is_lenient=True)
         try:
             if self._parent is None:
                 self._parent = ask(ask_parent)
@@ -286,7 +282,7 @@ class Client:
              timeout: float | None = None) -> Outcome:
         """Submits a transaction that may have been sent, and waits for its outcome.
 
-        These bytes run at most once, but may run now even if a node has rejected them.
+        These bytes run at most once. Until they expire, that may be after a rejection.
         """
         return self._settle(transaction, stage, True, timeout)
 
@@ -336,44 +332,31 @@ class Client:
         return subscribe(self._transport, types, start, after, proof)
 
     def _send(self, signer: AnySigner, actions: Payload | Sequence[Payload],
-              options: SendOptions, simulate: Simulation | None = None,
-              attempts: list[SignedTransaction] | None = None) -> Outcome:
-        """Appends each transaction that it signs to `attempts`."""
+              options: SendOptions, simulate: Simulation | None = None) -> Outcome:
         check_callback(options)
-        # The caller may keep only the first transaction that `on_signed` gets.
-        may_replace = options.on_signed is None
-        if attempts is not None:
-            options = _recording(options, attempts)
         payload, options, has_run = self._complete(signer, actions, options, simulate)
-        deadline = time.monotonic() + self._timeout(options)
-
-        def may_resend() -> bool:
-            return (may_replace and _may_skip_nonce(options, self._rules)
-                    and time.monotonic() < deadline)
-
-        if options.request_id is None and options.request_expiry is None:
-            with suppress(_NonceLost):
-                return self._send_in_order(signer, payload, options, may_resend)
-        pause = RESIGN_PAUSE_FIRST
-        while (envelope := self._envelope(signer, payload, options)).request_id:
+        if options.uses_nonce:
+            return self._send_in_order(signer, payload, options)
+        deadline, pause = time.monotonic() + self._timeout(options), RESIGN_PAUSE_FIRST
+        while True:
+            envelope = self._envelope(signer, payload, options)
             transaction = _sign(signer, payload, envelope, options)
             try:
                 return self._settle(transaction, options.wait, has_run, options.timeout)
             except RejectedError as error:
+                # Only the caller's key makes a second signature safe.
                 if (error.code != "request_expired" or options.request_id is None
                         or time.monotonic() >= deadline):
                     raise
             # Each expired attempt makes an idle chain produce a block.
             time.sleep(pause)
             pause = min(2 * pause, RESIGN_PAUSE_MAX)
-        return self._send_in_order(signer, payload, options, lambda: False)
 
     def _timeout(self, options: SendOptions) -> float:
         return self._transport.timeout if options.timeout is None else options.timeout
 
-    def _send_in_order(self, signer: AnySigner, payload: Payload, options: SendOptions,
-                       may_resend: Callable[[], bool]) -> Outcome:
-        options = replace(options, ordered=True, request_expiry=None)
+    def _send_in_order(self, signer: AnySigner, payload: Payload,
+                       options: SendOptions) -> Outcome:
         nonces = self._nonces.setdefault(sender_of(signer), Nonces())
         with nonces.turn(self._timeout(options)):
             envelope = self._envelope(signer, payload, options)
@@ -381,7 +364,7 @@ class Client:
             try:
                 transaction = _sign(signer, payload, replace(envelope, nonce=nonce),
                                     options)
-                self._contest(transaction, options.timeout, may_resend)
+                self.submit(transaction, timeout=options.timeout)
             except BaseException:
                 nonces.release(nonce, False)
                 raise
@@ -392,31 +375,6 @@ class Client:
             raise
         nonces.release(nonce, True)
         return outcome
-
-    def _contest(self, transaction: SignedTransaction, timeout: float | None,
-                 may_resend: Callable[[], bool]) -> None:
-        """Submits until the nonce is decided; a rival that waits may never run."""
-        pause, was_held = RESIGN_PAUSE_FIRST, False
-
-        def on_held() -> None:
-            nonlocal was_held
-            was_held = True
-
-        while True:
-            try:
-                deliver(self._transport, transaction, "received", was_held, timeout,
-                        on_held)
-                return
-            except RejectedError as error:
-                # What a node has had may have been cancelled on purpose.
-                if was_held or not may_resend():
-                    raise
-                if error.code == "replay":
-                    raise _NonceLost from error
-                if error.code != "pool_underpriced":
-                    raise
-            time.sleep(pause)
-            pause = min(2 * pause, RESIGN_PAUSE_MAX)
 
     def _complete(self, sender: Sender, payload: Payload | Sequence[Payload],
                   options: SendOptions, simulate: Simulation | None = None
@@ -444,18 +402,11 @@ class Client:
 
     def _prepare(self, node: Connection, sender: Sender, payload: Payload,
                  options: SendOptions) -> Envelope:
-        """Returns an envelope with a request id, or else with the next nonce."""
         status = node.rpc.chain_status()
         self._chain_id = self._chain_id or status["chain_id"]
         if status["chain_id"] != self._chain_id:
             raise AccessError(f"{node.url} serves the chain {status['chain_id']}, "
                               f"not {self._chain_id}")
-        rules = self._rules = int(status.get("rules", 1))
-        if options.request_id is not None and rules < REQUEST_RULES:
-            raise InputError(
-                f"request ids need rule version {REQUEST_RULES}, but the chain "
-                f"{node.chain} has {rules}; leave out the request id, or have the "
-                "governors run `vtchain chain upgrade`")
         self._parent = parent = status.get("parent", "")
         if parent and not options.other_key:
             key = options.request_id
@@ -463,26 +414,27 @@ class Client:
                     sender_of(sender), payload, key and hash_request_key(key)):
                 raise refusal
         gas_limit = options.gas_limit or 0
+        if options.uses_nonce or options.request_id is not None:
+            gas_limit = salted_gas(payload, gas_limit, options.uses_nonce)
         if options.fee is None:
             fee = _minimum_fee(node, sender, payload, gas_limit)
         else:
             fee = parse_amount(options.fee, int(status["gas"]["decimals"]))
-        if _may_skip_nonce(options, rules):
+        if not options.uses_nonce:
             now_ms = _time_ms(node, int(status["final_time_ms"]))
             expiry_ms = _expiry_ms(options)
             _check_expiry(node, expiry_ms, options.request_id is not None)
             if options.request_id is None:
                 request = RequestId.random(now_ms + expiry_ms)
             else:
-                gas_limit, expiry_ms = salted_request(payload, gas_limit, expiry_ms)
+                expiry_ms = salted_expiry(payload, expiry_ms)
                 request = RequestId.of_key(options.request_id, now_ms + expiry_ms)
             return Envelope(status["chain_id"], 0, 0, gas_limit, fee, request)
         nonce = node.rpc.account_get(address=sender_of(sender), count=1)["next_nonce"]
         if nonce is None:
             raise node.unavailable(fault_of(status) or "it has not caught up yet")
-        last = options.valid_for and int(status["final_height"]) + options.valid_for
-        envelope = Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)
-        return salted(envelope, payload)
+        last = int(status["final_height"]) + (options.valid_for or VALID_FOR_DEFAULT)
+        return Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)
 
 
 def _time_ms(node: Connection, final_time_ms: int) -> int:
@@ -503,32 +455,24 @@ def _check_expiry(node: Connection, expiry_ms: int, is_keyed: bool) -> None:
     if not is_keyed:
         raise InputError("`request_expiry` may be at most 10 minutes; for more, give a "
                          "`request_id`")
+    if expiry_ms > (limit_ms := _request_memory_ms(node)):
+        raise InputError(f"`request_expiry` may be at most {limit_ms // 1000} seconds, "
+                         "which is chain.request_memory")
+
+
+def _request_memory_ms(node: Connection) -> float:
+    """A light node may not know the limit, which then counts as infinite."""
     try:
         values = {p["name"]: p["value"] for p in node.rpc.chain_params()["parameters"]}
     except RpcError:
-        # A light node may not know the limit.
-        return
+        return math.inf
     limit = re.fullmatch(r"(\d+)(ms|[smhd])", values.get("chain.request_memory", ""))
-    if limit and expiry_ms > int(limit[1]) * UNIT_MS[limit[2]]:
-        raise InputError(f"`request_expiry` may be at most {limit[0]}, which is "
-                         "chain.request_memory")
-
-
-def _may_skip_nonce(options: SendOptions, rules: int) -> bool:
-    return rules >= REQUEST_RULES and not (options.ordered or options.valid_for)
+    return int(limit[1]) * UNIT_MS[limit[2]] if limit else math.inf
 
 
 def check_callback(options: SendOptions) -> None:
     if inspect.iscoroutinefunction(options.on_signed):
         raise InputError(CANNOT_AWAIT)
-
-
-def _recording(options: SendOptions, attempts: list[SignedTransaction]) -> SendOptions:
-    def on_signed(transaction: SignedTransaction) -> object:
-        attempts.append(transaction)
-        return options.on_signed(transaction) if options.on_signed else None
-
-    return replace(options, on_signed=on_signed)
 
 
 def _sign(signer: AnySigner, payload: Payload, envelope: Envelope,
@@ -561,12 +505,9 @@ def _estimate(node: Connection, simulate: Simulation, caller: str,
     The first attempt may be what makes it fail, so the same node is asked for both.
     """
     try:
-        return salted_estimate(simulate(node), options.valid_for)
+        return gas_estimate(simulate(node))
     except (ExecutionError, RejectedError, RpcError):
-        if options.request_id is None or int(
-                node.rpc.chain_status().get("rules", 1)) < REQUEST_RULES:
-            raise
-        if not node.rpc.ledger_request(
+        if options.request_id is None or not node.rpc.ledger_request(
                 sender=caller, id=hash_request_key(options.request_id))["value"]:
             raise
         return None

@@ -18,7 +18,6 @@ from .errors import ContractError, ExecutionError, InputError, RejectedError, Rp
 from .interface import Interface, decode_fields, decode_value, encode_input, find
 from .key import AnySigner, sender_of
 from .records import Package, TxInvoke, TxUpload
-from .transaction import SignedTransaction, decode_transaction
 from .wire import tagged_hash
 
 PIECE_BYTES = 48 << 10
@@ -63,7 +62,7 @@ class Contract:
 
     @staticmethod
     def deploy(client: Client, signer: AnySigner, package: bytes, *args: Any,
-               runtime: bytes | None = None, amount: str | Decimal | int = "0",
+               runtime: bytes | None = None, amount: str | Decimal = "0",
                asset: str = TOKEN, options: SendOptions = SendOptions()) -> "Contract":
         """Uploads a package from `vtchain contract build`, and runs its `init`."""
         check_callback(options)
@@ -80,12 +79,11 @@ class Contract:
             upload(client, signer, runtime)
         payload = TxInvoke(act="deploy", code=upload(client, signer, package),
                            asset=asset, amount=units, input=text)
-        attempts: list[SignedTransaction] = []
-        outcome = _invoke(client, signer, payload, options, attempts)
+        outcome = _invoke(client, signer, payload, options)
         if outcome.run:
             return Contract(client, outcome.run["contract"], interface)
         # Only with a request id does the address follow from the transaction's id.
-        if decode_transaction(attempts[-1].raw).request_id is None:
+        if options.uses_nonce:
             raise RpcError(f"transaction {outcome.id} has deployed the contract, but "
                            "this node lacks its address; ask an archive for it",
                            RpcCode.PRUNED, {"id": outcome.id})
@@ -105,7 +103,7 @@ class Contract:
             raise ExecutionError(run["text"], code)
         return self._result(declared, run)
 
-    def action(self, method: str, *args: Any, amount: str | Decimal | int = "0",
+    def action(self, method: str, *args: Any, amount: str | Decimal = "0",
                asset: str = TOKEN) -> TxInvoke:
         """Returns the action of `call`, for `Client.send`."""
         self._method(method)
@@ -115,7 +113,7 @@ class Contract:
                                               self.client.rpc.chain_status))
 
     def call(self, signer: AnySigner, method: str, *args: Any,
-             amount: str | Decimal | int = "0", asset: str = TOKEN,
+             amount: str | Decimal = "0", asset: str = TOKEN,
              options: SendOptions = SendOptions()) -> CallResult:
         """Runs a method in a transaction. Without a gas limit it simulates first."""
         payload = self.action(method, *args, amount=amount, asset=asset)
@@ -159,8 +157,8 @@ class Contract:
         return decode_value(self.interface, method["returns"], value)
 
 
-def _invoke(client: Client, signer: AnySigner, payload: TxInvoke, options: SendOptions,
-            attempts: list[SignedTransaction] | None = None) -> Outcome:
+def _invoke(client: Client, signer: AnySigner, payload: TxInvoke,
+            options: SendOptions) -> Outcome:
     def simulate(node: Connection) -> ApiContractSimulateResult:
         assert isinstance(payload.input, str)
         return node.rpc.contract_simulate(
@@ -168,7 +166,7 @@ def _invoke(client: Client, signer: AnySigner, payload: TxInvoke, options: SendO
             input=payload.input.encode().hex(), asset=payload.asset,
             units=str(payload.amount))
 
-    return client._send(signer, payload, options, simulate, attempts)
+    return client._send(signer, payload, options, simulate)
 
 
 def upload(client: Client, signer: AnySigner, data: bytes) -> str:
@@ -194,9 +192,9 @@ def upload(client: Client, signer: AnySigner, data: bytes) -> str:
                     and size > PIECE_BYTES_MIN):
                 size = max(size // 2, PIECE_BYTES_MIN)
                 continue
-            if error.code not in ("bad_piece", "replay"):
+            if error.code != "bad_piece":
                 raise
-            # Another program with this key has sent a piece or used the nonce.
+            # Another program with this key has sent a piece.
             tried, offset = offset, uploaded_bytes()
             setbacks += offset <= tried
             if setbacks > SETBACKS_MAX:

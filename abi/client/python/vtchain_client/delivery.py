@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 """Submits the same bytes again and again; the chain executes them at most once."""
-from collections.abc import Callable
-
 from .api import ApiStage, ApiTxSubmitResult
 from .connection import Connection
 from .errors import (AccessError, OutcomeUnknownError, RejectedError, RpcError,
@@ -22,17 +20,11 @@ UNSETTLED = ("request_pending", "request_forgotten")
 
 
 def deliver(transport: Transport, transaction: SignedTransaction, stage: ApiStage,
-            may_be_held: bool, timeout: float | None,
-            on_held: Callable[[], None] = lambda: None) -> ApiTxSubmitResult:
-    """Once any node may hold it, only a proven rejection is a known outcome.
-
-    `on_held` runs before each submission of bytes that a node may have already.
-    """
+            may_be_held: bool, timeout: float | None) -> ApiTxSubmitResult:
+    """Once any node may hold it, only a proven rejection is a known outcome."""
 
     def attempt(node: Connection) -> ApiTxSubmitResult:
         nonlocal may_be_held
-        if may_be_held:
-            on_held()
         was_sent_before, may_be_held = may_be_held, True
         try:
             result = node.rpc.tx_submit(
@@ -55,7 +47,7 @@ def deliver(transport: Transport, transaction: SignedTransaction, stage: ApiStag
             raise
 
     try:
-        return transport.run(attempt, timeout, may_skip_check=True)
+        return transport.run(attempt, timeout, is_lenient=True)
     except VTChainError as error:
         if may_be_held:
             raise OutcomeUnknownError(transaction, error) from error

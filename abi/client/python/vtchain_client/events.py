@@ -35,8 +35,7 @@ def subscribe(transport: Transport, types: Sequence[EventType], start: int,
 
     def connect(node: Connection) -> tuple[Connection, HTTPResponse]:
         path = "/events?" + urlencode(query | {"chain": node.chain})
-        names = ("Last-Event-ID", "Last-Event-Block")
-        headers = dict(zip(names, after.split("@", 1))) if after else {}
+        headers = {"Last-Event-ID": after} if after else {}
         return node, stack.enter_context(node.open(path, None, headers, SILENCE_MAX))
 
     while not is_cancelled():
@@ -72,7 +71,7 @@ def _position(event: Event) -> str:
 
 def _has_better_node(transport: Transport, node: Connection) -> bool:
     try:
-        return transport.run(lambda healthy: healthy is not node, GRACE, is_strict=True)
+        return transport.run(lambda healthy: healthy is not node, GRACE)
     except UnavailableError as error:
         transport.on_outage(error)
         return False

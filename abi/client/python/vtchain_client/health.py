@@ -3,11 +3,11 @@
 import re
 import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 
 from .api import NODE_METHODS
 from .connection import Connection
-from .errors import AccessError, RpcError, UnavailableError
+from .errors import AccessError, RpcError
 
 VERDICT_SECONDS = 2.0
 DIAGNOSTIC = r"chain\.(status|draft_recovery|resume_voting)$|(backup|events|monitor)\."
@@ -18,14 +18,6 @@ def is_diagnostic(method: str) -> bool:
     return method in NODE_METHODS or re.match(DIAGNOSTIC, method) is not None
 
 
-class Unhealthy(Exception):
-    """The node answers, but may be out of date. It never leaves the transport."""
-
-    def __init__(self, reason: UnavailableError, height: int) -> None:
-        super().__init__(reason)
-        self.reason, self.height = reason, height
-
-
 class Health:
     def __init__(self) -> None:
         self._lock = threading.Lock()
@@ -33,31 +25,20 @@ class Health:
         # The height of each healthy node, and when that verdict expires.
         self._verdicts: dict[Connection, tuple[int, float]] = {}
 
-    def check(self, node: Connection, may_skip_check: bool,
-              warn: Callable[[UnavailableError], object] | None) -> None:
-        """Raises Unhealthy or UnavailableError unless the node is healthy.
-
-        With `warn`, an unhealthy node passes, and each new verdict on it is reported;
-        with `may_skip_check` as well, it need not have the client's writes.
-        """
+    def check(self, node: Connection) -> None:
+        """Raises UnavailableError unless the node is healthy."""
         with self._lock:
-            written = 0 if warn is not None and may_skip_check else self._written
+            written = self._written
             height, expiry = self._verdicts.get(node, (-1, 0))
         if height < written or time.monotonic() >= expiry:
             height, fault = _probe(node, written)
-            if fault and warn is None:
-                raise Unhealthy(node.unavailable(fault), height)
+            if fault:
+                raise node.unavailable(fault)
             if height < written:
                 raise node.unavailable(f"it is at block {height}, but this client has "
                                        f"written to block {written}")
             with self._lock:
                 self._verdicts[node] = height, time.monotonic() + VERDICT_SECONDS
-            if fault and warn is not None:
-                warn(node.unavailable(fault))
-
-    def is_plain_lookup(self, method: str) -> bool:
-        """Until the client has written, a node in any state can answer a lookup."""
-        return method in ("tx.get", "tx.proof") and self._written == 0
 
     def forget(self, node: Connection) -> None:
         with self._lock:

@@ -5,7 +5,6 @@ import os
 import re
 import secrets
 from collections.abc import Callable
-from contextlib import suppress
 from typing import Literal, Protocol, TypeVar, cast
 
 from cryptography.exceptions import InvalidTag
@@ -84,10 +83,8 @@ def key_address(signer: Sender) -> str:
 
 
 def sender_of(signer: Sender) -> str:
-    # A signer that was written for release 0.2.0 may have an address of another kind.
-    with suppress(InputError):
-        return format_address(parse_address(getattr(signer, "address", None)))
-    return key_address(signer)
+    address = getattr(signer, "address", None)
+    return format_address(parse_address(address)) if address else key_address(signer)
 
 
 def named_account(signer: Sender) -> bytes:

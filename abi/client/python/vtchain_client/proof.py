@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 from .address import format_address
 from .api import ApiTxProof, ApiTxProofExecuted
 from .codec import decode_record, entry_key
-from .errors import ProofError
+from .errors import ExecutionError, ProofError
 from .layout import Entry
 from .records import RECEIPT_CODES
 from .transaction import DecodedTransaction, decode_transaction
@@ -109,7 +109,24 @@ def _merkle_root(node: bytes, index: int, count: int, path: list[str]) -> str:
 
 def verify_transaction(proof: ApiTxProof, trusted_block_id: str,
                        prefix: str = "vt") -> ProvenTransaction:
-    """Checks a result of `tx.proof`.
+    """Checks that a result of `tx.proof` shows a transaction that has succeeded.
+
+    The trusted block is the one after the transaction's, which proves its receipt.
+    A transaction that has failed is an ExecutionError.
+    """
+    proven = verify_inclusion(proof, trusted_block_id, prefix)
+    if proven.receipt is None:
+        raise ProofError("the proof has no receipt, so the transaction may have "
+                         "failed; ask for it again once the next block is final")
+    if (code := proven.receipt.code) != "done":
+        raise ExecutionError(f"the proof shows that the transaction failed: {code}",
+                             code)
+    return proven
+
+
+def verify_inclusion(proof: ApiTxProof, trusted_block_id: str,
+                     prefix: str = "vt") -> ProvenTransaction:
+    """Checks only that a transaction is in a block, where it may have failed.
 
     The trusted block is the transaction's, or the next if the proof has the receipt.
     """

@@ -1,42 +1,26 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Gives equal transactions different ids. core/wire/salt.h defines the method."""
+"""Gives different ids to equal transactions that have one nonce or one key.
+
+Otherwise they would be one transaction, and both senders would get its receipt.
+"""
 import secrets
-from dataclasses import replace
 
-from .api import ApiContractSimulateResult, ApiTxSimulateResult
-from .compound import gas_estimate
 from .layout import Payload
-from .transaction import Envelope
 
-SALT_MIN = 1 << 52
 GAS_RANGE = 1 << 14
+# Such a limit may be the chain's maximum, and the salt is under a thousandth of it.
+GAS_AMPLE = 1 << 24
 
 
-def random_salt() -> int:
-    """Returns a random height that no chain reaches, for `Envelope.valid_until`."""
-    return SALT_MIN + secrets.randbelow(SALT_MIN)
-
-
-def salted(envelope: Envelope, payload: Payload) -> Envelope:
-    salt = random_salt()
-    if envelope.valid_until == 0:
-        return replace(envelope, valid_until=salt)
+def salted_gas(payload: Payload, gas_limit: int, uses_nonce: bool) -> int:
+    """Unused gas is refunded, and a kind that is not metered ignores the limit."""
     if "metered" not in payload.FLAGS:
-        return replace(envelope, gas_limit=salt)
-    return envelope
+        return secrets.randbits(52)
+    salt = secrets.randbelow(GAS_RANGE) if uses_nonce else 0
+    return gas_limit - salt if gas_limit >= GAS_AMPLE else gas_limit + salt
 
 
-def salted_request(payload: Payload, gas_limit: int, expiry_ms: int) -> tuple[int, int]:
-    """Returns a gas limit and an expiry that tell attempts with one key apart."""
+def salted_expiry(payload: Payload, expiry_ms: int) -> int:
     if "metered" not in payload.FLAGS:
-        return random_salt(), expiry_ms
-    return gas_limit, expiry_ms - random_salt() % (expiry_ms // 10 + 1)
-
-
-def salted_estimate(trial: ApiContractSimulateResult | ApiTxSimulateResult,
-                    valid_for: int) -> int:
-    gas = gas_estimate(trial)
-    spare = (gas - int(trial["gas_used"])) // 4
-    if valid_for and spare > 0:
-        gas -= random_salt() % GAS_RANGE % (spare + 1)
-    return gas
+        return expiry_ms
+    return expiry_ms - secrets.randbelow(expiry_ms // 10 + 1)

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Signing and decoding transactions without a node."""
 import secrets
+import time
 from contextlib import suppress
 from dataclasses import dataclass
 
@@ -12,6 +13,8 @@ from .layout import Payload
 from .records import KINDS
 from .wire import Reader, from_hex, sized, tagged_hash, uint
 
+# In seconds.
+EXPIRY_DEFAULT = 300
 VERSION = 1
 _VERSION_3 = 3
 _VERSION_3_SIZE_MAX = 65_536
@@ -59,14 +62,17 @@ def hash_request_key(key: object) -> str:
 
 @dataclass(frozen=True)
 class Envelope:
+    """Without `nonce` and `request_id`, each transaction that is signed with it gets a
+    random request id, which expires in 5 minutes by this machine's clock."""
+
     chain_id: str
-    nonce: int
-    # The last height that may include it; 0 for any.
-    valid_until: int
-    gas_limit: int
+    nonce: int = _NO_NONCE
+    # The last height that may include a transaction with a nonce; 0 for any.
+    valid_until: int = 0
+    gas_limit: int = 0
     # In smallest units of the gas asset.
-    fee: int
-    # It needs rule version 3, and takes the place of `nonce` and `valid_until`.
+    fee: int = 0
+    # It takes the place of `nonce` and `valid_until`.
     request_id: RequestId | None = None
 
 
@@ -107,10 +113,13 @@ def encode_envelope(sender: Sender, kind: int, data: bytes,
                     envelope: Envelope) -> bytes:
     account = named_account(sender)
     head = uint(_VERSION_3, 2) + uint(_FORM_ACCOUNT if account else _FORM_OWN_KEY, 1)
-    if request := envelope.request_id:
+    request = envelope.request_id
+    if request is None and envelope.nonce == _NO_NONCE:
+        request = RequestId.random(int((time.time() + EXPIRY_DEFAULT) * 1000))
+    if request:
         if envelope.nonce not in (0, _NO_NONCE) or envelope.valid_until:
             raise InputError("a request id replaces `nonce` and `valid_until`; "
-                             "set both to 0")
+                             "leave both out")
         _check_expiry(request)
         guard = (uint(_GUARD_REQUEST_KEY if request.is_keyed else _GUARD_RANDOM_ID, 1)
                  + from_hex(request.id, 32) + uint(request.expires_ms, 8))

@@ -4,7 +4,7 @@ import logging
 import random
 import threading
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from contextvars import ContextVar
 from itertools import count
 from typing import TypeVar
@@ -12,7 +12,7 @@ from typing import TypeVar
 from .api import RpcCode
 from .connection import Connection
 from .errors import AccessError, RpcError, UnavailableError, VTChainError
-from .health import Health, Unhealthy
+from .health import Health
 
 T = TypeVar("T")
 BACKOFF_FIRST = 0.1
@@ -45,16 +45,12 @@ class Transport:
         self._nodes, self.timeout, self._current = nodes, timeout, 0
 
     def run(self, task: Callable[[Connection], T], timeout: float | None = None,
-            is_lenient: bool = False, may_skip_check: bool = False,
-            is_strict: bool = False) -> T:
+            is_lenient: bool = False) -> T:
         """Runs `task` on one healthy node after another while they are unavailable.
 
         A node that refuses access is not asked again in this run. What one node does
-        not find, the others are asked for once. After a round without a healthy node,
-        the run reports an outage and uses the unhealthy ones, highest first. A lenient
-        run does so without a report, and a strict one does not use them.
-        `may_skip_check` suits a task that is right on a node in any state, such as a
-        submission: the only node gets it at once, even without the client's writes.
+        not find, the others are asked for once. A lenient task is right on a node in
+        any state, as a submission is, so it gets the others if no node is healthy.
         """
         deadline = time.monotonic() + (self.timeout if timeout is None else timeout)
         nodes = [*self._nodes[self._current:], *self._nodes[:self._current]]
@@ -62,15 +58,15 @@ class Transport:
         is_alone = len(nodes) == 1
         must_check = not (self._allow_stale or is_lenient and is_alone)
         for rounds in count():
-            missing = None
+            missing, is_any_healthy = None, False
             failures: list[UnavailableError] = []
-            is_direct = may_skip_check and is_alone and rounds == 0
-            for node in (self._check_each(list(nodes), failures, may_skip_check,
-                                          not (is_lenient or is_strict))
-                         if must_check and not is_direct else list(nodes)):
+            for node in list(nodes):
                 if is_cancelled():
                     raise UnavailableError("the call was cancelled")
                 try:
+                    if must_check:
+                        self.health.check(node)
+                    is_any_healthy = True
                     result = task(node)
                     self._current = self._nodes.index(node)
                     return result
@@ -85,7 +81,7 @@ class Transport:
                     missing = error
                 if not (is_alone and missing):
                     self.health.forget(node)
-            if is_lenient and must_check and not missing:
+            if is_lenient and not is_any_healthy:
                 must_check = False
                 continue
             if missing or not nodes or time.monotonic() >= deadline or is_cancelled():
@@ -93,32 +89,6 @@ class Transport:
             pause = min(BACKOFF_FIRST * 2 ** min(rounds, 10), BACKOFF_MAX)
             time.sleep(pause * random.uniform(0.5, 1))
         raise missing or _cause(refusal, bool(nodes and failures)) or failures[-1]
-
-    def _check_each(self, nodes: list[Connection], failures: list[UnavailableError],
-                    may_skip_check: bool, may_fall_back: bool) -> Iterator[Connection]:
-        """Yields the nodes that may answer, and adds to `failures` for the others."""
-        # Each node with whether it may be unhealthy.
-        turns = [(node, len(self._nodes) == 1) for node in nodes]
-        heights: dict[Connection, int] = {}
-        while turns:
-            node, is_tolerated = turns.pop(0)
-            try:
-                self.health.check(node, may_skip_check,
-                                  self.on_outage if is_tolerated else None)
-            except Unhealthy as error:
-                failures.append(error.reason)
-                heights[node] = error.height
-                self.health.forget(node)
-            except UnavailableError as error:
-                failures.append(error)
-                self.health.forget(node)
-            else:
-                may_fall_back = False
-                yield node
-            if not turns and may_fall_back:
-                may_fall_back = False
-                turns = [(other, True) for other in
-                         sorted(heights, key=lambda other: -heights[other])]
 
     def leave(self, node: Connection) -> None:
         """Makes the next run start with another node."""

@@ -5,21 +5,22 @@ import { toHex } from './bytes.js';
 import { compound } from './compound.js';
 import { deliver } from './delivery.js';
 import {
-  checkSendOptions, Envelopes, ESTIMATE, IS_REPEAT, timeOf, withGasLimit,
+  checkSendOptions, Envelopes, ESTIMATE, IS_REPEAT, proposalExpiry, timeOf, usesNonce, withGasLimit,
   type Plan, type Simulation,
 } from './envelopes.js';
 import {
-  checkSwitch, ContractError, ExecutionError, InputError, messageOf,
+  checkSwitch, ContractError, ExecutionError, messageOf,
   OutcomeUnknownError, RejectedError, UnavailableError, VTChainError,
 } from './errors.js';
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
 import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
+import { isDiagnostic } from './health.js';
 import { senderOf, type AnySigner, type Sender } from './key.js';
 import type { MultisigAccount } from './multisig.js';
 import { Nonces } from './nonces.js';
 import { Proposal } from './proposal.js';
 import { askParent, isKnown, KeyCheck, type Ask } from './recipients.js';
-import { refuseStrayRequestId } from './requests.js';
+import { randomKey, refuseStrayRequestId } from './requests.js';
 import { loadStatement, type Statement, type StatementOptions } from './statement.js';
 import {
   encodePayload, signTransaction, type Action, type SignedTransaction,
@@ -49,28 +50,23 @@ export interface SendOptions extends WaitOptions {
   sponsor?: string;
   /**
    * Your name for this order, in 1 to 256 bytes. While the ledger remembers it, sending it again
-   * runs nothing and gives the first outcome. It needs rule version 3.
+   * runs nothing and gives the first outcome. The default is a random id.
    */
   requestId?: string;
-  /**
-   * How many milliseconds a transaction with a request id may wait; 300,000 by default. Without
-   * `requestId`, it asks for a random id instead of a nonce.
-   */
+  /** How many milliseconds a transaction with a request id may wait; 300,000 by default. */
   requestExpiry?: number;
-  /** Fails if another writer has the nonce first, instead of sending with a random request id. */
+  /** Uses the account's next nonce, and fails if another writer has that first. */
   ordered?: boolean;
   /**
    * Pays even a recipient that has replaced its key only on the parent chain. Otherwise that is a
    * RejectedError with the code 'other_key'.
    */
   otherKey?: boolean;
-  /** Uses a nonce, and expires after this many blocks. Otherwise a nonce never expires. */
+  /** How many blocks a transaction with a nonce may wait; 1,000 by default. Implies `ordered`. */
   validFor?: number;
   /**
-   * Runs before any node sees the transaction. Store it here to survive a crash. With it, a lost
-   * nonce fails as it does with `ordered`. It runs again only if an attempt with `requestId`
-   * expires and another one is signed. Unless you give `requestId`, delete the stored copy of a
-   * rejected transaction before you send the order again, or `wait` could pay it a second time.
+   * Runs before any node sees the transaction. Store it here to survive a crash. It runs again only
+   * if an attempt with `requestId` expires and another one is signed.
    */
   onSigned?: (transaction: SignedTransaction) => void | Promise<void>;
 }
@@ -95,13 +91,6 @@ export interface Outcome {
   repeated?: boolean;
 }
 
-/** Another transaction has used the nonce, and no node can have had this one. */
-class NonceLost extends Error {}
-
-function isRejection(error: unknown, code: RejectedError['code']): boolean {
-  return error instanceof RejectedError && error.code === code;
-}
-
 /** A client of one chain. It believes its nodes; a LightClient verifies their answers. */
 export class Client {
   /** The chain's name. */
@@ -123,8 +112,7 @@ export class Client {
     params: Methods[M]['params'],
     options?: CallOptions,
   ): Promise<Methods[M]['result']> {
-    const use = this.#transport.health.useOf(method);
-    return this.#transport.run((node) => node.call(method, params), options, use);
+    return this.#transport.run((node) => node.call(method, params), options, isDiagnostic(method));
   }
 
   /** Returns a balance in whole units. */
@@ -179,47 +167,43 @@ export class Client {
     what: Action | readonly Action[],
     options: SendOptions = {},
   ): Promise<Outcome> {
-    const sender = senderOf(signer);
-    const { action, plan } = await this.#plan(sender, what, options);
-    if (plan.ordered || plan.validFor) return this.#sendWithNonce(signer, action, plan);
-    if (plan.requestId === undefined && plan.requestExpiry === undefined) {
-      const deadline = this.#transport.deadline(plan);
-      // The caller may keep only the first transaction that onSigned gets.
-      const mayResend = () =>
-        !plan.onSigned && this.#envelopes.hasRequestIds && performance.now() < deadline;
-      try {
-        return await this.#sendWithNonce(signer, action, plan, mayResend);
-      } catch (error) {
-        if (!(error instanceof NonceLost)) throw error;
-      }
-    }
-    return plan.requestId !== undefined || (await this.#envelopes.acceptsIds(plan))
-      ? this.#sendWithRequestId(signer, action, plan) : this.#sendWithNonce(signer, action, plan);
+    const { action, plan } = await this.#plan(senderOf(signer), what, options);
+    return usesNonce(plan)
+      ? this.#sendWithNonce(signer, action, plan) : this.#sendWithRequestId(signer, action, plan);
   }
 
-  /** Returns a transaction for the members to sign. Without `requestId` it has the next nonce. */
+  /** Returns a transaction for the members to sign. By default it expires after about a day. */
   async propose(
     account: MultisigAccount,
     what: Action | readonly Action[],
     options: Omit<SendOptions, 'wait' | 'onSigned'> = {},
   ): Promise<Proposal> {
     const { action, plan } = await this.#plan(account.sender, what, options);
-    if (plan.requestId === undefined && plan.requestExpiry !== undefined) {
-      throw new InputError('a proposal without requestId has a nonce, so leave out requestExpiry');
-    }
-    const envelope = plan.requestId === undefined
+    const envelope = usesNonce(plan)
       ? await this.#envelopes.withNonce(account.sender, action, plan)
-      : await this.#envelopes.withRequestId(account.sender, action, plan);
+      : await this.#envelopes.withRequestId(account.sender, action, {
+        ...plan,
+        // Only a key may outlast ten minutes, so the random id is given as one.
+        requestId: plan.requestId ?? randomKey(),
+        requestExpiry: plan.requestExpiry ?? await this.#transport.run(proposalExpiry, plan),
+      });
     return Proposal.create(account, action, envelope);
   }
 
-  /** Submits a transaction that no node has seen yet, and returns at `stage`. */
-  submit(
+  /**
+   * Submits a transaction that no node has seen yet, and returns at `stage`. From 'final' on, one
+   * that has failed throws as in `wait`.
+   */
+  async submit(
     transaction: SignedTransaction,
     stage: ApiStage = 'received',
     options: CallOptions = {},
   ): Promise<ApiTxSubmitResult> {
-    return deliver(this.#transport, transaction, stage, false, options);
+    const result = await deliver(this.#transport, transaction, stage, false, options);
+    if ((stage === 'final' || stage === 'executed') && result.receipt?.code !== 'done') {
+      await this.wait(transaction, options);
+    }
+    return result;
   }
 
   /**
@@ -257,7 +241,7 @@ export class Client {
 
   /**
    * Submits a transaction that may have been sent before, and waits for its outcome. These bytes
-   * run at most once, but may run now even if a node has rejected them earlier.
+   * run at most once. Until they expire, that may be after a rejection.
    */
   async wait(transaction: SignedTransaction, options: WaitOptions = {}): Promise<Outcome> {
     const { wait = 'final' } = options;
@@ -339,37 +323,16 @@ export class Client {
         const isTwin = first && first.repeated && first.id === outcome.id;
         return isTwin ? { ...outcome, repeated: true } : outcome;
       } catch (error) {
-        const maySignAgain = envelope.requestId.isKeyed && performance.now() < deadline;
-        if (!isRejection(error, 'request_expired') || !maySignAgain) throw error;
+        const maySignAgain = plan.requestId !== undefined && performance.now() < deadline;
+        const hasExpired = error instanceof RejectedError && error.code === 'request_expired';
+        if (!hasExpired || !maySignAgain) throw error;
       }
       // Each expired attempt makes an idle chain produce a block.
       await sleep(pause, plan.signal);
     }
   }
 
-  /** Submits until the nonce is decided; a rival that waits may never run. */
-  async #contest(transaction: SignedTransaction, options: CallOptions, mayResend: () => boolean) {
-    let wasHeld = false;
-    const onHeld = () => { wasHeld = true; };
-    for (let pause = RESIGN_PAUSE_FIRST_MS; ; pause = Math.min(2 * pause, RESIGN_PAUSE_MAX_MS)) {
-      try {
-        return await deliver(this.#transport, transaction, 'received', wasHeld, options, onHeld);
-      } catch (error) {
-        // What a node has had may have been cancelled on purpose.
-        if (wasHeld || !mayResend()) throw error;
-        if (isRejection(error, 'replay')) throw new NonceLost();
-        if (!isRejection(error, 'pool_underpriced')) throw error;
-      }
-      await sleep(pause, options.signal);
-    }
-  }
-
-  async #sendWithNonce(
-    signer: AnySigner,
-    action: Action,
-    options: SendOptions,
-    mayResend = () => false,
-  ): Promise<Outcome> {
+  async #sendWithNonce(signer: AnySigner, action: Action, options: SendOptions): Promise<Outcome> {
     const sender = senderOf(signer);
     const nonces = this.#nonces.get(sender.address) ?? new Nonces();
     this.#nonces.set(sender.address, nonces);
@@ -380,7 +343,7 @@ export class Client {
       try {
         const transaction = await signTransaction(signer, action, { ...envelope, nonce });
         await options.onSigned?.(transaction);
-        await this.#contest(transaction, options, mayResend);
+        await this.submit(transaction, 'received', options);
         return { nonce, transaction };
       } catch (error) {
         nonces.release(nonce, false);

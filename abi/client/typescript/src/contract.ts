@@ -71,8 +71,8 @@ export class Contract<const I extends Interface = Interface> {
     const hasInit = description.methods?.some(({ name }) => name === 'init');
     const input = hasInit || args.length > 0
       ? await inputOf(client, description, 'init', args) : '';
-    if (runtime) await upload(client, signer, runtime, signal, options.ordered);
-    const code = await upload(client, signer, file, signal, options.ordered);
+    if (runtime) await upload(client, signer, runtime, signal);
+    const code = await upload(client, signer, file, signal);
     const outcome = await invoke(client, signer, { act: 'deploy', code, input }, options);
     const address = outcome.repeated && !outcome.run
       ? deployedAddress(outcome.id) : runOf(outcome).contract;
@@ -223,7 +223,6 @@ export async function upload(
   signer: AnySigner,
   bytes: Uint8Array,
   signal?: AbortSignal,
-  ordered = false,
 ): Promise<string> {
   const id = toHex(sha256(bytes));
   const sender = senderOf(signer).address;
@@ -240,12 +239,11 @@ export async function upload(
     const data = bytes.subarray(offset, offset + pieceBytes);
     try {
       const payload = { file: id, size: bytes.length, offset, data };
-      await client.send(signer, { kind: 'upload', payload }, { signal, ordered });
+      await client.send(signer, { kind: 'upload', payload }, { signal });
       offset += data.length;
     } catch (error) {
-      // Another program with this key has sent a piece or used the nonce.
-      if ((error instanceof ExecutionError && error.code === 'bad_piece') ||
-          (error instanceof RejectedError && error.code === 'replay')) {
+      // Another program with this key has sent a piece.
+      if (error instanceof ExecutionError && error.code === 'bad_piece') {
         const tried = offset;
         offset = await uploadedBytes();
         if (offset > tried || ++setbacks <= SETBACKS_MAX) continue;

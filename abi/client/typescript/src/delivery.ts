@@ -21,7 +21,6 @@ const UNDECIDED: ReceiptCode[] = ['request_pending', 'request_forgotten'];
 /**
  * Submits the same bytes until a node reports `stage`; the chain executes them at most once.
  * Once any node may hold them, every failure but a proven rejection is an OutcomeUnknownError.
- * `onHeld` runs before each submission of bytes that a node may have already.
  */
 export async function deliver(
   transport: Transport,
@@ -29,10 +28,8 @@ export async function deliver(
   stage: ApiStage,
   mayBeHeld: boolean,
   options: CallOptions,
-  onHeld?: () => void,
 ): Promise<ApiTxSubmitResult> {
   const attempt = async (node: Connection) => {
-    if (mayBeHeld) onHeld?.();
     const wasSentBefore = mayBeHeld;
     const timeout_ms = Math.min(Math.ceil(node.timeoutMs / 2), 60_000);
     mayBeHeld = true;

@@ -3,6 +3,7 @@
 import { parseAmount } from './amount.js';
 import { toHex } from './bytes.js';
 import type { SendOptions } from './client.js';
+import { gasEstimate } from './compound.js';
 import type { Connection } from './connection.js';
 import {
   AccessError, checkSwitch, ExecutionError, InputError, RejectedError, RpcError,
@@ -13,13 +14,15 @@ import { faultOf } from './health.js';
 import type { Sender } from './key.js';
 import { KeyCheck } from './recipients.js';
 import {
-  hashOfKey, keyedRequest, randomRequest, refuseStrayRequestId, REQUEST_ID_RULES,
+  EXPIRY_MS, hashOfKey, keyedRequest, randomRequest, refuseStrayRequestId,
 } from './requests.js';
-import { isMetered, randomSalt, salted, saltedEstimate } from './salt.js';
+import { saltedExpiry, saltedGas } from './salt.js';
 import { encodePayload, type Action, type Envelope, type RequestEnvelope } from './transaction.js';
 import type { Transport } from './transport.js';
 
-const EXPIRY_MS = 300_000;
+const VALID_FOR_DEFAULT = 1000;
+const PROPOSAL_MS_MAX = 86_400_000;
+const CLOCK_MARGIN_MS = 60_000;
 /** The limit for a random id, and the least that a chain may set for a key. */
 const EXPIRY_ALWAYS_MS = 600_000;
 /** A node further ahead could keep a transaction until the ledger has forgotten its key. */
@@ -51,6 +54,10 @@ function refuseMisspeltOptions(options: object, known: readonly string[]): void 
   }
 }
 
+export function usesNonce({ ordered, validFor }: SendOptions): boolean {
+  return Boolean(ordered) || Boolean(validFor);
+}
+
 /** Refuses options that are misspelt or contradict each other, before anything is sent. */
 export function checkSendOptions(options: SendOptions, moreNames: readonly string[] = []): void {
   if (typeof options !== 'object' || options === null || Array.isArray(options)) {
@@ -60,17 +67,17 @@ export function checkSendOptions(options: SendOptions, moreNames: readonly strin
   refuseStrayRequestId(options, 'the options', 'requestId');
   refuseMisspeltOptions(options, [...OPTION_NAMES, ...moreNames]);
   checkSwitch('otherKey', options.otherKey);
-  const { requestId, requestExpiry = EXPIRY_MS, ordered, validFor } = options;
+  const { requestId, requestExpiry = EXPIRY_MS } = options;
   if (!Number.isSafeInteger(requestExpiry) || requestExpiry <= 0) {
     throw new InputError('requestExpiry must be a positive whole number of milliseconds');
   }
-  if (options.requestExpiry !== undefined && (ordered || validFor)) {
+  if (options.requestExpiry !== undefined && usesNonce(options)) {
     throw new InputError('ordered and validFor use a nonce, so leave out requestExpiry; ' +
       'validFor limits the blocks');
   }
   if (requestId === undefined) return;
   hashOfKey(requestId);
-  if (ordered || validFor) {
+  if (usesNonce(options)) {
     throw new InputError('a request id replaces the nonce, so leave out ordered and validFor; ' +
       'requestExpiry limits the time');
   }
@@ -88,7 +95,7 @@ export function withGasLimit(
 ): Promise<Plan> {
   return transport.run(async (node): Promise<Plan> => {
     try {
-      return { ...options, gasLimit: saltedEstimate(await simulate(node), options.validFor) };
+      return { ...options, gasLimit: gasEstimate(await simulate(node)) };
     } catch (error) {
       const isAnswer = [ExecutionError, RejectedError, RpcError].some((t) => error instanceof t);
       if (options.requestId === undefined || !isAnswer) throw error;
@@ -106,15 +113,25 @@ async function checkExpiry(node: Connection, expiryMs: number, isKeyed: boolean)
   if (!isKeyed) {
     throw new InputError('requestExpiry may be at most 10 minutes; for more, give a requestId');
   }
+  const limitMs = await requestMemoryMs(node);
+  if (expiryMs > limitMs) {
+    throw new InputError(`requestExpiry may be at most ${limitMs}, which is chain.request_memory`);
+  }
+}
+
+/** Signatures take time to collect, so a proposal lasts as long as the chain allows. */
+export async function proposalExpiry(node: Connection): Promise<number> {
+  return Math.min(await requestMemoryMs(node), PROPOSAL_MS_MAX) - CLOCK_MARGIN_MS;
+}
+
+async function requestMemoryMs(node: Connection): Promise<number> {
   const found = await node.call('chain.params', {}).catch((error) => {
     // A light node may not know the limit.
     if (!(error instanceof RpcError)) throw error;
   });
   const limit = found?.parameters.find(({ name }) => name === 'chain.request_memory')?.value ?? '';
   const [, count, unit] = /^(\d+)(ms|[smhd])$/.exec(limit) ?? [];
-  if (unit && expiryMs > Number(count) * UNIT_MS[unit]!) {
-    throw new InputError(`requestExpiry may be at most ${limit}, which is chain.request_memory`);
-  }
+  return unit ? Number(count) * UNIT_MS[unit]! : Infinity;
 }
 
 /** The time of an idle chain stands still, and this machine's clock may be wrong. */
@@ -128,17 +145,13 @@ export function timeOf(node: Connection, status: ApiChainStatusResult): number {
 }
 
 export class Envelopes {
-  /** Whether a node has said that the chain accepts them. A rule version never goes down. */
-  hasRequestIds = false;
   /** The name of the parent chain, or '', once a node has reported it. */
   parent?: string;
-  #question?: Promise<unknown>;
 
   constructor(private readonly transport: Transport, private chainId?: string) {}
 
-  /** Returns a salted envelope with the next nonce according to one node. */
+  /** Returns an envelope with the next nonce according to one node. */
   withNonce(sender: Sender, action: Action, options: SendOptions): Promise<Envelope> {
-    const { validFor } = options;
     return this.transport.run(async (node) => {
       const [{ status, common }, account] = await Promise.all([
         this.#quote(node, sender, action, options),
@@ -147,8 +160,9 @@ export class Envelopes {
       if (account.next_nonce === null) {
         throw node.unavailable(faultOf(status) ?? 'it has not caught up yet');
       }
-      const validUntil = validFor ? BigInt(status.final_height) + BigInt(validFor) : 0n;
-      return salted({ ...common, nonce: BigInt(account.next_nonce), validUntil }, action);
+      const validUntil =
+        BigInt(status.final_height) + BigInt(options.validFor || VALID_FOR_DEFAULT);
+      return { ...common, nonce: BigInt(account.next_nonce), validUntil };
     }, options);
   }
 
@@ -157,32 +171,12 @@ export class Envelopes {
     const { requestId: key, requestExpiry = EXPIRY_MS } = options;
     return this.transport.run(async (node) => {
       const { status, common } = await this.#quote(node, sender, action, options);
-      if (!this.hasRequestIds) {
-        throw new InputError(`request ids need rule version ${REQUEST_ID_RULES}, but the chain ` +
-          `has ${status.rules ?? 1}; leave out requestId, or have the governors run ` +
-          '`vtchain chain upgrade`');
-      }
       await checkExpiry(node, requestExpiry, key !== undefined);
-      const expiresMs = timeOf(node, status) + requestExpiry;
-      if (key === undefined) return { ...common, requestId: randomRequest(expiresMs) };
-      // A salt tells attempts with one key apart.
-      const salt = randomSalt();
-      if (!isMetered({ action })) {
-        return { ...common, gasLimit: salt, requestId: keyedRequest(key, expiresMs) };
-      }
-      const earlyMs = Number(salt) % (Math.floor(requestExpiry / 10) + 1);
-      return { ...common, requestId: keyedRequest(key, expiresMs - earlyMs) };
+      const nowMs = timeOf(node, status);
+      const requestId = key === undefined ? randomRequest(nowMs + requestExpiry)
+        : keyedRequest(key, nowMs + saltedExpiry(action, requestExpiry));
+      return { ...common, requestId };
     }, options);
-  }
-
-  /** Whether the chain accepts request ids. Concurrent callers share a request, and keep order. */
-  async acceptsIds({ signal, timeoutMs }: SendOptions): Promise<boolean> {
-    if (this.hasRequestIds) return true;
-    const ask = () => this.transport.run((node) => this.#status(node), { signal, timeoutMs });
-    // One caller's signal or timeout must not end the wait of another.
-    if (signal || timeoutMs !== undefined) await ask();
-    else await (this.#question ??= ask().finally(() => this.#question = undefined));
-    return this.hasRequestIds;
   }
 
   async #status(node: Connection): Promise<ApiChainStatusResult> {
@@ -192,13 +186,15 @@ export class Envelopes {
       throw new AccessError(
         `${node.endpoint.url} serves the chain ${status.chain_id}, not ${this.chainId}`);
     }
-    this.hasRequestIds ||= Number(status.rules) >= REQUEST_ID_RULES;
     this.parent = status.parent ?? '';
     return status;
   }
 
   async #quote(node: Connection, sender: Sender, action: Action, options: SendOptions) {
-    const { gasLimit = 0 } = options;
+    let { gasLimit = 0 } = options;
+    if (usesNonce(options) || options.requestId !== undefined) {
+      gasLimit = saltedGas(action, Number(gasLimit), usesNonce(options));
+    }
     const [status, price] = await Promise.all([
       this.#status(node),
       options.fee ?? node.call('tx.fee', {

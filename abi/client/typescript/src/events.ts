@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { RESPONSE_MAX, type Connection } from './connection.js';
-import { AccessError, UnavailableError } from './errors.js';
+import { UnavailableError } from './errors.js';
 import type { ApiRun, ApiTransaction, ApiTxProof } from './generated/api.js';
 import { sleep, type Transport } from './transport.js';
 
@@ -9,12 +9,11 @@ const SILENCE_MAX_MS = 40_000;
 const RECONNECT_MS = 100;
 /** A busy node is behind for moments, which is no outage. */
 const GRACE_MS = 1000;
-const BAD_ID = 'HTTP 400: Last-Event-ID is not an event id';
 
 interface Placed {
   chain: string;
   height: number;
-  /** The id of the event's block. `halted` and nodes of release 0.2.0 omit it. */
+  /** The id of the event's block. `halted` omits it. */
   block?: string;
 }
 
@@ -63,26 +62,17 @@ export async function* subscribe<T extends EventType>(
     const query = new URLSearchParams({
       chain: node.chain, types: types.join(), from: String(from), proof: String(proof),
     });
-    const request = async (id: string | undefined) => {
-      const headers: Record<string, string> = id ? { 'Last-Event-ID': id } : {};
-      const chunks = node.read(`/events?${String(query)}`, { headers }, () => SILENCE_MAX_MS);
-      await chunks.next();
-      return { node, chunks };
-    };
-    // Only a node of release 0.2.0 refuses a well-formed id with a block. It would ignore the
-    // header Last-Event-Block, but does not allow that to pages of other origins.
-    return request(after).catch((error: unknown) => {
-      const [, id] = /^(.+)@[0-9a-f]{64}$/i.exec(after ?? '') ?? [];
-      if (id && error instanceof AccessError && error.message.includes(BAD_ID)) return request(id);
-      throw error;
-    });
+    const headers: Record<string, string> = after ? { 'Last-Event-ID': after } : {};
+    const chunks = node.read(`/events?${String(query)}`, { headers }, () => SILENCE_MAX_MS);
+    await chunks.next();
+    return { node, chunks };
   };
   const report = (error: unknown) => transport.reportOutage(error);
   const findHealthy = () => transport
-    .run((node) => Promise.resolve(node.endpoint), { signal, timeoutMs: GRACE_MS }, 'search')
+    .run((node) => Promise.resolve(node.endpoint), { signal, timeoutMs: GRACE_MS })
     .catch(report);
   for (;;) {
-    const stream = await transport.run(open, { signal }, 'diagnostic').catch(report);
+    const stream = await transport.run(open, { signal }, true).catch(report);
     if (!stream) {
       await sleep(GRACE_MS, signal);
       continue;

@@ -7,6 +7,7 @@ import type { Connection } from './connection.js';
 import { checkProof, FileError, InputError, RpcError, UnavailableError } from './errors.js';
 import type { ApiHostedFile, Methods } from './generated/api.js';
 import type { Action } from './transaction.js';
+import { isDiagnostic } from './health.js';
 import { sleep, Transport, type CallOptions, type ConnectOptions } from './transport.js';
 
 /** A file is held in memory. `vtchain file` streams larger ones. */
@@ -57,8 +58,7 @@ export class FileClient {
 
   /** Calls any method of the API, like `Client.call`. */
   call<M extends keyof Methods>(method: M, params: Methods[M]['params'], options?: CallOptions) {
-    const use = this.#transport.health.useOf(method);
-    return this.#transport.run((node) => node.call(method, params), options, use);
+    return this.#transport.run((node) => node.call(method, params), options, isDiagnostic(method));
   }
 
   /** Looks a file up, also an erased one. Its owner and size are checked against the id. */

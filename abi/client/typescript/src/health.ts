@@ -1,83 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Connection, Endpoint } from './connection.js';
-import { AccessError, RpcError, type UnavailableError } from './errors.js';
+import { AccessError, RpcError } from './errors.js';
 import { nodeMethods, type ApiChainStatusResult } from './generated/api.js';
 
 const VERDICT_MS = 2000;
 const DIAGNOSTIC = /^(chain\.(status|draft_recovery|resume_voting)$|(backup|events|monitor)\.)/;
 
-/**
- * What a node is needed for. A diagnostic call and the search for a better node have their own
- * ways to go on when no node is healthy.
- */
-export type Use = 'read' | 'submission' | 'diagnostic' | 'search';
-
-interface State {
-  height: number;
-  fault?: string;
-}
-
-interface Verdict extends State {
-  expiry: number;
-  /** Whether the node was chosen because none was healthy. */
-  isFallback?: boolean;
+/** Operators need these methods most when no node is healthy. */
+export function isDiagnostic(method: string): boolean {
+  return nodeMethods.includes(method) || DIAGNOSTIC.test(method);
 }
 
 /** Decides which nodes may answer: those that are current and have the client's writes. */
 export class Health {
-  readonly #verdicts = new Map<Endpoint, Verdict>();
+  /** The height of each healthy node, and when that verdict expires. */
+  readonly #verdicts = new Map<Endpoint, { height: number; expiry: number }>();
   #written = 0;
 
-  constructor(private readonly warn: (outage: UnavailableError) => void) {}
-
-  /**
-   * Yields the healthy nodes, checking each when its turn comes, and passes the others to `fail`.
-   * If none is healthy, it yields those that answered, the highest first, and warns about each.
-   * Even then, a read needs the client's writes.
-   */
-  async *select(
-    nodes: readonly Connection[],
-    use: Use,
-    fail: (node: Connection, error: unknown) => void,
-  ): AsyncGenerator<Connection, void> {
+  /** Throws an UnavailableError unless the node is healthy. */
+  async check(node: Connection): Promise<void> {
     const written = this.#written;
-    const mayFallBack = use === 'read' || use === 'submission';
-    const isHealthy = ({ height, fault }: Verdict) => height >= written && !fault;
-    const isUsable = ({ height }: Verdict) =>
-      mayFallBack && (use === 'submission' || height >= written);
-    const passes = (verdict: Verdict) =>
-      isHealthy(verdict) || (verdict.isFallback && isUsable(verdict));
-    const fallbacks: (Verdict & { node: Connection })[] = [];
-    let isAnyHealthy = false;
-    for (const node of nodes) {
-      let verdict = this.#verdicts.get(node.endpoint);
-      if (!verdict || !passes(verdict) || performance.now() >= verdict.expiry) {
-        const found = await probe(node, written).catch((error) => fail(node, error));
-        if (!found) continue;
-        this.#verdicts.set(node.endpoint, verdict = fresh(found));
-      }
-      isAnyHealthy ||= isHealthy(verdict);
-      if (passes(verdict)) {
-        yield node;
-        continue;
-      }
-      if (isUsable(verdict)) fallbacks.push({ ...verdict, node });
-      fail(node, node.unavailable(verdict.height >= written ? verdict.fault!
-        : `it is at block ${verdict.height}, but this client has written to block ${written}`));
+    const known = this.#verdicts.get(node.endpoint);
+    if (known && known.height >= written && performance.now() < known.expiry) return;
+    const { height, fault } = await probe(node, written);
+    if (fault) throw node.unavailable(fault);
+    if (height < written) {
+      throw node.unavailable(
+        `it is at block ${height}, but this client has written to block ${written}`);
     }
-    if (isAnyHealthy) return;
-    for (const { node, height, fault } of fallbacks.sort((a, b) => b.height - a.height)) {
-      if (fault) this.warn(node.unavailable(fault));
-      this.#verdicts.set(node.endpoint, { ...fresh({ height, fault }), isFallback: true });
-      yield node;
-    }
-  }
-
-  useOf(method: string): Use {
-    // Operators need these methods most when no node is healthy.
-    if (nodeMethods.includes(method) || DIAGNOSTIC.test(method)) return 'diagnostic';
-    // Until the client has written, a lookup takes the nodes as a submission does.
-    return ['tx.get', 'tx.proof'].includes(method) && this.#written === 0 ? 'submission' : 'read';
+    this.#verdicts.set(node.endpoint, { height, expiry: performance.now() + VERDICT_MS });
   }
 
   forget(endpoint: Endpoint): void {
@@ -92,11 +43,7 @@ export class Health {
   }
 }
 
-function fresh(state: State): Verdict {
-  return { ...state, expiry: performance.now() + VERDICT_MS };
-}
-
-async function probe(node: Connection, written: number): Promise<State> {
+async function probe(node: Connection, written: number) {
   let status;
   try {
     status = await node.call('chain.status', {});

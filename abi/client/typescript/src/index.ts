@@ -35,7 +35,6 @@ export * from './private-files.js';
 export * from './proof.js';
 export { Proposal } from './proposal.js';
 export { deployedAddress, keyedRequest, randomRequest } from './requests.js';
-export { randomSalt } from './salt.js';
 export { decodeSignIn, signIn, verifySignIn, type SignInClaims } from './sign-in.js';
 export type { Statement, StatementEntry, StatementOptions } from './statement.js';
 export {

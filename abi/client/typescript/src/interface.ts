@@ -23,7 +23,7 @@ export interface Typed {
   readonly unit?: Unit;
 }
 
-/** What a method or an event may have from rule version 3 on. */
+/** What a method or an event may have. */
 export interface Worded {
   /** By language. It is foreign text. */
   readonly sentence?: Readonly<Record<string, string>>;

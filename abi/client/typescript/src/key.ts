@@ -35,7 +35,7 @@ export interface Sender {
   readonly address: string;
   /** How many signatures the fee must cover. */
   readonly signatures: number;
-  /** The address of the public key, if that is not the account's. It needs rule version 3. */
+  /** The address of the public key, if that is not the account's. */
   readonly signer?: string;
 }
 
@@ -52,13 +52,8 @@ export type AnySigner = Signer | AccountSigner;
 export function senderOf(signer: Omit<Signer, 'sign'> | Pick<AccountSigner, 'sender'>): Sender {
   if (!('scheme' in signer)) return signer.sender;
   const own = senderOfKey(schemeCodes[signer.scheme], signer.publicKey);
-  if (!('address' in signer) || typeof signer.address !== 'string') return own;
-  try {
-    return senderFor(signer.address, own);
-  } catch {
-    // A signer that was written for release 0.2.0 may have an address of another kind.
-    return own;
-  }
+  const hasAddress = 'address' in signer && typeof signer.address === 'string';
+  return hasAddress ? senderFor(signer.address as string, own) : own;
 }
 
 /** Returns the account that has the address of one key. */

@@ -4,7 +4,7 @@ import { equalBytes } from '@noble/curves/utils.js';
 import { formatAddress, type Prefix } from './address.js';
 import { concat, fromHex, Reader, taggedHash, toHex, uint } from './bytes.js';
 import { decodeRecord, entryKey } from './codec.js';
-import { checkProof, messageOf, ProofError, type ReceiptCode } from './errors.js';
+import { checkProof, ExecutionError, messageOf, ProofError, type ReceiptCode } from './errors.js';
 import type { ApiTxProof } from './generated/api.js';
 import { keyLayouts, receiptCodes, type Keys, type Records } from './generated/records.js';
 import { decodeTransaction, type DecodedTransaction } from './transaction.js';
@@ -104,11 +104,34 @@ function merkleRoot(leaf: Uint8Array, index: number, count: number, path: string
   return toHex(node);
 }
 
+/** A transaction that is proven to have succeeded. */
+export type ProvenSuccess = ProvenTransaction & { receipt: ProvenReceipt };
+
 /**
- * Checks a result of `tx.proof` against a block id that you trust: that of the transaction's
- * block, or that of the next one if the proof has the receipt.
+ * Checks that a result of `tx.proof` shows a transaction that has succeeded. You trust the block
+ * after its own, which proves its receipt. One that has failed is an ExecutionError.
  */
 export function verifyTransaction(
+  proof: ApiTxProof,
+  trustedBlockId: string,
+  prefix?: Prefix,
+): ProvenSuccess {
+  return requireSuccess(verifyInclusion(proof, trustedBlockId, prefix));
+}
+
+export function requireSuccess({ receipt, ...proven }: ProvenTransaction): ProvenSuccess {
+  checkProof(receipt !== undefined, 'the proof has no receipt, so the transaction may have ' +
+    'failed; ask for it again once the next block is final');
+  const { code } = receipt;
+  if (code === 'done') return { ...proven, receipt };
+  throw new ExecutionError(`the proof shows that the transaction failed: ${code}`, code);
+}
+
+/**
+ * Checks only that a transaction is in a block, where it may have failed. You trust that block,
+ * or the next one if the proof has the receipt.
+ */
+export function verifyInclusion(
   proof: ApiTxProof,
   trustedBlockId: string,
   prefix?: Prefix,

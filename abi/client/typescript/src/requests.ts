@@ -7,8 +7,7 @@ import { InputError } from './errors.js';
 import { randomSalt } from './salt.js';
 import type { RequestId } from './transaction.js';
 
-/** The first rule version that accepts request ids. */
-export const REQUEST_ID_RULES = 3;
+export const EXPIRY_MS = 300_000;
 const KEY_BYTES_MAX = 256;
 
 /** Returns the name of a member that looks like a request id, other than `except`. */
@@ -53,6 +52,10 @@ export function randomRequest(expiresMs: number | bigint): RequestId {
   // Beginning with the expiry saves the nodes work.
   id.set(uint(BigInt.asUintN(32, BigInt(expiresMs)), 4).reverse());
   return { id: toHex(id), isKeyed: false, expiresMs: BigInt(expiresMs) };
+}
+
+export function randomKey(): string {
+  return randomRequest(0).id;
 }
 
 /** Returns the address of the contract that a transaction with a request id deploys. */

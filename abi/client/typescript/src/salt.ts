@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-// Gives equal transactions different ids. core/wire/salt.h defines the method.
+// Gives different ids to equal transactions that have one nonce or one key. Otherwise they would
+// be one transaction, and both senders would get its receipt.
 import { randomBytes } from '@noble/hashes/utils.js';
 import { Reader } from './bytes.js';
-import { gasEstimate } from './compound.js';
-import type { ApiTxSimulateResult } from './generated/api.js';
 import { kinds } from './generated/records.js';
 import type { DecodedTransaction, Envelope } from './transaction.js';
 
 const SALT_MIN = 1n << 52n;
-const GAS_RANGE = 1n << 14n;
+const GAS_RANGE = 1 << 14;
+/** Such a limit may be the chain's maximum, and the salt is under a thousandth of it. */
+const GAS_AMPLE = 1 << 24;
 
-/** Returns a random height that no chain reaches, for `Envelope.validUntil`. */
-export function randomSalt(): bigint {
+/** Returns 52 random bits. */
+export function randomSalt(): number {
   // Node.js 18 lacks this global. A salt must be unique, but need not be secret.
-  if (!globalThis.crypto) return SALT_MIN + BigInt(Math.floor(Math.random() * Number(SALT_MIN)));
-  return SALT_MIN + (new Reader(randomBytes(8)).bigint(8) % SALT_MIN);
+  if (!globalThis.crypto) return Math.floor(Math.random() * Number(SALT_MIN));
+  return Number(new Reader(randomBytes(8)).bigint(8) % SALT_MIN);
 }
 
 /** Whether `validUntil` is a real limit, rather than zero or a salt. */
@@ -28,13 +29,22 @@ export function isMetered({ action }: Pick<DecodedTransaction, 'action'>): boole
 }
 
 export function salted(envelope: Envelope, action: DecodedTransaction['action']): Envelope {
-  const salt = randomSalt();
+  const salt = SALT_MIN + BigInt(randomSalt());
   if (envelope.validUntil === 0n) return { ...envelope, validUntil: salt };
   return isMetered({ action }) ? envelope : { ...envelope, gasLimit: salt };
 }
 
-export function saltedEstimate(trial: ApiTxSimulateResult, validFor = 0): number {
-  const gas = gasEstimate(trial);
-  const spare = Math.floor((gas - Number(trial.gas_used)) / 4);
-  return validFor && spare > 0 ? gas - (Number(randomSalt() % GAS_RANGE) % (spare + 1)) : gas;
+/** Unused gas is refunded, and a kind that is not metered ignores the limit. */
+export function saltedGas(
+  action: DecodedTransaction['action'],
+  gasLimit: number,
+  usesNonce: boolean,
+): number {
+  if (!isMetered({ action })) return randomSalt();
+  const salt = usesNonce ? randomSalt() % GAS_RANGE : 0;
+  return gasLimit >= GAS_AMPLE ? gasLimit - salt : gasLimit + salt;
+}
+
+export function saltedExpiry(action: DecodedTransaction['action'], expiryMs: number): number {
+  return expiryMs - (isMetered({ action }) ? randomSalt() % (Math.floor(expiryMs / 10) + 1) : 0);
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { assetParameter } from './amount.js';
-import type { Connection } from './connection.js';
-import { RpcError } from './errors.js';
-import { rpcCodes, type ApiAccountStatementResult, type Methods } from './generated/api.js';
+import type { ApiAccountStatementResult } from './generated/api.js';
 import type { CallOptions, Transport } from './transport.js';
 
 export type StatementEntry = ApiAccountStatementResult['entries'][number];
@@ -27,19 +25,6 @@ export interface Statement extends AsyncIterable<StatementEntry> {
   completeFrom: number;
 }
 
-type Params = Methods['account.statement']['params'];
-
-async function ask(node: Connection, params: Params): Promise<ApiAccountStatementResult> {
-  try {
-    return await node.call('account.statement', params);
-  } catch (error) {
-    // Another listed node may run a release that has statements.
-    if (!(error instanceof RpcError) || error.code !== rpcCodes.method) throw error;
-    throw new RpcError(`${node.endpoint.url} has no statements; use a coordinator of release ` +
-      '0.3.0 or later', rpcCodes.elsewhere, error.data);
-  }
-}
-
 function lastHeight(page: ApiAccountStatementResult): number {
   return Number(page.entries.at(-1)?.height ?? 0);
 }
@@ -54,13 +39,13 @@ export async function loadStatement(
   const period = { address, asset, from_ms: from?.valueOf(), to_ms: to?.valueOf(), count };
   // The newest entry is fixed first, because the account may go on paying meanwhile.
   const [newest, first] = await transport.run(async (node) => [
-    await ask(node, { ...period, newest_first: true, count: 1 }),
-    await ask(node, period),
+    await node.call('account.statement', { ...period, newest_first: true, count: 1 }),
+    await node.call('account.statement', period),
   ], options);
   const end = lastHeight(newest);
   const pageAfter = (previous: ApiAccountStatementResult, next: string) =>
     transport.run(async (node) => {
-      const page = await ask(node, { ...period, page: next });
+      const page = await node.call('account.statement', { ...period, page: next });
       if (Number(page.height) < Math.max(Number(newest.height), end) ||
         page.opening !== previous.closing || Number(page.complete_from) > lastHeight(previous)) {
         throw node.unavailable(

@@ -9,6 +9,7 @@ import { InputError } from './errors.js';
 import { decodeEthereum } from './ethereum.js';
 import { kinds, type Payloads, type Records } from './generated/records.js';
 import { MULTISIG_SCHEME, PASSKEY_SCHEME, senderOf, type AnySigner, type Sender } from './key.js';
+import { EXPIRY_MS, randomRequest } from './requests.js';
 
 const VERSION = 1;
 const VERSION_3 = 3;
@@ -38,14 +39,17 @@ export interface Envelope {
   gasLimit: bigint;
   /** In smallest units of the gas asset. */
   fee: bigint;
-  /** If it is present, it replaces `nonce` and `validUntil`. It needs rule version 3. */
+  /** If it is present, it replaces `nonce` and `validUntil`. */
   requestId?: RequestId;
-  /** Asks for the wire format of version 3 even with a nonce. It needs rule version 3. */
+  /** Asks for the wire format of version 3 even with a nonce. */
   version?: 3;
 }
 
-/** An envelope that has a request id, and so needs no nonce. */
-export type RequestEnvelope = Omit<Envelope, 'nonce' | 'validUntil'> & { requestId: RequestId };
+/**
+ * An envelope without a nonce. Unless it has `requestId`, each transaction that is signed with it
+ * gets a random one, which expires in 5 minutes by this machine's clock.
+ */
+export type RequestEnvelope = Omit<Envelope, 'nonce' | 'validUntil'>;
 
 /** Two strings, so that it can be stored as JSON and sent again after a restart. */
 export interface SignedTransaction {
@@ -119,6 +123,9 @@ export function encodeUnsigned(
   payload: Uint8Array,
   envelope: Envelope | RequestEnvelope,
 ): Uint8Array {
+  if (!envelope.requestId && ((envelope as Envelope).nonce ?? NO_NONCE) === NO_NONCE) {
+    envelope = { ...envelope, requestId: randomRequest(Date.now() + EXPIRY_MS) };
+  }
   const account = sender.signer === undefined ? undefined : parseAddress(sender.address!);
   // Version 1 has no room for an account, or for the signature of a passkey.
   const isVersion3 = Boolean(account ?? envelope.requestId) || envelope.version === VERSION_3 ||

@@ -4,7 +4,7 @@ import {
   AccessError, checkSwitch, InputError, ProofError, RpcError, UnavailableError,
 } from './errors.js';
 import { rpcCodes } from './generated/api.js';
-import { Health, type Use } from './health.js';
+import { Health } from './health.js';
 
 const BACKOFF_FIRST_MS = 50;
 const BACKOFF_MAX_MS = 2000;
@@ -23,12 +23,11 @@ export interface ConnectOptions {
   timeoutMs?: number;
   /** How long one node may take for one request; 10,000 by default. */
   requestTimeoutMs?: number;
-  /** Also accepts answers from nodes that are behind or cut off. */
+  /** Also reads from nodes that are behind or cut off, instead of waiting for a healthy one. */
   allowStale?: boolean;
   /**
    * A subscription calls it repeatedly while it finds no healthy node, and ends if it throws.
-   * If no node is healthy, a call reports that here and goes ahead. The default is a warning on
-   * the console.
+   * The default is a warning on the console.
    */
   onOutage?: (error: UnavailableError) => void;
 }
@@ -94,7 +93,7 @@ class Failures {
 
 /** Retries and failover among the nodes of one chain. */
 export class Transport {
-  readonly health = new Health((outage) => this.reportOutage(outage));
+  readonly health = new Health();
   readonly #endpoints: Endpoint[];
   readonly #options: ConnectOptions;
   #current = 0;
@@ -113,43 +112,41 @@ export class Transport {
   /**
    * Runs `task` on one healthy node after another while they are unavailable. A node that
    * refuses access or gives a false proof is not asked again in this run. What one node does not
-   * find, the others are asked for once. A diagnostic run checks no node after the first round.
+   * find, the others are asked for once. A lenient task is right on a node in any state, as a
+   * submission is, so it gets the others if no node is healthy.
    */
   async run<T>(
     task: (node: Connection) => Promise<T>,
     options: CallOptions = {},
-    use: Use = 'read',
+    isLenient = false,
   ): Promise<T> {
     const { signal } = options;
     const failures = new Failures(this.#endpoints.length, this.deadline(options));
     const isAlone = this.#endpoints.length === 1;
     const order = [...this.#endpoints.slice(this.#current),
       ...this.#endpoints.slice(0, this.#current)];
-    // A search has no better node to wait for if there is only one.
-    if (use === 'search' && isAlone) use = 'read';
+    let mustCheck = !this.#options.allowStale && !(isLenient && isAlone);
     for (let round = 1; ; round++) {
-      const fail = ({ endpoint }: Connection, error: unknown) => {
-        failures.add(endpoint, error);
-        if (!isAlone || !failures.missing) this.health.forget(endpoint);
-        // Every node gets its turn, however long the others took.
-        if (round > 1 && use !== 'diagnostic') failures.throwIfFinal();
-      };
-      const nodes = order.filter((endpoint) => !failures.excluded.has(endpoint))
-        .map((endpoint) => this.#connect(endpoint, signal));
-      // The only node gets a submission in any state, so a check would delay it.
-      const isDirect = use === 'submission' && isAlone && round === 1;
-      const mustCheck =
-        !this.#options.allowStale && !isDirect && !(use === 'diagnostic' && (isAlone || round > 1));
-      for await (const node of mustCheck ? this.health.select(nodes, use, fail) : nodes) {
+      let isAnyHealthy = !mustCheck;
+      for (const endpoint of order.filter((one) => !failures.excluded.has(one))) {
+        const node = this.#connect(endpoint, signal);
         try {
+          if (mustCheck) await this.health.check(node);
+          isAnyHealthy = true;
           const result = await task(node);
-          this.#current = this.#endpoints.indexOf(node.endpoint);
+          this.#current = this.#endpoints.indexOf(endpoint);
           return result;
         } catch (error) {
-          fail(node, error);
+          failures.add(endpoint, error);
+          if (!isAlone || !failures.missing) this.health.forget(endpoint);
+          // Every node gets its turn, however long the others took.
+          if (round > 1 && !isLenient) failures.throwIfFinal();
         }
       }
-      if (use === 'diagnostic' && mustCheck && !failures.missing) continue;
+      if (isLenient && !isAnyHealthy) {
+        mustCheck = false;
+        continue;
+      }
       failures.throwIfFinal();
       const pause = Math.min(BACKOFF_FIRST_MS * 2 ** round, BACKOFF_MAX_MS);
       await sleep(pause * (0.5 + Math.random() / 2), signal);
@@ -163,7 +160,7 @@ export class Transport {
 
   /** Runs a task that submits transactions. */
   submit<T>(task: (node: Connection) => Promise<T>, options?: CallOptions): Promise<T> {
-    return this.run(task, options, 'submission');
+    return this.run(task, options, true);
   }
 
   /** Makes the next run start with another node. */

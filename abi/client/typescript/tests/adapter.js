@@ -57,7 +57,7 @@ function sendOptions({ fee, wait, sponsor, ordered, ...request }) {
     fee, wait, sponsor, ordered, gasLimit: request.gas_limit ?? undefined,
     otherKey: request.other_key,
     validFor: request.valid_for, requestId: request.request_id ?? undefined,
-    requestExpiry: request.request_expiry_ms, onSigned: request.unobserved ? undefined : onSigned,
+    requestExpiry: request.request_expiry_ms, onSigned,
   };
 }
 
@@ -110,6 +110,10 @@ const operations = {
     const decoded = vt.decodeTransaction(raw);
     return vt.signTransaction(await signerOf(key), decoded.action, decoded);
   },
+  async sign_plainly({ key, raw }) {
+    const { action, chainId, gasLimit, fee } = vt.decodeTransaction(raw);
+    return vt.signTransaction(await signerOf(key), action, { chainId, gasLimit, fee });
+  },
   connect({ nodes, chain, token, ca, certificate, certificate_key, ...rest }) {
     const tls = { ca: read(ca), cert: read(certificate), key: read(certificate_key) };
     client = new vt.Client({
@@ -150,6 +154,7 @@ const operations = {
   },
   last_signed: () => lastSigned,
   wait: ({ id, raw }) => client.wait({ id, raw }),
+  submit: async ({ id, raw }) => (await client.submit({ id, raw }, 'final')).id,
   submit_many: async ({ transactions, other_key: otherKey }) =>
     (await client.submitMany(transactions, { otherKey }))
       .map((error) => error ? describe(error) : { result: null }),
@@ -186,6 +191,7 @@ const operations = {
     const { id, receipt } = vt.verifyTransaction(proof, block);
     return { id, code: receipt.code };
   },
+  verify_inclusion: ({ proof, block }) => vt.verifyInclusion(proof, block).id,
   verify_account: ({ address, proof, root }) =>
     vt.verifyEntry('account', { address }, proof, root)?.token,
   verify_holder: ({ address, id, proof, root }) =>

@@ -44,6 +44,6 @@ test('a page pays and proves it', { timeout: 120_000 }, async (t) => {
   });
   const [result] = await once(server, 'result');
   assert.deepEqual(result, {
-    isHeard: true, isResumed: true, namesBlock: [true, true, false], code: 'done', units: '25000',
+    isHeard: true, isResumed: true, namesBlock: [true, true], code: 'done', units: '25000',
   });
 });

@@ -10,16 +10,15 @@ async function run({ nodes, genesis, chainId, keyFile }) {
   const events = client.events(['transaction'], { after: String(height - 1) });
   const { value: event } = await events.next();
   await events.return();
-  // The network fails once. Then the node answers like one of release 0.2.0.
+  // The network fails once.
   const sent = [];
-  const likeOldNode = async (url, init) => {
+  const failingOnce = async (url, init) => {
     const last = init.headers['Last-Event-ID'];
     if (last && sent.push(last) === 1) throw new TypeError('Failed to fetch');
-    return last?.includes('@')
-      ? new Response('Last-Event-ID is not an event id\n', { status: 400 }) : fetch(url, init);
+    return fetch(url, init);
   };
   const { id: block } = await client.call('block.get', { height: height - 1 });
-  const resumed = new Client({ nodes, chain: 'trade', fetch: likeOldNode })
+  const resumed = new Client({ nodes, chain: 'trade', fetch: failingOnce })
     .events(['transaction'], { after: `${height - 1}@${block}` });
   const { value: again } = await resumed.next();
   await resumed.return();

@@ -39,7 +39,6 @@ export async function requests(client: Client, key: Key, board: MultisigAccount)
   await client.send(board.signer([key]), action, { requestId: 'order-1' });
   const common = { chainId: '', gasLimit: 0n, fee: 0n };
   await signTransaction(key, action, { ...common, requestId: keyedRequest('order-1', 0) });
-  // @ts-expect-error An envelope needs a nonce or a request id.
   await signTransaction(key, action, common);
   // @ts-expect-error An account cannot sign without its members' keys.
   await client.send(board, action);

@@ -40,7 +40,6 @@ type request struct {
 	Account, Out     string
 	Keys, Files      []string
 	Ordered          bool
-	Unobserved       bool
 	OtherKey         bool          `json:"other_key"`
 	RequestID        *string       `json:"request_id"`
 	RequestExpiryMs  time.Duration `json:"request_expiry_ms"`
@@ -100,10 +99,7 @@ func (r request) options() []client.SendOption {
 	options := []client.SendOption{
 		client.WithSponsor(r.Sponsor),
 		client.RequestExpiry(r.RequestExpiryMs * time.Millisecond),
-	}
-	if !r.Unobserved {
-		remember := func(tx client.SignedTransaction) error { lastSigned.Store(&tx); return nil }
-		options = append(options, client.OnSigned(remember))
+		client.OnSigned(func(tx client.SignedTransaction) error { lastSigned.Store(&tx); return nil }),
 	}
 	if r.RequestID != nil {
 		options = append(options, client.WithRequestID(*r.RequestID))
@@ -148,7 +144,7 @@ var operations = map[string]func(request) any{
 	"load_key": func(r request) any { return client.Must(client.LoadKey(r.File, r.Password)).Address() },
 	"new_key":  newKey,
 	"decode": func(r request) any {
-		tx := client.Must(client.DecodeFullTransaction(r.Raw))
+		tx := client.Must(client.DecodeTransaction(r.Raw))
 		fields := []any{tx.ID, tx.Sender, tx.Nonce, tx.ValidUntil, tx.Fee}
 		if found := tx.RequestID; found != nil {
 			fields = append(fields, found.ID, found.Keyed, found.ExpiresMs)
@@ -159,8 +155,12 @@ var operations = map[string]func(request) any{
 		return fields
 	},
 	"sign": func(r request) any {
-		decoded := client.Must(client.DecodeFullTransaction(r.Raw))
-		return client.Must(client.SignFullTransaction(r.signer(), decoded.Payload, decoded.FullEnvelope()))
+		decoded := client.Must(client.DecodeTransaction(r.Raw))
+		return client.Must(client.SignTransaction(r.signer(), decoded.Payload, decoded.Envelope))
+	},
+	"sign_plainly": func(r request) any {
+		tx := client.Must(client.DecodeTransaction(r.Raw))
+		return client.Must(client.SignTransaction(r.signer(), tx.Payload, client.NewEnvelope(tx.ChainID, tx.GasLimit, tx.Fee)))
 	},
 	"connect":          connect,
 	"rpc":              callByName,
@@ -188,6 +188,9 @@ var operations = map[string]func(request) any{
 	"last_signed": func(request) any { return lastSigned.Load() },
 	"wait": func(r request) any {
 		return client.Must(chain.Wait(ctx, client.SignedTransaction{ID: r.ID, Raw: r.Raw}))
+	},
+	"submit": func(r request) any {
+		return client.Must(chain.Submit(ctx, client.SignedTransaction{ID: r.ID, Raw: r.Raw}, api.StageFinal)).ID
 	},
 	"submit_many": func(r request) any {
 		answers := []object{}
@@ -224,6 +227,9 @@ var operations = map[string]func(request) any{
 	"verify_transaction": func(r request) any {
 		proven := client.Must(client.VerifyTransaction(unmarshal[api.TxProof](r.Proof), r.Block))
 		return object{{"id", proven.ID}, {"code", proven.Receipt.Code}}
+	},
+	"verify_inclusion": func(r request) any {
+		return client.Must(client.VerifyInclusion(unmarshal[api.TxProof](r.Proof), r.Block)).ID
 	},
 	"verify_account": func(r request) any {
 		account := client.Must(client.VerifyEntry(records.KeyOfAccount(r.Address), unmarshal[api.Hex](r.Proof), r.Root))

@@ -7,7 +7,8 @@ import { subscribe } from '../events.js';
 import type { Methods } from '../generated/api.js';
 import { lookups, type Keys, type Records } from '../generated/records.js';
 import {
-  asProof, decodeHeader, verifyEntry, type Header, type ProvenTransaction,
+  asProof, decodeHeader, requireSuccess, verifyEntry,
+  type Header, type ProvenSuccess, type ProvenTransaction,
 } from '../proof.js';
 import { Transport, type CallOptions, type ConnectOptions } from '../transport.js';
 import type { Checkpoint } from './epoch.js';
@@ -73,14 +74,27 @@ export class LightClient {
     }
   }
 
-  /** Proves a final transaction, and its receipt once the next block is final too. */
-  transaction(id: string, options?: CallOptions): Promise<ProvenTransaction> {
+  /**
+   * Proves that a transaction has succeeded, and waits for the next block, which has its receipt.
+   * One that has failed is an ExecutionError.
+   */
+  async transaction(id: string, options?: CallOptions): Promise<ProvenSuccess> {
+    return requireSuccess(await this.#prove(id, true, options));
+  }
+
+  /** Proves only that a transaction is in a final block, where it may have failed. */
+  inclusion(id: string, options?: CallOptions): Promise<ProvenTransaction> {
+    return this.#prove(id, false, options);
+  }
+
+  #prove(id: string, needsReceipt: boolean, options?: CallOptions): Promise<ProvenTransaction> {
     return this.#transport.run(async (node) => {
       const proof = await node.call('tx.proof', { id });
       const newest = proof.executed ?? proof.block;
       if (!newest) throw node.unavailable('the transaction is not final yet');
+      if (needsReceipt && !proof.executed) throw node.unavailable('the receipt is not proven yet');
       const borders = await this.#borders(node, decodeHeader(newest.header).epoch);
-      const proven = this.#verifier.transaction({ ...proof, borders });
+      const proven = this.#verifier.inclusion({ ...proof, borders });
       checkProof(proven.id === id.toLowerCase(), 'the node proved another transaction');
       return proven;
     }, options);

@@ -6,7 +6,8 @@ import { checkProof } from '../errors.js';
 import type { ApiTxProof } from '../generated/api.js';
 import type { TxSwitch } from '../generated/records.js';
 import {
-  asProof, decodeHeader, verifyTransaction, type Header, type ProvenTransaction,
+  asProof, decodeHeader, requireSuccess, verifyInclusion,
+  type Header, type ProvenSuccess, type ProvenTransaction,
 } from '../proof.js';
 import type { Checkpoint, Epoch } from './epoch.js';
 import { PROTOCOL_VERSION, verifyFinality } from './finality.js';
@@ -73,13 +74,21 @@ export class Verifier {
     });
   }
 
-  /** Verifies a result of `tx.proof`, or a file from `vtchain tx show --proof`. */
-  transaction(proof: ApiTxProof & { borders?: readonly Border[] }): ProvenTransaction {
+  /**
+   * Verifies that a result of `tx.proof`, or a file from `vtchain tx show --proof`, shows a
+   * transaction that has succeeded. One that has failed is an ExecutionError.
+   */
+  transaction(proof: ApiTxProof & { borders?: readonly Border[] }): ProvenSuccess {
+    return requireSuccess(this.inclusion(proof));
+  }
+
+  /** Verifies only that the transaction is in a final block, where it may have failed. */
+  inclusion(proof: ApiTxProof & { borders?: readonly Border[] }): ProvenTransaction {
     return asProof(() => {
       const newest = proof.executed ?? proof.block;
       checkProof(newest !== undefined, 'the transaction is not final');
       const { id } = this.header(newest.header, newest.seal, proof.borders);
-      return verifyTransaction(proof, id, this.#trusted.prefix);
+      return verifyInclusion(proof, id, this.#trusted.prefix);
     });
   }
 

@@ -40,7 +40,7 @@ async function load(chain: string, id: string, prefix: 'vt' | 'vs', signal: Abor
   }
   let proven: ProvenTransaction | undefined;
   const verdict = await judge(chain, async () => {
-    proven = await (await anchorOf(chain)).light.transaction(id, briefly(signal));
+    proven = await (await anchorOf(chain)).light.inclusion(id, briefly(signal));
     return checkTransaction(chain, answer, proven, briefly(signal));
   });
   if (proven) return { answer, verdict, decoded: proven, timeMs: proven.block.timeMs };
