@@ -22,7 +22,7 @@ import {
   METHODS, type Answer, type Failure, type MethodName, type Moved, type Notification,
   type Request, type Settings,
 } from './protocol.js';
-import { describeAsset, proofFile, proveStorage, quote } from './queries.js';
+import { describeAsset, proveStorage, proveTransaction, quote } from './queries.js';
 import type { Signing } from './signing.js';
 
 const RUNNING_MAX = 6;
@@ -168,7 +168,7 @@ export class Host {
       return `${formatNumber(formatAmount(amountOf(units), info.decimals))} ${info.symbol}`;
     },
     ...fileMethods(() => new PageFiles(this.signing, this.signal)),
-    proof: (id) => this.#proof(hash(id)),
+    proof: (id) => proveTransaction(this.#client, this.application, hash(id), this.signal),
     save: async (name, data) => {
       const isData = typeof data === 'string' || data instanceof Uint8Array;
       if (!isData || data.length > FILE_BYTES_MAX) {
@@ -232,10 +232,5 @@ export class Host {
       contract.catch(() => this.#contracts.delete(name));
     }
     return this.#contracts.get(name)!;
-  }
-
-  /** Writes the file that `vtchain tx show --proof` does. */
-  async #proof(id: string): Promise<string> {
-    return proofFile(this.#client, this.application, await this.#client.call('tx.proof', { id }));
   }
 }

@@ -38,7 +38,7 @@ export async function checkCall(client: Client, caller: string, actions: Action[
 }
 
 /** Completes a proof with the epoch changes that lead to it from the genesis file. */
-export async function proofFile(
+async function proofFile(
   client: Client,
   { chain, chainId }: Release,
   proof: { epoch?: unknown },
@@ -51,6 +51,21 @@ export async function proofFile(
     borders.push(...page.slice(0, epoch - borders.length));
   }
   return JSON.stringify({ vtchain_proof: 1, chain, chain_id: chainId, ...proof, borders });
+}
+
+/** Writes the file that `vtchain tx show --proof` does. The next block proves the receipt. */
+export async function proveTransaction(
+  client: Client,
+  release: Release,
+  id: string,
+  signal: AbortSignal,
+): Promise<string> {
+  for (let tries = 0; tries < PROOF_TRIES; tries++) {
+    const proof = await client.call('tx.proof', { id }, { signal });
+    if (proof.executed) return proofFile(client, release, proof);
+    await sleep(PROOF_RETRY_MS, signal);
+  }
+  throw new UnavailableError('no final block proves the receipt yet; try again later');
 }
 
 /** Writes the file that `vtchain contract prove` does. */
