@@ -106,9 +106,11 @@ static vt_status on_status(void *ctx, struct vt_chain_status *out,
                                           : vt_sources_each(light, look, out);
     vt_light_learn(light);
     vt_trail_retry(light);
-    if (!vt_forks_fill_status(light, out) && up == 0) {
-        vt_sources_tell(light, &faults);
-        return vt_err_set(err, VT_E_IO, "%s", faults.message);
+    if (!vt_forks_fill_status(light, out) && up == 0 &&
+        vt_sources_ask(light, look, out, &faults) != VT_OK) {
+        (void)vt_err_set(err, VT_E_IO, "%s", faults.message);
+        vt_far_forget(&faults);
+        return VT_E_IO;
     }
     if (!vt_heads_get(light, NULL, &head)) {
         return vt_err_set(err, VT_E_IO, "no data node has shown a block yet");

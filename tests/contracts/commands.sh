@@ -88,6 +88,7 @@ expect 0 vtchain contract new counter
 refused 4 "was not deployed" vtchain contract query counter get
 refused 1 "add a \`migrate\` method" vtchain contract upgrade vault counter
 refused 2 "--key NAME is missing" vtchain contract call vault spin --keys home
+refused 2 "--key NAME is missing" vtchain contract call vault spin --node 127.0.0.1:1
 same "$(nonce)" "$before" "transactions after mistakes"
 expect 1 vtchain contract call vault refuse no --gas 200000000 --json
 same "$(json '.error | "\(.code) \(.run.error | tojson)"')" \

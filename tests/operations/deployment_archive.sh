@@ -27,7 +27,7 @@ retain = 100 blocks
 hosts = node2
 interval = 1s
 END
-require vtchain net init d.ini --out "$net" --no-password
+expect 5 vtchain net init d.ini --out "$net" --no-password
 nodes=2
 start_all
 require vtchain net init d.ini --out "$net" --wait 2m

@@ -38,10 +38,10 @@ access = listed
 permissions.register_assets = operator
 END
 (umask 077 && echo 'correct horse' >password)
-require deploy --password-file password
+expect 5 deploy --password-file password
 same "$(json .complete)" false "before the nodes run"
-expect 1 deploy --wait 1ms
-same "$(json .error.code)" incomplete "--wait without nodes"
+expect 5 deploy --wait 1ms
+same "$(json .complete)" false "--wait without nodes"
 require vtchain context set net "$(api 1)" --token-file "$net/admin/api.token" \
     --tls-ca "$net/admin/ca/trust.crt" --keys "$net/admin/keys"
 nodes=2
@@ -63,10 +63,10 @@ echo 'permissions.deploy = operator' >>d.ini
 expect 0 deploy --dry-run
 has "$(steps)" "plan gold: set permissions.deploy=operator"
 same "$(parameter permissions.deploy)" anybody "after a dry run"
-expect 0 deploy
+expect 5 deploy
 has "$(steps)" "run gold: change the read policy" "wait gold: make node2 a validator"
 same "$(parameter permissions.deploy)" operator "the permission"
-expect 0 deploy
+expect 5 deploy
 same "$(json '[.hosts[].needs] | join(" ")')" "nothing restart" "until node2 has restarted"
 stop_node TERM 2
 start_node 2

@@ -73,7 +73,7 @@ if [ -n "$has_pages" ]; then
     refused 7 "sned" "$@" 'wallet_sections = sned'
     refused 7 "none.png" "$@" 'logo = none.png'
     describe "$@" '[oidc]' 'issuer = https://127.0.0.1:1' 'audience = x' '[groups]' 'Audit = *:read'
-    require vtchain net init d.ini --out site
+    expect 5 vtchain net init d.ini --out site
     expect 0 vtchain config check site/a/node.ini
     same "$(grep -c service out.txt)" 0 "warnings"
     run openssl x509 -in site/a/pages.crt -noout -checkhost w.x.example
@@ -82,17 +82,17 @@ if [ -n "$has_pages" ]; then
     expect 0 vtchain config check site/a/plain.ini
     has "$out$err" "speaks https" "does not trust"
     describe "$@"
-    expect 0 vtchain net init d.ini --out site
+    expect 5 vtchain net init d.ini --out site
     has "$out" "Delete a/grants/group-Audit.ini on its host too"
 
     # A chain with sign-in is listed unless the file says otherwise.
     set -- '[chain.main]' 'sign_in = own' "$@"
     describe "$@"
-    expect 0 vtchain net init d.ini --out shop
+    expect 5 vtchain net init d.ini --out shop
     same "$(grep -c WARNING out.txt)" 0 "warnings of a listed chain"
     expect 0 grep -x 'access = listed' shop/a/main.ini
     sed 's/^sign_in.*/&\naccess = open/' d.ini >open.ini
-    expect 0 vtchain net init open.ini --out public
+    expect 5 vtchain net init open.ini --out public
     has "$out" "WARNING: open.ini:5: main has" "every customer's data"
     sed 's/^sign_in.*/economy = standard/' d.ini >plain.ini
     for file in open.ini plain.ini; do
@@ -102,12 +102,12 @@ if [ -n "$has_pages" ]; then
     expect 0 grep -x 'sign_in_rights = main:own' shop/a/node.ini
     expect 0 vtchain net init open.ini --out shop --dry-run
     has "$out" "this opens the listed chain main" "needs --confirm"
-    expect 0 vtchain net init open.ini --out shop --confirm
+    expect 5 vtchain net init open.ini --out shop --confirm
     has "$out" "+ [channel] access = open"
 
     # Outside sites come in addition to the pages.
     describe "$@" 'outside_sites = https://Shop.example:443/, http://localhost:81'
-    expect 0 vtchain net init d.ini --out shop
+    expect 5 vtchain net init d.ini --out shop
     for host in a b; do
         expect 0 grep -x 'sign_in = https://x.example, https://shop.example, http://localhost:81' "shop/$host/node.ini"
         expect 0 grep -x 'origins = https://shop.example, http://localhost:81' "shop/$host/node.ini"
@@ -118,7 +118,7 @@ if [ -n "$has_pages" ]; then
     refused 11 "drops https://s.example" "$@" 'outside_sites = https://s.example' '[nodes]' 'api.origins = https://t.example'
     refused 10 "only in [pages]" "$@" '[host.a]' 'service.web.wallet_origin = https://v.example'
     describe "$@" '[nodes]' 'api.sign_in = http://localhost:81, https://x.example' 'api.sign_in_rights = *:own'
-    expect 0 vtchain net init d.ini --out shop
+    expect 5 vtchain net init d.ini --out shop
 
     # The wallet moves only with --confirm, also after a time without pages.
     sed 's|//w.x.example|//v.x.example|' d.ini >moved.ini
@@ -126,18 +126,18 @@ if [ -n "$has_pages" ]; then
     has "$err" "moved.ini:8: this moves the wallet from https://w.x.example" passkeys --confirm
     expect 1 grep v.x.example shop/a/node.ini
     describe '[chain.main]' 'access = listed'
-    expect 0 vtchain net init d.ini --out shop
+    expect 5 vtchain net init d.ini --out shop
     expect 1 vtchain net init moved.ini --out shop
-    expect 0 vtchain net init moved.ini --out shop --confirm
+    expect 5 vtchain net init moved.ini --out shop --confirm
     has "$out" "must restore her wallet"
-    expect 0 vtchain net init moved.ini --out shop
+    expect 5 vtchain net init moved.ini --out shop
 fi
 
 # As Windows saves it.
 describe '[Chain.gold]' 'Hosts = A' 'access: listed' 'economy = Paper  # fees' \
     'economy.token = "GLD"' '[funds.gold]' "$stranger = 1,250.50 GLD"
 { printf '\357\273\277' && sed 's/$/\r/' d.ini; } >saved.ini
-require vtchain net init saved.ini --out net --json
+expect 5 vtchain net init saved.ini --out net --json
 needs_are "start start"
 has "$(cat net/a/gold.ini)" "$stranger = 1250.5 GLD" " = 999998749.5 GLD" "rent = 10000"
 expect 1 test -e net/b/gold.ini
@@ -148,7 +148,7 @@ cp d.ini first.ini
 first=$(contents)
 amend() { { cat first.ini && printf '%s\n' "$@"; } >d.ini; }
 
-expect 0 deploy
+expect 5 deploy
 same "$(changed)" "" "changes of a second run"
 same "$(contents)" "$first" "files after it"
 
@@ -156,7 +156,7 @@ amend '[host.b]' 'api.rate = 5'
 expect 0 deploy --dry-run
 same "$(json '.changes[].rows | join(", ")')" "- [api] rate = 1000, + [api] rate = 5" "rows"
 same "$(contents)" "$first" "files after a dry run"
-expect 0 deploy
+expect 5 deploy
 same "$(changed)" "update b/node.ini" "changes of one host"
 
 # The genesis cannot change, but what is a node's or the governors' can.
@@ -172,7 +172,7 @@ describe
 expect 4 deploy
 has "$(json .error.message)" "[chain.gold] is gone"
 amend '[chain.main]' 'block_interval = 0.25 s' 'retain = 9d' 'retain_archives = 0' 'fee_min = 7'
-expect 0 deploy
+expect 5 deploy
 has "$(changed)" "govern main" "update a/main.ini"
 has "$(cat net/a/main.ini)" "retain = 9d"
 expect 1 grep fee_min net/a/main.ini
@@ -180,25 +180,25 @@ expect 0 grep -x 'retain = 9d' net/a/node.ini
 
 # An edit by hand stays, or stops the command.
 amend
-require deploy
+expect 5 deploy
 echo '; mine' >>net/a/node.ini
-expect 0 deploy
+expect 5 deploy
 has "$(json .next)" "net/a/node.ini was edited by hand"
 amend '[nodes]' 'log = debug'
 before=$(contents)
 expect 1 deploy
 same "$(json .error.code)" edited "a conflict"
 same "$(contents)" "$before" "files after a conflict"
-expect 0 deploy --overwrite
+expect 5 deploy --overwrite
 expect 0 grep -x '; mine' net/admin/edited/a/node.ini
 expect 0 grep -x 'log = debug' net/a/node.ini
 echo '; mine too' >>net/a/node.ini
-expect 0 deploy --overwrite
+expect 5 deploy --overwrite
 expect 0 grep -x '; mine' net/admin/edited/a/node.ini
 expect 0 grep -x '; mine too' net/admin/edited/a/node.ini.2
 echo '# another root' >>net/a/ca.crt
 echo >net/admin/api.token
-expect 0 deploy
+expect 5 deploy
 expect 0 grep -x '# another root' net/a/ca.crt
 expect 0 grep -q . net/admin/api.token
 
@@ -214,7 +214,7 @@ fi
 require vtchain net request "guest=127.0.0.1:$((first_port + 4)):$((first_port + 5))" --out .
 describe 'guest = guest/request.json' '[chain.main]' 'storage = segment' \
     'storage.segment.segment_size = 16MiB'
-require vtchain net init d.ini --out shared
+expect 5 vtchain net init d.ini --out shared
 expect 0 grep -q segment_size shared/a/main.ini
 expect 1 grep segment shared/guest/main.ini
 mkfifo hold
@@ -236,7 +236,7 @@ has "$(json .error.message)" "d.ini:3: this host is called b"
 # A host keeps its keys when it moves, and when its folder has lost them.
 mv net/b kept
 sed 's/^b = 127.0.0.1/b = 127.0.0.2/' first.ini >d.ini
-expect 0 deploy
+expect 5 deploy
 expect 1 test -e net/b/node.key
 cp -p kept/node.key kept/tls.key net/b
 expect 0 vtchain config check net/b/node.ini
@@ -268,7 +268,7 @@ for step in $(seq 1 4 45); do
     run env TMPDIR="$work" KILL_AT="$step" LD_PRELOAD="$work/kill.so" \
         ASAN_OPTIONS=verify_asan_link_order=0 vtchain net init d.ini --out net
     [ "$step" -gt 1 ] || same "$code" 137 "the exit code of a killed run"
-    expect 0 deploy
+    expect 5 deploy
     expect 0 vtchain config check net/a/node.ini net/b/node.ini
     expect 0 grep -q "$(vtchain key show net/b/node.key --json | jq -r .public_key)" net/a/main.ini
 done

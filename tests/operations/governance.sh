@@ -75,7 +75,7 @@ require on_node 1 chain set main governors.alice= --key alice --dry-run
 has "$err" "warning: this removes every governor"
 require on_node 1 chain set main "governors.carol=$carol" --key alice
 takes_effect
-require on_node 1 chain set main governors.alice= --key alice --at +300
+expect 5 on_node 1 chain set main governors.alice= --key alice --at +300
 same "$(echo "$err" | grep -c warning)" 0 "warnings while a governor stays"
 expect 0 on_node 1 chain params main
 has "$out" proposed "governors.alice =" "governors.carol"
@@ -90,9 +90,9 @@ require on_node 1 chain set main "governors.alice=$alice" "governors.bob=$bob" \
 same "$(json '[.took_effect, .proposal.id, .proposal.state] | join(" ")')" \
     "false 4 scheduled" "a change that has passed"
 takes_effect
-require on_node 1 registrars set main "$bob" --key carol
+expect 5 on_node 1 registrars set main "$bob" --key carol
 has "$out" "1 of 2 votes, proposal 5, open until 20"
-require on_node 1 proposal vote main 5 --against --key bob --json
+expect 5 on_node 1 proposal vote main 5 --against --key bob --json
 same "$(json '[.proposal.votes[].choice] | join(" ")')" "approve against" votes
 has "$(json .decision)" "1 of 2 votes, 1 against, proposal 5"
 require on_node 1 registrars show main --json
@@ -113,10 +113,10 @@ expect 1 on_node 1 chain set main fees.transfer=900000000000000000 --key carol
 has "$err" "would break payments" "the largest value that works is"
 
 echo "== a governor cannot obstruct their removal"
-require on_node 1 chain set main governors.bob= --key bob --at +900000
-require on_node 1 chain set main governors.bob= --key carol --at +100
+expect 5 on_node 1 chain set main governors.bob= --key bob --at +900000
+expect 5 on_node 1 chain set main governors.bob= --key carol --at +100
 has "$err" "vtchain proposal vote main 6"
-require on_node 1 chain set main chain.fee_min=6 --key bob
+expect 5 on_node 1 chain set main chain.fee_min=6 --key bob
 has "$out" "your approval of its rival, proposal 6, is withdrawn"
 require on_node 1 chain set main governors.bob= --key alice
 has "$out" "scheduled, proposal 7"
@@ -127,13 +127,13 @@ require on_node 1 proposal show main 7 --json
 same "$(json '.at > .action.at')" true "a change that passed late is postponed"
 
 echo "== a rejection"
-require on_node 1 registrars set main "$carol" --key carol
-require on_node 1 proposal vote main 9 --against --key alice
+expect 5 on_node 1 registrars set main "$carol" --key carol
+expect 5 on_node 1 proposal vote main 9 --against --key alice
 require on_node 1 proposal vote main 9 --against --key carol
 has "$out" "rejected, proposal 9, 0 for, 2 against"
 
 echo "== --at +N joins only a proposal for about that height"
-require on_node 1 chain set main chain.fee_min=7 --key carol --at +900000
+expect 5 on_node 1 chain set main chain.fee_min=7 --key carol --at +900000
 require on_node 1 chain set main chain.fee_min=7 --key alice --at +2000000 --dry-run
 has "$err" "but already after block" "vtchain proposal vote main 10"
 require on_node 1 chain set main chain.fee_min=7 --key alice --at +900000

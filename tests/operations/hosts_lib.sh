@@ -58,7 +58,10 @@ follow()
         sed "s|/usr/share/doc/vtchain/examples|${examples:-$VT_TEST_SRC_DIR}|" >commands
     require test -s commands
     while read -r line; do
-        require eval "$line"
+        case $line in
+        'vtchain net init '*.ini' --out net') expect 5 eval "$line" ;;
+        *) require eval "$line" ;;
+        esac
     done <commands
 }
 

@@ -133,10 +133,10 @@ pay_bob()
     on_node "$1" tx send "$bob" "$2" --key "${3:-alice}" --timeout "${4:-60s}"
 }
 
-# bob_owns N AMOUNT
+# bob_owns N AMOUNT [OPTION]
 bob_owns()
 {
-    on_node "$1" account show "$bob" --json | jq -e --arg amount "$2" \
+    on_node "$1" account show "$bob" --json ${3:+"$3"} | jq -e --arg amount "$2" \
         'any(.balances[]; .symbol == "BVC" and .amount == $amount)' >/dev/null
 }
 

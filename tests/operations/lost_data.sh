@@ -43,7 +43,7 @@ rm -r "$data" "$records"
 paused_because "was empty"
 start_node 2
 eventually 60 chain_is 3 '.peers_up == 1 and (.quorum_reachable | not)'
-expect 1 pay_bob 3 10 carol 3s
+expect 5 pay_bob 3 10 carol 3s
 start_node 1
 ready 1 2 3
 for n in 1 2 3; do
@@ -91,7 +91,7 @@ rm -r "$net/node1/data"
 mv "$data" kept
 start_node 1
 eventually 60 chain_is 1 '.voting_paused | test("while node2, which may have them")'
-expect 1 on_node 1 tx send "$alice" 1 --key carol --timeout 4s
+expect 5 on_node 1 tx send "$alice" 1 --key carol --timeout 4s
 start_node 2
 eventually 60 chain_is 1 '.voting_paused | test("final; see the status of node2")'
 eventually 60 chain_is 2 '.voting_paused | test("empty folder or prefix on this node")'

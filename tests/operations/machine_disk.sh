@@ -74,7 +74,7 @@ for engine in $engines; do
     eventually 60 fails_under_load 3
     eventually 60 fails_under_load 2
     expect 0 logged 2 'No space left on device'
-    expect 0 bob_owns 2 1
+    expect 0 bob_owns 2 1 --allow-stale
     expect 0 doctor_finds storage "$net/node2/node.ini"
     rm disk2/filler disk3/filler
     ready 2 3

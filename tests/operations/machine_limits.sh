@@ -59,8 +59,8 @@ expect 0 pay_on_shop 60s
 
 echo "file size, for a chain and its subchain"
 limit 1 --fsize=100:
-expect 1 pay_bob 1 1
-expect 1 pay_on_shop 60s
+expect 5 pay_bob 1 1
+expect 5 pay_on_shop 60s
 expect 0 on_node 1 status
 has "$out" "File too large"
 limit 1 --fsize=unlimited:

@@ -53,7 +53,7 @@ has "$err" 'proxy = on'
 expect 1 test -e "$net"
 
 echo "each Secret has exactly its host's files"
-deploy 0 'a b c d' '[archive]' 'hosts = b'
+deploy 5 'a b c d' '[archive]' 'hosts = b'
 for host in a b c d; do
     unpack "$host"
     expect 0 diff -r unpacked "$net/$host"
@@ -61,7 +61,7 @@ done
 has "$(cat "$net/b/node.ini")" 'probes = 0.0.0.0:7301' 'folder = data/local.archive'
 has "$(values)" 'maxUnavailable: 1' '{name: "d", port: 7101, apiPort: 7201, probePort: 7301'
 same "$(stat -c %a "$net/kubernetes/secrets/a.yaml")" 600 "the mode of a Secret"
-deploy 0 'a b c d' '[archive]' 'hosts = b'
+deploy 5 'a b c d' '[archive]' 'hosts = b'
 has "$out" 'up to date'
 
 echo "no Secret loses a key"
@@ -72,15 +72,15 @@ expect 0 grep -q node.key "$net/kubernetes/secrets/a.yaml"
 mv node.key "$net/a"
 
 echo "a host leaves the cluster"
-deploy 0 'a b c d' 'hosts = a, b, c'
+deploy 5 'a b c d' 'hosts = a, b, c'
 expect 1 test -e "$net/kubernetes/secrets/d.yaml"
 expect 1 grep probes "$net/d/node.ini"
 
 echo "the budget keeps the quorum"
 rm -rf "$net"
-deploy 0 'a b c d' '[chain.main]' 'validators = a, b, c'
+deploy 5 'a b c d' '[chain.main]' 'validators = a, b, c'
 has "$(values)" 'maxUnavailable: 0' 'validator: false'
 rm -rf "$net"
-deploy 0 'a b c' '[chain.main]' 'consensus = raft'
+deploy 5 'a b c' '[chain.main]' 'consensus = raft'
 has "$(values)" 'maxUnavailable: 1'
 finish

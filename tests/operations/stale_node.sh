@@ -16,10 +16,10 @@ echo "== restarted, and no peer has answered yet"
 kill -STOP "$(pid_of 1)" "$(pid_of 2)" "$(pid_of 4)"
 start_node 3
 eventually 60 chain_is 3 '.caught_up == false'
-expect 0 on_node 3 account show "$alice" --json
+expect 0 on_node 3 account show "$alice" --allow-stale --json
 same "$(json '[.caught_up, .next_nonce] | tostring')" "[false,null]" "the nonce"
 expect 1 pay_bob 3 5 alice 200ms
-has "$err" "has not caught up" "nothing was sent"
+has "$err" "has not caught up"
 kill -CONT "$(pid_of 1)" "$(pid_of 2)" "$(pid_of 4)"
 expect 0 pay_bob 3 5
 expect 0 bob_owns 3 10

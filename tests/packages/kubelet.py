@@ -20,11 +20,13 @@ Json = Any
 NAMESPACE = "ledger"
 
 
-def run(*words: object, stdin: str = "", fails: bool = False) -> str:
+def run(*words: object, stdin: str = "", fails: bool = False,
+        may_be_pending: bool = False) -> str:
     """Returns the output, or the error text of a command that must fail."""
     done = subprocess.run([str(word) for word in words], input=stdin, text=True,
                           capture_output=True, timeout=600)
-    assert (done.returncode != 0) == fails, f"{words}: {done.stdout}{done.stderr}"
+    is_done = done.returncode == 0 or (may_be_pending and done.returncode == 5)
+    assert is_done != fails, f"{words}: {done.stdout}{done.stderr}"
     return done.stderr if fails else done.stdout
 
 

@@ -80,7 +80,8 @@ def helm(verb: str, *options: str) -> str:
 def net_init(text: str, *options: str) -> Json:
     Path("ledger.ini").write_text(text)
     result = run("vtchain", "net", "init", "ledger.ini", "--out", "net",
-                 "--no-password", "--json", *options)
+                 "--no-password", "--json", *options,
+                 may_be_pending="--wait" not in options)
     kubectl("apply", "--server-side", "-f", "net/kubernetes/secrets")
     return json.loads(result)
 
@@ -184,7 +185,7 @@ def change_grants(kubelet: Kubelet) -> None:
 def check_compose(image: str) -> None:
     shutil.copytree(PACKAGING / "container", "compose")
     run("vtchain", "net", "init", "compose/compose.ini", "--out", "compose/net",
-        "--no-password")
+        "--no-password", may_be_pending=True)
     services = json.loads(run("env", "VTCHAIN_USER=1:1", "docker-compose", "-f",
                               "compose/compose.yaml", "config", "--format", "json"))
     for name, service in services["services"].items():

@@ -114,7 +114,7 @@ same "$(json '.error.message | split("without effect")[1]')" "" "a fee of nothin
 has "$(json .error.receipt.code)" no_funds
 expect 1 vtchain tx send "$bob" 1 --key alice --chain poor
 has "$err" "not enough funds (no_funds): have 1 BVC, need 5.5 BVC"
-expect 1 vtchain tx send "$bob" 1 --key alice --chain slow --timeout 50ms
+expect 5 vtchain tx send "$bob" 1 --key alice --chain slow --timeout 50ms
 has "$err" "not final after 50 ms" "(received)" \
     "vtchain tx wait --chain slow "
 
@@ -140,7 +140,7 @@ expect 1 vtchain tx show "$(printf '00%.0s' $(seq 32))"
 has "$err" "neither pending nor final"
 waiting=$(printf 'ff%.0s' $(seq 32))
 expect 0 vtchain tx show "$waiting"
-expect 1 vtchain tx wait "$waiting" --timeout 120ms --json
+expect 5 vtchain tx wait "$waiting" --timeout 120ms --json
 same "$(json .error.code)" time_over "tx wait in vain"
 expect 0 vtchain block show
 expect 0 vtchain block show 1 --json

@@ -97,7 +97,7 @@ has "$err" "the name of its parent"
 
 # gold stands still, the main chain does not: what is late comes back
 stop_node KILL 3
-move 1 5s send "$bob" 7 --to-chain gold --within 3s --request-id late
+move 5 5s send "$bob" 7 --to-chain gold --within 3s --request-id late
 same "$(json '.error | [.code, .number, .amount] | join(" ")')" "time_over 1 7" "a stalled deposit"
 has "$out" "transfer 1 is still pending" "7 BVC has left the account on main" \
     "do not send it again" "move finish 1 --chain main --to-chain gold"

@@ -24,7 +24,7 @@ send()
 proof()
 {
     vtchain tx show "$2" --chain "$1" --node "$(api_of 1)" --proof \
-        >"$1.json" 2>proof.err
+        ${3:+"$3"} >"$1.json" 2>proof.err
 }
 
 # used by until_true
@@ -34,10 +34,10 @@ is_executed()
     proof "$1" "$2" && [ "$(jq -r .stage "$1.json")" = executed ]
 }
 
-# holds CHAIN ID: the proof does, and shows that transaction
+# holds CHAIN ID [OPTION]: the proof does, and shows that transaction
 holds()
 {
-    run vtchain tx verify "$1.json" --genesis "$net/chains/$1.ini" --json
+    run vtchain tx verify "$1.json" --genesis "$net/chains/$1.ini" --json ${3:+"$3"}
     same "$code" 0 "proof of $1: $out"
     same "$(json .id)" "$2" "transaction of the proof"
     same "$(json '.tx | [.kind, .amount, .to[3:30]] | join(" ")')" \
@@ -46,7 +46,7 @@ holds()
     [ "$(json .stage)" = final ] ||
         same "$(json .receipt.code)" "done" "its receipt"
     # callers go on reading the JSON in out.txt
-    vtchain tx verify "$1.json" --genesis "$net/chains/$1.ini" >text.txt
+    vtchain tx verify "$1.json" --genesis "$net/chains/$1.ini" ${3:+"$3"} >text.txt
     has "$(cat text.txt)" "from    $(json .tx.sender)" "to      $(json .tx.to)"
     same "$(awk '$1 == "amount" { print $2 }' text.txt)" 1 "the amount as text"
 }
@@ -65,7 +65,7 @@ for i in range(0, len(data), int(sys.argv[2])):
 EOF
     while read -r file; do
         if vtchain tx verify "$file" --genesis "$net/chains/$1.ini" \
-            >/dev/null 2>&1; then
+            --inclusion-only >/dev/null 2>&1; then
             fail "$1: the proof holds with a byte changed: $file"
         fi
         rm -f "$file"
@@ -90,12 +90,13 @@ for chain in trade uni raf dpo pos pow; do
     checks=$((checks + 1))
     # without more to do PoW digs no block on top of one that is deep enough
     if [ "$chain" = pow ]; then
-        until_true 120 proof pow "$id" || fail "pow: $(cat proof.err)"
+        until_true 120 proof pow "$id" --inclusion-only || fail "pow: $(cat proof.err)"
+        holds pow "$id" --inclusion-only
     else
         until_true 30 is_executed "$chain" "$id" ||
             fail "$chain: no proof of what it did: $(cat proof.err)"
+        holds "$chain" "$id"
     fi
-    holds "$chain" "$id"
 done
 no_byte trade 29
 no_byte uni 67
@@ -108,7 +109,7 @@ early_proof()
         --proof --keys "$net/keys" --node "$(api_of 1)" --timeout 60s
     same "$code" 0 "a proof on the way: $err"
     printf '%s\n' "$out" >early.json
-    run vtchain tx verify early.json --genesis "$net/chains/$1.ini" --json
+    run vtchain tx verify early.json --genesis "$net/chains/$1.ini" --inclusion-only --json
     same "$code" 0 "an early proof: $out"
 }
 
@@ -133,7 +134,7 @@ sed 's/"witnessed"/"final"/' early.json >more.json
 expect 1 vtchain tx verify more.json --genesis "$net/chains/uni.ini"
 has "$err" "stage"
 catch_stage notarized
-run vtchain tx verify early.json --genesis "$net/chains/uni.ini" --json
+run vtchain tx verify early.json --genesis "$net/chains/uni.ini" --inclusion-only --json
 same "$(json .stage)" notarized "proof of a quorum: $out"
 run vtchain tx send "$bob" 1 --chain uni --key alice --wait executed --json \
     --keys "$net/keys" --node "$(api_of 1)" --timeout 60s

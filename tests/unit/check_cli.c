@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "cli/cli.h"
 #include "cli/contexts.h"
+#include "cli/node.h"
 #include "cli/paths.h"
 #include "cli/progress.h"
 #include "cli/table.h"
@@ -136,6 +137,41 @@ static int parse(struct vt_cli *cli, const char *line)
     }
     return vt_cli_parse(cli, argc, argv);
 }
+
+/* Each letter is the content of one reading. A capital one has one height. */
+static int read_letter(struct vt_cli *cli, void *context, struct vt_json **out,
+                       int *is_mixed)
+{
+    const char **next = context;
+    const char letter[] = {*(*next)++, '\0'};
+
+    *is_mixed = letter[0] >= 'a';
+    *out = vt_cli_object(cli, AS_TEXT("rows", letter));
+    return 0;
+}
+
+START_TEST(a_list_is_of_one_height_or_an_error)
+{
+    static const char *const cases[][3] = {
+        {"asset list", "A", "A"},
+        {"asset list", "abC", "C"},
+        {"asset list", "abb", "b"},
+        {"asset list", "ababa", "list_changed"},
+        {"asset list --allow-stale", "a", "a"}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const char *readings = cases[i][1];
+        SCOPED_JSON list = NULL;
+        struct vt_cli cli;
+
+        ck_assert_int_eq(parse(&cli, cases[i][0]), 0);
+        (void)vt_cli_read_at_one_height(&cli, read_letter, &readings, &list);
+        ck_assert_str_eq(vt_json_text_or(list, "rows", cli.code), cases[i][2]);
+        ck_assert_str_eq(readings, "");
+        vt_cli_fini(&cli);
+    }
+}
+END_TEST
 
 START_TEST(options_may_stand_anywhere)
 {
@@ -343,7 +379,8 @@ START_TEST(the_last_saved_context_is_current)
     save("dev", "127.0.0.1:9", "");
     expect_current("dev", "127.0.0.1:9");
     ck_assert_int_eq(vt_context_remove("dev", &err), VT_OK);
-    expect_current("test", "unix:/run/vt.sock");
+    ck_assert_int_eq(vt_context_load(NULL, &context, &err), VT_E_NOTFOUND);
+    ck_assert_int_eq(vt_context_load("test", &context, &err), VT_OK);
     ck_assert_int_eq(vt_context_remove("dev", &err), VT_OK);
     ck_assert_int_eq(vt_context_remove("test", &err), VT_OK);
     ck_assert_int_eq(vt_context_load(NULL, &context, &err), VT_E_NOTFOUND);
@@ -388,9 +425,11 @@ END_TEST
 
 int main(void)
 {
-    const TTest *const rows[] = {every_row_is_sound, no_path_begins_another,
+    const TTest *const rows[] = {every_row_is_sound,
+                                 no_path_begins_another,
                                  the_nearest_word_is_at_most_three_edits_away,
                                  options_may_stand_anywhere,
+                                 a_list_is_of_one_height_or_an_error,
                                  every_failed_allocation_while_parsing_is_told};
     const TTest *const text[] = {text_for_a_terminal_is_measured_and_cleaned,
                                  columns_are_aligned_also_with_wide_characters,

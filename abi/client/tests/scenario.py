@@ -86,7 +86,7 @@ def expiry_of(raw: str) -> int:
     return int.from_bytes(bytes.fromhex(raw)[EXPIRY_AT:][:8], "little")
 
 
-def tx_error(node: str, *words: str, status: int = 3) -> str:
+def tx_error(node: str, *words: str, status: int = 5) -> str:
     done = subprocess.run(
         [BUILD / "vtchain", "tx", *words, "--chain", "trade", "--node", node],
         capture_output=True, text=True)
@@ -460,14 +460,13 @@ class Scenario:
 
     def the_command_line_chooses_a_healthy_node(self) -> None:
         node = self.nodes[WITNESS]
-        sick, good = Gateway(node, quorum_reachable=False), Gateway(node)
+        sick, good = Gateway(node, caught_up=False), Gateway(node)
 
         def command(*words: str, nodes: str) -> list[str]:
             return [str(BUILD / "vtchain"), *words, "--chain", "trade", "--node", nodes]
 
         for nodes, code, says in [(f"{sick.url},{good.url}", 0, ""),
-                                  (f"{sick.url},", 3, "no listed node is healthy"),
-                                  (sick.url, 0, "may be out of date")]:
+                                  (sick.url, 1, "may be out of date")]:
             same(set(sick.methods) - {"chain.status"}, set())
             done = subprocess.run(command("account", "show", self.carol, nodes=nodes),
                                   capture_output=True, text=True)
@@ -495,7 +494,7 @@ class Scenario:
             lost = self.sdk.ok("decode", raw=sent[-1])[0]
             assert "not known yet" in said and f"--chain trade {lost}" in said, said
         assert "not known" not in tx_error("unix:" + str(Path("absent").resolve()),
-                                           "submit", sent[0])
+                                           "submit", sent[0], status=3)
 
     def the_command_line_knows_a_superseded_proof(self) -> None:
         """The node takes each payment, and the gateway then ends the wait for it."""
@@ -504,7 +503,7 @@ class Scenario:
             answers = [None, code]
             gateway.on_submit = lambda _: answers.pop(0)
             said = tx_error(gateway.url, "send", self.carol, "1", "--key", ALICE,
-                            status=1)
+                            status=1 if code in SUPERSEDED else 5)
             assert code in said, said
             same("not known yet" in said, code not in SUPERSEDED)
         vtchain("tx", "send", self.carol, "1", "--key", ALICE,

@@ -112,13 +112,16 @@ struct vt_cli {
     int json, quiet, verbose;
     /* how it ended */
     int exit_code;
-    int is_pending; /* see vt_cli_pending */
+    const char *pending; /* NULL, or see vt_cli_pending */
     char code[32];
     char message[1024];
     struct vt_json *details;  /* more about the error, an object or NULL */
     struct vt_cli_each *each; /* NULL unless --chain names several */
     struct vt_client *client;
-    char fresh_chains[256]; /* ",main,trade": the node was up to date on them */
+    char
+        fresh_chains[256]; /* a list of those on which the node has caught up */
+    uint64_t catch_up_end_ns; /* 0 until a node has lagged */
+    int is_service;           /* It works in rounds until it is stopped. */
     struct vt_cli_attempt request;
 };
 
@@ -209,8 +212,8 @@ int vt_cli_check(struct vt_cli *cli, vt_status status,
 #define vt_cli_time_over(cli, ...)                                             \
     vt_cli_fail(cli, VT_EXIT_PENDING, "time_over", __VA_ARGS__)
 /* What was asked for has not happened yet. The command goes on and answers as
- * usual, but exits with VT_EXIT_PENDING in place of 0. The text is a note. */
-void vt_cli_pending(struct vt_cli *cli, const char *text);
+ * usual, but exits with VT_EXIT_PENDING in place of 0. `why` is a constant. */
+void vt_cli_pending(struct vt_cli *cli, const char *why);
 
 /* Print the JSON value (given, also when NULL: out of memory) as the answer.
  * Returns the exit code. */

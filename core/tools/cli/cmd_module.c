@@ -157,9 +157,9 @@ static int prove(struct vt_cli *cli, const struct vt_query *query,
     while ((code = ask(cli, query, key, 1, answer)) == 0 &&
            !has_value(*answer)) {
         if (vt_clock_mono_ns() >= end_ns) {
-            return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
-                               "the entry exists, but no final block proves it "
-                               "yet; try again after the next block");
+            return vt_cli_time_over(
+                cli, "the entry exists, but no final block proves it "
+                     "yet; try again after the next block");
         }
         vt_sleep_ms(100);
     }

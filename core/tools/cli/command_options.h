@@ -60,7 +60,7 @@
     OPTION("wait", VT_T_ENUM, 0, "final",                                      \
            "received|witnessed|notarized|final|executed", "STAGE",             \
            VT_COMPLETE_NONE, "stage to wait for")
-#define PROOF FLAG("proof", "print a proof of the stage, for `tx verify`")
+#define PROOF FLAG("proof", "print a proof of its receipt, for `tx verify`")
 #define GENESIS REQUIRED_FILE("genesis", "the chain's genesis file")
 #define KEY                                                                    \
     OPTION("key", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL, "NAME",             \

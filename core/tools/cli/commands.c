@@ -26,6 +26,7 @@ const struct vt_cli_option vt_cli_globals[] = {
          "private key of the client certificate"),
     PATH("tls_password_file", "FILE", VT_COMPLETE_FILE,
          "file whose first line decrypts that key"),
+    FLAG("allow_stale", "accept answers from a node that lags or has halted"),
     FLAG("no_color", "disable colour, even on a terminal"),
     FLAG("quiet", "suppress notes and progress on stderr"),
     FLAG("verbose", "log each request and its duration on stderr"),

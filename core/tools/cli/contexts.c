@@ -124,7 +124,7 @@ static vt_status read_all(struct contexts **out, struct vt_err *err)
 
 static int print_all(const struct contexts *all, FILE *f)
 {
-    if (all->count > 0) {
+    if (all->current[0] != '\0') {
         (void)fprintf(f, "; written by vtchain\n[current]\nname = %s\n",
                       all->current);
     }
@@ -287,8 +287,7 @@ vt_status vt_context_remove(const char *name, struct vt_err *err)
         memmove(found, found + 1, behind * sizeof *found);
         all->count--;
         if (strcmp(all->current, name) == 0) {
-            (void)snprintf(all->current, sizeof all->current, "%s",
-                           all->count > 0 ? all->at[0].name : "");
+            all->current[0] = '\0';
         }
         status = write_all(all, err);
     }

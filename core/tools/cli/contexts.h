@@ -16,6 +16,7 @@
 
 #define VT_CONTEXT_NAME_MAX 32u
 #define VT_CONTEXTS_MAX 64u
+#define VT_CONTEXT_DEV "dev" /* the one that `vtchain dev` writes */
 
 struct vt_context {
     char name[VT_CONTEXT_NAME_MAX + 1]; /* small letters, digits, hyphens */
@@ -41,8 +42,8 @@ vt_status vt_contexts_each(void (*fn)(void *ctx,
                            void *ctx, struct vt_err *err);
 /* Adds or replaces it and makes it the current one. */
 vt_status vt_context_save(const struct vt_context *context, struct vt_err *err);
-/* Takes it out; unknown names are fine. The first of the others becomes
- * current. */
+/* Takes it out; unknown names are fine. No other one becomes current, because
+ * commands would then reach a network that the user has not chosen. */
 vt_status vt_context_remove(const char *name, struct vt_err *err);
 
 #endif

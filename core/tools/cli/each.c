@@ -58,9 +58,13 @@ static int run_on(struct vt_cli *cli, const struct work *work, const char *name,
     return code;
 }
 
+struct tally {
+    unsigned count, refused, pending;
+};
+
 /* One after the other: no chain waits for another one. */
 static void run_all(struct vt_cli *cli, const struct work *work,
-                    struct vt_json_maker *m, uint32_t *refused, uint32_t *count)
+                    struct vt_json_maker *m, struct tally *tally)
 {
     const char *list = work->list;
     int is_json = cli->json;
@@ -69,8 +73,11 @@ static void run_all(struct vt_cli *cli, const struct work *work,
     cli->json = 1;
     vt_json_open_array(m, "chains");
     while (vt_item_copy(&list, name, sizeof name) > 0) {
-        *refused += run_on(cli, work, name, m) != VT_EXIT_OK;
-        ++*count;
+        const int code = run_on(cli, work, name, m);
+
+        tally->refused += code != VT_EXIT_OK && code != VT_EXIT_PENDING;
+        tally->pending += code == VT_EXIT_PENDING;
+        tally->count++;
     }
     vt_json_close(m);
     cli->json = is_json;
@@ -99,18 +106,17 @@ int vt_cli_run_on_chains(struct vt_cli *cli, const char *list,
 {
     struct vt_json_maker m;
     struct vt_json *made = NULL;
-    uint32_t refused = 0;
-    uint32_t count = 0;
+    struct tally tally = {0};
 
     vt_json_begin(&m);
-    run_all(cli, &(struct work){list, run, ctx}, &m, &refused, &count);
+    run_all(cli, &(struct work){list, run, ctx}, &m, &tally);
     if (vt_json_end(&m, &made) != VT_OK) {
         return vt_cli_no_memory(cli);
     }
     if (!cli->json) {
         print_rows(vt_json_at(made, "chains"));
     }
-    if (refused == 0) {
+    if (tally.refused + tally.pending == 0) {
         if (cli->json) {
             return vt_cli_emit(cli, made);
         }
@@ -118,11 +124,17 @@ int vt_cli_run_on_chains(struct vt_cli *cli, const char *list,
         return VT_EXIT_OK;
     }
     cli->details = made;
+    if (tally.pending > 0) {
+        return vt_cli_time_over(cli,
+                                "the outcome is not known yet on %u of %u "
+                                "chains, and %u rejected the transaction",
+                                tally.pending, tally.count, tally.refused);
+    }
     return vt_cli_fail(cli, VT_EXIT_FAILED, "refused_by_some",
                        "%u of %u chains rejected the transaction; %s",
-                       (unsigned)refused, (unsigned)count,
-                       refused == count ? "none accepted it"
-                                        : "the others accepted it");
+                       tally.refused, tally.count,
+                       tally.refused == tally.count ? "none accepted it"
+                                                    : "the others accepted it");
 }
 
 static int run_command(struct vt_cli *cli, void *ctx)

@@ -4,8 +4,11 @@
  */
 #include "cli/keys.h"
 
+#include "api/endpoint.h"
 #include "base/bytes.h"
 #include "cli/acting.h"
+#include "cli/contexts.h"
+#include "cli/node.h"
 #include "cli/paths.h"
 #include "cli/plugins.h"
 #include "cli/table.h"
@@ -326,26 +329,37 @@ int vt_cli_key_create(struct vt_cli *cli, const char *name,
     return code;
 }
 
-/* If the folder of the context or of --keys has alice, as on a development
- * network, she signs unless --key says otherwise. */
-int vt_cli_default_key(struct vt_cli *cli)
+/* Do the node and the key folder both belong to the network of `vtchain dev`?
+ * A user may have given its context's name to another network. */
+static int is_for_dev_network(struct vt_cli *cli)
 {
     char dirs[VT_KEY_DIRS_MAX][PATH_MAX];
-    char path[PATH_MAX + 16];
+    char path[PATH_MAX + 32];
+    struct vt_context chosen = {.name = ""};
+    struct vt_context dev;
+
+    if (vt_context_load(VT_CONTEXT_DEV, &dev, NULL) != VT_OK ||
+        vt_cli_choose_node(cli, &chosen) != 0 ||
+        vt_path_key_dirs(cli, dirs, NULL) == 0) {
+        return 0;
+    }
+    (void)snprintf(path, sizeof path, "%s/../node1/node.ini", dev.keys);
+    return vt_endpoint_is_among(chosen.node, dev.node) &&
+           strcmp(dirs[0], dev.keys) == 0 && access(path, F_OK) == 0;
+}
+
+int vt_cli_default_key(struct vt_cli *cli)
+{
     struct vt_err err = VT_ERR_INIT;
 
     if (vt_cli_given(cli, "key")) {
         return 0;
     }
-    if (vt_path_key_dirs(cli, dirs, &err) > !vt_cli_given(cli, "keys")) {
-        (void)snprintf(path, sizeof path, "%s/" DEFAULT_KEY ".key", dirs[0]);
-        if (access(path, F_OK) == 0) {
-            vt_cli_note(cli, "no --key is given, so %s signs", path);
-            return vt_cli_check(
-                cli,
-                vt_options_set(cli->options, "key", DEFAULT_KEY, "--key", &err),
-                &err);
-        }
+    if (is_for_dev_network(cli)) {
+        return vt_cli_check(
+            cli,
+            vt_options_set(cli->options, "key", DEFAULT_KEY, "--key", &err),
+            &err);
     }
     return vt_cli_usage(cli,
                         "%s: --key NAME is missing (name or path of the "

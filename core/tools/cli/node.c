@@ -20,6 +20,8 @@
 /* A busy node is behind for moments, so it is asked a few times. */
 #define PROBES_MAX 5
 #define PROBE_PAUSE_US 100000
+/* How long a command without --timeout waits for a node to catch up. */
+#define CATCH_UP_NS UINT64_C(10000000000)
 
 static int copy_endpoint(struct vt_cli *cli, const char *text,
                          char out[VT_ENDPOINT_MAX])
@@ -34,18 +36,27 @@ static int copy_endpoint(struct vt_cli *cli, const char *text,
     return 0;
 }
 
-/* Fills a zeroed context. It has a name only if it is a saved one. */
-static int choose_node(struct vt_cli *cli, struct vt_context *context)
+static const char *variable(const char *name)
+{
+    const char *value = secure_getenv(name);
+
+    return value == NULL ? "" : value;
+}
+
+const char *vt_cli_named_node(const struct vt_cli *cli)
 {
     const char *given = vt_cli_text(cli, "node");
-    const char *env = secure_getenv("VTCHAIN_NODE");
+
+    return given[0] != '\0' ? given : variable("VTCHAIN_NODE");
+}
+
+int vt_cli_choose_node(struct vt_cli *cli, struct vt_context *context)
+{
+    const char *given = vt_cli_named_node(cli);
     char *out = context->node;
     struct vt_err err = VT_ERR_INIT;
     vt_status status;
 
-    if (given[0] == '\0' && env != NULL) {
-        given = env;
-    }
     if (given[0] != '\0' && strchr(given, ':') != NULL) {
         return copy_endpoint(cli, given, out);
     }
@@ -65,13 +76,6 @@ static int choose_node(struct vt_cli *cli, struct vt_context *context)
         return vt_cli_fail_err(cli, &err);
     }
     return copy_endpoint(cli, DEFAULT_NODE, out);
-}
-
-static const char *variable(const char *name)
-{
-    const char *value = secure_getenv(name);
-
-    return value == NULL ? "" : value;
 }
 
 /* Credentials in the environment do not follow --node to a saved context, or
@@ -99,7 +103,8 @@ int vt_cli_has_node_list(struct vt_cli *cli)
 {
     struct vt_context context = {.name = ""};
 
-    return choose_node(cli, &context) == 0 && vt_endpoint_is_list(context.node);
+    return vt_cli_choose_node(cli, &context) == 0 &&
+           vt_endpoint_is_list(context.node);
 }
 
 /* Returns NULL for a healthy node. */
@@ -159,17 +164,17 @@ static const char *chain_to_check(const struct vt_cli *cli)
     return has_chain && vt_cli_chain(cli) != NULL ? vt_cli_chain(cli) : "main";
 }
 
-/* If none is healthy, `best` is the first node that answers, or the first. */
+/* If none is healthy, it takes the first node that answers, or else the first.
+ * That one may yet catch up, and can be asked what is wrong. */
 static int connect_to_healthy(struct vt_cli *cli, struct vt_client_args args,
-                              char best[VT_ENDPOINT_MAX],
                               struct vt_client **out)
 {
     const char *nodes = args.endpoint;
     char node[VT_ENDPOINT_MAX];
+    char best[VT_ENDPOINT_MAX] = "";
     struct vt_err err = VT_ERR_INIT;
     int has_answered = 0;
 
-    best[0] = '\0';
     args.endpoint = node;
     while (next_node(&nodes, node)) {
         struct vt_client *client = NULL;
@@ -192,10 +197,8 @@ static int connect_to_healthy(struct vt_cli *cli, struct vt_client_args args,
         vt_client_free(client);
         vt_cli_trace(cli, "passing over %s", err.text);
     }
-    return vt_cli_fail(cli, VT_EXIT_UNREACHABLE, "unreachable",
-                       "no listed node is healthy; name one alone to ask it "
-                       "anyway. The last was: %s",
-                       err.text);
+    args.endpoint = best;
+    return vt_cli_check(cli, vt_client_new_lazy(&args, out, &err), &err);
 }
 
 /* `is_named`: the user has given args.endpoint on the command line. */
@@ -207,8 +210,7 @@ static int connect_to(struct vt_cli *cli, struct vt_client_args args,
         "VTCHAIN_TLS_KEY", "VTCHAIN_TLS_PASSWORD_FILE"};
     struct vt_context context = {.name = ""};
     struct vt_err err = VT_ERR_INIT;
-    char best[VT_ENDPOINT_MAX];
-    const int code = choose_node(cli, &context);
+    const int code = vt_cli_choose_node(cli, &context);
     const int uses_environment = environment_applies(cli, &context);
 
     if (code != 0) {
@@ -237,15 +239,7 @@ static int connect_to(struct vt_cli *cli, struct vt_client_args args,
     }
     args.own_nodes = context.node;
     if (args.endpoint == context.node && vt_endpoint_is_list(context.node)) {
-        const int failure = connect_to_healthy(cli, args, best, out);
-
-        /* A context also serves to find out what is wrong with its nodes. */
-        if (failure != VT_EXIT_UNREACHABLE || context.name[0] == '\0' ||
-            best[0] == '\0') {
-            return failure;
-        }
-        vt_cli_forget_error(cli);
-        args.endpoint = best;
+        return connect_to_healthy(cli, args, out);
     }
     return vt_cli_check(cli, vt_client_new_lazy(&args, out, &err), &err);
 }
@@ -363,33 +357,131 @@ static int failed_call(struct vt_cli *cli, const char *method,
     }
 }
 
-/* A node that is named alone is asked in any state, so its answers get a
- * warning. */
-static void warn_if_stale(struct vt_cli *cli, const char *chain)
+static int call(struct vt_cli *cli, const char *method,
+                const struct vt_json *params, uint32_t wait_ms,
+                struct vt_json **out)
 {
-    static _Atomic int has_checked;
+    const uint64_t start_ns = vt_clock_mono_ns();
+    struct vt_client *client = NULL;
     struct vt_err err = VT_ERR_INIT;
+    vt_status status;
 
-    if (chain == NULL || cli->quiet || cli->json || has_checked) {
-        return;
+    if (vt_cli_client(cli, &client) != 0) {
+        return cli->exit_code;
     }
-    has_checked = 1;
-    if (vt_cli_check_health(cli->client, chain, &err) == VT_E_STATE) {
-        vt_cli_note(cli, "warning: %s, so its answers may be out of date",
-                    err.text);
+    status = vt_client_call(client, method, params, wait_ms, out, &err);
+    /* A call refused with 429 was not executed, so repeating it is safe. */
+    for (int i = 0; i < RATE_LIMIT_RETRIES && status != VT_OK &&
+                    vt_client_http_status(client) == 429;
+         i++) {
+        (void)sleep(1);
+        status = vt_client_call(client, method, params, wait_ms, out, &err);
     }
+    vt_cli_trace(cli, "%s %s: %s in %.1f ms", vt_client_endpoint(client),
+                 method, vt_status_text(status),
+                 (double)(vt_clock_mono_ns() - start_ns) / 1e6);
+    return status == VT_OK ? 0 : failed_call(cli, method, client, &err);
+}
+
+static int is_listed(const char *list, const char *name)
+{
+    const char *item = "";
+    size_t len;
+
+    while ((len = vt_item_next(&list, &item)) > 0) {
+        if (len == strlen(name) && strncmp(item, name, len) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* Could a node that lags give an answer that has since become wrong? */
+static int can_be_stale(const char *method, const struct vt_json *params)
+{
+    /* These are about the node itself, or give what never changes. */
+    static const char timeless[] =
+        "chain.status, chain.directory, chain.evidence, chain.genesis, "
+        "chain.borders, block.get, tx.proof, tx.submit";
+
+    return vt_json_text_or(params, "chain", NULL) != NULL &&
+           vt_json_at(params, "height") == NULL && !is_listed(timeless, method);
+}
+
+void vt_cli_skip_catch_up(struct vt_cli *cli, const char *chain)
+{
+    const size_t used = strlen(cli->fresh_chains);
+
+    if (!is_listed(cli->fresh_chains, chain) &&
+        used + strlen(chain) + 1 < sizeof cli->fresh_chains) {
+        (void)snprintf(cli->fresh_chains + used,
+                       sizeof cli->fresh_chains - used, "%s,", chain);
+    }
+}
+
+/* All waits of one command share a deadline. */
+static int keeps_waiting(struct vt_cli *cli)
+{
+    if (cli->catch_up_end_ns == 0) {
+        cli->catch_up_end_ns =
+            vt_clock_mono_ns() + (vt_options_index(cli->options, "timeout") >= 0
+                                      ? vt_cli_u64(cli, "timeout")
+                                      : CATCH_UP_NS);
+    }
+    if (vt_clock_mono_ns() >= cli->catch_up_end_ns) {
+        return 0;
+    }
+    (void)usleep(PROBE_PAUSE_US);
+    return 1;
+}
+
+/* A node that has caught up hears enough validators to know of every final
+ * block, even if they are too few to make another. */
+static int await_catch_up(struct vt_cli *cli, const char *chain)
+{
+    SCOPED_JSON params = vt_json_object(AS_TEXT("chain", chain));
+    int is_halted = 0;
+
+    do {
+        SCOPED_JSON status = NULL;
+
+        if (call(cli, "chain.status", params, 0, &status) != 0) {
+            if (cli->exit_code == VT_EXIT_UNREACHABLE ||
+                strcmp(cli->code, "busy") == 0) {
+                return cli->exit_code;
+            }
+            /* The call itself reports a missing chain or right. */
+            vt_cli_forget_error(cli);
+            return 0;
+        }
+        is_halted = vt_json_bool_or(status, "halted", 0);
+        if (!is_halted && vt_json_bool_or(status, "caught_up", 1)) {
+            vt_cli_skip_catch_up(cli, chain);
+            return 0;
+        }
+    } while (!is_halted && keeps_waiting(cli));
+    return vt_cli_fail(
+        cli, VT_EXIT_FAILED, is_halted ? "halted" : "not_caught_up",
+        "%s %s chain %s, so its answers may be out of date; use another node, "
+        "run `vtchain doctor`, or accept them with --allow-stale",
+        vt_client_endpoint(cli->client),
+        is_halted ? "has halted" : "has not caught up with", chain);
+}
+
+int vt_cli_allows_stale(const struct vt_cli *cli)
+{
+    return (cli->command->flags & VT_CLI_ANY_STATE) != 0 ||
+           vt_cli_flag(cli, "allow_stale");
 }
 
 int vt_cli_call(struct vt_cli *cli, const char *method,
                 struct vt_json_maker *params, uint32_t wait_ms,
                 struct vt_json **out)
 {
-    struct vt_client *client = NULL;
     SCOPED_JSON made = NULL;
-    struct vt_err err = VT_ERR_INIT;
-    uint64_t start_ns = vt_clock_mono_ns();
-    vt_status status = params == NULL ? VT_OK : vt_json_end(params, &made);
-    int code;
+    const vt_status status =
+        params == NULL ? VT_OK : vt_json_end(params, &made);
+    const char *chain = vt_json_text_or(made, "chain", "");
 
     if (status == VT_E_NOMEM) {
         return vt_cli_no_memory(cli);
@@ -398,25 +490,12 @@ int vt_cli_call(struct vt_cli *cli, const char *method,
         return vt_cli_bad_input(cli,
                                 "an argument is too large or not valid UTF-8");
     }
-    code = vt_cli_client(cli, &client);
-    if (code == 0) {
-        status = vt_client_call(client, method, made, wait_ms, out, &err);
-        /* A call refused with 429 was not executed, so repeating it is safe. */
-        for (int i = 0; i < RATE_LIMIT_RETRIES && status != VT_OK &&
-                        vt_client_http_status(client) == 429;
-             i++) {
-            (void)sleep(1);
-            status = vt_client_call(client, method, made, wait_ms, out, &err);
-        }
-        vt_cli_trace(cli, "%s %s: %s in %.1f ms", vt_client_endpoint(client),
-                     method, vt_status_text(status),
-                     (double)(vt_clock_mono_ns() - start_ns) / 1e6);
-        code = status == VT_OK ? 0 : failed_call(cli, method, client, &err);
+    if (can_be_stale(method, made) && !vt_cli_allows_stale(cli) &&
+        !is_listed(cli->fresh_chains, chain) &&
+        await_catch_up(cli, chain) != 0) {
+        return cli->exit_code;
     }
-    if (code == 0) {
-        warn_if_stale(cli, vt_json_text_or(made, "chain", NULL));
-    }
-    return code;
+    return call(cli, method, made, wait_ms, out);
 }
 
 int vt_cli_bad_answer(struct vt_cli *cli, const char *method,
@@ -521,14 +600,7 @@ struct vt_json *vt_cli_ask_chain(struct vt_cli *cli, const char *method)
     return vt_cli_ask(cli, method, &params);
 }
 
-/* A node of release 0.2.0 reports only the problem. */
 int vt_cli_has_closed_chain(const struct vt_json *status)
 {
-    int has_problem = 0;
-
-    VT_JSON_FOR (problem, vt_json_at(status, "problems")) {
-        has_problem |= vt_json_text_is(problem, "cause", "chain_closed");
-    }
-    return has_problem ||
-           vt_json_count(vt_json_at(status, "unavailable_chains")) > 0;
+    return vt_json_count(vt_json_at(status, "unavailable_chains")) > 0;
 }

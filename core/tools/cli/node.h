@@ -21,7 +21,17 @@ int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
 int vt_cli_connect_named(struct vt_cli *cli, const char *endpoint,
                          struct vt_client **out);
 
+/* --node, or else VTCHAIN_NODE, or else "". */
+const char *vt_cli_named_node(const struct vt_cli *cli);
+struct vt_context;
+/* Fills a zeroed context with the node to ask. It has a name only if it is a
+ * saved one. Returns 0 or an exit code. */
+int vt_cli_choose_node(struct vt_cli *cli, struct vt_context *context);
 int vt_cli_has_node_list(struct vt_cli *cli);
+/* Whether the command or --allow-stale accepts answers that are out of date. */
+int vt_cli_allows_stale(const struct vt_cli *cli);
+/* The command's further reads of this chain take the node as it is. */
+void vt_cli_skip_catch_up(struct vt_cli *cli, const char *chain);
 
 /* Returns VT_OK, VT_E_STATE if the node is halted, cut off or behind on this
  * chain, or the failure of the request. */
@@ -38,19 +48,27 @@ int vt_cli_client(struct vt_cli *cli, struct vt_client **out);
 /*
  * One call. params may be NULL; it is ended here. Returns 0 and *out
  * (vt_json_free it), or an exit code with code and message of the failure:
- * code is the stable name the node gave for a refusal.
+ * code is the stable name the node gave for a refusal. Before its first read of
+ * a chain's state, it waits for the node to catch up, or fails.
  */
 int vt_cli_call(struct vt_cli *cli, const char *method,
                 struct vt_json_maker *params, uint32_t wait_ms,
                 struct vt_json **out);
-/* The same, but the list in the member `key` of the result is complete, unless
- * the node cannot page it. With "" the result itself is the list. */
+/* The same, but the list in the member `key` of the result is complete.
+ * With "" the result itself is the list. */
 int vt_cli_call_all(struct vt_cli *cli, const char *method,
                     struct vt_json_maker *params, const char *key,
                     struct vt_json **out);
 /* Gives all `items` of a module's scan as one array. Ends `params`. */
 int vt_cli_scan_all(struct vt_cli *cli, const char *method,
                     struct vt_json_maker *params, struct vt_json **out);
+/* Reads all pages of a list into *out, and sets *is_mixed if they were not of
+ * one height. Returns 0 or an exit code. */
+typedef int vt_cli_list_reader(struct vt_cli *cli, void *context,
+                               struct vt_json **out, int *is_mixed);
+/* Gives the list as it was at one height, or fails if it keeps changing. */
+int vt_cli_read_at_one_height(struct vt_cli *cli, vt_cli_list_reader *read,
+                              void *context, struct vt_json **out);
 /* The answer lacks something or has it in another form. Returns the exit
  * code. */
 int vt_cli_bad_answer(struct vt_cli *cli, const char *method,

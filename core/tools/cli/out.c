@@ -63,6 +63,11 @@ int vt_cli_no_memory(struct vt_cli *cli)
     return vt_cli_failed(cli, "out of memory");
 }
 
+void vt_cli_pending(struct vt_cli *cli, const char *why)
+{
+    cli->pending = why;
+}
+
 void vt_cli_forget_error(struct vt_cli *cli)
 {
     vt_json_free(cli->details);
@@ -242,6 +247,10 @@ int vt_cli_finish(struct vt_cli *cli)
         (void)fprintf(stderr, "vtchain: output cannot be written: %s\n",
                       strerror(errno));
         return code == VT_EXIT_OK ? VT_EXIT_FAILED : code;
+    }
+    if (code == VT_EXIT_OK && cli->pending != NULL) {
+        vt_cli_note(cli, "pending: %s", cli->pending);
+        return VT_EXIT_PENDING;
     }
     return code;
 }

@@ -4,7 +4,6 @@
  */
 #include "cli/node.h"
 
-#include "api/codes.h"
 #include "base/status.h"
 #include "cli/table.h"
 
@@ -12,6 +11,7 @@
 
 #define PAGE_SIZE 256u /* no list is cut off below this length */
 #define PAGES_MAX 40000u
+#define READINGS_MAX 5u
 #define SCAN_PAGE 200u
 #define SCAN_PAGES_MAX 5000u
 
@@ -21,26 +21,55 @@ struct listing {
     int is_forward; /* pages continue with `after`, not `before` */
 };
 
-/* Nodes of earlier releases refuse the parameter `count`. */
-static int has_paging(struct vt_cli *cli, const struct listing *l)
-{
-    struct vt_client *client = NULL;
-    SCOPED_JSON params =
-        vt_json_object(MEMBERS_OF(l->params), AS_NUMBER("count", 0));
-    SCOPED_JSON result = NULL;
-    int64_t code = 0;
+/* The heights of the pages that were read. Lists without one stay at 0. */
+struct heights {
+    uint64_t first;
+    int is_mixed;
+};
 
-    if (params != NULL && vt_cli_client(cli, &client) == 0 &&
-        vt_client_call(client, l->method, params, 0, &result, NULL) ==
-            VT_E_DENIED) {
-        (void)vt_json_get_i64(vt_client_error(client), "code", &code, NULL);
+static void note_height(struct heights *seen, const struct vt_json *page)
+{
+    const uint64_t height = vt_json_u64_or(page, "height", 0);
+
+    seen->first = seen->first == 0 ? height : seen->first;
+    seen->is_mixed |= height != seen->first;
+}
+
+/* Nodes answer only from their newest state, so a height cannot be pinned. But
+ * if two readings in a row agree, they show the state that lay between them. A
+ * service reads again in its next round, and must not starve on a busy chain.
+ */
+int vt_cli_read_at_one_height(struct vt_cli *cli, vt_cli_list_reader *read,
+                              void *context, struct vt_json **out)
+{
+    SCOPED_JSON previous = NULL;
+
+    for (unsigned i = 0; i < READINGS_MAX; i++) {
+        SCOPED_JSON list = NULL;
+        int is_mixed = 0;
+        const int code = read(cli, context, &list, &is_mixed);
+
+        if (code != 0) {
+            return code;
+        }
+        if (!is_mixed || vt_json_equal(list, previous) || cli->is_service ||
+            vt_cli_allows_stale(cli)) {
+            *out = vt_json_hold(list);
+            return 0;
+        }
+        vt_json_free(previous);
+        previous = vt_json_hold(list);
     }
-    return code != VT_RPC_PARAMS;
+    return vt_cli_fail(cli, VT_EXIT_FAILED, "list_changed",
+                       "the list changed during each of %u readings of its "
+                       "pages; try again, or accept rows of several heights "
+                       "with --allow-stale",
+                       READINGS_MAX);
 }
 
 /* Adds the list of each page to the array that `pages` has open. */
 static int fetch_pages(struct vt_cli *cli, const struct listing *l,
-                       struct vt_json_maker *pages)
+                       struct vt_json_maker *pages, struct heights *seen)
 {
     struct vt_json *next = NULL;
 
@@ -60,6 +89,7 @@ static int fetch_pages(struct vt_cli *cli, const struct listing *l,
         if (code != 0) {
             return code;
         }
+        note_height(seen, page);
         vt_json_put(pages, NULL,
                     vt_json_at(page, l->key[0] == '\0' ? "items" : l->key));
         next = vt_json_hold(vt_json_at(page, "next"));
@@ -74,60 +104,62 @@ static int fetch_pages(struct vt_cli *cli, const struct listing *l,
                        l->method, PAGES_MAX);
 }
 
-/* Replaces the list in *result by the items of all pages. */
-static vt_status join(const struct listing *l, const struct vt_json *pages,
-                      struct vt_json **result)
+static int read_list(struct vt_cli *cli, void *context, struct vt_json **out,
+                     int *is_mixed)
 {
-    const size_t count = vt_json_count(pages);
-    const struct vt_json *value;
-    const char *key = NULL;
-    struct vt_json_maker m;
-
-    if (l->key[0] == '\0') {
-        vt_json_begin_array(&m);
-    } else {
-        vt_json_begin(&m);
-        for (size_t i = 0; (value = vt_json_member(*result, i, &key)) != NULL;
-             i++) {
-            if (strcmp(key, l->key) != 0 && strcmp(key, "incomplete") != 0) {
-                vt_json_put(&m, key, value);
-            }
-        }
-        vt_json_open_array(&m, l->key);
-    }
-    for (size_t i = 0; i < count; i++) {
-        const struct vt_json *page =
-            vt_json_item(pages, l->is_forward ? i : count - 1 - i);
-
-        VT_JSON_FOR (item, page) {
-            vt_json_put(&m, NULL, item);
-        }
-    }
-    vt_json_free(*result);
-    *result = NULL;
-    return vt_json_end(&m, result);
-}
-
-static int complete(struct vt_cli *cli, const struct listing *l,
-                    struct vt_json **result)
-{
+    const struct listing *l = context;
+    struct heights seen = {0};
     SCOPED_JSON pages = NULL;
     struct vt_json_maker m;
+    size_t count;
     int code;
 
     vt_json_begin_array(&m);
-    code = fetch_pages(cli, l, &m);
-    if (vt_json_end(&m, &pages) != VT_OK || join(l, pages, result) != VT_OK) {
-        code = code != 0 ? code
+    code = fetch_pages(cli, l, &m, &seen);
+    if (vt_json_end(&m, &pages) != VT_OK || code != 0) {
+        return code != 0 ? code
                          : vt_cli_bad_answer(
                                cli, l->method,
                                &(struct vt_err){.text = "a page has no list"});
     }
-    if (code != 0) {
-        vt_json_free(*result);
-        *result = NULL;
+    count = vt_json_count(pages);
+    vt_json_begin_array(&m);
+    for (size_t i = 0; i < count; i++) {
+        VT_JSON_FOR (item,
+                     vt_json_item(pages, l->is_forward ? i : count - 1 - i)) {
+            vt_json_put(&m, NULL, item);
+        }
     }
-    return code;
+    *is_mixed = seen.is_mixed;
+    *out = vt_cli_made(cli, &m);
+    return *out == NULL ? cli->exit_code : 0;
+}
+
+/* Replaces the list in *result by the items of all pages. */
+static int complete(struct vt_cli *cli, struct listing *l,
+                    struct vt_json **result)
+{
+    SCOPED_JSON first = *result;
+    SCOPED_JSON list = NULL;
+    const struct vt_json *value;
+    const char *key = NULL;
+    struct vt_json_maker m;
+
+    *result = NULL;
+    if (l->key[0] == '\0') {
+        return vt_cli_read_at_one_height(cli, read_list, l, result);
+    }
+    if (vt_cli_read_at_one_height(cli, read_list, l, &list) != 0) {
+        return cli->exit_code;
+    }
+    vt_json_begin(&m);
+    for (size_t i = 0; (value = vt_json_member(first, i, &key)) != NULL; i++) {
+        if (strcmp(key, "incomplete") != 0) {
+            vt_json_put(&m, key, strcmp(key, l->key) == 0 ? list : value);
+        }
+    }
+    *result = vt_cli_made(cli, &m);
+    return *result == NULL ? cli->exit_code : 0;
 }
 
 int vt_cli_call_all(struct vt_cli *cli, const char *method,
@@ -150,8 +182,7 @@ int vt_cli_call_all(struct vt_cli *cli, const char *method,
     l.is_forward = strcmp(key, "balances") == 0;
     if (code == 0 &&
         (l.is_forward ? vt_json_bool_or(*out, "incomplete", 0)
-                      : vt_json_count(vt_json_at(*out, key)) >= PAGE_SIZE) &&
-        has_paging(cli, &l)) {
+                      : vt_json_count(vt_json_at(*out, key)) >= PAGE_SIZE)) {
         code = complete(cli, &l, out);
     }
     vt_json_free(l.params);
@@ -183,13 +214,14 @@ int vt_cli_show_list(struct vt_cli *cli, const char *method,
     return code;
 }
 
-int vt_cli_scan_all(struct vt_cli *cli, const char *method,
-                    struct vt_json_maker *params, struct vt_json **out)
+static int read_scan(struct vt_cli *cli, void *context, struct vt_json **out,
+                     int *is_mixed)
 {
-    SCOPED_JSON fixed = vt_cli_made(cli, params);
+    const struct listing *l = context;
+    struct heights seen = {0};
     SCOPED_JSON page = NULL;
     struct vt_json_maker all;
-    int code = fixed == NULL ? cli->exit_code : 0;
+    int code = 0;
 
     vt_json_begin_array(&all);
     for (uint32_t i = 0; code == 0; i++) {
@@ -203,14 +235,26 @@ int vt_cli_scan_all(struct vt_cli *cli, const char *method,
         code =
             i == SCAN_PAGES_MAX
                 ? vt_cli_failed(cli, "there are over %u items; page through %s",
-                                SCAN_PAGE * SCAN_PAGES_MAX, method)
-                : vt_cli_query(cli, method, &page, MEMBERS_OF(fixed),
+                                SCAN_PAGE * SCAN_PAGES_MAX, l->method)
+                : vt_cli_query(cli, l->method, &page, MEMBERS_OF(l->params),
                                AS_NUMBER("count", SCAN_PAGE),
                                IF_TEXT("after", next));
+        note_height(&seen, page);
         VT_JSON_FOR (item, vt_json_at(page, "items")) {
             vt_json_put(&all, NULL, item);
         }
     }
+    *is_mixed = seen.is_mixed;
     *out = vt_cli_made(cli, &all);
     return code != 0 || *out != NULL ? code : cli->exit_code;
+}
+
+int vt_cli_scan_all(struct vt_cli *cli, const char *method,
+                    struct vt_json_maker *params, struct vt_json **out)
+{
+    SCOPED_JSON fixed = vt_cli_made(cli, params);
+    struct listing l = {.method = method, .params = fixed};
+
+    return fixed == NULL ? cli->exit_code
+                         : vt_cli_read_at_one_height(cli, read_scan, &l, out);
 }

@@ -4,7 +4,9 @@
  */
 #include "cli/paths.h"
 
+#include "api/endpoint.h"
 #include "cli/contexts.h"
+#include "cli/node.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -62,6 +64,35 @@ vt_status vt_path_make_parent(const char *path, struct vt_err *err)
     return VT_OK;
 }
 
+struct listings {
+    const char *node;
+    int by_current, by_other;
+};
+
+static void note_listing(void *ctx, const struct vt_context *context,
+                         int is_current)
+{
+    struct listings *found = ctx;
+
+    if (vt_endpoint_is_among(found->node, context->node)) {
+        *(is_current ? &found->by_current : &found->by_other) = 1;
+    }
+}
+
+/* An address that no context lists may be another node of the current one's
+ * network. One that only another context lists is not. */
+static int load_context(const struct vt_cli *cli, struct vt_context *out)
+{
+    struct listings found = {.node = vt_cli_named_node(cli)};
+
+    if (found.node[0] != '\0' && strchr(found.node, ':') == NULL) {
+        return vt_context_load(found.node, out, NULL) == VT_OK;
+    }
+    (void)vt_contexts_each(note_listing, &found, NULL);
+    return (found.by_current || !found.by_other) &&
+           vt_context_load(NULL, out, NULL) == VT_OK;
+}
+
 size_t vt_path_key_dirs(const struct vt_cli *cli,
                         char out[VT_KEY_DIRS_MAX][PATH_MAX], struct vt_err *err)
 {
@@ -73,8 +104,7 @@ size_t vt_path_key_dirs(const struct vt_cli *cli,
         (void)snprintf(out[0], PATH_MAX, "%s", given);
         return 1;
     }
-    if (vt_context_load(NULL, &context, NULL) == VT_OK &&
-        context.keys[0] != '\0') {
+    if (load_context(cli, &context) && context.keys[0] != '\0') {
         memcpy(out[count++], context.keys, sizeof context.keys);
     }
     return count + (vt_path_user("XDG_DATA_HOME", ".local/share", "keys",

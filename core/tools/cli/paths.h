@@ -17,9 +17,10 @@ vt_status vt_path_user(const char *variable, const char *fallback,
 /* The folders above path, mode 0700 where they are new. */
 vt_status vt_path_make_parent(const char *path, struct vt_err *err);
 
-/* Folders of keys: the one --keys names and no other, or the current context's
- * (a development network's, gone with it) and then the user's own. New keys go
- * to the last. Returns how many, 0 with err set. */
+/* Folders of keys: the one --keys names and no other, or that of the
+ * command's context and then the user's own. New keys go to the last, because a
+ * development network's folder is deleted with it. Returns how many, 0 with err
+ * set. */
 #define VT_KEY_DIRS_MAX 2u
 size_t vt_path_key_dirs(const struct vt_cli *cli,
                         char out[VT_KEY_DIRS_MAX][PATH_MAX],

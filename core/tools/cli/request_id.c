@@ -323,7 +323,7 @@ static int await_rival(struct vt_cli *cli)
     vt_cli_forget_error(cli);
     while (!find_run(cli, vt_cli_chain(cli), &cli->request.sent, &first)) {
         if (vt_clock_mono_ns() >= end_ns) {
-            return vt_cli_fail(cli, VT_EXIT_FAILED, "request_pending",
+            return vt_cli_fail(cli, VT_EXIT_PENDING, "request_pending",
                                "another attempt with this request id is "
                                "waiting, so the outcome is not known yet; run "
                                "the same command again");

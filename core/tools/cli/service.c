@@ -171,6 +171,7 @@ int vt_cli_service_open(struct vt_cli *cli, const char *role,
     if (s == NULL) {
         return vt_cli_no_memory(cli);
     }
+    cli->is_service = 1;
     s->cli = cli;
     s->account = *account;
     s->balance = UNKNOWN;

@@ -157,6 +157,10 @@ int vt_cli_tx_append_signature(struct vt_cli *cli, const struct vt_cli_key *key,
 int vt_cli_tx_fetch(struct vt_cli *cli, const struct vt_hash *id,
                     struct vt_buf *raw, struct vt_tx *out);
 
+/* Fails the command with an outcome whose receipt is not `done`, and takes the
+ * outcome. Returns the exit code. */
+int vt_cli_tx_failed(struct vt_cli *cli, struct vt_json *result);
+
 /* Prints the members of an object made by vt_describe_tx, one on each line. */
 void vt_cli_tx_members(const struct vt_json *tx, FILE *to);
 /* Says on stderr what a transaction does, for who is about to sign it. */

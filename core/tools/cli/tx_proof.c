@@ -5,9 +5,12 @@
 #include "cli/tx_proof.h"
 
 #include "cli/node.h"
+#include "net/loop.h"
 
 #include <inttypes.h>
 #include <string.h>
+
+#define POLL_MS 50u
 
 /* Borders up to this epoch, in as many answers as it takes. */
 static int put_borders(struct vt_cli *cli, const char *chain, uint64_t epoch,
@@ -91,21 +94,27 @@ int vt_cli_tx_proof_of(struct vt_cli *cli, const char *chain,
     return 0;
 }
 
+/* The block after a transaction's own proves its receipt. */
 int vt_cli_tx_proof(struct vt_cli *cli, const char *chain,
-                    const struct vt_hash *id, struct vt_json **out)
+                    const struct vt_hash *id, int needs_receipt,
+                    struct vt_json **out)
 {
-    struct vt_json *answer = NULL;
-    struct vt_json_maker m;
-    int code;
+    const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
 
-    vt_cli_params(chain, &m);
-    vt_json_put_hash(&m, "id", id);
-    code = vt_cli_call(cli, "tx.proof", &m, 0, &answer);
-    if (code == 0) {
-        code = vt_cli_tx_proof_of(cli, chain, answer, out);
-    }
-    vt_json_free(answer);
-    return code;
+    do {
+        SCOPED_JSON answer = NULL;
+
+        if (vt_cli_query(cli, "tx.proof", &answer, AS_TEXT("chain", chain),
+                         AS_HASH("id", id)) != 0) {
+            return cli->exit_code;
+        }
+        if (!needs_receipt || vt_json_at(answer, "executed") != NULL) {
+            return vt_cli_tx_proof_of(cli, chain, answer, out);
+        }
+        vt_sleep_ms(POLL_MS);
+    } while (vt_clock_mono_ns() < end_ns);
+    return vt_cli_time_over(cli, "no final block proves the receipt yet; try "
+                                 "again after the next block");
 }
 
 /* Adds the header that follows the proven state, and what makes it final. */

@@ -12,9 +12,11 @@
 
 #define VT_TX_PROOF_MAX (64u << 20) /* bytes of a file */
 
-/* Asks the node. Returns 0 and *out, or an exit code. */
+/* Asks the node, and with `needs_receipt` waits until --timeout for a proof
+ * that has it. Returns 0 and *out, or an exit code. */
 int vt_cli_tx_proof(struct vt_cli *cli, const char *chain,
-                    const struct vt_hash *id, struct vt_json **out);
+                    const struct vt_hash *id, int needs_receipt,
+                    struct vt_json **out);
 
 /* The same of an answer of tx.proof, or of what tx.submit gives as proof. */
 int vt_cli_tx_proof_of(struct vt_cli *cli, const char *chain,

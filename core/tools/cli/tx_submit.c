@@ -102,8 +102,7 @@ static void print_outcome(const struct vt_json *result)
     }
 }
 
-/* In a block, but without effect: not what the caller wanted. */
-static int without_effect(struct vt_cli *cli, struct vt_json *result)
+int vt_cli_tx_failed(struct vt_cli *cli, struct vt_json *result)
 {
     const char *code = vt_json_text_or(result, "receipt.code", "");
     const char *text = vt_json_text_or(result, "receipt.text", "");
@@ -145,7 +144,7 @@ static int judge(struct vt_cli *cli, const struct vt_cli_send *send,
 
     if (strcmp(code, "done") != 0) {
         set_fate(send, VT_FATE_REFUSED);
-        return without_effect(cli, result);
+        return vt_cli_tx_failed(cli, result);
     }
     if (send->outcome != NULL) {
         *send->outcome = vt_json_hold(result);
@@ -204,7 +203,6 @@ static int is_turned_down(const struct vt_cli *cli, int was_received)
            strncmp(cli->code, "request_", strlen("request_")) != 0;
 }
 
-/* Scripts know these failures by their codes, so only the text says more. */
 static int explain_open_outcome(struct vt_cli *cli,
                                 const struct vt_cli_send *send, const char *id,
                                 const char *cause)
@@ -213,7 +211,7 @@ static int explain_open_outcome(struct vt_cli *cli,
 
     memcpy(code, cli->code, sizeof code);
     return vt_cli_fail(
-        cli, cli->exit_code, code,
+        cli, VT_EXIT_PENDING, code,
         "the node may have transaction %s, so its outcome is not known yet; "
         "before you send a new one, look it up with `vtchain tx wait --chain "
         "%s %s`. %s: %.512s",
@@ -253,14 +251,15 @@ static int explain_failure(struct vt_cli *cli, const struct vt_cli_send *send,
         break;
     }
     if (vt_tx_has_request_id(&tx)) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
-                           "not %s after %" PRIu64
-                           " ms (%.512s), so the outcome is not known yet; run "
-                           "the same command again, which cannot pay twice",
-                           stage, vt_cli_u64(cli, "timeout") / 1000000, detail);
+        return vt_cli_time_over(
+            cli,
+            "not %s after %" PRIu64
+            " ms (%.512s), so the outcome is not known yet; run "
+            "the same command again, which cannot pay twice",
+            stage, vt_cli_u64(cli, "timeout") / 1000000, detail);
     }
-    return vt_cli_fail(
-        cli, VT_EXIT_FAILED, "time_over",
+    return vt_cli_time_over(
+        cli,
         "not %s after %" PRIu64
         " ms, but the node %s the transaction (%.512s); keep waiting with "
         "`vtchain tx wait --chain %s %s`",
@@ -268,29 +267,46 @@ static int explain_failure(struct vt_cli *cli, const struct vt_cli_send *send,
         is_held ? "has" : "may have", detail, send->chain, id);
 }
 
-/* The proof in place of the outcome: the one that came along, or from final on
- * the one the node makes any time. */
+/* Prints the proof in place of the outcome. The transaction has not failed, so
+ * a missing proof must not look like a reason to send it again. */
 static int prove(struct vt_cli *cli, const struct vt_cli_send *send,
-                 const struct vt_json *answer)
+                 struct vt_view raw, const struct vt_json *answer)
 {
+    const char *stage = vt_cli_text(cli, "wait");
+    const int is_early =
+        strcmp(stage, "final") != 0 && strcmp(stage, "executed") != 0;
     const struct vt_json *early = vt_json_at(answer, "proof");
+    SCOPED_JSON decision = NULL;
     struct vt_json *proof = NULL;
     struct vt_err err = VT_ERR_INIT;
+    struct vt_json_maker m;
     struct vt_hash id;
-    int code;
 
     if (strcmp(vt_json_text_or(answer, "stage", ""), "received") == 0) {
         return vt_cli_bad_input(cli, "a transaction that is only received has "
                                      "no proof: wait for a later stage");
     }
-    if (early != NULL) {
-        code = vt_cli_tx_proof_of(cli, send->chain, early, &proof);
-    } else if (vt_json_get_hash(answer, "id", &id, &err) != VT_OK) {
-        code = vt_cli_fail_err(cli, &err);
-    } else {
-        code = vt_cli_tx_proof(cli, send->chain, &id, &proof);
+    if (vt_json_get_hash(answer, "id", &id, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
     }
-    return code != 0 ? code : vt_cli_emit(cli, proof);
+    if ((early != NULL ? vt_cli_tx_proof_of(cli, send->chain, early, &proof)
+                       : vt_cli_tx_proof(cli, send->chain, &id, !is_early,
+                                         &proof)) != 0) {
+        return vt_cli_fail(
+            cli, VT_EXIT_PENDING, "no_proof",
+            "transaction %s is %s, so do not send it again; get its proof with "
+            "`vtchain tx show --proof --chain %s %s`. It is missing: %.512s",
+            vt_json_text_or(answer, "id", ""),
+            vt_json_text_or(answer, "stage", ""), send->chain,
+            vt_json_text_or(answer, "id", ""), cli->message);
+    }
+    if (!is_early) { /* A vote that has not decided is pending. */
+        vt_json_begin(&m);
+        vt_cli_put_decision(cli, send->chain, raw,
+                            vt_json_u64_or(answer, "height", 0), &m);
+        (void)vt_json_end(&m, &decision);
+    }
+    return vt_cli_emit(cli, proof);
 }
 
 static int submit(struct vt_cli *cli, const struct vt_cli_send *send,
@@ -363,7 +379,7 @@ int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
     if (vt_cli_flag(cli, "proof") &&
         strcmp(vt_json_text_or(answer, "receipt.code", "done"), "done") == 0) {
         cli->request.is_repeated = 0; /* A proof has no other members. */
-        code = prove(cli, send, answer);
+        code = prove(cli, send, raw, answer);
         vt_json_free(answer);
         return code;
     }

@@ -152,6 +152,8 @@ static int check_key(struct vt_cli *cli, const char *chain,
         (may_stop && vt_cli_flag(cli, "other_key"))) {
         return 0;
     }
+    /* A parent that has stopped must not stop payments on its subchain. */
+    vt_cli_skip_catch_up(cli, parent);
     if (vt_cli_compare_keys(cli, parent, chain, to, &differ, &there) != 0 ||
         (differ && vt_cli_find_attempt(cli, chain, &is_repeat) != 0)) {
         if (may_stop) {

@@ -119,6 +119,9 @@ static int offer(struct vt_cli *cli, const struct vt_address *account,
         "this is only the offer; the old key rules until the new one "
         "runs `vtchain account accept --account %s --key NAME --chain %s`",
         text, vt_cli_chain(cli));
+    if (!vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "unsigned")) {
+        vt_cli_pending(cli, "the new key has yet to accept the account");
+    }
     return 0;
 }
 

@@ -263,7 +263,7 @@ sign_by acceptance second third
 same "$(keys_of "$board" .key)" "$(own_address council)" "the list that rules"
 same "$(vtchain key address council)" "$board" "the address of the new list"
 
-expect 0 vtchain account rotate --to "$alice" --key edwards
+expect 5 vtchain account rotate --to "$alice" --key edwards
 same "$(keys_of "$carol" .offered)" "$alice" "an offer to an address"
 expect 0 vtchain account withdraw-offer --key edwards
 same "$(keys_of "$carol" .offered)" null "a withdrawn offer"

@@ -125,9 +125,9 @@ int vt_release_await_nonce(const struct vt_release *r, uint64_t *out)
         }
         vt_sleep_ms(100);
     } while (vt_clock_mono_ns() < end_ns);
-    return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
-                       "the key has pending transactions; run the command "
-                       "again when they are final");
+    return vt_cli_time_over(cli,
+                            "the key has pending transactions; run the command "
+                            "again when they are final");
 }
 
 /* A transaction of an interrupted run may still be pending. */

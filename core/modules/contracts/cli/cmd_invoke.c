@@ -440,50 +440,53 @@ static void print_items(const struct vt_json *answer)
     }
 }
 
-/* A node keeps only its newest state for queries. */
-static int show_pages(struct vt_cli *cli, const struct vt_pages *pages)
-{
-    const uint64_t height = vt_json_u64_or(pages->last, "run.height", 0);
-    SCOPED_JSON items = NULL;
-    struct vt_err err = VT_ERR_INIT;
-    struct vt_json_maker m;
+struct reading {
+    struct job *job;
+    struct vt_pages pages;
+    int is_mixed;
+};
 
-    if (!vt_outcome_is_done(pages->last)) {
+static int read_pages(struct vt_cli *cli, void *context, struct vt_json **out,
+                      int *is_mixed)
+{
+    struct reading *r = context;
+    struct vt_err err = VT_ERR_INIT;
+
+    vt_pages_fini(&r->pages);
+    if (vt_pages_read(r->job->chain, r->job->deployed, &r->job->call,
+                      &r->pages) != 0) {
+        return cli->exit_code;
+    }
+    if (!vt_outcome_is_done(r->pages.last)) {
         return fail_with(cli, "contract_failed", "the contract failed with ",
-                         "", pages->last);
+                         "", r->pages.last);
     }
-    if (vt_json_parse(vt_buf_view(&pages->items), VT_PAGES_BYTES_MAX, &items,
-                      &err) != VT_OK) {
-        return vt_cli_bad_answer(cli, "contract.ask", &err);
-    }
-    if (height == pages->first_height) {
-        vt_cli_note(cli, "%" PRIu64 " pages at height %" PRIu64, pages->count,
-                    height);
-    } else {
-        vt_cli_note(
-            cli,
-            "the %" PRIu64 " pages are not of one height, but of %" PRIu64
-            " to %" PRIu64
-            "; a row that changed meanwhile may be old, missing or repeated",
-            pages->count, pages->first_height, height);
-    }
-    vt_json_begin(&m);
-    vt_json_put(&m, "result", items);
-    vt_json_put_u64(&m, "pages", pages->count);
-    vt_json_put_u64(&m, "gas_used", pages->gas_used);
-    vt_json_put_u64(&m, "first_height", pages->first_height);
-    vt_json_put_u64(&m, "height", height);
-    vt_json_put_bool(&m, "consistent", height == pages->first_height);
-    return vt_cli_show(cli, vt_cli_made(cli, &m), print_items);
+    *is_mixed = r->is_mixed =
+        vt_json_u64_or(r->pages.last, "run.height", 0) != r->pages.first_height;
+    return vt_json_parse(vt_buf_view(&r->pages.items), VT_PAGES_BYTES_MAX, out,
+                         &err) == VT_OK
+               ? 0
+               : vt_cli_bad_answer(cli, "contract.ask", &err);
 }
 
 static int ask_all(struct job *j)
 {
-    struct vt_pages pages;
-    int code = vt_pages_read(j->chain, j->deployed, &j->call, &pages);
+    struct reading r = {.job = j, .pages.items = VT_BUF_INIT(0)};
+    SCOPED_JSON items = NULL;
+    int code = vt_cli_read_at_one_height(j->cli, read_pages, &r, &items);
 
-    code = code != 0 ? code : show_pages(j->cli, &pages);
-    vt_pages_fini(&pages);
+    if (code == 0) {
+        code = vt_cli_show(
+            j->cli,
+            vt_cli_object(j->cli, AS_JSON("result", items),
+                          AS_NUMBER("pages", r.pages.count),
+                          AS_NUMBER("gas_used", r.pages.gas_used),
+                          AS_NUMBER("height", r.pages.first_height),
+                          AS_BOOL("consistent",
+                                  !r.is_mixed || !vt_cli_allows_stale(j->cli))),
+            print_items);
+    }
+    vt_pages_fini(&r.pages);
     return code;
 }
 

@@ -73,9 +73,9 @@ static struct vt_json *await_proof(struct vt_cli *cli, struct vt_view key,
         (value[0] == '\0' || !vt_json_text_is(answer, "value.value", value))) {
         vt_json_free(answer);
         if (vt_clock_mono_ns() >= end_ns) {
-            (void)vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
-                              "no final block proves the value yet; try again "
-                              "after the next block");
+            (void)vt_cli_time_over(
+                cli, "no final block proves the value yet; try again "
+                     "after the next block");
             return NULL;
         }
         vt_sleep_ms(POLL_MS);

@@ -113,8 +113,8 @@ has "$out" "$(vtchain key address "$key")" -7 milk
 expect 0 vtchain contract call caller refusal --key "$key" --json
 same "$(json .result)" "Refused: closed" "the error that Solidity catches"
 
-# Without --key, the command names the key that it has chosen.
-expect 0 vtchain contract call "$vault" put "$bob" 1 sugar --keys "$net/keys"
-has "$err" "no --key is given, so $key signs"
+# A key folder with alice does not make her the signer.
+expect 2 vtchain contract call "$vault" put "$bob" 1 sugar --keys "$net/keys"
+has "$err" "--key NAME is missing"
 no_breach
 finish

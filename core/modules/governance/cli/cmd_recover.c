@@ -223,5 +223,5 @@ const struct vt_cli_command vt_cli_recover_commands[] = {
      .example = "vtchain chain recover main recovery.json --validators node1 "
                 "--key alice",
      .run = recover,
-     .flags = VT_CLI_NEEDS_NODE},
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},
     {0}};

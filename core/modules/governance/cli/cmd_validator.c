@@ -150,7 +150,7 @@ const struct vt_cli_command vt_cli_voting_commands[] = {
                       "also allow votes that contradict lost ones")},
      .example = "vtchain chain resume-voting main",
      .run = vt_cmd_chain_resume_voting,
-     .flags = VT_CLI_NEEDS_NODE},
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},
     {0}};
 
 const struct vt_cli_command vt_cli_validator_commands[] = {

@@ -130,14 +130,24 @@ void vt_cli_put_decision(struct vt_cli *cli, const char *chain,
     }
     if (vt_cli_call(cli, "proposal.get", &params, 0, &answer) != 0) {
         vt_cli_forget_error(cli);
+        if (tx.kind == VT_TX_PROPOSAL_VOTE) {
+            vt_cli_pending(cli, "the vote is recorded, but this node cannot "
+                                "say whether it has decided");
+        }
         return;
     }
     proposal = vt_json_at(answer, "proposal");
     /* An older vote belongs to an earlier decision with the same payload. */
     if (vt_cli_proposal_has_vote(proposal, &tx.sender, height)) {
+        const struct vt_json *own = find_vote(proposal, &tx.sender, height);
+
         vt_cli_proposal_status(proposal, &text);
-        if (vt_json_text_is(find_vote(proposal, &tx.sender, height), "choice",
-                            "approve")) {
+        if (vt_json_text_is(proposal, "state", "open") &&
+            !vt_json_text_is(own, "choice", "withdraw")) {
+            vt_cli_pending(cli, "the vote is recorded, but the proposal needs "
+                                "more; see `vtchain proposal list`");
+        }
+        if (vt_json_text_is(own, "choice", "approve")) {
             put_withdrawals(cli, chain, &tx.sender, height, &text);
         }
         vt_json_put_bool(m, "took_effect",

@@ -16,7 +16,8 @@ int vt_cli_proposal_has_vote(const struct vt_json *proposal,
                              const struct vt_address *voter, uint64_t since);
 /* If the transaction in block `height` was a vote on a proposal, adds
  * `proposal`, `took_effect` and `decision` to the open object. It adds nothing
- * if the node cannot tell, and never fails the command. */
+ * if the node cannot tell, and never fails the command. An open proposal
+ * makes the command pending. */
 void vt_cli_put_decision(struct vt_cli *cli, const char *chain,
                          struct vt_view raw, uint64_t height,
                          struct vt_json_maker *m);

@@ -110,5 +110,5 @@ const struct vt_cli_command vt_cli_exit_save_commands[] = {
                  PLUGINS},
      .example = "vtchain exit save gold bob --out bob.exit",
      .run = vt_cmd_exit_save,
-     .flags = VT_CLI_NEEDS_NODE},
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},
     {0}};

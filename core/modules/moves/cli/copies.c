@@ -533,11 +533,12 @@ int vt_cli_controls_sync(struct vt_cli *cli, struct vt_journey *j,
            (code = prove(cli, j, found.is_different, &is_done)) == 0 &&
            !is_done) {
         if (vt_clock_mono_ns() >= end_ns) {
-            return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
-                               "%s still has the earlier controls, because a "
-                               "chain has stalled or too few validators have "
-                               "attested %s; run `vtchain asset sync` later",
-                               j->to, j->from);
+            return vt_cli_time_over(
+                cli,
+                "%s still has the earlier controls, because a "
+                "chain has stalled or too few validators have "
+                "attested %s; run `vtchain asset sync` later",
+                j->to, j->from);
         }
         vt_sleep_ms(LOOK_MS);
     }

@@ -463,11 +463,12 @@ static int fail_unfinished(struct vt_cli *cli, const struct vt_journey *j)
     memcpy(code, cli->code, sizeof code);
     (void)snprintf(number, sizeof number, "%" PRIu64, j->number);
     if (strcmp(code, "time_over") == 0) {
-        (void)vt_cli_fail(cli, VT_EXIT_FAILED, code,
-                          "transfer %s is still pending, because a chain has "
-                          "stalled or too few validators of the subchain have "
-                          "attested it",
-                          number);
+        (void)vt_cli_fail(
+            cli, j->closed != NULL ? VT_EXIT_FAILED : VT_EXIT_PENDING, code,
+            "transfer %s is still pending, because a chain has "
+            "stalled or too few validators of the subchain have "
+            "attested it",
+            number);
     } else {
         (void)vt_cli_fail(cli, cli->exit_code, code,
                           "transfer %s was not completed: %.600s", number,
@@ -524,7 +525,7 @@ int vt_journey_finish(struct vt_cli *cli, struct vt_journey *j, int must_arrive)
         }
     }
     if (code == 0 && end == NULL) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, "time_over", "timed out");
+        code = vt_cli_time_over(cli, "timed out");
     }
     if (code != 0 || end == NULL) {
         j->has_arrived = 0;

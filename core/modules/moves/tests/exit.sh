@@ -92,7 +92,7 @@ has "$err" 'gold is not closed'
 
 stop_node KILL 2
 rm -rf "$net/node2"
-expect 1 on_node 3 move send "$carol" 7 --to-chain gold --key carol --timeout 1s
+expect 5 on_node 3 move send "$carol" 7 --to-chain gold --key carol --timeout 1s --allow-stale
 eventually 60 exit_is '.escrow[0].left == "507"'
 expect 1 vtchain exit cancel gold --key alice
 has "$err" exit_no_request

@@ -36,7 +36,7 @@ const struct vt_cli_command vt_cli_backup_commands[] = {
           ONE_CHAIN, S3_OPTIONS, PLUGINS},
      .example = "vtchain backup create backups",
      .run = vt_cmd_backup_create,
-     .flags = VT_CLI_NEEDS_NODE},
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},
     {.path = "backup list",
      .summary = "list the backups in a folder",
      .args = {FOLDER},

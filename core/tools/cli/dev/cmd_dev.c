@@ -19,7 +19,6 @@
 #include <sys/stat.h>
 
 #define READY_MS 30000u
-#define CONTEXT "dev"
 
 /* What runs on the network, if it was asked for. */
 struct extras {
@@ -228,7 +227,7 @@ static int is_taken(void)
     struct vt_context other;
     const char *port;
 
-    if (vt_context_load(CONTEXT, &other, NULL) != VT_OK) {
+    if (vt_context_load(VT_CONTEXT_DEV, &other, NULL) != VT_OK) {
         return 0;
     }
     port = strrchr(other.node, ':');
@@ -238,7 +237,7 @@ static int is_taken(void)
 
 static int save_context(const struct vt_cli *cli, const struct vt_devnet *net)
 {
-    struct vt_context context = {.name = CONTEXT};
+    struct vt_context context = {.name = VT_CONTEXT_DEV};
     struct vt_err err = VT_ERR_INIT;
 
     (void)snprintf(context.node, sizeof context.node, "%s", net->nodes[0].api);
@@ -350,7 +349,7 @@ static int run(struct vt_cli *cli, struct vt_devnet *net,
     vt_cli_note(cli, "stopping");
     stop_all(net, &extras);
     if (has_context) {
-        (void)vt_context_remove(CONTEXT, &err);
+        (void)vt_context_remove(VT_CONTEXT_DEV, &err);
     }
     return code;
 }

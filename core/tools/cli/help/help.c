@@ -189,6 +189,7 @@ const char *const vt_help_exit_codes[][2] = {
     {"2", "the command line is wrong"},
     {"3", "no node could be reached"},
     {"4", "a file, key, address or amount given is wrong"},
+    {"5", "pending: not decided yet, or the outcome is unknown"},
     {NULL, NULL}};
 
 const char *const vt_help_environment[][2] = {

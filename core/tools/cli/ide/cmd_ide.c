@@ -18,7 +18,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#define DEV_CONTEXT "dev"
 #define WEB_PORT 7501u
 #define WEB_OFFSET 400u /* from --port */
 #define IDLE_TURN_MS 250u
@@ -91,7 +90,7 @@ static int is_dev_running(void)
     struct vt_client *client = NULL;
     struct vt_json *chains = NULL;
     const int is_running =
-        vt_context_load(DEV_CONTEXT, &context, NULL) == VT_OK &&
+        vt_context_load(VT_CONTEXT_DEV, &context, NULL) == VT_OK &&
         vt_client_new(&args, &client, NULL) == VT_OK &&
         vt_client_call(client, "chain.list", NULL, 0, &chains, NULL) == VT_OK;
 
@@ -123,7 +122,7 @@ static int choose_network(struct vt_ide *ide, struct vt_devnet_child *child)
         return use_node(cli, named);
     }
     if (!vt_cli_given(cli, "keep") && is_dev_running()) {
-        return use_node(cli, DEV_CONTEXT);
+        return use_node(cli, VT_CONTEXT_DEV);
     }
     vt_cli_note(cli, "starting a development network");
     if (vt_devnet_child_start(child, cli) != 0) {

@@ -146,19 +146,13 @@ static void add_own_options(const struct vt_ide *ide,
                             const struct vt_cli_command *command,
                             struct command_line *line)
 {
-    const char *node = vt_cli_text(ide->cli, "node");
-    struct vt_context context = {.keys = ""};
     char dashed[VT_CLI_WORD_SIZE];
-    const char *keys = ide->keys;
 
     add_word(line, "--json");
-    add_option(line, "node", node);
-    if (keys[0] == '\0' && vt_context_load(node, &context, NULL) == VT_OK) {
-        keys = context.keys;
-    }
-    if (keys[0] != '\0' &&
+    add_option(line, "node", vt_cli_text(ide->cli, "node"));
+    if (ide->keys[0] != '\0' &&
         vt_cli_find_option(command->options, "--keys") != NULL) {
-        add_option(line, "keys", keys);
+        add_option(line, "keys", ide->keys);
     }
     for (size_t i = 0; i < VT_CLIENT_FILES + 2; i++) {
         const char *name = i < VT_CLIENT_FILES    ? vt_context_file_keys[i]

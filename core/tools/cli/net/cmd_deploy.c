@@ -391,9 +391,8 @@ static int finish(struct vt_deploy *run)
     if (failed.exit_code != 0) {
         (void)vt_cli_fail(cli, failed.exit_code, failed.code, "%s",
                           failed.message);
-    } else if (run->is_incomplete && run->deadline_ns != 0) {
-        (void)vt_cli_fail(cli, VT_EXIT_FAILED, "incomplete",
-                          "some steps still wait; repeat the command");
+    } else if (run->is_incomplete && run->writes) {
+        vt_cli_pending(cli, "some steps still wait; repeat the command");
     }
     return answer(run, changes);
 }

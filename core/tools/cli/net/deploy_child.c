@@ -146,6 +146,7 @@ int vt_deploy_run_words(struct vt_deploy *run, int signs,
     char key[PATH_MAX];
     size_t count = 1;
     int status = 0;
+    int is_pending;
 
     for (; words[count - 1] != NULL && count <= VT_DEPLOY_WORDS_MAX; count++) {
         argv[count] = words[count - 1];
@@ -161,9 +162,11 @@ int vt_deploy_run_words(struct vt_deploy *run, int signs,
         return run->cli->exit_code;
     }
     (void)vt_json_parse(vt_buf_view(&output), OUTPUT_MAX, &answer, NULL);
-    if (status != 0) {
+    is_pending = WIFEXITED(status) && WEXITSTATUS(status) == VT_EXIT_PENDING;
+    run->is_incomplete |= is_pending;
+    if (is_pending ? vt_json_at(answer, "error") != NULL : status != 0) {
         return vt_cli_fail(
-            run->cli, VT_EXIT_FAILED,
+            run->cli, is_pending ? VT_EXIT_PENDING : VT_EXIT_FAILED,
             vt_json_text_or(answer, "error.code", "failed"),
             "`vtchain %s %s` failed: %s", argv[1], argv[2],
             vt_json_text_or(answer, "error.message", "it gave no answer"));

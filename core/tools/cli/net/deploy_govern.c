@@ -123,10 +123,10 @@ static int settle(struct governing *g, uint64_t *epoch)
             return 0;
         }
     } while (vt_deploy_keeps_waiting(g->run, start_ns, SWITCH_S));
-    return vt_cli_failed(g->run->cli,
-                         "a change of %s has not taken effect yet; see "
-                         "`vtchain chain status %s`, and repeat the command",
-                         g->chain->name, g->chain->name);
+    return vt_cli_time_over(g->run->cli,
+                            "a change of %s has not taken effect yet; see "
+                            "`vtchain chain status %s`, and repeat the command",
+                            g->chain->name, g->chain->name);
 }
 
 /* A chain takes one such change at a time. */

@@ -85,5 +85,5 @@ const struct vt_cli_command vt_cli_rpc_commands[] = {
                            "a JSON object or array; - reads standard input")},
      .example = "vtchain rpc chain.status '{\"chain\":\"main\"}'",
      .run = cmd_rpc,
-     .flags = VT_CLI_NEEDS_NODE},
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},
     {0}};

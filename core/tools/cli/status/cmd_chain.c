@@ -413,7 +413,7 @@ const struct vt_cli_command vt_cli_status_commands[] = {
                       "compare the plugin files of this node and its peers")},
      .example = "vtchain status",
      .run = vt_cmd_status,
-     .flags = VT_CLI_NEEDS_NODE},
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},
     {0}};
 
 const struct vt_cli_command vt_cli_chain_commands[] = {
@@ -421,7 +421,7 @@ const struct vt_cli_command vt_cli_chain_commands[] = {
      .summary = "list the chains of a node",
      .example = "vtchain chain list",
      .run = list_chains,
-     .flags = VT_CLI_NEEDS_NODE},
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},
     {.path = "block show",
      .summary = "show a final block",
      .args = {OPTIONAL_ARG("BLOCK", "height or id; the latest by default")},
@@ -437,5 +437,5 @@ const struct vt_cli_command vt_cli_chain_commands[] = {
                  COUNT("count", "0", NULL, "stop after N events; 0 is never")},
      .example = "vtchain events --count 1",
      .run = vt_cmd_events,
-     .flags = VT_CLI_NEEDS_NODE},
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},
     {0}};

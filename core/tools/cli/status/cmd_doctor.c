@@ -336,5 +336,5 @@ const struct vt_cli_command vt_cli_doctor_commands[] = {
                  PLUGINS},
      .example = "vtchain doctor",
      .run = vt_cmd_doctor,
-     .flags = VT_CLI_NEEDS_NODE},
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},
     {0}};

@@ -191,7 +191,7 @@ static int follow(struct vt_cli *cli)
 {
     struct follower follower = {.cli = cli};
     struct vt_err err = VT_ERR_INIT;
-    /* It fails with the usual errors for an unknown chain or an older node. */
+    /* It fails with the usual errors for an unknown chain. */
     SCOPED_JSON status = vt_cli_ask_chain(cli, "monitor.status");
     vt_status result;
 
@@ -235,5 +235,5 @@ const struct vt_cli_command vt_cli_monitor_commands[] = {
                        "with --follow, stop after N findings; 0 is never")},
      .example = "vtchain monitor",
      .run = run_monitor,
-     .flags = VT_CLI_NEEDS_NODE},
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},
     {0}};

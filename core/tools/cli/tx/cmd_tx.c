@@ -161,7 +161,8 @@ static int vt_cmd_tx_show(struct vt_cli *cli)
     int code = read_id(cli, &id);
 
     if (code == 0 && vt_cli_flag(cli, "proof")) {
-        code = vt_cli_tx_proof(cli, vt_cli_chain(cli), &id, &tx);
+        code = vt_cli_tx_proof(cli, vt_cli_chain(cli), &id,
+                               !vt_cli_flag(cli, "inclusion_only"), &tx);
         return code != 0 ? code : vt_cli_emit(cli, tx);
     }
     if (code == 0) {
@@ -183,16 +184,18 @@ static int vt_cmd_tx_wait(struct vt_cli *cli)
         uint64_t took_ms = (vt_clock_mono_ns() - start_ns) / 1000000;
 
         code = ask_tx(cli, &id, took_ms, &tx);
-        if (code == 0 &&
-            strcmp(vt_json_text_or(tx, "where", ""), "final") == 0) {
-            return show(cli, tx);
+        /* A light node knows the receipt one block after `final`. */
+        if (code == 0 && vt_json_text_or(tx, "receipt.code", NULL) != NULL) {
+            return vt_json_text_is(tx, "receipt.code", "done")
+                       ? show(cli, tx)
+                       : vt_cli_tx_failed(cli, tx);
         }
         if (code == 0 && took_ms >= limit_ms) {
-            code =
-                vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
-                            "not final after %" PRIu64 " ms, it is %s; wait "
-                            "longer with --timeout",
-                            took_ms, vt_json_text_or(tx, "where", "unknown"));
+            code = vt_cli_time_over(
+                cli,
+                "no outcome after %" PRIu64 " ms, it is %s; wait "
+                "longer with --timeout",
+                took_ms, vt_json_text_or(tx, "where", "unknown"));
         }
         vt_json_free(tx);
         if (code == 0) {
@@ -238,7 +241,12 @@ const struct vt_cli_command vt_cli_tx_show_commands[] = {
     {.path = "tx show",
      .summary = "show the status and receipt of a transaction",
      .args = {ARG("ID", "64 hexadecimal digits")},
-     .options = {CHAIN, FLAG("proof", "print its proof, for `tx verify`")},
+     .options = {CHAIN,
+                 FLAG("proof",
+                      "print a proof of it and its receipt, for `tx verify`"),
+                 FLAG("inclusion_only", "with --proof, do not wait for the "
+                                        "block that proves the receipt"),
+                 TIMEOUT},
      .example = "vtchain tx show " EXAMPLE_ID,
      .run = vt_cmd_tx_show,
      .flags = VT_CLI_NEEDS_NODE},
@@ -246,10 +254,10 @@ const struct vt_cli_command vt_cli_tx_show_commands[] = {
 
 const struct vt_cli_command vt_cli_tx_wait_commands[] = {
     {.path = "tx wait",
-     .summary = "wait until a transaction is final",
+     .summary = "wait until a transaction is final, and fail if it has failed",
      .args = {ARG("ID", "64 hexadecimal digits")},
      .options = {CHAIN, TIMEOUT},
      .example = "vtchain tx wait " EXAMPLE_ID,
      .run = vt_cmd_tx_wait,
-     .flags = VT_CLI_NEEDS_NODE},
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},
     {0}};

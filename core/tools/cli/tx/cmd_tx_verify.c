@@ -122,6 +122,7 @@ static int verify(struct vt_cli *cli, const struct vt_json *proof,
     struct vt_err err = VT_ERR_INIT;
     const vt_status status =
         vt_tx_proof_check(proof, setup->config->name, follow, &proven, &err);
+    const int needs_success = !vt_cli_flag(cli, "inclusion_only");
     int code;
 
     (void)context;
@@ -136,6 +137,20 @@ static int verify(struct vt_cli *cli, const struct vt_json *proof,
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
                            "%s: the proof is invalid: %s", vt_cli_arg(cli, 0),
                            err.text);
+    } else if (needs_success && !proven.is_executed) {
+        code = vt_cli_fail(cli, VT_EXIT_FAILED, "outcome_unproven",
+                           "%s: the proof has no receipt, so the transaction "
+                           "may have failed; get a new one with `vtchain tx "
+                           "show ID --proof`, or check its stage %s with "
+                           "--inclusion-only",
+                           vt_cli_arg(cli, 0), proven.stage_name);
+    } else if (needs_success && proven.receipt.code != VT_TX_DONE) {
+        code = vt_cli_fail(cli, VT_EXIT_FAILED, "tx_failed",
+                           "%s: the proof shows that the transaction failed: "
+                           "%s (%s); --inclusion-only shows what was signed",
+                           vt_cli_arg(cli, 0),
+                           vt_tx_code_text(proven.receipt.code),
+                           vt_tx_code_name(proven.receipt.code));
     } else {
         code = answer(cli, setup, follow, &proven);
     }
@@ -176,11 +191,15 @@ static int vt_cmd_tx_verify(struct vt_cli *cli)
 const struct vt_cli_command vt_cli_tx_verify_commands[] = {
     {.path = "tx verify",
      .summary =
-         "verify a proof from `tx show --proof` and show the transaction",
+         "verify that a transaction has succeeded, by its proof, and show it",
      .details = "Works offline. The genesis file names the first validators, "
                 "and the proof leads from them to the transaction.",
      .args = {FILE_ARG("FILE", "the proof, - for standard input")},
-     .options = {GENESIS, RECOVERIES, PLUGINS},
+     .options =
+         {GENESIS,
+          FLAG("inclusion_only",
+               "accept a proof without a receipt, or of a failed transaction"),
+          RECOVERIES, PLUGINS},
      .example = "vtchain tx verify payment.json --genesis main.ini",
      .run = vt_cmd_tx_verify},
     {0}};

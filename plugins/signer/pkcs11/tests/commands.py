@@ -81,7 +81,8 @@ def a_password_is_not_tried_as_a_pin() -> None:
         capture_output=True, start_new_session=True,
         env={**os.environ, "VTCHAIN_PASSWORD_FILE": str(password)})
     assert "no terminal to ask for the PIN" in answer.stderr, answer
-    chain.run("account", "rotate", "--to=typed", option, "--wait=executed", key="old")
+    assert chain.attempt("account", "rotate", "--to=typed", option, "--wait=executed",
+                         key="old")[0] == 5
     chain.run("account", "accept", "--account", account,
               f"--password-file={token.pin_file}", key="typed")
 

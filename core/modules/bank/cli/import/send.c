@@ -357,8 +357,8 @@ static int give_up(struct vt_cli *cli)
 {
     return cli->exit_code != 0
                ? cli->exit_code
-               : vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
-                             "no transaction became final within --timeout");
+               : vt_cli_time_over(
+                     cli, "no transaction became final within --timeout");
 }
 
 static int run_rounds(struct sender *s, struct vt_progress *progress)
