@@ -181,6 +181,39 @@ next_epoch()
     finish
 }
 
+# has_newest_rules N CHAIN...: ends the test unless these chains get there on
+# node N by themselves.
+has_newest_rules()
+{
+    follower=$1
+    newest=$("$current/vtchain" version --json | jq .rules)
+    shift
+    for upgraded; do
+        eventually 300 answer_is "$follower" ".rules == $newest" \
+            chain status "$upgraded" || finish
+    done
+}
+
+# interrupt ARGUMENT...: runs our vtchain several times, and kills it before one
+# of its first syncs and renames, or else after three seconds.
+interrupt()
+{
+    # shellcheck disable=SC2086 # The compiler may be two words.
+    [ -f kill_at.so ] || require $VT_TEST_CC -D_GNU_SOURCE -shared -fPIC \
+        -o kill_at.so "$VT_TEST_SRC_DIR/tests/operations/kill_at.c"
+    kills=0
+    for point in 1 2 3 5 8 13; do
+        run timeout -s KILL 3 env KILL_AT=$point \
+            LD_PRELOAD="${LD_PRELOAD:+$LD_PRELOAD }$work/kill_at.so" \
+            ASAN_OPTIONS="${ASAN_OPTIONS:-}:verify_asan_link_order=0" \
+            "$current/vtchain" "$@"
+        [ "$code" != 0 ] || break
+        same "$code" 137 "exit code of $* at point $point: $err"
+        kills=$((kills + 1))
+    done
+    expect 0 test "$kills" -gt 0
+}
+
 # Pays through the first $turns nodes and appends each receipt to paid. Like a
 # careful client, it submits the same bytes again until they are final.
 keep_paying()

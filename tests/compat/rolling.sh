@@ -30,12 +30,13 @@ for pair; do
     payments_go_on 'after the switch'
     upgrade 3
     upgrade 4
-    payments_go_on 'after the upgrade'
+    has_newest_rules 1 main
+    payments_go_on 'under the newest rules'
 
     stop_paying
     for number in 1 2 3 4; do
         eventually 120 bob_owns "$number" "$(wc -l <paid)"
-        expect 0 chain_is "$number" '.epoch == 3 and .member_count == 4'
+        expect 0 chain_is "$number" '.epoch == 4 and .member_count == 4'
         expect 0 chain_is "$number" ".engine == \"org.vtchain.${pair#*:}\""
         expect 0 answer_is "$number" 'length == 0' chain evidence main
     done

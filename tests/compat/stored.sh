@@ -17,6 +17,13 @@ command -v python3 >/dev/null || {
 require python3 -B -m doctest "$compat/answers.py"
 open_fixture 877ebae
 
+# The release was killed on node 2. Without a peer, it has every block.
+start_from "$current" 2
+eventually 120 on_node 2 chain status raft || finish
+expect 0 python3 "$compat/answers.py" compare "$(api_of 2)" answers.jsonl \
+    '"(block|tx)\.get".*"main"'
+stop_node KILL 2
+
 # One validator alone cannot add blocks, so its answers are repeatable.
 start_from "$current" 1
 eventually 120 on_node 1 chain status raft || finish
@@ -29,11 +36,13 @@ expect 0 vtchain ca approve applicant "$@"
 expect 0 vtchain ca renew node5 "$@"
 wear 5 issued/node5
 
-# Every chain goes on, and every key signs. Node 5 has no data, so it executes
-# all of the release's blocks with today's ledger and must reach the same state.
+# Every chain takes the newest rules and goes on, and every key signs. Node 5 has
+# no data, so it executes all of the release's blocks and must reach the same state.
 start_from "$current" 2 3 4 5
 require_ready 1 2 3 4 5
-eventually 120 on_node 5 chain status raft
+for number in 1 5; do
+    has_newest_rules "$number" main pbft raft dpos pos pow
+done
 bob=$(vtchain key address bob)
 send_payments
 for chain in main pbft raft dpos pos pow; do
@@ -55,17 +64,11 @@ expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" "$(api_of 1)" \
     "$(sed -n 's/^main //p' payments)" answers.jsonl
 tail -n 1 out.txt
 
-# The release's chain takes the newest rules, and every node follows.
-notices="200 400 800"
-next_epoch main upgrade --rules 2
+# The release's contract still runs, beside the kinds of later rule versions.
+contract=$(jq -r 'select(.[0][1] == "contract.get") | .[0][2].address' answers.jsonl)
+transact alice contract call "$contract" 0
+same "$(json .run.output)" 0000000000000018 'twice the counter'
 transact alice notary add answers.jsonl --wait executed
 eventually 120 on_node 5 notary show answers.jsonl
 same_state main
-
-# A subchain without contracts gets a virtual machine.
-next_epoch raft upgrade --rules 2
-next_epoch raft set chain.engines=forth
-echo '0 load return' >reader
-transact alice contract deploy reader --chain raft
-same "$(json .receipt.code)" "done" "deployment on the amended chain"
 finish

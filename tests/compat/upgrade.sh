@@ -1,99 +1,84 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# upgrade.sh [ENGINE]: a chain that the release began upgrades under payments,
-# raises its rules, changes its fee and records a document. Validator 4 is left
-# behind and stops without a fork; node 5 replays everything from block 1.
+# upgrade.sh [ENGINE]: four validators of the release are upgraded one by one
+# under payments, with no other command. Their chain takes the newest rules and
+# keeps every payment and proof, and a pinned subchain keeps its rules. Node 5,
+# which has no vote, is left behind; node 6 replays everything from block 1.
 # shellcheck source=tests/compat/lib.sh
 . "$VT_TEST_SRC_DIR/tests/compat/lib.sh"
 
-# Twelve transfers become ready at once, so node 1 makes one batch of them that
-# is large enough for Universal's vouches. Node 2 is its witness.
-send_a_batch()
+# save_proofs N FOLDER: of all payments so far.
+save_proofs()
 {
-    require on_node 1 account show "$alice" --json
-    first=$(json .nonce)
-    for ahead in $(seq 11 -1 0); do
-        transact alice tx send "$carol" 1 --fee 0 --nonce $((first + ahead)) \
-            --wait received
+    mkdir "$2"
+    for id in $(jq -r .id paid); do
+        eventually 120 answer_is "$1" '.where == "final"' tx show "$id"
+        require on_node "$1" tx show "$id" --proof
+        cp out.txt "$2/$id.json"
     done
-    eventually 120 answer_is 3 ".nonce == $first + 12" account show "$alice"
-}
-
-# Prints how many transactions node 3 has left to the witnesses.
-spared()
-{
-    curl -s "http://$(api_of 3)/metrics" |
-        sed -n 's/^vtchain_universal_verifier_spared{.*} //p'
-}
-
-# A witness may be late on a busy machine, so callers repeat this.
-# shellcheck disable=SC2317 # It is called through eventually.
-is_spared_a_batch()
-{
-    send_a_batch
-    [ "$(spared)" -gt 0 ]
 }
 
 use_cli "$release"
-make_release_chain "${1:-universal}" 4 5
+make_release_chain "${1:-universal}" 4 6
+cp "$net/main.ini" kept.ini
+set_option kept.ini chain name kept
+set_option kept.ini chain parent main
 set_consensus "$net/main.ini" "${1:-universal}"
-printf '[genesis]\n%s = 1 BVG\n' "$alice" "$carol" >>"$net/main.ini"
-start_from "$release" 1 2 3 4
-require_ready 1 2 3 4
+set_consensus kept.ini pbft
+for number in 1 2 3 4; do
+    set_option "$net/node$number/node.ini" subchains accept auto
+done
+start_from "$release" 1 2 3 4 5
+require_ready 1 2 3 4 5
+transact alice chain create kept --genesis kept.ini
+for number in 1 2 3 4; do
+    eventually 120 on_node "$number" chain status kept
+done
+
+echo "== a subchain is pinned while all nodes run the release"
 use_cli "$current"
-turns=3
-start_paying --fee 0.00000005
+next_epoch kept upgrade --rules "$release_rules" --pin
+use_cli "$release"
 
-newest=$(vtchain version --json | jq .rules)
-expect 1 on_node 1 chain upgrade main --rules "$newest" --key alice
-[ "$release_rules" != 1 ] || has "$err" "without rule versions"
-upgrade 1
-upgrade 2
+echo "== the chain keeps its rules until the last validator is upgraded"
+start_paying --fee 0
+save_proofs 1 earlier
+for validator in 1 2 3 4; do
+    expect 0 chain_is 1 ".rules == $release_rules and .switch == null"
+    upgrade "$validator"
+done
+has_newest_rules 1 main
+payments_go_on "under rule version $newest"
+stop_paying
+use_cli "$current"
 
-echo "== half of the weight is not enough"
-transact alice chain upgrade main --rules "$newest" --at +80
-eventually 300 answer_is 1 '.switch == null' chain status main
-expect 0 chain_is 1 ".rules == $release_rules and .epoch == 0"
-expect 0 chain_is 4 '.halted | not'
-
-echo "== three of four are"
-upgrade 3
-if [ "$release_rules" = 1 ] && [ "${1:-universal}" = universal ]; then
-    send_a_batch
-    same "$(spared)" 0 "transactions vouched for under rule version 1"
-    expect 1 logged 4 'unknown message number'
-fi
-echo contract >document
-if [ "$release_rules" = 1 ]; then
-    expect 1 on_node 1 notary add document --key alice
-    has "$err" "chain upgrade"
-fi
-next_epoch main upgrade --rules "$newest"
+echo "== the node left behind stops without a fork"
 require on_node 1 chain status main --json
 last=$(($(json .epoch_start) - 1))
-payments_go_on "under rule version $newest"
-[ "${1:-universal}" != universal ] || eventually 300 is_spared_a_batch
-eventually 120 chain_is 4 ".halted and .final_height == $last"
-require on_node 1 block show "$last" --json
-expect 0 chain_is 4 ".final_id == \"$(json .id)\""
+eventually 120 chain_is 5 ".halted and .final_height <= $last"
+require on_node 1 block show "$(height_of 5 main)" --json
+expect 0 chain_is 5 ".final_id == \"$(json .id)\""
+on_node 5 chain status main --json | jq -r .halted_why
 
-next_epoch main set chain.fee_min=5
-expect 1 on_node 1 tx send "$bob" 1 --key alice --fee 0
-has "$err" fee_too_low
-transact alice notary add document --note "signed today" --wait executed
-payments_go_on 'with the new fee'
-stop_paying
-
-echo "== the node left behind is upgraded, and a new one joins"
-stop_node TERM 4
-start_from "$current" 4 5
-for number in 1 2 3 4 5; do
+echo "== it follows once it is upgraded, and so does a new node"
+stop_node TERM 5
+start_from "$current" 5 6
+for number in 1 2 3 4 5 6; do
     eventually 300 bob_owns "$number" "$(wc -l <paid)"
-    expect 0 chain_is "$number" ".rules == $newest and .first_height == 0"
-    expect 0 on_node "$number" notary show document
-    has "$out" "$alice" "signed today"
+    expect 0 chain_is "$number" ".rules == $newest and .epoch == 1 and .first_height == 0"
 done
 in_step main
 same_state main
+save_proofs 6 later
+for proof in earlier/* later/*; do
+    expect 0 vtchain tx verify "$proof" --genesis "$net/main.ini"
+done
+
+echo "== the pinned subchain goes on with its rules"
+transact alice tx send "$bob" 1 --chain kept
+for number in 1 2 3 4; do
+    expect 0 answer_is "$number" \
+        ".rules == $release_rules and .rules_pinned and .switch == null" chain status kept
+done
 finish

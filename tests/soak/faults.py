@@ -13,7 +13,7 @@ from typing import Any
 
 from hosts import Host
 from network import (ARCHIVE, CHAINS, COORDINATOR, CREDENTIALS, ENGINES, SUBCHAINS,
-                     VALIDATORS, Network, limit_joined_subchains, set_newer_limits)
+                     VALIDATORS, Network, limit_joined_subchains)
 from readers import Receiver
 from sender import insist
 from watch import Failure, now, say, sleep, wait_for
@@ -72,7 +72,7 @@ class Operator:
                 yield self.upgrade
                 yield self.random.choice(mild)
             else:
-                yield self.raise_rules
+                yield self.await_rules
         wait_for("the archive's first blocks",
                  partial(self.network.archive_gap, "main", 1))
         kinds = [*mild, self.kill_most, self.fill_disk, self.wipe, self.backup,
@@ -228,15 +228,16 @@ class Operator:
                                       if host.build != current])
         host.stop()
         host.build = current
-        set_newer_limits(host)
         current.command("config", "check", host.ini)
         host.start()
 
-    def raise_rules(self) -> None:
+    def await_rules(self) -> None:
+        """The validators raise the rule version without any command."""
         rules = self.network.newest_rules
         for chain in CHAINS:
-            say(f"raise {chain} to rule version {rules}")
-            self._change(chain, "upgrade", "--rules", rules)
+            wait_for(f"{chain} to reach rule version {rules}", lambda: (
+                None if self._status(chain, "rules") == rules
+                else str(self._status(chain, "upgrade_obstacle"))))
         self.network.wait_until_healthy()
         self.network.rules = rules
 

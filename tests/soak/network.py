@@ -73,8 +73,8 @@ def limit_joined_subchains(host: Host) -> None:
         set_local_limits(host, joined)
 
 
-def set_newer_limits(host: Host) -> None:
-    """Release 0.2.0 lacks these keys. A wiped node joins its subchains again."""
+def set_node_limits(host: Host) -> None:
+    """A wiped node joins its subchains again."""
     configure(host.ini, "subchains", state_cache="1MiB",
               retain="all" if host.name == COORDINATOR else RETAIN)
     limit_storage(host.ini, "subchains.storage")
@@ -136,8 +136,7 @@ class Network:
         configure(host.ini, "node", data="disk/data", workers=1)
         configure(host.ini, "network", reconnect_max="1s")
         configure(host.ini, "subchains", accept="auto")
-        if host.build == self.current:
-            set_newer_limits(host)
+        set_node_limits(host)
         if host.name != COORDINATOR:
             configure(host.ini, "node", roles="consensus, data")
         if host.name == ARCHIVE:

@@ -5,6 +5,7 @@
 # sourced after ../lib.sh.
 here=$compat/bac1b6e
 languages='c rust go java csharp javascript typescript python'
+wallet_host=127.0.0.1
 export PYTHONDONTWRITEBYTECODE=1
 
 # Questions about the chain main that any node answers alike. The blocks give
@@ -50,6 +51,17 @@ resume_voting()
         eventually 120 answer_is "$voter" '.voting_paused == null and (.syncing | not)' \
             chain status main || finish
     done
+}
+
+# A chain takes new rules once all its validators run. Node 2 starts empty, so
+# that no PostgreSQL server is needed.
+upgrade_with_empty_node2()
+{
+    rm -r "$net/node2/data"
+    sed -i '/^index = /d; /^\[service.index\]/,+1d' "$net/node2/node.ini"
+    set_option "$net/node2/node.ini" chains main ../main.ini
+    start_from "$current" 2
+    has_newest_rules 1 main
 }
 
 tables='blocks transactions events history'
@@ -111,6 +123,7 @@ serve_pages()
     set_option "$net/node1/node.ini" services web web
     printf '%s\n' '[service.web]' "listen = 127.0.0.1:$((first_port + 90))" \
         "wallet_listen = 127.0.0.1:$((first_port + 91))" 'events = halted' \
+        "wallet_origin = http://$wallet_host:$((first_port + 91))" \
         "nodes = http://$(api_of 1)" "pages = $1/web-built/pages" \
         >>"$net/node1/node.ini"
 }
@@ -121,5 +134,25 @@ in_wallet()
     ln -sfn "$current/web-built/node_modules" node_modules
     cp -f "$here/wallet.mjs" .
     require with_real_clock node wallet.mjs "$1" "$(command -v chromium)" \
-        "http://127.0.0.1:$((first_port + 91))/wallet/" "$(vtchain key address bob)"
+        "http://$wallet_host:$((first_port + 91))/wallet/" "$(vtchain key address bob)"
+}
+
+needs_browser()
+{
+    needs node chromium
+    if [ ! -d "$current/web-built/node_modules/playwright-core" ]; then
+        echo "the npm tools of the web pages are missing: skipped"
+        exit 77
+    fi
+}
+
+# wallet_pays_bob AMOUNT: the stored wallet opens and pays that much in all.
+wallet_pays_bob()
+{
+    bob=$(vtchain key address bob)
+    require on_node 1 account show "$bob" --json
+    before=$(json '.balances[0].amount')
+    in_wallet open
+    eventually 120 answer_is 1 ".balances[0].amount | tonumber - $before | round == $1" \
+        account show "$bob"
 }

@@ -20,8 +20,9 @@ start_from "$current" 2
 answers_as_recorded 2 "$some_history|$state"
 expect 1 logged 2 'made again from the log'
 
-start_from "$current" 1 4
-resume_voting 1 2 4
+start_from "$current" 1 3 4
+resume_voting 1 2 3 4
+has_newest_rules 2 main
 require on_node 2 tx send "$(vtchain key address bob)" 1 --key alice --timeout 60s \
     --json
 index_goes_on "$(json .id)" query "$pg_url"

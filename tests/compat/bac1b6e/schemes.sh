@@ -21,12 +21,10 @@ ln -s "$current/vtchain" "$current/vtchain-plugin-host" older
 start_from "$current" 1 3
 start_from "$PWD/older" 4
 resume_voting 1 3 4
+upgrade_with_empty_node2
+stop_node TERM 2
 
-echo "== the rule version comes first"
-expect 1 on_node 1 chain set main "$add_sm2" --key alice
-has "$err" "fixed before rule version 3"
-next_epoch main upgrade --rules 3
-printf '%s\n' '[chain]' 'name = branch' 'parent = main' 'rules = 3' 'consensus = raft' \
+printf '%s\n' '[chain]' 'name = branch' 'parent = main' "rules = $newest" 'consensus = raft' \
     'signatures = schnorr, sm2' "genesis_time = $(date +%s)000" \
     '[economy]' 'token_supply = 1' '[genesis]' "$(vtchain key address alice) = 1 BVC" \
     '[validators]' "node1 = $(public_key_of 1)" >branch.ini

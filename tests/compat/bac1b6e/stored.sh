@@ -16,7 +16,8 @@ has_every_kind
 index=$net/node1/data/index.sqlite
 save_index sqlite3 "$index"
 
-echo "== the data folder"
+echo "== the data folder, after starts that were killed"
+interrupt node "$net/node1/node.ini"
 start_from "$current" 1
 eventually 120 on_node 1 chain status raft || finish
 answers_as_recorded 1 ''
@@ -36,12 +37,14 @@ stop_all TERM
 
 echo "== the backup, without a peer that could make up for a loss"
 rm -r "$net/node5/data/main" # A restore would roll forward from it.
+interrupt backup restore backups "$net/node5/node.ini" --chain main --replace
 require vtchain backup restore backups "$net/node5/node.ini" --chain main --replace
 start_from "$current" 5
 answers_as_recorded 5 "$some_history|$state"
 stop_all TERM
 
 echo "== the archive of a pruned node"
+interrupt node "$net/node3/node.ini"
 start_from "$current" 3
 answers_as_recorded 3 "$some_history"
 expect 0 chain_is 3 '.first_height > .executed_height - 100'
@@ -49,9 +52,10 @@ expect 0 answer_is 3 '.balances[0].amount == "1000000"' \
     account show "$(vtchain key address carol)" --height 1 --proof
 expect 0 vtchain archive verify "$net/node3/node.ini" --chain main
 
-echo "== the chain goes on: its timer, contracts, SQL index, import journal and files"
+echo "== the chain is upgraded and goes on: its timer, contracts, SQL index, import journal and files"
 start_from "$current" 1 4
 resume_voting 1 3 4
+upgrade_with_empty_node2
 eventually 120 answer_is 1 '.balances[0].amount | tonumber | round == 2' \
     account show "$(cat contracts/trader)"
 transact bob contract call "$(cat contracts/c)" transfer carol 30
@@ -71,4 +75,8 @@ for name in public private; do
     expect 0 cmp "$name" "files/$name"
 done
 expect 0 on_node 1 app fetch shop --out shop
+
+echo "== its subchain is upgraded once node 3 has joined it again"
+require on_node 3 chain join raft
+has_newest_rules 1 raft
 finish

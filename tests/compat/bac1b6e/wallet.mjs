@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // wallet.mjs create|open CHROMIUM URL ADDRESS: creates a wallet and saves the browser's storage
 // in wallet.json, or opens that wallet and pays 7 BVC to its contact, who has this address.
+// On localhost the wallet also has a passkey, which pays 1 BVC each time.
 /* global localStorage */
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -15,7 +16,7 @@ const browser = await chromium.launch({
   args: [
     '--disable-gpu',
     '--no-proxy-server',
-    '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
+    '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost',
   ],
 });
 const page = await browser.newPage({ locale: 'en-GB', reducedMotion: 'reduce' });
@@ -45,6 +46,39 @@ async function deriveAccount() {
   return listAccounts();
 }
 
+const hasPasskey = new URL(url).hostname === 'localhost';
+const debug = await page.context().newCDPSession(page);
+await debug.send('WebAuthn.enable');
+const authenticator = await debug.send('WebAuthn.addVirtualAuthenticator', {
+  options: {
+    protocol: 'ctap2',
+    transport: 'internal',
+    hasResidentKey: true,
+    hasUserVerification: true,
+    isUserVerified: true,
+  },
+});
+
+async function pay(account, recipient, amount, address = recipient) {
+  await accountMenu.selectOption({ label: account });
+  await go('Send');
+  await page.getByText('Available:').waitFor();
+  await page.getByLabel('Recipient').fill(recipient);
+  await page.getByLabel('Amount').fill(amount);
+  await page.keyboard.press('Enter');
+  await dialog.getByText(address).first().waitFor();
+  await press('Sign and send');
+  await dialog.getByText('Final in block').waitFor();
+  await press('Done');
+}
+
+async function createPasskey() {
+  await addAccount('passkey', 'Phone');
+  await go('Overview');
+  await pay('Savings', /vt1\w{40}/.exec(await page.locator('.hero').innerText())[0], '10');
+  await pay('Phone', 'Landlord', '1', contact);
+}
+
 async function create() {
   await page.getByText('Restore from recovery words').click();
   await page.getByLabel('New password').fill(PASSWORD);
@@ -64,27 +98,26 @@ async function create() {
   await addAccount('watch', 'Token', () =>
     dialog.getByLabel('Address', { exact: true }).fill(readFileSync('contracts/c', 'utf8').trim()),
   );
+  if (hasPasskey) await createPasskey();
+  const { credentials } = await debug.send('WebAuthn.getCredentials', authenticator);
   const storage = await page.evaluate(() => ({ ...localStorage }));
-  writeFileSync('wallet.json', JSON.stringify({ storage, accounts: await deriveAccount() }));
+  const accounts = await deriveAccount();
+  writeFileSync('wallet.json', JSON.stringify({ storage, accounts, credentials }));
 }
 
 async function open() {
-  const { storage, accounts } = JSON.parse(readFileSync('wallet.json', 'utf8'));
+  const { storage, accounts, credentials = [] } = JSON.parse(readFileSync('wallet.json', 'utf8'));
+  for (const credential of credentials) {
+    await debug.send('WebAuthn.addCredential', { ...authenticator, credential });
+  }
   await page.evaluate((entries) => void Object.assign(localStorage, entries), storage);
   await page.reload();
   await page.locator('input[type=password]').fill(PASSWORD);
   await page.keyboard.press('Enter');
   assert.deepEqual(await deriveAccount(), accounts);
 
-  await accountMenu.selectOption({ label: 'Savings' });
-  await go('Send');
-  await page.getByText('Available:').waitFor();
-  await page.getByLabel('Recipient').fill('Landlord');
-  await page.getByLabel('Amount').fill('7');
-  await page.keyboard.press('Enter');
-  await dialog.getByText(contact).first().waitFor();
-  await press('Sign and send');
-  await dialog.getByText('Final in block').waitFor();
+  await pay('Savings', 'Landlord', '7', contact);
+  if (hasPasskey) await pay('Phone', 'Landlord', '1', contact);
 }
 
 try {

@@ -10,19 +10,11 @@
 # shellcheck source=tests/compat/bac1b6e/lib.sh
 . "$compat/bac1b6e/lib.sh"
 
-needs node chromium
-if [ ! -d "$current/web-built/node_modules/playwright-core" ]; then
-    echo "the npm tools of the web pages are missing: skipped"
-    exit 77
-fi
+needs_browser
 open_fixture bac1b6e
 serve_pages "$current"
 start_from "$current" 1 3 4
 resume_voting 1 3 4
-bob=$(vtchain key address bob)
-require on_node 1 account show "$bob" --json
-before=$(json '.balances[0].amount')
-in_wallet open
-eventually 120 answer_is 1 ".balances[0].amount | tonumber - $before | round == 7" \
-    account show "$bob"
+upgrade_with_empty_node2
+wallet_pays_bob 7
 finish

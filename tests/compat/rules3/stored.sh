@@ -29,9 +29,11 @@ start_from "$current" 3
 answers_as_recorded 3 "$history|$state"
 has_migrated 3
 
-echo "== the chain goes on: a replaced key, and a contract and a timer of version 2"
+echo "== the chain is upgraded and goes on: a replaced key, and a contract and a timer of version 2"
 start_from "$current" 2
 resume_voting 1 2
+has_newest_rules 1 main branch
+has_newest_rules 3 main
 transact national tx send "$(vtchain key address bob)" 1 --account "$(cat rotated)"
 transact bob contract call "$(cat contracts/javascript)" transfer carol 1
 eventually 120 answer_is 3 '.balances[0].amount | tonumber | round == 2' \
