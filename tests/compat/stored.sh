@@ -65,7 +65,8 @@ expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" "$(api_of 1)" \
 tail -n 1 out.txt
 
 # The release's contract still runs, beside the kinds of later rule versions.
-contract=$(jq -r 'select(.[0][1] == "contract.get") | .[0][2].address' answers.jsonl)
+contract=$(jq -r 'select(.[0][1] == "contract.get") | .[0][2].address' answers.jsonl |
+    head -n 1)
 transact alice contract call "$contract" 0
 same "$(json .run.output)" 0000000000000018 'twice the counter'
 transact alice notary add answers.jsonl --wait executed

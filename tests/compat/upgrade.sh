@@ -42,6 +42,8 @@ next_epoch kept upgrade --rules "$release_rules" --pin
 use_cli "$release"
 
 echo "== the chain keeps its rules until the last validator is upgraded"
+# Node 5 will halt, so nothing may wait for it meanwhile.
+left_behind=$pid_5 pid_5=
 start_paying --fee 0
 save_proofs 1 earlier
 for validator in 1 2 3 4; do
@@ -59,9 +61,9 @@ last=$(($(json .epoch_start) - 1))
 eventually 120 chain_is 5 ".halted and .final_height <= $last"
 require on_node 1 block show "$(height_of 5 main)" --json
 expect 0 chain_is 5 ".final_id == \"$(json .id)\""
-on_node 5 chain status main --json | jq -r .halted_why
 
 echo "== it follows once it is upgraded, and so does a new node"
+pid_5=$left_behind
 stop_node TERM 5
 start_from "$current" 5 6
 for number in 1 2 3 4 5 6; do
