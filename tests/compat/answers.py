@@ -196,7 +196,8 @@ def compare(node: Node, recorded: Path, pattern: str = "") -> None:
              and re.search(pattern, json.dumps(json.loads(line)[0]))]
     count = 0
     for (how, subject, *details), old in map(json.loads, lines):
-        asked = subject
+        # A node without its peers cannot know that it has caught up.
+        asked = f"{subject} --allow-stale" if how == "command" else subject
         for before, now in RENAMED.items():
             asked = asked.replace(f"{before} ", f"{now} ")
         new = getattr(node, how)(asked, *details)

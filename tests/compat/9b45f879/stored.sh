@@ -34,7 +34,7 @@ answers_as_recorded 1 ''
 
 echo "== grants and cursors"
 restart_exposed "$current" on
-expect 0 as_client shop rpc events.cursors '{"chain": "main"}'
+expect 0 as_client shop rpc events.cursors '{"chain": "main"}' --allow-stale
 same "$(json '.[] | select(.cursor == "till") | .block')" \
     "$(jq -r '.[] | select(.cursor == "till") | .block' cursors.json)" "the token's cursor"
 has "$out" till

@@ -49,7 +49,7 @@ start_from "$current" 3
 answers_as_recorded 3 "$some_history"
 expect 0 chain_is 3 '.first_height > .executed_height - 100'
 expect 0 answer_is 3 '.balances[0].amount == "1000000"' \
-    account show "$(vtchain key address carol)" --height 1 --proof
+    account show "$(vtchain key address carol)" --height 1 --proof --allow-stale
 expect 0 vtchain archive verify "$net/node3/node.ini" --chain main
 
 echo "== the chain is upgraded and goes on: its timer, contracts, SQL index, import journal and files"

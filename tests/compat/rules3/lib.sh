@@ -45,8 +45,9 @@ replay_simulations()
         "$(wc -l <results) pairs of a kind and a result"
 }
 
-# has_migrated N: every row of the contract book was converted.
+# has_migrated N [OPTION]: every row of the contract book was converted.
 has_migrated()
 {
-    expect 0 answer_is "$1" '.result == 399' contract query "$(cat contracts/book)" largest
+    expect 0 answer_is "$1" '.result == 399' \
+        contract query "$(cat contracts/book)" largest ${2:+"$2"}
 }

@@ -27,7 +27,7 @@ expect 0 vtchain account verify-statement statement.json --genesis "$net/main.in
 echo "== a new node executes every block"
 start_from "$current" 3
 answers_as_recorded 3 "$history|$state"
-has_migrated 3
+has_migrated 3 --allow-stale
 
 echo "== the chain is upgraded and goes on: a replaced key, and a contract and a timer of version 2"
 start_from "$current" 2
