@@ -96,9 +96,9 @@ seeds 2 --workload +register-controlled,+move-controlled --consensus raft --txs 
 seeds 2 --workload +rotate-key,+move-in,+move-out,close-subchain --consensus raft --txs 30
 
 # Without the EVM's plugins, its kinds can only fail.
-never_done='"evidence"'
+never_done='"evidence", "upgrade"'
 if [ ! -f "$VT_TEST_PLUGIN_DIR/evm.so" ] || [ ! -f "$VT_TEST_PLUGIN_DIR/secp256k1.so" ]; then
-    never_done='"evidence", "ethereum", "evm_token", "evm_deploy"'
+    never_done='"evidence", "upgrade", "ethereum", "evm_token", "evm_deploy"'
 fi
 if grep -qx pay-coin generators; then
     seeds 2 --workload +evm,+register-controlled --consensus raft --txs 80
@@ -112,6 +112,7 @@ kinds_without()
         map(select(map(.value[$counter]) | add == 0)[0].key) - $exceptions' results.json
 }
 # Only validators send valid evidence, and only if one of them equivocates.
+# These chains have the newest rules; sim_rules.sh has the valid votes for an upgrade.
 same "$(kinds_without 'done' "[$never_done]")" '[]' 'kinds that never succeeded'
 # Only the ledger sends a migration's step, and a converter's error stops the migration instead.
 same "$(kinds_without failed '["migration_step"]')" '[]' 'kinds that never failed'

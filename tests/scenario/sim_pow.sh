@@ -41,7 +41,7 @@ done
 campaign --seeds $((seeds / 30)) --seed 950000 --crashes 3 --partitions 2 \
     --anchors 4 --options "$anchored" --switch "pbft, pow $anchored, raft"
 # The blocks that are mined past the end of an epoch must not be anchored.
-campaign --seeds 1 --rules 3 --anchors 4 --switch 'rules, same'
+campaign --seeds 1 --anchors 4 --switch 'rules, same'
 
 # one epoch after the other (S33)
 campaign --seeds $((seeds / 30)) --seed 500000 --options "$work" \

@@ -47,14 +47,14 @@ many $((${SEEDS:-160} / 8)) 'calm usual network disk machine byzantine twins sto
 # Rule version 2, with vouches for every batch and for the larger ones only.
 for profile in calm usual network disk machine byzantine twins storm; do
     campaign --seeds $((seeds / 20)) --seed 820000 --profile "$profile" \
-        --rules 2 --options "$quick
+        --options "$quick
 vouch_from = 1"
     campaign --seeds $((seeds / 100)) --seed 830000 --profile "$profile" \
-        --rules 2 --nodes 7 --txs 100 --options "$quick
+        --nodes 7 --txs 100 --options "$quick
 vouch_from = 2"
 done
 campaign --seeds $((seeds / 100)) --seed 840000 --nodes 16 --profile storm \
-    --rules 2 --options 'vouch_from = 1'
+    --options 'vouch_from = 1'
 campaign --seeds $((seeds / 40)) --seed 870000 --switch 'rules, same' \
     --validate --options "$quick
 vouch_from = 1"
@@ -71,15 +71,15 @@ checks_are()
     same "$(json "$within")" true "checks with $*: $out"
 }
 checks_are 4 4.1 'rules = 1'
-checks_are 2 2.2 'rules = 2'
-checks_are 6 7 'rules = 2' 'nodes = 16'
+checks_are 2 2.2
+checks_are 6 7 'nodes = 16'
 # Small blocks leave most of each batch for a later one.
 checks_are 4 4.4 'rules = 1' 'block_max = 16384'
 
 # stream SLOT: simulates 1,000 transactions a second with that batch_slot.
 stream()
 {
-    printf '%s\n' '[sim]' 'engine = universal' 'rules = 2' 'slowdown = 1' \
+    printf '%s\n' '[sim]' 'engine = universal' 'slowdown = 1' \
         'txs = 2000' 'calm = 2s' '[options]' 'batch_delay = 20ms' \
         "batch_slot = $1" >stream.ini
     expect 0 vtchain sim --replay stream.ini --json
@@ -93,7 +93,7 @@ same "$(json "$unslotted as \$before | .height_max < 0.8 * \$before.height_max a
 # sparse SEED TXS FAULT...: transactions so far apart that the nodes rest.
 sparse()
 {
-    printf '%s\n' '[sim]' 'engine = universal' 'rules = 2' 'calm = 600s' \
+    printf '%s\n' '[sim]' 'engine = universal' 'calm = 600s' \
         "seed = $1" "txs = $2" '[faults]' >sparse.ini
     shift 2
     printf 'at = %s\n' "$@" >>sparse.ini

@@ -161,7 +161,8 @@ void vt_sim_offer(struct sim_cluster *c, uint64_t which)
     uint64_t wait_ns = RETRY_NS;
     struct sim_tx *tx;
 
-    if (which != UINT64_MAX && c->txs[which].attempts > 0) {
+    if (which != UINT64_MAX && c->txs[which].attempts > 0 &&
+        c->args->cores == 0) {
         /* The client asks about its last attempt, and a second worker makes
          * another, even if the first is final. */
         submit_to_member(c, node, &c->txs[which]);

@@ -24,7 +24,10 @@ int vt_sim_request_begin(struct sim_cluster *c, struct vt_tx *tx)
         c->args->make_tx != NULL) {
         return 0;
     }
-    tx->guard = (uint8_t)vt_rng_below(&c->load, VT_GUARD_REQUEST_KEY + 1);
+    /* A run that models speed sends what the SDKs send by default. */
+    tx->guard = c->args->cores > 0
+                    ? VT_GUARD_RANDOM_ID
+                    : (uint8_t)vt_rng_below(&c->load, VT_GUARD_REQUEST_KEY + 1);
     if (!vt_tx_has_request_id(tx)) {
         return 0;
     }
