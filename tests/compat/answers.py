@@ -198,6 +198,8 @@ def compare(node: Node, recorded: Path, pattern: str = "") -> None:
     for (how, subject, *details), old in map(json.loads, lines):
         # A node without its peers cannot know that it has caught up.
         asked = f"{subject} --allow-stale" if how == "command" else subject
+        # The first release stored proofs without a receipt.
+        asked = asked.replace("tx verify ", "tx verify --inclusion-only ")
         for before, now in RENAMED.items():
             asked = asked.replace(f"{before} ", f"{now} ")
         new = getattr(node, how)(asked, *details)

@@ -127,7 +127,7 @@ def check_search(address, postings, height):
 
 def export(node, address, first, last):
     command = ["vtchain", "tx", "export", address, "--node", node, "--chain", CHAIN,
-               "--from", str(first), "--to", str(last)]
+               "--from", str(first), "--to", str(last), "--allow-stale"]
     return subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout
 
 

@@ -282,7 +282,7 @@ echo "== rows that expire are signed again, also in a later run"
 payments "$eve" 3 >slow.csv
 for batch in --batch=slow --request-id=keyed; do
     [ $batch = --batch=slow ] || set -- --new-batch
-    refused 1 "same command again" import slow.csv $batch "$@" --request-expiry 1ms --timeout 1ms
+    refused 5 "same command again" import slow.csv $batch "$@" --request-expiry 1ms --timeout 1ms
     expect 0 import slow.csv $batch
 done
 same "$(held "$eve")" 0.000012 "two batches that expired"

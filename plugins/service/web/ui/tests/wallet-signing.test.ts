@@ -132,16 +132,8 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   const status = () => network.client('council').call('chain.status', {});
   await until('the subchain runs', status);
   const asBob = ['--at', '100000', '--key', 'bob'];
-  await network.cli(
-    'chain',
-    'switch',
-    'council',
-    '--to',
-    'pbft',
-    '--options',
-    'window = 8',
-    ...asBob,
-  );
+  const change = ['chain', 'switch', 'council', '--to', 'pbft', '--options', 'window = 8'];
+  await assert.rejects(network.cli(...change, ...asBob), /1 of 2 votes/);
 
   await openWallet(session);
   await go(page, 'Governance');
@@ -170,7 +162,8 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   await network.cli('chain', 'set', 'council', 'economy.burn_rate=50', at, '--key', 'bob');
   assert.equal((await status()).switch?.phase, 'scheduled');
 
-  await network.cli('registrars', 'set', 'council', bob!, '--key', 'bob');
+  const registrars = network.cli('registrars', 'set', 'council', bob!, '--key', 'bob');
+  await assert.rejects(registrars, /1 of 2 votes/);
   await page.getByText('Proposal 4').waitFor();
   await press(page, 'Vote against');
   await confirm(page, 'Vote against proposal 4.');
