@@ -27,8 +27,11 @@
 #define FETCH_POLL_NS (POLL_NS / 10)
 #define RETRY_MIN_NS UINT64_C(500000000)
 #define RETRY_MAX_NS (32 * RETRY_MIN_NS)
-/* It limits the segments that attestations cause. */
-#define ATTESTED_WAIT_NS UINT64_C(1000000000)
+/* A draft that is stored early has waited this long for more blocks. */
+#define EARLY_NS UINT64_C(1000000000)
+/* Each interval without a segment saves up an early one, up to this number. So
+ * a quiet chain is archived at once, and a busy one costs no more objects. */
+#define EARLY_MAX 30u
 #define TIP_SLACK 16u /* blocks by which an archiver lags anyway */
 
 struct archiver {
@@ -40,6 +43,7 @@ struct archiver {
     struct vt_checks checks;
     struct vt_draft draft;
     uint64_t draft_began_ns;
+    uint64_t paid_until_ns; /* each segment adds an interval */
     struct vt_order order;
     int is_draft_closed; /* it may be in the bucket, so it must not change */
     uint64_t next;       /* the height to add to it */
@@ -321,7 +325,10 @@ static int has_attested_block(const struct archiver *w)
 static int is_draft_due(const struct archiver *w)
 {
     const struct vt_archive_config *config = w->archive->config;
-    const uint64_t age_ns = vt_clock_mono_ns() - w->draft_began_ns;
+    const uint64_t now_ns = vt_clock_mono_ns();
+    const uint64_t age_ns = now_ns - w->draft_began_ns;
+    const int may_be_early =
+        w->paid_until_ns < now_ns + EARLY_MAX * config->interval_ns;
 
     if (w->draft_end > 0) {
         return w->draft.last >= w->draft_end;
@@ -330,7 +337,7 @@ static int is_draft_due(const struct archiver *w)
            (w->is_draft_closed || w->draft.bytes >= config->segment_bytes ||
             age_ns >= config->interval_ns ||
             vt_order_is_wanted(&w->order, w->draft.last) ||
-            (age_ns >= ATTESTED_WAIT_NS && has_attested_block(w)));
+            (age_ns >= EARLY_NS && (may_be_early || has_attested_block(w))));
 }
 
 /* An index object beyond the last segment shows that its segment is lost. */
@@ -378,6 +385,20 @@ static void confirm_needs(struct vt_chain *chain, void *order)
     vt_order_confirm(order, relied_height, chain);
 }
 
+static void pay_for_segment(struct archiver *w)
+{
+    const uint64_t interval_ns = w->archive->config->interval_ns;
+    const uint64_t now_ns = vt_clock_mono_ns();
+
+    if (w->paid_until_ns < now_ns) {
+        w->paid_until_ns = now_ns;
+    }
+    /* Beyond this the saving is used up, and full segments run up no debt. */
+    if (w->paid_until_ns < now_ns + (EARLY_MAX + 1) * interval_ns) {
+        w->paid_until_ns += interval_ns;
+    }
+}
+
 static vt_status write_draft(struct archiver *w, struct vt_err *err)
 {
     vt_status status;
@@ -397,6 +418,7 @@ static vt_status write_draft(struct archiver *w, struct vt_err *err)
     }
     if (status == VT_OK) {
         vt_order_stored(&w->order, w->next - 1);
+        pay_for_segment(w);
         w->is_draft_closed = 0;
         w->is_draft_planned = w->draft_end == 0;
         w->has_new_segment = 1;

@@ -278,8 +278,9 @@ static const struct vt_setting archive_keys[] = {
     KEY(archive.segment_bytes, "segment_size", VT_T_BYTES, 0, "8MiB",
         "1KiB..64MiB", "Blocks are stored once they have this many bytes.",
         "0.2"),
-    KEY(archive.interval_ns, "interval", VT_T_DURATION_NS, 0, "10m",
-        "100ms..24h", "Fewer blocks are stored after this time.", "0.2"),
+    KEY(archive.interval_ns, "interval", VT_T_DURATION_NS, 0, "1m",
+        "100ms..24h", "Fewer blocks are stored after this time at the latest.",
+        "0.2"),
     KEY(archive.snapshot_after_bytes, "snapshot_after", VT_T_BYTES, 0, "32MiB",
         "1KiB..1024GiB",
         "Least bytes of blocks between two snapshots of the state; a large "
