@@ -268,17 +268,6 @@ void vt_api_remove_chain(struct vt_api *api, const struct vt_chain *chain)
     vt_api_chain_free(c);
 }
 
-void vt_api_refuse_chain(struct vt_api *api, const char *name, const char *why)
-{
-    struct vt_api_refused *one = &api->node.refused[api->node.refused_count];
-
-    if (api->node.refused_count < VT_CHAINS_MAX) {
-        (void)snprintf(one->name, sizeof one->name, "%s", name);
-        (void)snprintf(one->why, sizeof one->why, "%s", why);
-        api->node.refused_count++;
-    }
-}
-
 struct vt_feeds *vt_api_feeds(struct vt_api *api)
 {
     return &api->feeds;

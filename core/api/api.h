@@ -32,9 +32,6 @@ vt_status vt_api_add_chain(struct vt_api *api, const char *name,
  * vt_api_free. Thread: loop or before it runs. */
 vt_status vt_api_add_far(struct vt_api *api, const struct vt_far_args *args,
                          const struct vt_hash *chain_id);
-/* A chain of the INI that this node does not run, and why; it is told in
- * node.status and /ready. Before the loop runs. */
-void vt_api_refuse_chain(struct vt_api *api, const char *name, const char *why);
 /* After its runner was stopped: who waits for the chain is told, and nothing of
  * it is touched any more. Thread: loop. */
 void vt_api_remove_chain(struct vt_api *api, const struct vt_chain *chain);

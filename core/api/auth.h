@@ -19,7 +19,7 @@
 
 #define VT_GROUPS_MAX 4U /* of one user that have a grant */
 #define VT_CHAIN_OUTAGE_TEXT                                                   \
-    "is closed for now, because its storage is unavailable"
+    "is closed for now on this node; `vtchain status` gives the cause"
 
 struct vt_auth {
     struct vt_api_node *node;  /* borrowed; set before the first request */

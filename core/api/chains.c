@@ -12,6 +12,7 @@
 #include "ledger/request.h"
 #include "modules/bank/bank.h"
 #include "net/forks.h"
+#include "net/problems.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -471,10 +472,24 @@ void vt_api_chain_trouble(struct vt_api_chain *chain, char out[320])
     find_trouble(chain, 0, out);
 }
 
-static int is_configured(const struct vt_node_config *config, const char *name)
+/* A joined subchain takes the node out of service only if it cannot run here,
+ * and not for its validators' outage or for using up its quota. */
+static int counts_for_node(const struct vt_node_config *config,
+                           struct vt_api_chain *chain)
 {
     for (size_t i = 0; i < config->chain_count; i++) {
-        if (strcmp(config->chains[i].name, name) == 0) {
+        if (strcmp(config->chains[i].name, chain->name) == 0) {
+            return 1;
+        }
+    }
+    return vt_api_is_halted(chain) &&
+           !vt_problem_exists(VT_CAUSE_DISK_MAX, chain->name);
+}
+
+int vt_api_next_closed(struct vt_api_node *node, char name[33])
+{
+    while (vt_problems_next_chain(name)) {
+        if (vt_api_chain_find(node, name) == NULL && vt_problem_closes(name)) {
             return 1;
         }
     }
@@ -485,12 +500,15 @@ void vt_api_trouble(struct vt_api_node *node, char out[400])
 {
     const struct vt_node_config *config = node->args.config;
     uint32_t count = node->chain_count;
+    struct vt_problem problems[VT_CAUSE_COUNT];
+    char closed[VT_PROBLEM_CHAIN_SIZE] = "";
     char one[320] = "";
 
     out[0] = '\0';
-    for (size_t i = 0; i < node->refused_count && out[0] == '\0'; i++) {
-        (void)snprintf(out, 400, "chain %s does not run here: %s",
-                       node->refused[i].name, node->refused[i].why);
+    if (vt_api_next_closed(node, closed) &&
+        vt_problems_list(closed, problems) > 0) {
+        (void)snprintf(out, 400, "chain %s does not run here: %.320s", closed,
+                       problems[0].message);
     }
     for (size_t i = 0; i < config->chain_count && out[0] == '\0'; i++) {
         if (vt_api_chain_find(node, config->chains[i].name) == NULL) {
@@ -499,11 +517,10 @@ void vt_api_trouble(struct vt_api_node *node, char out[400])
         }
     }
     for (uint32_t i = 0; i < count && out[0] == '\0'; i++) {
-        if (!is_configured(config, node->chains[i]->name)) {
-            continue; /* nobody's subchain takes the node out of service */
+        if (counts_for_node(config, node->chains[i])) {
+            find_trouble(node->chains[i], 1, one);
+            (void)snprintf(out, 400, "%s", one);
         }
-        find_trouble(node->chains[i], 1, one);
-        (void)snprintf(out, 400, "%s", one);
     }
     if (out[0] == '\0' && node->hops.is_stopping) {
         (void)snprintf(out, 400, "the node is stopping");

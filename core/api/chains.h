@@ -76,12 +76,6 @@ struct vt_api_chain {
     int is_sorted;
 };
 
-/* A chain of the INI that the node does not run. */
-struct vt_api_refused {
-    char name[33];
-    char why[248];
-};
-
 /* What the API knows of its node. */
 struct vt_api_node {
     struct vt_api_args args;
@@ -89,9 +83,7 @@ struct vt_api_node {
     uint64_t started_ns;
     int64_t started_ms;
     struct vt_hops hops;
-    uint32_t submit_batches;                      /* under way */
-    struct vt_api_refused refused[VT_CHAINS_MAX]; /* set before the loop runs */
-    size_t refused_count;
+    uint32_t submit_batches; /* under way */
 
     /* Changed by the loop's thread alone, with lock held for the others. */
     pthread_mutex_t lock;
@@ -133,6 +125,9 @@ void vt_api_refresh(struct vt_api_node *node);
 void vt_api_chain_trouble(struct vt_api_chain *chain, char out[320]);
 /* "" when the node is ready, else why not. */
 void vt_api_trouble(struct vt_api_node *node, char out[400]);
+/* Replaces `name` with the next chain that the node should run but could not
+ * open. Begin with an empty name. Returns 0 after the last one. */
+int vt_api_next_closed(struct vt_api_node *node, char name[33]);
 /* Symbol and decimals of an asset; 0 when there is none of that id. */
 int vt_api_asset(struct vt_api_chain *chain, const struct vt_state *state,
                  const struct vt_hash *id, struct vt_asset *out);

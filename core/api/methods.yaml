@@ -255,7 +255,7 @@ methods:
       chains: chain_summary[] As in `chain.list`.
       chains_complete?: bool False while `chains` may lack one that the node cannot open.
       unavailable_chains?[]:
-        name: string A chain whose storage is unavailable, if a token's grant lets the client read it.
+        name: string A chain that the node should run but cannot, if a token's grant lets the client read it.
         problems: problem[] Why it is closed.
       peers: peer[] As in `peer.list`.
       plugins[]:

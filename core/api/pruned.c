@@ -33,7 +33,7 @@ int vt_api_is_pruned(const struct vt_api_chain *chain, uint64_t height)
     struct vt_retention r;
 
     vt_api_retention(chain, &r);
-    return r.is_pruned && is_below(height, r.complete_from);
+    return is_below(height, r.complete_from);
 }
 
 int vt_api_is_block_pruned(const struct vt_api_chain *chain, uint64_t height)
@@ -41,7 +41,7 @@ int vt_api_is_block_pruned(const struct vt_api_chain *chain, uint64_t height)
     struct vt_retention r;
 
     vt_api_retention(chain, &r);
-    return r.is_pruned && is_below(height, r.first_height);
+    return is_below(height, r.first_height);
 }
 
 static uint64_t tx_height(const struct vt_tx_status *where)
@@ -49,18 +49,30 @@ static uint64_t tx_height(const struct vt_tx_status *where)
     return where->where == VT_TX_FINAL ? where->height : VT_HEIGHT_UNKNOWN;
 }
 
-int vt_call_fail_pruned_tx(struct vt_call *call,
-                           const struct vt_api_chain *chain, vt_status status,
-                           const struct vt_tx_status *where)
+void vt_call_fail_lagging(struct vt_call *call, const char *what)
+{
+    vt_call_fail(call, VT_RPC_BUSY,
+                 "this node cannot tell whether that %s exists, because it "
+                 "may be behind the chain; ask another node or try later",
+                 what);
+}
+
+int vt_call_fail_missing_tx(struct vt_call *call,
+                            const struct vt_api_chain *chain, vt_status status,
+                            const struct vt_tx_status *where, int is_absent)
 {
     const int is_missing = status == VT_E_NOTFOUND ||
                            (status == VT_OK && where->where == VT_TX_UNKNOWN);
 
-    if (!is_missing || !vt_api_is_pruned(chain, tx_height(where))) {
-        return 0;
+    if (is_missing && !is_absent && vt_api_is_pruned(chain, tx_height(where))) {
+        vt_call_fail_pruned(call, chain, tx_height(where));
+        return 1;
     }
-    vt_call_fail_pruned(call, chain, tx_height(where));
-    return 1;
+    if (is_missing && where->may_lag) {
+        vt_call_fail_lagging(call, "transaction");
+        return 1;
+    }
+    return 0;
 }
 
 /* The archives that may have a height. */
@@ -202,7 +214,7 @@ void vt_show_retention(struct vt_json_maker *m,
 
     put_backfill(m, chain);
     vt_api_retention(chain, &r);
-    if (!r.is_on && !r.is_pruned) {
+    if (!r.is_on && r.complete_from == 0) {
         vt_json_put_null(m, "retention");
         return;
     }

@@ -24,10 +24,13 @@ int vt_api_is_pruned(const struct vt_api_chain *chain, uint64_t height);
 int vt_api_is_block_pruned(const struct vt_api_chain *chain, uint64_t height);
 
 /* Returns 1 after failing the call, if a look-up of a transaction that ended
- * with this status and place failed, or found nothing, because of pruning. */
-int vt_call_fail_pruned_tx(struct vt_call *call,
-                           const struct vt_api_chain *chain, vt_status status,
-                           const struct vt_tx_status *where);
+ * with this status and place may have missed it, because the node lacks old or
+ * new blocks. `is_absent` says that an archive has searched all old ones. */
+int vt_call_fail_missing_tx(struct vt_call *call,
+                            const struct vt_api_chain *chain, vt_status status,
+                            const struct vt_tx_status *where, int is_absent);
+/* Ends a call for something that a lagging node has not found. */
+void vt_call_fail_lagging(struct vt_call *call, const char *what);
 /* Ends a call with VT_RPC_PRUNED. */
 void vt_call_fail_pruned(struct vt_call *call, const struct vt_api_chain *chain,
                          uint64_t height);

@@ -208,8 +208,7 @@ int vt_caller_meets_outage(const struct vt_caller *caller, const char *chain)
         return 0;
     }
     return running != NULL ? standing_on(running, caller) == STANDING_UNKNOWN
-                           : vt_problem_exists(VT_CAUSE_STORAGE, chain) ||
-                                 vt_problem_exists(VT_CAUSE_DISK_MAX, chain);
+                           : vt_problem_closes(chain);
 }
 
 int vt_caller_reads(const struct vt_caller *caller, const char *chain)
@@ -234,7 +233,13 @@ int vt_caller_reads_all(const struct vt_caller *caller)
 {
     struct vt_api_node *node = caller->auth->node;
     const struct vt_node_config *config = node->args.config;
+    char closed[VT_PROBLEM_CHAIN_SIZE] = "";
 
+    while (vt_api_next_closed(node, closed)) {
+        if (!vt_caller_reads(caller, closed)) {
+            return 0;
+        }
+    }
     /* A configured chain may not run, and a joined one is not configured. */
     for (size_t i = 0; i < config->chain_count; i++) {
         if (!vt_caller_reads(caller, config->chains[i].name)) {

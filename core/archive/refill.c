@@ -227,7 +227,7 @@ int vt_refill_find_gap(const struct vt_refill *r, struct vt_err *out)
         (void)vt_err_set(out, VT_E_NOTFOUND,
                          "the chain cannot go on, because its peers have "
                          "pruned block %" PRIu64
-                         " and this node indexes all history",
+                         " and this node retains all history",
                          r->need.blocked_at);
         return 1;
     }

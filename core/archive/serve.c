@@ -167,13 +167,10 @@ static void answer_blocks(const struct job *job, struct vt_cursor *cursor)
     (void)vt_buf_put_u64(&answer, job->request.height);
     (void)vt_buf_put_u32(&answer, 0);
     count = put_blocks(job, cursor, &answer);
-    if (count == 0) {
-        struct vt_buf refusal = VT_BUF_INIT(BLOCKS_HEAD_LEN);
-
-        (void)vt_buf_put_u64(&refusal, vt_chain_first_height(h->args.chain));
-        (void)vt_buf_put_u32(&refusal, 0);
-        vt_history_send(h, job->peer, VT_FRAME_BLOCKS, &refusal);
-    } else if (answer.failed == VT_OK) {
+    if (answer.failed == VT_OK) {
+        vt_put_u64(answer.data, count > 0
+                                    ? job->request.height
+                                    : vt_chain_first_height(h->args.chain));
         vt_put_u32(answer.data + sizeof(uint64_t), count);
     }
     vt_history_send(h, job->peer, VT_FRAME_BLOCKS, &answer);

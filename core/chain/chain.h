@@ -129,7 +129,7 @@ void vt_chain_admin(struct vt_chain *chain, struct vt_view bytes);
  * `discard` it may also contradict those in its vote record. Returns VT_OK;
  * VT_E_NOTFOUND when there is no pause; VT_E_STATE while the chain is halted,
  * between epochs or loading a snapshot; VT_E_DENIED while it awaits a block
- * (restored.h). */
+ * (restored.h); VT_E_INVALID if blocks would be undone without `discard`. */
 vt_status vt_chain_resume_voting(struct vt_chain *chain, int discard);
 
 /* Makes an unsigned recovery block on the tip; the caller unrefs it. The height
@@ -313,7 +313,11 @@ struct vt_tx_status {
     uint32_t index;
     struct vt_receipt receipt; /* FINAL only */
     uint32_t stage; /* WAITING: enum vt_cs_stage the transaction came to; 0 */
+    int may_lag;    /* UNKNOWN: see vt_chain_may_lag */
 };
+/* Whether the chain may have final blocks that this node has not heard of,
+ * because it is halted or has not caught up. Thread: any. */
+int vt_chain_may_lag(const struct vt_chain *chain);
 vt_status vt_chain_tx(struct vt_chain *chain, const struct vt_hash *id,
                       struct vt_tx_status *out);
 /* What the run of a final CONTRACT transaction came to, appended: the bytes

@@ -55,11 +55,12 @@ struct vt_ctx {
     uint64_t frame_epoch; /* that of the engine */
     uint32_t jobs;        /* under way, journal and behind excepted */
     uint64_t wake_ns;     /* last wish */
-    int is_running, is_stopping, is_halted, is_dirty;
-    int is_alarmed;    /* its engine has halted it, and no fork is proven */
-    int is_suspended;  /* the old engine is gone, the new one not there */
-    int is_state_lent; /* to pruning: no other write of its stores starts */
-    int wants_blocks;  /* empty ones, too: a switch waits for a height */
+    int is_running, is_stopping, is_dirty;
+    _Atomic int is_halted; /* any thread reads it */
+    int is_alarmed;        /* its engine has halted it, and no fork is proven */
+    int is_suspended;      /* the old engine is gone, the new one not there */
+    int is_state_lent;     /* to pruning: no other write of its stores starts */
+    int wants_blocks;      /* empty ones, too: a switch waits for a height */
     int64_t timer_ms;  /* when the ledger's next timer is due; 0: none waits */
     int is_timer_due;  /* it needs a block, even an empty one */
     int64_t closes_ms; /* from then on it admits no transaction; 0: never */

@@ -54,6 +54,12 @@ void vt_chain_expect_archive(struct vt_chain *chain);
 int vt_chain_await_archived(struct vt_chain *chain, uint64_t height,
                             int64_t time_ms);
 
+/* Before the start: lets a waiting validator name the peer that it waits for.
+ * The function leaves `out` alone if that peer has gone. */
+typedef void vt_peer_namer(void *ctx, uint32_t peer, char out[65]);
+void vt_chain_set_peer_namer(struct vt_chain *chain, vt_peer_namer *namer,
+                             void *ctx);
+
 /* Whether voting is paused, and blocks alone will not end that. */
 int vt_chain_awaits_epoch(const struct vt_chain *chain);
 

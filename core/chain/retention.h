@@ -24,11 +24,10 @@ struct vt_chain;
  * of it is missing, these heights tell whether it was pruned. They fall after a
  * backfill has stored older blocks. */
 struct vt_retention {
-    int is_on;             /* some ledger does not retain all */
-    int is_pruned;         /* what is missing here may be in an archive */
-    uint64_t first_height; /* of blocks; 0: genesis */
+    int is_on;                             /* some ledger does not retain all */
+    uint64_t first_height;                 /* of blocks; 0: genesis */
     uint64_t ledger_from[VT_LEDGER_COUNT]; /* of each ledger's receipts */
-    uint64_t complete_from;                /* the highest of those */
+    uint64_t complete_from; /* the highest of those; 0: none is missing */
     /* Blocks below these heights were pruned or not executed here, so they lack
      * timers' results (contracts), or postings and balances (assets). */
     uint64_t executed_from[VT_LEDGER_COUNT];

@@ -52,6 +52,12 @@ static const struct {
     [VT_CAUSE_SIGNER] = {"signer", "Start the signer or restore the connection "
                                    "to it, and the node resumes voting. For "
                                    "refused votes, see signers.md."},
+    [VT_CAUSE_NOT_JOINED] =
+        {"not_joined", "`vtchain chain registry` names each and the cause. "
+                       "Remove that, and run `vtchain chain join NAME`."},
+    [VT_CAUSE_NOT_RUNNING] =
+        {"not_running", "Remove that cause and restart the node. To do without "
+                        "a subchain, run `vtchain chain leave NAME`."},
     [VT_CAUSE_STORAGE] =
         {"storage",
          "Check free space (`df -h`), limits (`prlimit --pid PID`) and the "
@@ -241,6 +247,13 @@ int vt_problem_exists(enum vt_cause cause, const char *chain)
     exists = *find(cause, chain) != NULL;
     (void)pthread_mutex_unlock(&lock);
     return exists;
+}
+
+int vt_problem_closes(const char *chain)
+{
+    return vt_problem_exists(VT_CAUSE_STORAGE, chain) ||
+           vt_problem_exists(VT_CAUSE_DISK_MAX, chain) ||
+           vt_problem_exists(VT_CAUSE_NOT_RUNNING, chain);
 }
 
 int vt_problems_next_chain(char chain[VT_PROBLEM_CHAIN_SIZE])

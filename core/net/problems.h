@@ -24,9 +24,11 @@ enum vt_cause {
     VT_CAUSE_RESTART_REQUIRED,
     VT_CAUSE_SERVICE,
     VT_CAUSE_SIGNER,
+    VT_CAUSE_NOT_JOINED,
     /* Problems of one chain. */
     VT_CAUSE_STORAGE,
     VT_CAUSE_DISK_MAX,
+    VT_CAUSE_NOT_RUNNING,
     VT_CAUSE_FILES_LOST,
     VT_CAUSE_READER,
     VT_CAUSE_PROPOSAL_TIME,
@@ -65,6 +67,8 @@ void vt_problem_report(enum vt_cause cause, const char *chain, const char *fmt,
 /* Returns 1 if there was such a problem. */
 int vt_problem_resolve(enum vt_cause cause, const char *chain);
 int vt_problem_exists(enum vt_cause cause, const char *chain);
+/* Whether a problem keeps the chain from running, if the node lacks it. */
+int vt_problem_closes(const char *chain);
 /* Replaces `chain` with the next name, in byte order, of a chain that has a
  * problem. Begin with an empty name. Returns 0 after the last one. */
 int vt_problems_next_chain(char chain[VT_PROBLEM_CHAIN_SIZE]);

@@ -13,6 +13,7 @@
 #include "base/status.h"
 #include "ledger/module.h"
 #include "modules/subchains/subchains.h"
+#include "net/problems.h"
 #include "node/hosted_files.h"
 
 #include <pthread.h>
@@ -33,6 +34,7 @@ struct job {
 struct refusal {
     char name[33];
     char why[256];
+    int has_failed; /* the node has accepted it, but could not join */
 };
 
 struct vt_hosting {
@@ -60,8 +62,12 @@ static struct refusal *find_refusal(struct vt_hosting *h, const char *name)
     return NULL;
 }
 
-static void set_why(struct vt_hosting *h, const char *name, const char *why)
+/* Whoever registers a subchain can make it fail here. So that is a problem of
+ * the node, which takes nothing out of service. */
+static void set_refusal(struct vt_hosting *h, const char *name, const char *why,
+                        int has_failed)
 {
+    unsigned failures = 0;
     struct refusal *r;
 
     (void)pthread_mutex_lock(&h->lock);
@@ -72,8 +78,24 @@ static void set_why(struct vt_hosting *h, const char *name, const char *why)
     if (r != NULL) {
         (void)snprintf(r->name, sizeof r->name, "%s", name);
         (void)snprintf(r->why, sizeof r->why, "%s", why);
+        r->has_failed = has_failed;
+    }
+    for (uint32_t i = 0; i < REFUSALS_MAX; i++) {
+        failures += (unsigned)h->refusals[i].has_failed;
     }
     (void)pthread_mutex_unlock(&h->lock);
+    if (failures > 0) {
+        vt_problem_report(VT_CAUSE_NOT_JOINED, VT_WHOLE_NODE,
+                          "accepted subchains that could not be joined: %u",
+                          failures);
+    } else {
+        (void)vt_problem_resolve(VT_CAUSE_NOT_JOINED, VT_WHOLE_NODE);
+    }
+}
+
+static void set_why(struct vt_hosting *h, const char *name, const char *why)
+{
+    set_refusal(h, name, why, 0);
 }
 
 static void get_why(void *ctx, const char *name, char out[256])
@@ -89,7 +111,7 @@ static void get_why(void *ctx, const char *name, char out[256])
 
 void vt_hosting_refuse(struct vt_hosting *h, const char *name, const char *why)
 {
-    vt_log("node", VT_LOG_WARN, "subchain %s does not run here: %s", name, why);
+    vt_problem_report(VT_CAUSE_NOT_RUNNING, name, "%s", why);
     set_why(h, name, why);
 }
 
@@ -129,10 +151,12 @@ static vt_status start_chain(struct vt_hosting *h, const struct job *job,
         vt_hosted_entry_fini(&entry);
     }
     if (status != VT_OK) {
-        vt_hosting_refuse(h, job->name, err->text);
+        vt_log("node", VT_LOG_WARN, "subchain %s does not run here: %s",
+               job->name, err->text);
+        /* A client that has asked for it gets the error. */
+        set_refusal(h, job->name, err->text, job->wish == NULL);
         return status;
     }
-    vt_units_admit_peers(h->args.units, job->name, s);
     set_why(h, job->name, "");
     vt_log("node", VT_LOG_INFO, "subchain %s of %s runs here now", job->name,
            job->parent);
@@ -206,8 +230,8 @@ static void decide(struct vt_hosting *h, const struct job *job)
                        : "the registration no longer lists this node");
         return;
     }
-    if (runs) {
-        vt_units_admit_peers(h->args.units, job->name, &s);
+    if (!is_wanted) {
+        set_why(h, job->name, "");
     }
     if (runs || !is_wanted) {
         return;

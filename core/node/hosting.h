@@ -32,7 +32,7 @@ vt_status vt_hosting_new(const struct vt_hosting_args *args,
  * vt_hosted_entry_fini(). Thread: main, before start. */
 size_t vt_hosting_chains(struct vt_hosting *hosting, struct vt_chain_entry *out,
                          size_t max);
-/* One of them could not be opened: it is told to whoever asks, and stays. */
+/* One of them could not be opened: it stays, as the problem `not_running`. */
 void vt_hosting_refuse(struct vt_hosting *hosting, const char *name,
                        const char *why);
 vt_status vt_hosting_start(struct vt_hosting *hosting, struct vt_err *err);

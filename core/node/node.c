@@ -16,6 +16,7 @@
 #include "identity/keyfile.h"
 #include "identity/password.h"
 #include "light/light.h"
+#include "net/problems.h"
 #include "node/health.h"
 #include "node/hosted_files.h"
 #include "node/hosted_settings.h"
@@ -397,11 +398,8 @@ static vt_status make_listed(struct node *n, struct vt_err *err)
         status = vt_units_make(&n->units, entry, 0, err);
         if ((status == VT_E_DENIED || status == VT_E_UNSUPPORTED) &&
             !n->run.check_only) {
-            vt_log("node", VT_LOG_ERROR, "chain %s does not run here: %s",
-                   entry->name, err->text);
-            if (n->api != NULL) {
-                vt_api_refuse_chain(n->api, entry->name, err->text);
-            }
+            vt_problem_report(VT_CAUSE_NOT_RUNNING, entry->name, "%s",
+                              err->text);
             denied = denied.code == VT_OK ? *err : denied;
             status = VT_OK;
         }
@@ -415,7 +413,7 @@ static vt_status make_listed(struct node *n, struct vt_err *err)
 }
 
 /* Another reason why a chain of the INI cannot be opened keeps the node from
- * starting; one that was taken at run time keeps only itself. */
+ * starting. One that was taken at run time fails only itself, and a check. */
 static vt_status make_all(struct node *n, struct vt_err *err)
 {
     struct vt_chain_entry hosted[VT_CHAINS_MAX];
@@ -429,6 +427,10 @@ static vt_status make_all(struct node *n, struct vt_err *err)
             (vt_hosted_check_files(n->config, i + 1, &why) != VT_OK ||
              vt_units_make(&n->units, &hosted[i], 1, &why) != VT_OK)) {
             vt_hosting_refuse(n->hosting, hosted[i].name, why.text);
+            if (n->run.check_only) {
+                status = vt_err_set(err, why.code, "subchain %s: %s",
+                                    hosted[i].name, why.text);
+            }
         }
         vt_hosted_entry_fini(&hosted[i]);
     }
@@ -597,8 +599,11 @@ static vt_status make(struct node *n, struct vt_err *err)
 /* A check ends here, so it asks for what only a start would find. */
 static vt_status finish_check(struct node *n, struct vt_err *err)
 {
-    const vt_status status = vt_trial_network(n->config, n->links, err);
+    vt_status status = vt_trial_network(n->config, n->links, err);
 
+    if (status == VT_OK && !n->run.is_chain_file) {
+        status = vt_trial_find_logs(n->real_data_dir, &n->units, err);
+    }
     return status == VT_OK && n->is_beside_node
                ? vt_trial_compare_chains(n->real_data_dir, &n->units, err)
                : status;

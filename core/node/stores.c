@@ -10,9 +10,12 @@
 #include "node/disk.h"
 #include "node/overlay.h"
 
+#include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #define CHANGES_PLUGIN "segment"
 #define CHANGES_FOLDER "%s.changes"
@@ -34,6 +37,61 @@ const char *vt_store_name(const struct vt_chain_config *config, uint32_t index,
                    index == VT_STORE_LOG ? "log" : "state",
                    vt_store_plugin(config, index));
     return out;
+}
+
+/* A log in memory leaves an empty folder. */
+static int is_other_log(DIR *parent, const char *name)
+{
+    const int fd =
+        strncmp(name, "log-", 4) == 0
+            ? openat(dirfd(parent), name, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+            : -1;
+    DIR *dir = fd < 0 ? NULL : fdopendir(fd);
+    unsigned entries = 0;
+
+    if (dir == NULL) {
+        return 0;
+    }
+    while (entries < 3 && readdir(dir) != NULL) {
+        entries++;
+    }
+    (void)closedir(dir);
+    return entries > 2; /* besides . and .. */
+}
+
+int vt_stores_have_log(const struct vt_chain_config *config, const char *dir)
+{
+    char name[VT_STORE_NAME_SIZE];
+    char path[PATH_MAX];
+
+    (void)snprintf(path, sizeof path, "%.3900s/%s", dir,
+                   vt_store_name(config, VT_STORE_LOG, name));
+    return access(path, F_OK) == 0;
+}
+
+vt_status vt_stores_check_log(const struct vt_chain_config *config,
+                              const char *dir, struct vt_err *err)
+{
+    DIR *folder = vt_stores_have_log(config, dir) ? NULL : opendir(dir);
+    const struct dirent *entry;
+    vt_status status = VT_OK;
+
+    if (folder == NULL) {
+        return VT_OK;
+    }
+    while (status == VT_OK && (entry = readdir(folder)) != NULL) {
+        if (is_other_log(folder, entry->d_name)) {
+            status = vt_err_set(
+                err, VT_E_STATE,
+                "chain %s: log_storage is %s, but the blocks are in the folder "
+                "%s; set it back and use `vtchain db migrate`, or move that "
+                "folder away to give them up",
+                config->name, vt_store_plugin(config, VT_STORE_LOG),
+                entry->d_name);
+        }
+    }
+    (void)closedir(folder);
+    return status;
 }
 
 /* Options and hosts outlive a reopen. */

@@ -42,6 +42,11 @@ const char *vt_store_plugin(const struct vt_chain_config *config,
 const char *vt_store_name(const struct vt_chain_config *config, uint32_t index,
                           char out[VT_STORE_NAME_SIZE]);
 
+/* Whether a chain's folder has the log that its INI names. */
+int vt_stores_have_log(const struct vt_chain_config *config, const char *dir);
+/* Returns VT_E_STATE with the cure if it has only that of another plugin. */
+vt_status vt_stores_check_log(const struct vt_chain_config *config,
+                              const char *dir, struct vt_err *err);
 /* Opens or creates the stores from index `first` to before `end`. Returns
  * VT_OK, or the first failure of a plugin or store, which err names. */
 vt_status vt_stores_open(struct vt_stores *stores, uint32_t first, uint32_t end,

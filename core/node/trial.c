@@ -11,7 +11,10 @@
 #include "base/status.h"
 #include "identity/trust.h"
 #include "net/loop.h"
+#include "node/stores.h"
+#include "node/vote_file.h"
 
+#include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -45,6 +48,52 @@ vt_status vt_trial_network(const struct vt_node_config *config,
                ? vt_listen_check(config->api_listen, config->api_expose != 0,
                                  err)
                : status;
+}
+
+static vt_status find_log(const struct vt_node_config *config,
+                          const char *data_dir, const struct vt_chain *chain,
+                          struct vt_err *err)
+{
+    const struct vt_chain_config *ini = vt_chain_conf(chain);
+    struct vt_chain_status status;
+    char dir[PATH_MAX];
+    uint64_t height;
+
+    (void)snprintf(dir, sizeof dir, "%.4000s/%s", data_dir, ini->name);
+    if (vt_stores_check_log(ini, dir, err) != VT_OK) {
+        return err->code;
+    }
+    vt_chain_get_status(chain, &status);
+    height = vt_vote_file_height(config->key_file, &status);
+    if (height == 0 || vt_stores_have_log(ini, dir)) {
+        return VT_OK;
+    }
+    (void)vt_err_set(err, VT_E_STATE,
+                     "this node had finalised block %" PRIu64
+                     " of %s and will wait for it; correct [node] data, or "
+                     "restore a backup: there is no log in %s",
+                     height, ini->name, dir);
+    if (config->peer_count == 0) {
+        return err->code;
+    }
+    vt_log("node", VT_LOG_WARN, "unless its peers have the blocks, %s",
+           err->text);
+    return VT_OK;
+}
+
+vt_status vt_trial_find_logs(const char *data_dir, const struct vt_units *units,
+                             struct vt_err *err)
+{
+    vt_status status = VT_OK;
+
+    /* The configured chains come first, and a check opens them all. */
+    for (size_t i = 0; i < units->count && status == VT_OK &&
+                       i < units->args.config->chain_count;
+         i++) {
+        status = find_log(units->args.config, data_dir,
+                          vt_unit_chain(units->list[i]), err);
+    }
+    return status;
 }
 
 /* Writes "\nNAME ID" and returns the offset of the id. */

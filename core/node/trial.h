@@ -15,6 +15,12 @@
 vt_status vt_trial_network(const struct vt_node_config *config,
                            const struct vt_links *links, struct vt_err *err);
 
+/* Looks for the logs of the configured chains in the real data folder, of which
+ * a check may have no copy. Returns VT_E_STATE if one is of another plugin, or
+ * if a vote record shows that one is lost and no peer can replace it. */
+vt_status vt_trial_find_logs(const char *data_dir, const struct vt_units *units,
+                             struct vt_err *err);
+
 /* A running node keeps its stores to itself, so it notes the ids of its chains
  * in its lock file. A failure to write only weakens later checks. */
 void vt_trial_note_chains(int lock_fd, const struct vt_units *units);

@@ -11,12 +11,10 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
-#include "chain/peer_directory.h"
 #include "chain/restored.h"
 #include "chain/setup.h"
 #include "chain/stored.h"
 #include "modules/channels/channels.h"
-#include "modules/subchains/subchains.h"
 #include "net/clocks.h"
 #include "net/problems.h"
 #include "net/resources.h"
@@ -47,9 +45,6 @@ struct vt_unit {
     struct vt_setup *setup;
     struct vt_signer signer;
     struct vt_vote_file *votes;
-    char *peers[VT_PEERS_MAX + 1]; /* copies, which outlive a reload */
-    _Atomic int is_admitted[VT_PEERS_MAX];
-    struct vt_peer_directory directory;
     struct vt_stores stores;
     struct vt_runner *runner;
     struct vt_chain *chain;
@@ -346,46 +341,14 @@ static vt_status check_owner(const char *chain, uint64_t epoch,
                       chain, name, owner);
 }
 
-static int is_peer_admitted(void *ctx, uint32_t index)
-{
-    struct vt_unit *unit = ctx;
-
-    return unit->is_admitted[index];
-}
-
-static int name_peer(void *ctx, uint32_t peer, char out[65])
+static void name_peer(void *ctx, uint32_t peer, char out[65])
 {
     const struct vt_unit *unit = ctx;
 
-    return unit->args.links != NULL &&
-           vt_links_peer_name(unit->args.links, vt_chain_id(unit->chain), peer,
-                              out);
-}
-
-void vt_unit_admit_peers(struct vt_unit *unit,
-                         const struct vt_subchain *registration)
-{
-    for (size_t i = 0; unit->peers[i] != NULL; i++) {
-        unit->is_admitted[i] =
-            vt_subchain_admits(registration, vt_view_str(unit->peers[i]));
+    if (unit->args.links != NULL) {
+        (void)vt_links_peer_name(unit->args.links, vt_chain_id(unit->chain),
+                                 peer, out);
     }
-}
-
-static vt_status expect_peers(struct vt_unit *unit, struct vt_err *err)
-{
-    const struct vt_node_config *config = unit->args.node;
-
-    for (size_t i = 0; i < config->peer_count; i++) {
-        unit->is_admitted[i] = 1;
-        unit->peers[i] = vt_strdup(config->peers[i].name);
-        if (unit->peers[i] == NULL) {
-            return vt_err_set(err, VT_E_NOMEM, "no memory for the peers");
-        }
-    }
-    unit->directory = (struct vt_peer_directory){
-        (const char *const *)unit->peers, is_peer_admitted, name_peer, unit};
-    vt_chain_set_peer_directory(unit->chain, &unit->directory);
-    return VT_OK;
 }
 
 /* A member whose key this is not votes nowhere. */
@@ -460,10 +423,8 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
             .disk_max_bytes = unit->disk.max_bytes,
             .check_reserve = vt_disk_check_reserve};
 
-        status = expect_peers(unit, err);
-        if (status == VT_OK) {
-            status = vt_archive_new(&args, &unit->archive, err);
-        }
+        vt_chain_set_peer_namer(unit->chain, name_peer, unit);
+        status = vt_archive_new(&args, &unit->archive, err);
         if (status == VT_OK) {
             status = vt_history_open(&args, unit->archive, &unit->history, err);
         }
@@ -483,10 +444,6 @@ static void close_chain(struct vt_unit *unit)
     vt_runner_free(unit->runner);
     vt_vote_file_close(unit->votes);
     unit->votes = NULL;
-    for (size_t i = 0; i < VT_PEERS_MAX; i++) {
-        vt_free(unit->peers[i]);
-        unit->peers[i] = NULL;
-    }
     unit->monitor = NULL;
     unit->chain = unit->forks.chain = NULL;
     unit->runner = NULL;
@@ -536,6 +493,9 @@ vt_status vt_unit_new(const struct vt_unit_args *args, struct vt_unit **out,
     (void)snprintf(unit->dir, sizeof unit->dir, "%.3800s/%.40s", args->data_dir,
                    args->name);
     status = load_setup(unit, err);
+    if (status == VT_OK) {
+        status = vt_stores_check_log(unit->setup->config, unit->dir, err);
+    }
     if (status == VT_OK) {
         unit->disk.dir = unit->dir;
         unit->disk.max_bytes = unit->setup->config->disk_max_bytes;

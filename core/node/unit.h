@@ -77,10 +77,6 @@ vt_status vt_unit_reopen(struct vt_unit *unit, struct vt_err *err);
 void vt_unit_end_outage(struct vt_unit *unit);
 /* Frees chain and runner of a stopped unit, which then waits for a reopen. */
 void vt_unit_close(struct vt_unit *unit, const char *why);
-/* After a loss, the subchain no longer waits for peers that may not run it. */
-struct vt_subchain;
-void vt_unit_admit_peers(struct vt_unit *unit,
-                         const struct vt_subchain *registration);
 /* Has the chain report clock problems and forks. Thread: loop. */
 void vt_unit_check_clock(struct vt_unit *unit);
 

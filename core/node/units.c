@@ -400,19 +400,6 @@ void vt_units_close(struct vt_units *units, const char *name)
     (void)pthread_mutex_unlock(&units->changing);
 }
 
-void vt_units_admit_peers(struct vt_units *units, const char *name,
-                          const struct vt_subchain *registration)
-{
-    size_t at;
-
-    (void)pthread_mutex_lock(&units->changing);
-    at = index_of(units->list, units->count, name);
-    if (at < units->count) {
-        vt_unit_admit_peers(units->list[at], registration);
-    }
-    (void)pthread_mutex_unlock(&units->changing);
-}
-
 /* ---- recovery ------------------------------------------------------------ */
 
 /* On the parent's thread, so that no anchor is missed or told twice. */

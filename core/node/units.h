@@ -49,9 +49,6 @@ vt_status vt_units_open(struct vt_units *units,
                         const struct vt_chain_entry *entry, struct vt_err *err);
 /* The other way; a name that is not there is fine. Thread: as open. */
 void vt_units_close(struct vt_units *units, const char *name);
-/* vt_unit_admit_peers for the chain of that name, if any. Thread: as open. */
-void vt_units_admit_peers(struct vt_units *units, const char *name,
-                          const struct vt_subchain *registration);
 /* Reopens the chains whose storage works again. Thread: as open. */
 void vt_units_recover(struct vt_units *units);
 /* Has each running chain reviewed. Thread: as open. */

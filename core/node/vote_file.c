@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/params.h"
+#include "chain/restored.h"
 #include "net/loop.h"
 
 #include <errno.h>
@@ -138,11 +139,37 @@ static int is_writable_folder(const char *path)
            access(path, W_OK | X_OK) == 0;
 }
 
+static void set_path(struct vt_vote_file *file, const char *folder,
+                     const char *chain, const struct vt_hash *params)
+{
+    char hex[17];
+
+    vt_hex_encode(params->b, sizeof hex / 2, hex);
+    (void)snprintf(file->path, sizeof file->path, "%.4000s/%.40s-%s", folder,
+                   chain, hex);
+}
+
+uint64_t vt_vote_file_height(const char *key_path,
+                             const struct vt_chain_status *chain)
+{
+    struct vt_vote_file file = {0};
+    char folder[PATH_MAX];
+    int fd;
+
+    (void)snprintf(folder, sizeof folder, "%s.votes", key_path);
+    set_path(&file, folder, chain->name, &chain->params);
+    fd = open(file.path, O_RDONLY | O_CLOEXEC);
+    if (fd >= 0) {
+        load(&file, fd);
+        (void)close(fd);
+    }
+    return vt_vote_store_height(&file.store);
+}
+
 static void choose_path(struct vt_vote_file *file, const char *key_path,
                         const char *data_dir, const struct vt_chain_args *chain)
 {
     char folder[PATH_MAX];
-    char hex[17];
     struct vt_hash params;
 
     (void)snprintf(folder, sizeof folder, "%s.votes", key_path);
@@ -151,9 +178,7 @@ static void choose_path(struct vt_vote_file *file, const char *key_path,
         (void)is_writable_folder(folder); /* the first save reports it */
     }
     vt_params_hash(chain->canonical, &params);
-    vt_hex_encode(params.b, sizeof hex / 2, hex);
-    (void)snprintf(file->path, sizeof file->path, "%.4000s/%.40s-%s", folder,
-                   chain->config->name, hex);
+    set_path(file, folder, chain->config->name, &params);
 }
 
 vt_status vt_vote_file_open(const char *key_path, const char *data_dir,

@@ -20,6 +20,10 @@ struct vt_vote_file;
 vt_status vt_vote_file_open(const char *key_path, const char *data_dir,
                             struct vt_chain_args *chain,
                             struct vt_vote_file **out, struct vt_err *err);
+/* The highest final block that the record beside the key names, or 0. It
+ * changes nothing. */
+uint64_t vt_vote_file_height(const char *key_path,
+                             const struct vt_chain_status *chain);
 /* NULL is fine. */
 void vt_vote_file_close(struct vt_vote_file *file);
 

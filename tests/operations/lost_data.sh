@@ -66,16 +66,41 @@ expect 0 pay_bob 2 1
 expect 0 on_node 2 chain resume-voting main
 has "$out" "was not paused"
 
-echo "== a network that is reset as a whole starts again, with a warning"
+echo "== a network that is reset as a whole starts again only when told to"
 stop_all TERM
 rm -r "$net"/node*/data
 start_all
+for n in 1 2 3; do
+    eventually 60 chain_is "$n" '.caught_up and (.voting_paused | test("has lost final block"))'
+done
+expect 1 on_node 1 chain resume-voting main
+has "$err" --discard-record
+for n in 1 2 3; do
+    expect 0 on_node "$n" chain resume-voting main --discard-record
+done
 ready 1 2 3
 expect 0 pay_bob 1 5
 expect 0 bob_owns 1 5
 expect 0 logged 1 'rolled back to block'
 
-echo "== but not before a data node has said what it holds"
+echo "== nor does it go back to older copies of its folders"
+stop_all TERM
+for n in 1 2 3; do cp -a "$net/node$n/data" "older$n"; done
+start_all
+ready 1 2 3
+require pay_bob 1 1
+for n in 1 2 3; do eventually 60 bob_owns "$n" 6; done
+stop_all TERM
+for n in 1 2 3; do
+    rm -r "$net/node$n/data"
+    mv "older$n" "$net/node$n/data"
+done
+start_all
+for n in 1 2 3; do
+    eventually 60 chain_is "$n" '.voting_paused | test("has lost final block")'
+done
+
+echo "== an emptied validator also waits for what a data node's archive holds"
 make_chain raft 1 2
 set_option "$net/node2/node.ini" node roles data
 set_option "$net/node2/node.ini" archive folder "$work/archive"
@@ -90,10 +115,9 @@ stop_all TERM
 rm -r "$net/node1/data"
 mv "$data" kept
 start_node 1
-eventually 60 chain_is 1 '.voting_paused | test("while node2, which may have them")'
+eventually 60 chain_is 1 '.voting_paused | test("has lost final block")'
 expect 5 on_node 1 tx send "$alice" 1 --key carol --timeout 4s
 start_node 2
-eventually 60 chain_is 1 '.voting_paused | test("final; see the status of node2")'
 eventually 60 chain_is 2 '.voting_paused | test("empty folder or prefix on this node")'
 eventually 60 logged 2 'validators wait for block'
 stop_node TERM 2
@@ -103,7 +127,7 @@ start_node 2
 ready 1
 eventually 60 bob_owns 1 7
 
-echo "== a subchain does not wait for a peer that may not run it"
+echo "== a subchain waits, too"
 printf '%s\n' '[chain]' 'name = gold' 'parent = main' 'consensus = raft' \
     "genesis_time = $(($(date +%s) - 60))000" '[governors]' "alice = $alice" \
     '[economy]' 'token = GLD' 'token_supply = 1000' \
@@ -115,7 +139,9 @@ require on_node 1 tx send "$bob" 1 GLD --chain gold --key alice --timeout 60s
 stop_node TERM 1
 require rm -r "$net/node1/data/subchains/gold"
 start_node 1
-eventually 60 logged 1 'gold: the chain is rolled back'
+eventually 60 logged 1 'gold: .*has lost final block'
+require on_node 1 chain resume-voting gold --discard-record
+expect 0 logged 1 'gold: the chain is rolled back'
 
 echo "== nor does it crash a node that joins it again with its vote record"
 require on_node 1 tx send "$bob" 1 GLD --chain gold --key alice --timeout 60s
@@ -124,7 +150,7 @@ rm -r "$net/node1/data/subchains"
 start_node 1
 eventually 60 on_node 1 chain status gold
 
-echo "== a validator that leaves takes a mere doubt with it"
+echo "== one record holds back the validators that have none, even after its node stops"
 make_chain raft 3
 start_all
 ready 1 2 3
@@ -133,8 +159,9 @@ stop_all TERM
 rm -r "$net"/node*/data "$net"/node[23]/node.key.votes
 start_node 1
 start_node 2
-eventually 60 chain_is 2 '.voting_paused | test("while node1 waits for")'
+eventually 60 chain_is 2 '.voting_paused | test("final; see the status of node1")'
 stop_node KILL 1
 start_node 3
-ready 2 3
+eventually 60 chain_is 2 '.caught_up and (.voting_paused | test("start and ask node1"))'
+expect 5 pay_bob 3 1 alice 4s
 finish

@@ -116,7 +116,7 @@ eventually 60 is_indexed "$undone"
 eventually 60 cursors_are "length == 2 and all(.block and (.event | tonumber) >= $height)"
 stop_node TERM 1
 cp "$data/cursors" saved
-rm -r "$data"
+rm -r "$data" "$net/node1/node.key.votes"
 mv saved "$data"
 start
 pay 4

@@ -226,7 +226,7 @@ expect 0 import late.csv --valid-for 4
 expect 0 import ids.csv
 last=$(height_of 1 trade)
 stop_node TERM 1
-rm -r "$net/node1/data"
+rm -r "$net/node1/data" "$net/node1/node.key.votes"
 mv saved "$net/node1/data"
 start_node 1
 ready 1

@@ -13,6 +13,7 @@
 #include "api/show.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "net/problems.h"
 
 #include <stdio.h>
 
@@ -311,9 +312,12 @@ static int may_open_soon(struct vt_api_node *node, const struct vt_wish *wish)
     size_t missing = 0;
 
     for (size_t i = 0; i < config->chain_count; i++) {
-        missing += vt_api_chain_find(node, config->chains[i].name) == NULL;
+        const char *name = config->chains[i].name;
+
+        missing += vt_api_chain_find(node, name) == NULL &&
+                   !vt_problem_exists(VT_CAUSE_NOT_RUNNING, name);
     }
-    return wish->is_reconnect || missing > node->refused_count;
+    return wish->is_reconnect || missing > 0;
 }
 
 /* Returns the chain if the caller may subscribe; otherwise answers the call. */

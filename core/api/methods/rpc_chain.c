@@ -321,7 +321,7 @@ struct block_hop {
     int by_id, is_newest;
     struct vt_hash id;
     uint64_t height;
-    uint64_t first_height; /* of those that are kept here */
+    int may_lag; /* behind the block that is asked for */
     uint64_t first, count;
     int wants_txs;
     vt_status status;
@@ -361,7 +361,9 @@ static int ask_block(struct vt_hop *hop)
     struct vt_chain_status status;
 
     vt_chain_get_status(chain, &status);
-    b->first_height = status.first_height;
+    /* A client may wait for a block that no peer has yet. */
+    b->may_lag = vt_chain_may_lag(chain) &&
+                 (b->by_id || b->height <= status.best_peer_height);
     if (b->is_newest) {
         b->height = status.executed_height;
     }
@@ -412,16 +414,13 @@ static void tell_block(struct vt_hop *hop)
         vt_call_fail_pruned(call, hop->chain, height);
         return;
     }
+    if (b->status == VT_E_NOTFOUND && b->may_lag) {
+        vt_call_fail_lagging(call, "block");
+        return;
+    }
     if (b->status == VT_E_NOTFOUND && b->by_id) {
         vt_call_fail(call, VT_RPC_NOT_FOUND,
                      "this node has no final block with that id");
-        return;
-    }
-    if (b->status == VT_E_NOTFOUND && b->height < b->first_height) {
-        vt_call_fail(call, VT_RPC_NOT_FOUND,
-                     "this node keeps blocks from height %" PRIu64
-                     " on: ask another one for %" PRIu64,
-                     b->first_height, b->height);
         return;
     }
     if (b->status == VT_E_NOTFOUND) {

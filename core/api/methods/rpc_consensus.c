@@ -95,6 +95,12 @@ void vt_compute_chain_resume_voting(struct vt_answer *a,
                        "snapshot; try again when it runs",
                        args->chain->name);
     }
+    if (status == VT_E_INVALID) {
+        vt_answer_fail(a, VT_RPC_DENIED,
+                       "chain %s lacks blocks that this node had finalised; "
+                       "to undo them for good, add --discard-record",
+                       args->chain->name);
+    }
     if (status == VT_E_DENIED) {
         vt_answer_fail(a, VT_RPC_DENIED,
                        "chain %s lacks blocks that were final before its "

@@ -70,11 +70,11 @@ static void put_page(struct vt_json_maker *m, const struct list_hop *l,
     }
     vt_json_close(m);
     vt_api_snap_fini(&snap);
-    if (retention->is_pruned) {
+    if (retention->complete_from > 0) {
         vt_show_u64(m, "complete_from", retention->complete_from);
     }
-    if (shown > 0 &&
-        (shown < l->count || l->count == l->max || retention->is_pruned)) {
+    if (shown > 0 && (shown < l->count || l->count == l->max ||
+                      retention->complete_from > 0)) {
         const struct vt_history_place *last = &l->rows[shown - 1].at;
 
         (void)snprintf(next, sizeof next, "%" PRIu64 ".%" PRIu32, last->height,
@@ -105,7 +105,7 @@ static void tell_list(struct vt_hop *hop)
         return;
     }
     vt_api_retention(hop->chain, &retention);
-    if (retention.is_pruned && l->count == 0 && l->max > 0) {
+    if (retention.complete_from > 0 && l->count == 0 && l->max > 0) {
         vt_call_fail_pruned(hop->call, hop->chain, VT_HEIGHT_UNKNOWN);
         return;
     }

@@ -4,11 +4,25 @@
  */
 #include "api/methods/rpc_account.h"
 
+#include "api/pruned.h"
 #include "base/status.h"
 #include "ledger/query.h"
 #include "ledger/rules.h"
 
 #include <inttypes.h>
+#include <string.h>
+
+/* A client takes a missing request id for a payment that was never made. */
+static int may_miss_request(const struct vt_args *args,
+                            const struct vt_state *state,
+                            const struct vt_entry_key *key)
+{
+    union vt_any_record value;
+
+    return strcmp(args->method->name, "ledger.request") == 0 &&
+           args->chain->far == NULL && vt_chain_may_lag(args->chain->chain) &&
+           vt_entry_get(state, key, &value) == VT_E_NOTFOUND;
+}
 
 static void answer(struct vt_call *call, const struct vt_args *args,
                    const struct vt_query *query, const struct vt_entry_key *key)
@@ -23,6 +37,10 @@ static void answer(struct vt_call *call, const struct vt_args *args,
     struct vt_hash place;
 
     if (d.state == NULL) {
+        return;
+    }
+    if (may_miss_request(args, d.state, key)) {
+        vt_call_fail_lagging(call, "request id");
         return;
     }
     vt_call_begin_object(call, &m);

@@ -152,8 +152,7 @@ void vt_compute_chain_list(struct vt_answer *a, const struct vt_args *args)
     }
 }
 
-/* A chain that has just been opened is hidden until its policy is read, and
- * one whose plugin was refused does not run until a restart. */
+/* A chain that has just been opened is hidden until its policy is read. */
 static int lacks_other_chain(struct vt_api_node *node,
                              const struct vt_caller *caller)
 {
@@ -162,11 +161,6 @@ static int lacks_other_chain(struct vt_api_node *node,
 
         if (!vt_caller_sees(caller, name) &&
             vt_caller_meets_outage(caller, name)) {
-            return 1;
-        }
-    }
-    for (size_t i = 0; i < node->refused_count; i++) {
-        if (vt_caller_may_have_rights(caller, node->refused[i].name)) {
             return 1;
         }
     }
@@ -183,9 +177,8 @@ static void put_unavailable(struct vt_api_node *node,
     int is_complete = 1;
 
     vt_json_open_array(m, "unavailable_chains");
-    while (vt_problems_next_chain(name)) {
-        if (vt_api_chain_find(node, name) != NULL ||
-            !vt_caller_meets_outage(caller, name)) {
+    while (vt_api_next_closed(node, name)) {
+        if (!vt_caller_may_have_rights(caller, name)) {
             continue;
         }
         is_complete = 0;

@@ -221,8 +221,8 @@ static void tell_proof(struct vt_hop *hop)
     if (vt_call_fail_archive(call, &p->archive)) {
         return;
     }
-    if (!p->archive.is_absent &&
-        vt_call_fail_pruned_tx(hop->call, hop->chain, p->status, &p->where)) {
+    if (vt_call_fail_missing_tx(call, hop->chain, p->status, &p->where,
+                                p->archive.is_absent)) {
         return;
     }
     if (p->status != VT_OK) {

@@ -118,7 +118,8 @@ static void tell(struct vt_hop *hop)
 {
     const struct trace_hop *t = (struct trace_hop *)hop;
 
-    if (vt_call_fail_pruned_tx(hop->call, hop->chain, t->lookup, &t->where)) {
+    if (vt_call_fail_missing_tx(hop->call, hop->chain, t->lookup, &t->where,
+                                0)) {
         return;
     }
     if (t->lookup != VT_OK) {

@@ -83,8 +83,8 @@ static void tell_get(struct vt_hop *hop)
     if (vt_call_fail_archive(call, &g->archive)) {
         return;
     }
-    if (!g->archive.is_absent &&
-        vt_call_fail_pruned_tx(hop->call, hop->chain, g->status, &g->where)) {
+    if (vt_call_fail_missing_tx(call, hop->chain, g->status, &g->where,
+                                g->archive.is_absent)) {
         return;
     }
     if (g->status != VT_OK) {

@@ -21,7 +21,8 @@ struct vt_rejoin {
     int has_warned;          /* of the pause, so its end is logged, too */
     uint64_t checked_height; /* against the block that a restore awaits */
     int expects_archive;     /* which has not told its newest block yet */
-    const struct vt_peer_directory *directory; /* may be NULL */
+    vt_peer_namer *namer;    /* may be NULL */
+    void *namer_ctx;
 };
 
 struct vt_dump_session {

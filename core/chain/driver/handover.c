@@ -104,7 +104,8 @@ static vt_status init_engine(struct vt_chain *chain, struct vt_err *err)
     const int is_paused =
         vt_vote_record_loss(chain->disk.votes) != VT_LOSS_NONE &&
         chain->epochs.current->self != VT_PEER_NONE &&
-        vt_epoch_needs_quorum(chain->epochs.current);
+        (vt_epoch_needs_quorum(chain->epochs.current) ||
+         chain->ctx.tip.height < vt_vote_record_height(chain->disk.votes));
 
     return vt_engine_init(&chain->engine, is_paused, err);
 }

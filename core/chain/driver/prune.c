@@ -244,7 +244,7 @@ static void note_first_height(struct vt_chain *chain)
 
     chain->pruner.stored_first = disk->first_height;
     for (int k = 0; k < VT_LEDGER_COUNT && disk->first_height > 0; k++) {
-        vt_holds_raise(disk->holds, (enum vt_ledger_kind)k, from, was_pruned);
+        vt_holds_raise(disk->holds, (enum vt_ledger_kind)k, from);
     }
     /* A crash may have ended the last step before all was deleted. */
     chain->pruner.log.has_more = was_pruned;

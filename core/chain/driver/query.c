@@ -259,6 +259,11 @@ vt_status vt_chain_tx_stage(struct vt_chain *chain, const struct vt_hash *id,
     return vt_buf_put(proof, c->reached_by.ptr, c->reached_by.len);
 }
 
+int vt_chain_may_lag(const struct vt_chain *chain)
+{
+    return chain->ctx.is_halted || !chain->sync.quorum.is_caught_up;
+}
+
 vt_status vt_chain_tx(struct vt_chain *chain, const struct vt_hash *id,
                       struct vt_tx_status *out)
 {
@@ -275,6 +280,8 @@ vt_status vt_chain_tx(struct vt_chain *chain, const struct vt_hash *id,
     status = vt_behind_find_tx(chain->disk.behind, id, out, NULL);
     if (status == VT_OK) {
         out->where = VT_TX_FINAL;
+    } else {
+        out->may_lag = vt_chain_may_lag(chain);
     }
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }

@@ -8,7 +8,6 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "chain/driver/driver.h"
-#include "chain/peer_directory.h"
 #include "modules/staking/staking.h"
 
 #include <inttypes.h>
@@ -42,38 +41,55 @@ static int may_have_lost_data(const struct vt_chain *chain)
     return loss_of(chain) != VT_LOSS_NONE || has_empty_log(chain);
 }
 
-/* Returns a configured peer that may hold the blocks of a chain that this
- * validator has run and lost, or NULL. On a new network no record names a
- * block, so nobody waits. */
-static const char *absent_peer(const struct vt_chain *chain)
+static int is_rolled_back(const struct vt_chain *chain)
 {
-    struct vt_world *world = chain->ctx.args.world;
-    const struct vt_peer_directory *directory = chain->rejoin.directory;
-
-    if (directory == NULL || !chain->engine.is_paused ||
-        loss_of(chain) == VT_LOSS_NONE || !has_empty_log(chain) ||
-        vt_vote_record_height(chain->disk.votes) == 0) {
-        return NULL;
-    }
-    for (uint32_t i = 0; directory->names[i] != NULL; i++) {
-        if (directory->is_admitted(directory->ctx, i) &&
-            world->ops->link(world, directory->names[i]) == VT_LINK_DOWN) {
-            return directory->names[i];
-        }
-    }
-    return NULL;
+    return chain->pipe.decided_height <
+           vt_vote_record_height(chain->disk.votes);
 }
 
-/* The peers are told of this height, so that validators which know nothing
- * themselves wait, too. */
-static void presume(struct vt_chain *chain)
+/* This validator, and the others that have paused since they connected. */
+static struct vt_voting_power power_without_votes(struct vt_chain *chain)
 {
-    const int is_unsure =
-        absent_peer(chain) != NULL ||
-        (chain->rejoin.expects_archive && may_have_lost_data(chain));
+    const struct vt_epoch *epoch = chain->epochs.current;
+    struct vt_voting_power power = {0};
 
-    chain->disk.presumed_height =
-        is_unsure ? chain->pipe.decided_height + 1 : 0;
+    for (uint32_t i = 0; i < epoch->cs.members.count; i++) {
+        const struct vt_peer_state *peer = vt_peer_get(&chain->sync, i);
+
+        if (i == epoch->self || (peer != NULL && peer->was_paused)) {
+            vt_power_add(&power, epoch, i);
+        }
+    }
+    return power;
+}
+
+/* The validators that kept their votes finalise a lost block again, but they
+ * are sure to know of it only if the others are no quorum. */
+static int could_undo_blocks(struct vt_chain *chain)
+{
+    struct vt_voting_power lost;
+
+    if (!is_rolled_back(chain)) {
+        return 0;
+    }
+    lost = power_without_votes(chain);
+    return has_empty_log(chain) ||
+           (chain->engine.is_paused &&
+            vt_power_is_quorum(&lost, chain->epochs.current));
+}
+
+/* The peers are told of these heights, so that validators which know nothing
+ * themselves wait, too. */
+static void update_awaited(struct vt_chain *chain)
+{
+    struct vt_disk *disk = &chain->disk;
+
+    disk->recorded_height =
+        could_undo_blocks(chain) ? vt_vote_record_height(disk->votes) : 0;
+    disk->presumed_height =
+        chain->rejoin.expects_archive && may_have_lost_data(chain)
+            ? chain->pipe.decided_height + 1
+            : 0;
 }
 
 void vt_rejoin_start(struct vt_chain *chain)
@@ -85,7 +101,7 @@ void vt_rejoin_start(struct vt_chain *chain)
     chain->rejoin.warn_at_ns =
         vt_ctx_now(&chain->ctx) +
         (loss_of(chain) == VT_LOSS_EMPTY ? SETTLE_NS : 0);
-    presume(chain);
+    update_awaited(chain);
 }
 
 /* Whether nothing would stop a second signature, and it would cost stake. */
@@ -104,12 +120,6 @@ static int risks_stake(const struct vt_chain *chain)
 static int takes_no_risk(const struct vt_chain *chain)
 {
     return loss_of(chain) == VT_LOSS_RESTORED || risks_stake(chain);
-}
-
-static int is_rolled_back(const struct vt_chain *chain)
-{
-    return chain->pipe.decided_height <
-           vt_vote_record_height(chain->disk.votes);
 }
 
 /* Nobody has consented to undo that block. */
@@ -196,15 +206,8 @@ static void check_awaited(struct vt_chain *chain)
 /* Then the whole network was restored, and nobody remembers the lost votes. */
 static int all_have_lost_votes(struct vt_chain *chain)
 {
-    for (uint32_t i = 0; i < chain->epochs.current->cs.members.count; i++) {
-        const struct vt_peer_state *peer = vt_peer_get(&chain->sync, i);
-
-        if (i != chain->epochs.current->self &&
-            (peer == NULL || !peer->was_paused)) {
-            return 0;
-        }
-    }
-    return 1;
+    return power_without_votes(chain).count ==
+           chain->epochs.current->cs.members.count;
 }
 
 /* ---- the reasons to resume ----------------------------------------------- */
@@ -274,9 +277,7 @@ static uint64_t time_to_settle(struct vt_chain *chain)
     if (is_launching(chain)) {
         return 0;
     }
-    return is_rolled_back(chain) && chain->epochs.current->cs.members.count > 1
-               ? ROLLBACK_NS
-               : SETTLE_NS;
+    return is_rolled_back(chain) ? ROLLBACK_NS : SETTLE_NS;
 }
 
 /* For a chain that is idle or needs this node's vote. When every validator has
@@ -346,7 +347,7 @@ void vt_rejoin_update(struct vt_chain *chain)
 {
     uint64_t now_ns;
 
-    presume(chain);
+    update_awaited(chain);
     if (vt_ctx_works(&chain->ctx) && chain->sync.taking == NULL) {
         check_awaited(chain);
         if (holds_others_up(chain)) {
@@ -362,6 +363,9 @@ void vt_rejoin_update(struct vt_chain *chain)
         chain->rejoin.settled_ns = 0;
     } else if (is_new_chain(chain)) {
         resume(chain, 0, "the chain is new to a quorum of validators");
+    } else if (chain->engine.is_paused &&
+               !vt_epoch_needs_quorum(chain->epochs.current)) {
+        resume(chain, 0, "it has the blocks that it had lost");
     } else if (others_moved_on(chain)) {
         resume(chain, 0, "the others have finalised a new block without it");
     } else if (all_validators_agree(chain, now_ns)) {
@@ -378,10 +382,11 @@ void vt_chain_expect_archive(struct vt_chain *chain)
     chain->rejoin.expects_archive = 1;
 }
 
-void vt_chain_set_peer_directory(struct vt_chain *chain,
-                                 const struct vt_peer_directory *directory)
+void vt_chain_set_peer_namer(struct vt_chain *chain, vt_peer_namer *namer,
+                             void *ctx)
 {
-    chain->rejoin.directory = directory;
+    chain->rejoin.namer = namer;
+    chain->rejoin.namer_ctx = ctx;
 }
 
 int vt_chain_await_archived(struct vt_chain *chain, uint64_t height,
@@ -413,8 +418,11 @@ vt_status vt_chain_resume_voting(struct vt_chain *chain, int discard)
     if (!vt_ctx_works(&chain->ctx) || chain->sync.taking != NULL) {
         return VT_E_STATE;
     }
-    /* The operator may overrule what is only presumed. */
-    chain->disk.presumed_height = 0;
+    if (chain->disk.recorded_height != 0 && !discard) {
+        return VT_E_INVALID;
+    }
+    /* The blocks of a restore or an archive are given up there. */
+    chain->disk.presumed_height = chain->disk.recorded_height = 0;
     if (awaits_block(chain)) {
         return VT_E_DENIED;
     }
@@ -477,6 +485,17 @@ static const char *awaited(const struct vt_chain *chain)
                : "all validators are connected or the others finalise a block";
 }
 
+static void describe_record(const struct vt_chain *chain, const char *effect,
+                            char out[VT_PAUSE_TEXT])
+{
+    (void)snprintf(out, VT_PAUSE_TEXT,
+                   "%s, because this node has lost final block %" PRIu64
+                   "; put its data back, start a node that has the block, or "
+                   "restore a backup. To give the lost blocks up, run `vtchain "
+                   "chain resume-voting --discard-record`",
+                   effect, chain->disk.recorded_height);
+}
+
 static void describe_holding(const struct vt_chain *chain,
                              char out[VT_PAUSE_TEXT])
 {
@@ -494,6 +513,8 @@ static void describe_holding(const struct vt_chain *chain,
             is_restored
                 ? "restore this node again with --replace --accept-loss"
                 : "give [archive] an empty folder or prefix on this node");
+    } else if (chain->disk.recorded_height != 0) {
+        describe_record(chain, "validators wait", out);
     }
 }
 
@@ -501,21 +522,19 @@ static void describe_peer(const struct vt_chain *chain,
                           const struct vt_peer_state *peer,
                           char out[VT_PAUSE_TEXT])
 {
-    const struct vt_peer_directory *directory = chain->rejoin.directory;
     char name[65] = "unnamed";
 
     if (peer->id < chain->epochs.current->cs.members.count) {
         (void)snprintf(name, sizeof name, "%s",
                        chain->epochs.current->names[peer->id]);
-    } else if (directory != NULL) {
-        (void)directory->name(directory->ctx, peer->id, name);
+    } else if (chain->rejoin.namer != NULL) {
+        chain->rejoin.namer(chain->rejoin.namer_ctx, peer->id, name);
     }
     if (peer->only_presumes) {
         (void)snprintf(out, VT_PAUSE_TEXT,
                        "this validator does not vote while %s waits for its "
-                       "archive or for a peer, which may have blocks; see that "
-                       "node's status, or read `vtchain help chain "
-                       "resume-voting`",
+                       "archive, which may have blocks; see that node's "
+                       "status, or read `vtchain help chain resume-voting`",
                        name);
     } else {
         (void)snprintf(out, VT_PAUSE_TEXT,
@@ -535,7 +554,6 @@ void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
         [VT_LOSS_UNKNOWN] = "was copied or restored",
         [VT_LOSS_RESTORED] = "was restored from a backup or repaired"};
     const uint64_t tip = chain->ctx.tip.height;
-    const char *absent = absent_peer(chain);
 
     out[0] = '\0';
     if (holds_others_up(chain)) {
@@ -561,13 +579,8 @@ void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
             "`vtchain backup restore --replace`. To give those blocks up, "
             "give [archive] an empty folder or prefix",
             chain->disk.archived_height);
-    } else if (absent != NULL) {
-        (void)snprintf(out, VT_PAUSE_TEXT,
-                       "this validator has lost all blocks, and does not begin "
-                       "the chain anew while %.64s, which may have them, is "
-                       "away or does not run it; start it there, or read "
-                       "`vtchain help chain resume-voting`",
-                       absent);
+    } else if (chain->disk.recorded_height != 0) {
+        describe_record(chain, "voting is paused", out);
     } else if (awaiting_peer(chain) != NULL) {
         describe_peer(chain, awaiting_peer(chain), out);
     } else if (loss_of(chain) != VT_LOSS_NONE) {

@@ -156,11 +156,15 @@ vt_status vt_disk_open(struct vt_disk *disk, struct vt_base *base,
 
 uint64_t vt_disk_awaited_height(const struct vt_disk *disk)
 {
-    const uint64_t known = disk->mark.awaited_height > disk->archived_height
-                               ? disk->mark.awaited_height
-                               : disk->archived_height;
+    const uint64_t heights[] = {disk->mark.awaited_height,
+                                disk->archived_height, disk->recorded_height,
+                                disk->presumed_height};
+    uint64_t highest = 0;
 
-    return known > disk->presumed_height ? known : disk->presumed_height;
+    for (size_t i = 0; i < sizeof heights / sizeof heights[0]; i++) {
+        highest = heights[i] > highest ? heights[i] : highest;
+    }
+    return highest;
 }
 
 vt_status vt_disk_open_votes(struct vt_disk *disk, struct vt_err *err)

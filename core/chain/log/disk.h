@@ -31,7 +31,9 @@ struct vt_disk {
     struct vt_restore_mark mark;
     /* The newest block of its archive, if the node began with lost data. */
     uint64_t archived_height;
-    /* A block that a silent archive or peer may hold, or 0; see rejoin.c. */
+    /* The block of the vote record, while going on would undo it; or 0. */
+    uint64_t recorded_height;
+    /* A block that a silent archive may hold, or 0; see rejoin.c. */
     uint64_t presumed_height;
     struct vt_behind *behind;
     uint64_t base_height; /* the log begins there; 0: genesis (base.h) */

@@ -102,9 +102,6 @@ void vt_holds_describe(struct vt_holds *holds, struct vt_retention *out)
 {
     (void)pthread_mutex_lock(&holds->lock);
     *out = holds->now;
-    /* A node that joined a pruned network by snapshot lacks the same data. */
-    out->is_pruned |=
-        out->complete_from > 0 && (out->is_on || holds->archive_count > 0);
     (void)pthread_mutex_unlock(&holds->lock);
 }
 
@@ -152,7 +149,6 @@ const char *vt_holds_claim(struct vt_holds *holds, uint32_t ledgers,
     for (uint32_t k = 0; k < VT_LEDGER_COUNT && holder == NULL; k++) {
         if ((ledgers >> k & 1u) != 0) {
             raise_ledger(&holds->now, k, height + 1);
-            holds->now.is_pruned = 1;
         }
     }
     (void)pthread_mutex_unlock(&holds->lock);
@@ -160,11 +156,10 @@ const char *vt_holds_claim(struct vt_holds *holds, uint32_t ledgers,
 }
 
 void vt_holds_raise(struct vt_holds *holds, enum vt_ledger_kind ledger,
-                    uint64_t height, int was_pruned)
+                    uint64_t height)
 {
     (void)pthread_mutex_lock(&holds->lock);
     raise_ledger(&holds->now, ledger, height);
-    holds->now.is_pruned |= was_pruned;
     (void)pthread_mutex_unlock(&holds->lock);
 }
 
@@ -179,7 +174,6 @@ void vt_holds_lower(struct vt_holds *holds, enum vt_ledger_kind ledger,
     for (uint32_t k = 0; k < VT_LEDGER_COUNT; k++) {
         raise_ledger(now, k, now->ledger_from[k]);
     }
-    now->is_pruned &= now->complete_from > 0;
     (void)pthread_mutex_unlock(&holds->lock);
 }
 

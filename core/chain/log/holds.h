@@ -30,7 +30,7 @@ const char *vt_holds_claim(struct vt_holds *holds, uint32_t ledgers,
 /* A ledger has no receipts below this height, because they were pruned before
  * the start or a snapshot skipped them. */
 void vt_holds_raise(struct vt_holds *holds, enum vt_ledger_kind ledger,
-                    uint64_t height, int was_pruned);
+                    uint64_t height);
 /* Its receipts begin lower, after a backfill; 0 if it has all. */
 void vt_holds_lower(struct vt_holds *holds, enum vt_ledger_kind ledger,
                     uint64_t height);

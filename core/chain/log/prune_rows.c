@@ -53,7 +53,7 @@ static void take_progress(struct vt_prune_rows *rows, enum vt_ledger_kind k,
         return;
     }
     if (from > ledger->from) {
-        vt_holds_raise(rows->holds, k, from, 1);
+        vt_holds_raise(rows->holds, k, from);
     }
     ledger->from = ledger->counted = from;
     if (rows->args->config->retain[k].unit == VT_RETAIN_BYTES) {

@@ -131,9 +131,12 @@ static vt_status summarise(const struct vt_store *log, struct log_summary *out,
 static int lacks_votes(const struct vt_vote_record *record,
                        const struct log_summary *log)
 {
-    return record->commits != 0 &&
-           (log->commits < record->commits ||
-            log->commits / COUNT_RANGE != record->commits / COUNT_RANGE);
+    /* A miner or a non-validator finalises blocks without a vote. */
+    if (record->commits == 0) {
+        return record->height != 0 && !log->is_used;
+    }
+    return log->commits < record->commits ||
+           log->commits / COUNT_RANGE != record->commits / COUNT_RANGE;
 }
 
 static enum vt_vote_loss find_loss(const struct vt_vote_record *record,
@@ -168,8 +171,12 @@ vt_status vt_vote_record_open(const struct vt_chain_args *args,
     enum vt_vote_origin origin = store->origin;
     enum vt_vote_loss loss;
     struct vt_vote_record *record;
-    const vt_status status = summarise(&args->log, &summary, err);
+    struct vt_restore_mark mark = {0};
+    vt_status status = summarise(&args->log, &summary, err);
 
+    if (status == VT_OK && summary.is_restored) {
+        status = vt_restore_mark_read(&args->log, &mark, err);
+    }
     if (status != VT_OK) {
         return status;
     }
@@ -185,6 +192,11 @@ vt_status vt_vote_record_open(const struct vt_chain_args *args,
     vt_buf_init(&record->staged, VT_VOTE_RECORD_MAX);
     loss = find_loss(record, origin, &summary);
     record->loss = loss > record->loss ? loss : record->loss;
+    /* Such a restore or repair awaits the record's block by itself, or had the
+     * operator's consent to undo it. */
+    if (mark.custody_restored_ms != 0) {
+        record->height = 0;
+    }
     record->first_count = vt_get_u64(args->seed + 8) * COUNT_RANGE;
     if (lacks_votes(record, &summary)) {
         for (uint32_t i = 0; i < record->vote_count; i++) {
@@ -230,7 +242,7 @@ enum vt_vote_loss vt_vote_record_loss(const struct vt_vote_record *record)
 
 uint64_t vt_vote_record_height(const struct vt_vote_record *record)
 {
-    return record->height;
+    return record == NULL ? 0 : record->height;
 }
 
 void vt_vote_record_resume(struct vt_vote_record *record, int discard)

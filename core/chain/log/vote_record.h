@@ -40,7 +40,8 @@ void vt_vote_record_free(struct vt_vote_record *record);
 
 /* VT_LOSS_NONE for NULL. */
 enum vt_vote_loss vt_vote_record_loss(const struct vt_vote_record *record);
-/* The highest block that this node had finalised before the loss. */
+/* The highest block that this node had finalised before the loss; 0 for NULL.
+ */
 uint64_t vt_vote_record_height(const struct vt_vote_record *record);
 /* Voting resumes. With `discard`, lost votes stop protecting their positions.
  * The next commit stores the change. */

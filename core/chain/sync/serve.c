@@ -59,29 +59,19 @@ static void serve_done(struct vt_job *job)
     vt_free(s);
 }
 
-static void send_no_blocks(struct vt_sync *sync, uint32_t peer, uint64_t first)
+/* An empty answer for the lowest height that is kept tells where the blocks
+ * begin. */
+static int refuse_pruned(struct vt_sync *sync, uint32_t peer, uint64_t height)
 {
+    const uint64_t first = sync->pipe->disk->first_height;
     uint8_t bytes[12] = {0};
 
+    if (height >= first) {
+        return 0;
+    }
     vt_put_u64(bytes, first);
     (void)vt_ctx_send(sync->ctx, peer, VT_FRAME_BLOCKS, VT_SEND_BULK,
                       vt_view_of(bytes, sizeof bytes));
-}
-
-/* An empty answer for the lowest height that is kept tells where the blocks
- * begin. A peer of the first release ignores it as late, and needs the second
- * one to turn to another node. */
-static int refuse_pruned(struct vt_sync *sync, uint32_t peer, uint64_t height)
-{
-    const struct vt_disk *disk = sync->pipe->disk;
-    struct vt_retention retention;
-
-    vt_holds_describe(disk->holds, &retention);
-    if (!retention.is_pruned || height >= disk->first_height) {
-        return 0;
-    }
-    send_no_blocks(sync, peer, disk->first_height);
-    send_no_blocks(sync, peer, height);
     return 1;
 }
 

@@ -93,9 +93,7 @@ static uint32_t ask_count(const struct vt_sync *sync)
 }
 
 /* No block id begins with this many zeros. They say that voting is paused, and
- * the rest is the height that the node awaits after a loss, or 0. Release
- * 0.2.0 takes such a height for an id, so it does not count that node among
- * those that have lost their votes. */
+ * the rest is the height that the node awaits after a loss, or 0. */
 #define PAUSE_ZEROS 24u
 /* It is set in that height if the node does not know that the block exists. */
 #define PRESUMED (UINT64_C(1) << 63)
@@ -105,7 +103,8 @@ static void say_status(struct vt_sync *sync, uint32_t peer, int wants_answer)
     const struct vt_disk *disk = sync->pipe->disk;
     const uint64_t awaited = vt_disk_awaited_height(disk);
     const int is_known = awaited == disk->mark.awaited_height ||
-                         awaited == disk->archived_height;
+                         awaited == disk->archived_height ||
+                         awaited == disk->recorded_height;
     uint8_t bytes[STATUS_LEN] = {0};
 
     vt_put_u64(bytes, sync->ctx->tip.height);
@@ -271,11 +270,15 @@ static const struct vt_peer_state *next_source(struct vt_sync *sync)
     return peer;
 }
 
-/* A node that indexes all history would lose a part of it for good. */
-static int may_skip_blocks(const struct vt_chain_args *args)
+/* A snapshot would cost a node that retains all history the blocks that it has,
+ * and an index of all history a part of it. */
+static int may_skip_blocks(const struct vt_sync *sync)
 {
-    return (!args->keeps_history && !args->keeps_balances) ||
-           vt_chain_config_prunes(args->config);
+    const struct vt_chain_args *args = &sync->ctx->args;
+
+    return vt_chain_config_prunes(args->config) ||
+           (!args->keeps_history && !args->keeps_balances &&
+            sync->pipe->decided_height == 0);
 }
 
 static int has_waited_for_blocks(const struct vt_sync *sync)
@@ -286,7 +289,7 @@ static int has_waited_for_blocks(const struct vt_sync *sync)
 
 int vt_sync_is_cut_off(const struct vt_sync *sync)
 {
-    return has_waited_for_blocks(sync) && may_skip_blocks(&sync->ctx->args);
+    return has_waited_for_blocks(sync) && may_skip_blocks(sync);
 }
 
 static void note_pruned(struct vt_sync *sync, uint64_t now_ns)
@@ -312,9 +315,9 @@ static void note_pruned(struct vt_sync *sync, uint64_t now_ns)
         sync->blocked_height = height;
         VT_CTX_LOG(sync->ctx, VT_LOG_WARN,
                    "its peers have pruned block %" PRIu64
-                   ", and this node indexes all history: connect it to a node "
+                   ", and this node retains all history: connect it to a node "
                    "that retains all or has an archive, or set [chain] retain "
-                   "to let it start from a snapshot",
+                   "to let it go on from a snapshot",
                    height);
     }
 }

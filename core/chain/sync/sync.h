@@ -58,7 +58,7 @@ struct vt_quorum_view {
     /* This node, and the validators whose reported height it has reached. */
     struct vt_voting_power level;
     uint32_t peers_ahead; /* validators or not */
-    int is_caught_up;
+    _Atomic int is_caught_up;
     uint64_t hold_until_ns; /* waiters are released then at the latest */
     uint64_t poll_at_ns;
     struct vt_list waiters; /* struct vt_catch_up_waiter */

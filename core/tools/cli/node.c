@@ -599,8 +599,3 @@ struct vt_json *vt_cli_ask_chain(struct vt_cli *cli, const char *method)
     vt_cli_chain_params(cli, &params);
     return vt_cli_ask(cli, method, &params);
 }
-
-int vt_cli_has_closed_chain(const struct vt_json *status)
-{
-    return vt_json_count(vt_json_at(status, "unavailable_chains")) > 0;
-}

@@ -127,7 +127,4 @@ struct vt_json *vt_cli_ask(struct vt_cli *cli, const char *method,
 /* The same for a method whose only parameter is the command's chain. */
 struct vt_json *vt_cli_ask_chain(struct vt_cli *cli, const char *method);
 
-/* Whether an answer of node.status reports a chain without its storage. */
-int vt_cli_has_closed_chain(const struct vt_json *status);
-
 #endif

@@ -26,8 +26,7 @@ static int run_on_all_chains(struct vt_cli *cli)
     if (vt_cli_call(cli, "node.status", NULL, 0, &node) != 0) {
         return cli->exit_code;
     }
-    if (vt_cli_has_closed_chain(node) ||
-        !vt_json_bool_or(node, "chains_complete", 1)) {
+    if (!vt_json_bool_or(node, "chains_complete", 1)) {
         return vt_cli_failed(
             cli, "a chain of the node is closed, and would keep the old key; "
                  "use another node, or name the other chains with --chain");

@@ -147,7 +147,8 @@ const struct vt_cli_command vt_cli_voting_commands[] = {
          "vote record stay protected unless you discard the record.",
      .args = {CHAIN_ARG("NAME")},
      .options = {FLAG("discard_record",
-                      "also allow votes that contradict lost ones")},
+                      "give up lost blocks, and allow votes that "
+                      "contradict lost ones")},
      .example = "vtchain chain resume-voting main",
      .run = vt_cmd_chain_resume_voting,
      .flags = VT_CLI_NEEDS_NODE | VT_CLI_ANY_STATE},

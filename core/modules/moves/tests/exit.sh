@@ -84,7 +84,6 @@ require on_node 2 tx send "$dave" 120 "$voucher" --chain gold --key bob --json
 paid_at=$(json .height)
 eventually 60 exit_is ".root_height >= $paid_at"
 eventually 60 is_saved
-# The archive's interval is ten minutes, so only the attestation fills it.
 eventually 60 vtchain exit save gold dave --archive "$work/archive" --out dave.exit
 in_step gold
 expect 1 vtchain exit claim gold bob --key bob
@@ -164,7 +163,7 @@ create tin 1 ''
 require vtchain move send "$dave" 1 --to-chain tin --key alice --timeout 60s
 require vtchain move send "$alice" 1 --chain tin --to-chain main --key dave --timeout 60s
 stop_node TERM 1
-require rm -r "$net/node1/data/subchains/tin"
+require rm -r "$net/node1/data/subchains/tin" "$net"/node1/node.key.votes/tin-*
 start_node 1
 eventually 60 vtchain chain status tin
 expect 1 vtchain move send "$dave" 1 --to-chain tin --key alice --timeout 1s --json

@@ -317,7 +317,7 @@ static vt_status check_complete(const struct vt_json *node, struct vt_err *err)
                           "the node may hide chains from this client; use a "
                           "token with *:read+administer, or --chain");
     }
-    if (vt_cli_has_closed_chain(node)) {
+    if (!vt_json_bool_or(node, "chains_complete", 1)) {
         return vt_err_set(err, VT_E_STATE,
                           "a chain of the node is closed; see `vtchain "
                           "doctor`, or name another one with --chain");

@@ -188,7 +188,7 @@ static int has_log(const struct vt_stopped_chain *chain)
     char name[VT_STORE_NAME_SIZE];
 
     (void)vt_store_name(chain->setup->config, VT_STORE_LOG, name);
-    if (vt_stopped_has(chain, name) &&
+    if (vt_stores_have_log(chain->setup->config, chain->dir) &&
         !vt_stopped_is_volatile(chain->setup, VT_STORE_LOG)) {
         return 1;
     }
@@ -222,6 +222,9 @@ vt_status vt_stopped_each(struct vt_stopped *node,
             continue;
         }
         status = vt_stopped_load(&chain, err);
+        if (status == VT_OK) {
+            status = vt_stores_check_log(chain.setup->config, chain.dir, err);
+        }
         if (status == VT_OK && has_log(&chain)) {
             status = fn(ctx, &chain, err);
             visited++;

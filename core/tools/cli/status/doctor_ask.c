@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * doctor_ask.c - examines a running node through its API. Fields that an older
- * node does not send count as healthy.
+ * doctor_ask.c - examines a running node through its API.
  */
 #include "cli/status/doctor.h"
 
@@ -23,7 +22,7 @@ static int stops_progress(const char *name)
     static const enum vt_cause stopping[] = {
         VT_CAUSE_DISK_FULL, VT_CAUSE_DESCRIPTORS, VT_CAUSE_CHAIN_CLOSED,
         VT_CAUSE_STORAGE,   VT_CAUSE_DISK_MAX,    VT_CAUSE_FUTURE_GENESIS,
-        VT_CAUSE_FORK};
+        VT_CAUSE_FORK,      VT_CAUSE_NOT_RUNNING};
 
     for (size_t i = 0; i < sizeof stopping / sizeof stopping[0]; i++) {
         if (strcmp(name, vt_cause_name(stopping[i])) == 0) {
@@ -89,7 +88,7 @@ static void check_peers(struct vt_doctor *doctor, const struct vt_json *peers)
             vt_doctor_add(doctor, down, "peer %s is not connected%s%s", name,
                           error[0] == '\0' ? "" : ": ", error);
         } else if (strstr(error, "is another one there") != NULL) {
-            /* This text is the only sign of it, in older nodes as well. */
+            /* This text is the only sign of it. */
             vt_doctor_add(doctor, mismatch, "peer %s: %s", name, error);
         }
     }

@@ -25,7 +25,9 @@ soon vtchain chain status gold
 stop_node TERM 1
 kill_postgresql
 start_node 1
-ready 1
+soon vtchain chain status main
+expect 0 vtchain status --json
+has "$(json .reason)" "chain gold does not run here" PostgreSQL
 expect 1 vtchain chain status gold
 has "$err" "'gold' is closed for now"
 expect 0 vtchain status --json
@@ -40,6 +42,7 @@ has "$err" "would keep the old key"
 
 start_postgresql -c fsync=off
 soon vtchain chain status gold
+ready 1
 expect 0 vtchain status --json
 same "$(json .chains_complete)" true "the list after the outage"
 
