@@ -106,9 +106,9 @@ expect 0 vtchain tx trace "$(json .id)"
 has "$out" "No contract ran"
 soon '.status | has("oldest_trace") | not'
 
-send 0 publish one
+send 0 deploy one
 one=$(json .contract)
-send 0 publish one
+send 0 deploy one
 two=$(json .contract)
 expect 0 vtchain tx send "$one" 1 --key alice
 send 0 call "$one" note k 1
@@ -199,10 +199,10 @@ header='\0\0141sm\01\0\0\0' types='\01\04\01\0140\0\0'
 imports='\02\014\01\03env\04open\0\0' functions='\03\02\01\0'
 exports='\07\013\01\07vt_call\0\01' bodies='\012\04\01\02\0\013'
 package wasm "$header$types$imports$functions$exports$bodies" >refused.package
-send 1 publish refused.package
+send 1 deploy refused.package
 soon '.findings[] | select(.kind == "code_refused") | .message | test("import.*open")'
 package uneven x >uneven.package
-send 0 publish uneven.package
+send 0 deploy uneven.package
 soon ".findings[] | select(.kind == \"replay_differs\") | .tx == \"$tx\"
     and .severity == \"critical\" and (.message | test(\"interpreter\"))"
 
