@@ -8,14 +8,20 @@
 # shellcheck source=tests/compat/lib.sh
 . "$VT_TEST_SRC_DIR/tests/compat/lib.sh"
 
-# save_proofs N FOLDER: of all payments so far.
+# shellcheck disable=SC2317 # It is called through eventually.
+save_proof()
+{
+    on_node "$1" tx show "$2" --proof >"$3" &&
+        "$current/vtchain" tx verify "$3" --genesis "$net/main.ini"
+}
+
+# save_proofs N FOLDER: of all payments so far. The release gives a proof without
+# the receipt until a later block has committed to that.
 save_proofs()
 {
     mkdir "$2"
     for id in $(jq -r .id paid); do
-        eventually 120 answer_is "$1" '.where == "final"' tx show "$id"
-        require on_node "$1" tx show "$id" --proof
-        cp out.txt "$2/$id.json"
+        eventually 120 save_proof "$1" "$id" "$2/$id.json"
     done
 }
 
