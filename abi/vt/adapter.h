@@ -15,8 +15,7 @@
  * An amount is a big-endian number of smallest units, below 2^128. A token is
  * the text that names an asset on the outside ledger, or "" for its own coin.
  * All arguments are borrowed for the call. Calls of one instance never overlap.
- * The types of settlement.h are part of this interface. A plugin may offer that
- * header's draft id too, whose table is then used for anchors. Since ABI 1.1.
+ * The types of settlement.h are part of this interface. Since ABI 1.1.
  */
 #ifndef VT_ADAPTER_H
 #define VT_ADAPTER_H

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * service.h - DRAFT interface "x.service/1": the chain events of a service.
- *
- * The stable interface in extension.h uses this table as its base, so the types
- * here can only grow. Plugins with the draft's id keep loading.
+ * service.h - the chain events of a service: the base table of the interface
+ * "vt.service/1" in extension.h.
  *
  *   create -> put ... put -> destroy
  *              |
@@ -39,8 +37,6 @@
 #include <vt/host.h>
 
 VT_BEGIN_DECLS
-
-#define VT_IF_SERVICE "x.service/1"
 
 /* The flags of struct vt_service. The second needs the first, and ABI 1.2. */
 #define VT_SV_INDEX 1u

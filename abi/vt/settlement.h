@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * settlement.h - DRAFT interface "x.settlement/1": adapters to other ledgers.
- *
- * New adapters use the stable interface in adapter.h, which has this table as
- * its anchors. So the types here can only grow. The draft ids keep loading.
+ * settlement.h - anchors on other ledgers: a table of the interface
+ * "vt.settlement/1" in adapter.h.
  *
  *   create -> (cost -> submit | poll)* -> destroy
  *                        |       |
@@ -21,8 +19,6 @@
 #include <vt/host.h>
 
 VT_BEGIN_DECLS
-
-#define VT_IF_SETTLEMENT "x.settlement/1"
 
 /* ---- x.net/1: DRAFT, granted to settlement ------------------------------ */
 #define VT_SVC_NET "x.net/1"

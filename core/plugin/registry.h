@@ -108,11 +108,11 @@ struct vt_module {
      * used through the draft, so the chains that it runs do not change. */
     const struct vt_vm_engine *engine;
     const struct vt_vm_table *vm;
-    /* The anchors of either interface, and the custody functions of the stable
-     * one. Each is NULL if it is not offered; adapter->anchors always is. */
+    /* An adapter's anchors and custody functions. Each is NULL if it is not
+     * offered; adapter->anchors always is. */
     const struct vt_settlement *settlement;
     const struct vt_adapter *adapter;
-    /* The base table of either interface, and the rest of the stable one. */
+    /* A service's base table, and the rest of its interface. */
     const struct vt_service *service;
     const struct vt_extension *extension;
     const struct vt_signer_table *signer;

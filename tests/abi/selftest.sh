@@ -98,7 +98,7 @@ try append 'status code appended' status.h \
 try append 'struct and macro added' storage.h \
     's/^struct vt_storage {/#define VT_NEXT 7\nstruct vt_next { uint32_t size; };\n&/'
 try append 'ABI minor raised' abi.h 's/^#define VT_ABI_MINOR .*/#define VT_ABI_MINOR 99/'
-try append 'method appended to a draft' service.h \
+try append 'method appended to a service' service.h \
     's/^    vt_status (\*check)(.* VT_INIT;$/&\n    vt_status (*more)(void) VT_CHAIN;/'
 
 [ $failed -eq 0 ]

@@ -7,7 +7,6 @@
 #   number NAME            an enum constant or a macro that is a number
 #   string NAME "TEXT"     a macro that is a string
 # Headers that call themselves a DRAFT are left out; with -v drafts=1 the others.
-# service.h and settlement.h count as both, because stable headers use their types.
 # Needs code.awk of tests/lint.
 
 function trim(text)
@@ -47,7 +46,7 @@ function declare(text,    base, list, n, i, name, type)
 
 FNR == 1 { inside = listing = pending = ""; draft = 0 }
 FNR <= 4 && / DRAFT / { draft = 1 }
-draft != drafts + 0 && FILENAME !~ /(service|settlement)\.h$/ { code($0); next }
+draft != drafts + 0 { code($0); next }
 /^#define VT_[A-Z0-9_]+ +[-(]?[0-9]/ { print "number", $2 }
 /^#define VT_[A-Z0-9_]+ +"/ {
     text = $0
