@@ -553,8 +553,7 @@ int main(void)
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         tcase_add_test(tcase, tests[i]);
     }
-    tcase_add_loop_test(
-        tcase, an_untraced_payout_needs_its_effect, 0, 2);
+    tcase_add_loop_test(tcase, an_untraced_payout_needs_its_effect, 0, 2);
     add_plain_tests(tcase);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
