@@ -67,9 +67,11 @@ static vtc_key *new_p256(vtc_error *error)
 {
     static const struct vt_signature sizes = {.code = VT_SCHEME_P256,
                                               .pk_len = 33};
-    vtc_key *key = sdk_alloc(sizeof *key, error);
+    const struct vt_plugin *plugin = plugin_of("p256");
+    vtc_key *key =
+        plugin != NULL ? new_key(plugin, error) : sdk_alloc(sizeof *key, error);
 
-    if (key != NULL) {
+    if (key != NULL && plugin == NULL) {
         key->scheme = &sizes;
         key->scheme_name = "p256";
     }
@@ -285,6 +287,28 @@ void vtc_key_save(const vtc_key *key, const char *path, const char *password,
     }
 }
 
+/* Funds paid to the address of a wrong public key would be lost. */
+static void check_pair(const vtc_key *key, vtc_error *error)
+{
+    uint8_t signature[SDK_SIGNATURE_LEN];
+    uint32_t verdict = VT_GOOD;
+    struct vt_hash probe;
+
+    /* Nobody can find a transaction with this id. */
+    memcpy(probe.b, "VTChain checks this key pair now", sizeof probe.b);
+    sdk_sign_digest(key, &probe, signature, error);
+    if (sdk_ok(error) && key->scheme->verify != NULL &&
+        (key->scheme->verify(public_key_of(key), probe.b,
+                             vt_view_of(signature, sizeof signature),
+                             &verdict) != VT_OK ||
+         verdict != VT_GOOD)) {
+        sdk_fail(error, VTC_INPUT,
+                 "the private and the public key are not a pair, so nobody "
+                 "could sign for their address; check their labels and ids in "
+                 "the token");
+    }
+}
+
 vtc_key *vtc_key_external(const char *scheme, const char *public_key,
                           vtc_sign_fn *sign, void *context, vtc_error *error)
 {
@@ -309,6 +333,7 @@ vtc_key *vtc_key_external(const char *scheme, const char *public_key,
     }
     key->sign = sign;
     key->context = context;
+    check_pair(key, error);
     return sdk_key_complete(key, error);
 }
 

@@ -133,7 +133,8 @@ void vtc_key_save(const vtc_key *key, const char *path, const char *password,
 /* A key whose secret is elsewhere, such as in an HSM. `sign` runs on the thread
  * that sends, and returns 0 on success. `context` must outlive the key. The
  * scheme may also be "p256": the public key is then a compressed point, and
- * `sign` writes r and s of ECDSA as PKCS#11's CKM_ECDSA does. */
+ * `sign` writes r and s of ECDSA as PKCS#11's CKM_ECDSA does. It is called once
+ * here, to check that the public key is its own. */
 typedef int vtc_sign_fn(void *context, const uint8_t digest[32],
                         uint8_t signature[64]);
 vtc_key *vtc_key_external(const char *scheme, const char *public_key,

@@ -663,9 +663,9 @@ class Scenario:
                 same(int(signed["gas_limit"]), options.get("gas_limit", 0))
         self.connect()
         raw = self.dry_run("tx", "send", self.carol, "5")["raw"]
-        for signed in self.sdk.ask_all("sign_plainly", [{"key": ALICE, "raw": raw}] * 2):
-            self.check_random_id(signed["result"]["raw"])
-            self.sdk.ok("wait", **signed["result"])
+        for signed in [self.sdk.ok("sign_plainly", key=ALICE, raw=raw) for _ in "12"]:
+            self.check_random_id(signed["raw"])
+            self.sdk.ok("wait", **signed)
         same(self.balance(self.carol) - before, 30)
 
     def check_random_id(self, raw: str) -> None:
@@ -1728,10 +1728,8 @@ class Scenario:
         raw = WIRE["transactions"][0]["encoded"]
         for scheme in self.token:
             key = f"pkcs11:{scheme}"
-            # A program in C reads the public key itself.
-            if not sys.argv[2].endswith(".c"):
-                self.sdk.fails("InputError", "sign", "not a pair", raw=raw,
-                               key=f"pkcs11:mixed-{scheme}")
+            self.sdk.fails("InputError", "sign", "not a pair", raw=raw,
+                           key=f"pkcs11:mixed-{scheme}")
             address = self.sender_with(key)
             same(self.sdk.ok("address", text=address), "0x" + self.token[scheme])
             self.fund(address)

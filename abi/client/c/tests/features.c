@@ -108,20 +108,24 @@ static void an_external_key_signs(void)
 #define ENVELOPE                                                               \
     "{\"chain_id\":\"" HASH "\",\"nonce\":1,\"valid_until\":0,"                \
     "\"gas_limit\":0,\"fee\":\"5\",\"kind\":999,\"payload\":\"00\"}"
-    VTC_AUTO(vtc_value) expected = vtc_sign_transaction(alice, &e, ENVELOPE);
-    VTC_AUTO(vtc_value) found = NULL;
-    VTC_AUTO(vtc_key) external = NULL;
-    const char *raw = vtc_value_text(expected, "raw");
-    char public_key[65], signature[129];
-
-    CHECK(raw != NULL);
-    (void)snprintf(public_key, sizeof public_key, "%s",
-                   raw + 2 * (2 + 32 + 1 + 4));
-    (void)snprintf(signature, sizeof signature, "%s", raw + strlen(raw) - 128);
+    /* This key's signature of the digest with which a new key is checked. */
+    char public_key[] =
+        "ea4a6c63e29c520abef5507b132ec5f9954776aebebe7b92421eea691446d22c";
+    char signature[] =
+        "b3803ba18c2fe3b246f55cec04cd442dadc9a7aa9181ca1ffc3ec3d066109b0f"
+        "11c6abb9c32a25c49c5c2569c4f5c92c62a658cebded57c74808964605254607";
+    VTC_AUTO(vtc_key)
     external =
-        vtc_key_external("schnorr", public_key, sign_with_known, signature, &e);
-    found = vtc_sign_transaction(external, &e, ENVELOPE);
-    CHECK(is_text(found, "raw", raw));
+        vtc_key_external("ed25519", public_key, sign_with_known, signature, &e);
+    VTC_AUTO(vtc_value) found = vtc_sign_transaction(external, &e, ENVELOPE);
+    const char *raw = vtc_value_text(found, "raw");
+
+    CHECK(raw != NULL && strstr(raw, public_key) != NULL &&
+          strstr(raw, signature) != NULL);
+    public_key[0] = 'f';
+    vtc_key_free(vtc_key_external("ed25519", public_key, sign_with_known,
+                                  signature, &e));
+    FAILED(VTC_INPUT, "not a pair");
     vtc_key_save(external, "external.key", NULL, &e);
     FAILED(VTC_INPUT, "external key");
 }

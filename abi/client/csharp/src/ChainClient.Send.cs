@@ -95,8 +95,9 @@ public sealed partial class ChainClient
             {
                 // Only a key may outlast ten minutes, so the random id is given as one.
                 RequestId = options.RequestId ?? RandomNumberGenerator.GetHexString(32),
-                RequestExpiry = options.RequestExpiry ?? TimeSpan.FromMilliseconds(Math.Min(
-                    await RequestMemoryMsAsync(cancellationToken).ConfigureAwait(false), ProposalMsMax) - ClockMarginMs),
+                RequestExpiry = options.RequestExpiry ?? TimeSpan.FromMilliseconds(
+                    Math.Min(await RequestMemoryMsAsync(cancellationToken).ConfigureAwait(false), ProposalMsMax) -
+                    ClockMarginMs),
             };
         }
         var draft = await DraftAsync(account.Address, account.Threshold, payload, options,

@@ -74,7 +74,8 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys, St
             throw new InputException(
                     "the threshold is " + threshold + ", but must be from 1 to " + keys.size());
         }
-        address = address == null ? Addresses.of(Scheme.MULTISIG.code, encode(scheme, threshold, keys))
+        address = address == null
+                ? Addresses.of(Scheme.MULTISIG.code, encode(scheme, threshold, keys))
                 : Addresses.format(Addresses.parse(address));
     }
 

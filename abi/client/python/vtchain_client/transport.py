@@ -27,6 +27,11 @@ def is_cancelled() -> bool:
     return event is not None and event.is_set()
 
 
+def _check_not_cancelled() -> None:
+    if is_cancelled():
+        raise UnavailableError("the call was cancelled")
+
+
 def log_outage(error: UnavailableError) -> None:
     logging.getLogger("vtchain_client").warning("no node is healthy: %s", error)
 
@@ -61,8 +66,7 @@ class Transport:
             missing, is_any_healthy = None, False
             failures: list[UnavailableError] = []
             for node in list(nodes):
-                if is_cancelled():
-                    raise UnavailableError("the call was cancelled")
+                _check_not_cancelled()
                 try:
                     if must_check:
                         self.health.check(node)
