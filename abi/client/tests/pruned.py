@@ -118,6 +118,7 @@ def check(ask: Ask, origin: Node | None = None) -> None:
 
 def ask_command(url: str, method: str) -> str:
     words = ["tx", "show", TX] if method == "tx.get" else ["chain", "status", "main"]
+    words.append("--allow-stale")  # These nodes cannot say that they have caught up.
     done = subprocess.run([sys.argv[1], *words, "--node", url, "--json"], text=True,
                           env={**os.environ, "VTCHAIN_TOKEN": TOKEN,
                                "VTCHAIN_TLS_CA": "server/ca.crt"},
