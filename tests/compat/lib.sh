@@ -226,8 +226,9 @@ keep_paying()
             raw=$(on_node "$turn" tx send "$bob" 1 --key carol --dry-run \
                 --nonce "$(wc -l <paid)" "$@")
         fi
-        if receipt=$(on_node "$turn" tx submit "$raw" --timeout 20s --json); then
-            echo "$receipt" >>paid
+        # Exit code 6 says that an earlier submission has run.
+        if receipt=$(on_node "$turn" tx submit "$raw" --timeout 20s --json) || [ $? = 6 ]; then
+            echo "$receipt" | jq -c '.error // .' >>paid
             raw=
         fi
         sleep 0.2

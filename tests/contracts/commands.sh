@@ -16,9 +16,9 @@ unset VTCHAIN_NODE
 alice=$(vtchain key address alice)
 bob=$(vtchain key address bob)
 
-nonce()
+sent()
 {
-    vtchain account show "$alice" --json | jq .nonce
+    vtchain chain status main --json | jq .txs_total
 }
 
 # rpc METHOD MEMBERS: calls a method about the vault.
@@ -45,9 +45,9 @@ expect 0 test ${sizes:-1 -lt 0}
 echo "== deploy, call and query, with no option"
 expect 0 vtchain contract deploy vault "my label" --json
 vault=$(json .contract)
-before=$(nonce)
+before=$(sent)
 expect 0 vtchain contract deploy vault/build/vault.vtc
-same "$(nonce)" $((before + 1)) "transactions for code that the chain has"
+same "$(sent)" $((before + 1)) "transactions for code that the chain has"
 expect 0 vtchain contract call "$vault" put bob -3 '"as typed"' --json
 id=$(json .id)
 same "$(json '[.contract, .result, .events[0].name, .events[0].fields] | tojson')" \
@@ -71,7 +71,7 @@ expect 0 vtchain contract call vault deposit --value 1.5 --asset "$alice/GOLD" \
 same "$(json .result)" 15 "a payment in another asset"
 
 echo "== mistakes cost nothing"
-before=$(nonce)
+before=$(sent)
 refused 4 "its methods are: init, deposit" vtchain contract call vault deposi
 refused 4 'argument owner: expected an address, but got "bobby"; the method is put(owner: address, slot: int, text: string)' \
     vtchain contract call vault put bobby 1 x
@@ -89,7 +89,7 @@ refused 4 "was not deployed" vtchain contract query counter get
 refused 1 "add a \`migrate\` method" vtchain contract upgrade vault counter
 refused 2 "--key NAME is missing" vtchain contract call vault spin --keys home
 refused 2 "--key NAME is missing" vtchain contract call vault spin --node 127.0.0.1:1
-same "$(nonce)" "$before" "transactions after mistakes"
+same "$(sent)" "$before" "transactions after mistakes"
 expect 1 vtchain contract call vault refuse no --gas 200000000 --json
 same "$(json '.error | "\(.code) \(.run.error | tojson)"')" \
     'run_reverted {"name":"Refused","message":"no","location":"contract.js:74"}' \

@@ -19,10 +19,10 @@ require pay_bob 1 1
 in_step main
 stop_node TERM 3
 stop_node TERM 4
-require on_node 1 tx send "$bob" 2 --key alice --wait received
+require on_node 1 tx send "$bob" 2 --key alice --nonce 0 --wait received
+eventually 60 next_nonce_is 1
+require on_node 2 tx send "$bob" 4 --key alice --nonce 1 --wait received
 eventually 60 next_nonce_is 2
-require on_node 2 tx send "$bob" 4 --key alice --nonce 2 --wait received
-eventually 60 next_nonce_is 3
 stop_node KILL 1
 
 eventually 60 chain_is 2 '.mempool_count == 2'

@@ -28,19 +28,18 @@ echo "== equal payments with one nonce are different transactions"
 ready 1 2 3 4
 in_step main
 kill -STOP "$(pid_of 1)" "$(pid_of 2)" "$(pid_of 3)"
-require on_node 4 tx send "$bob" 5 --key alice --wait received --json
+require on_node 4 tx send "$bob" 5 --key alice --nonce next --wait received --json
 first=$(json .raw)
 stop_all KILL # before a validator has read it
 start_all
 ready 1 2 3 4
-require on_node 1 tx send "$bob" 5 --key alice --json
+require on_node 1 tx send "$bob" 5 --key alice --nonce next --json
 second=$(json .raw)
-same "$(json .duplicate)" null "a new payment"
 expect 1 on_node 1 tx submit "$first"
 has "$err" replay
-expect 0 on_node 1 tx submit "$second" --json
-same "$(json .duplicate)" true "the same bytes again"
-expect 0 on_node 1 tx submit "$second"
+expect 6 on_node 1 tx submit "$second" --json
+same "$(json .error.code)" duplicate "the same bytes again"
+expect 6 on_node 1 tx submit "$second"
 has "$err" "submitted before"
 
 echo "== without a quorum neither validator nor observer is ready"

@@ -18,6 +18,10 @@ eventually 60 chain_is 1 '.upgrade_obstacle | test("node3 is not connected")'
 expect 0 chain_is 1 '.rules == 1'
 require on_node 1 chain status main --json
 id=$(json .chain_id)
+expect 1 pay_bob 1 10
+has "$err" "still has rule version 1" "moves on by itself"
+require on_node 1 chain upgrade main --rules "$newest" --key alice --dry-run --json
+same "$(json '.raw[:4]')" 0100 "the envelope of a governor's upgrade"
 start_node 3
 for number in 1 2 3 4; do
     eventually 60 chain_is "$number" ".rules == $newest and .chain_id == \"$id\""

@@ -92,7 +92,8 @@ act invoice-paid victim invoices pay "$alice" order-17
 act move victim move send "$bob" 7.319041 --to-chain gold
 act other-move alice move send "$alice" 3.333333 --to-chain gold # The total is public.
 expect 0 vtchain move send "$eve" 1 --to-chain gold --key eve
-expect 0 vtchain move send "$alice" 1 --chain gold --to-chain main --key alice # Gold gets an attested state.
+# Gold gets an attested state.
+expect 0 vtchain move send "$alice" 1 --asset BVC --chain gold --to-chain main --key alice
 act order victim exchange sell 5 BVC --for BVG --price 2 --id 7319041
 act asset alice asset register GOLD --name Gold --controls freeze
 act freeze alice asset freeze "$bob" "$alice/GOLD" --reason MARKER

@@ -84,9 +84,9 @@ same "$(json .stage)" received "stage"
 expect 0 vtchain tx send "$bob" 1 --key alice --fee 0.5 --valid-for 10 --json
 same "$(json .receipt.fee)" 0.5 "fee"
 
-# the same bytes again change nothing, another one with that nonce is a replay
-expect 0 vtchain tx submit "$raw" --json
-same "$(json .height)" 2 "height of the same again"
+# the same bytes again change nothing, and another one with a used nonce is a replay
+expect 6 vtchain tx submit "$raw" --json
+same "$(json .error.height)" 2 "height of the same again"
 expect 1 vtchain tx send "$bob" 3 --key alice --nonce 0
 has "$err" "refused" "(replay)"
 one_line

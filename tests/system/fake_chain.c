@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
+#include "net/loop.h"
 #include "plugin/registry.h"
 
 #include <stdio.h>
@@ -53,7 +54,7 @@ static uint32_t execute(struct fake_chain *n, const struct vt_tx *tx)
     struct vt_exec_block block = {
         .chain_id = n->chain_id,
         .height = n->height + 1,
-        .time_ms = 2,
+        .time_ms = vt_clock_wall_ms(),
         .parent_time_ms = 1,
         .now = {.scheme = VT_SCHEME_SCHNORR, .start_height = 1}};
     struct vt_tx_asset_register reg;
@@ -116,6 +117,7 @@ void fake_chain_start(struct fake_chain *n, const char *owner)
 
     (void)snprintf(text, sizeof text,
                    "[chain]\nname = main\nconsensus = none\ngenesis_time = 1\n"
+                   "rules = 4\n"
                    "[economy]\ntoken_supply = 1000000\n"
                    "[election]\nevery = 1000\ncandidate_stake = 500\n"
                    "[governors]\nowner = %s\n[registrars]\nowner = %s\n"

@@ -109,6 +109,7 @@ static void chain_status(struct fake_chain *n, struct vt_json_maker *m)
     vt_json_put_text(m, "name", "main");
     vt_json_put_text(m, "engine", "none");
     vt_json_put_hash(m, "chain_id", &n->chain_id);
+    vt_json_put_u64(m, "rules", 4);
     vt_json_put_u64(m, "final_height", n->height);
     vt_json_put_bool(m, "halted", 0);
     for (int gas = 0; gas < 2; gas++) {
@@ -271,11 +272,13 @@ static int tx_submit(struct fake_chain *n, const struct vt_json *params,
     struct vt_tx tx;
     uint32_t code = VT_TX_BAD_ENCODING;
     uint64_t height = 0;
+    int is_known = 0;
 
     if (vt_json_get_hex(params, "raw", &raw, NULL) == VT_OK) {
         code = fake_chain_submit(n, vt_buf_view(&raw), &tx);
-        height = code == VT_TX_REPLAY ? height_of(n, &tx.id) : n->height;
-        code = code == VT_TX_REPLAY && height > 0 ? VT_TX_DONE : code;
+        is_known = code == VT_TX_REPLAY || code == VT_TX_REQUEST_REPEATED;
+        height = is_known ? height_of(n, &tx.id) : n->height;
+        code = is_known && height > 0 ? VT_TX_DONE : code;
     }
     if (code != VT_TX_DONE) {
         put_error(error, -32000, vt_tx_code_text(code), vt_tx_code_name(code));
@@ -284,6 +287,7 @@ static int tx_submit(struct fake_chain *n, const struct vt_json *params,
 
         vt_json_put_hash(m, "id", &tx.id);
         vt_json_put_text(m, "stage", final ? "final" : "received");
+        vt_json_put_bool(m, "duplicate", is_known);
         if (final) {
             vt_json_put_u64(m, "height", height);
             vt_json_put_u64(m, "index", 0);

@@ -61,7 +61,7 @@ ready 1 2 3 4
 
 # who can pay there, at which node; what the counter comes to by ten calls of each
 while read -r chain sum people; do
-    send "$chain" alice 1 publish counter 1
+    send "$chain" alice 1 deploy counter 1
     counter=$(json .run.contract)
     echo "$counter" >"$chain.counter"
     callers=

@@ -85,12 +85,10 @@ has "$out" "every row is done"
 cp wages.csv copy.csv
 refused 4 "batch 'wages' has sent 3 of these rows" import copy.csv
 sed 's/1\.5/1.6/' again.txt >wages.csv
-refused 4 "the former line 4 is changed or gone, but it was sent to $ann" \
-    import wages.csv
+refused 1 "batch 'wages' has sent another row in place of line" import wages.csv
 same "$(sent)" $((before + 3)) "transactions after repeated imports"
-expect 0 import wages.csv --accept-changes
 expect 0 import copy.csv --batch january
-same "$(held "$ann") $(held "$ben")" "4.6 8" "balances after deliberate repeats"
+same "$(held "$ann") $(held "$ben")" "3 8" "balances after deliberate repeats"
 
 echo "== contract calls"
 expect 0 trade contract deploy vault --key alice --json
@@ -123,7 +121,7 @@ expect 0 trade contract show "$vault" notes --json
 has "$out" '1000' 'a, \"b\"' '@c'
 before=$(sent)
 refused 1 "1 of the rows failed" import calls.csv
-same "$(sent)" $((before + 1)) "only the failed call is tried again"
+same "$(sent)" "$before" "transactions after a failure, which is final"
 
 echo "== under a key, calls keep their order and a failure stays one"
 cat >keyed.csv <<EOF
@@ -132,7 +130,7 @@ $vault,put,$dan,7,first,
 $vault,refuse,no,,,500000000
 $vault,put,$dan,7,second,500000000
 EOF
-refused 1 "a new --request-id" import keyed.csv --request-id keyed --result result.csv
+refused 1 "as a new batch" import keyed.csv --request-id keyed --result result.csv
 same "$(sed 1d result.csv | cut -d, -f9 | sort -nuc && cut -d, -f2 result.csv | xargs)" \
     "status done failed done" "each call in a later block"
 before=$(sent)
@@ -209,52 +207,65 @@ same "$(cut -d, -f5,8,9,12 out.txt | xargs)" \
     "kind,to,amount,fee transfer,$ann,7,0.001 transfer,$ben,8, fee,fees,0.001," \
     "a compound transaction from the journal"
 
-echo "== transactions that were signed but never reached a block"
-# The chain is taken back to this height, and the journals lose their outcomes.
-height=$(height_of 1 trade)
+echo "== a node that has lost what the journal saw"
 stop_node TERM 1
 cp -Rp "$net/node1/data" saved
 start_node 1
 ready 1
-payments "$dan" 3 >taken.csv
-payments "$eve" 3 >late.csv
-payments "$ben" 3 >gap.csv
-payments "$(address bob)" 3 >ids.csv
-expect 0 import taken.csv --valid-for 100000
-expect 0 import gap.csv --valid-for 100000
-expect 0 import late.csv --valid-for 4
-expect 0 import ids.csv
-last=$(height_of 1 trade)
+payments "$(address carol)" 3 >lost.csv
+expect 0 import lost.csv
 stop_node TERM 1
 rm -r "$net/node1/data" "$net/node1/node.key.votes"
 mv saved "$net/node1/data"
 start_node 1
 ready 1
-refused 1 "the node lacks transactions" import taken.csv
-refused 1 "the node lacks transactions" import ids.csv
-sed -i "/\"state\"/d; s/\(signed_height\":\)[0-9]*/\1$height/" \
-    "$(journal taken)" "$(journal gap)" "$(journal late)" "$(journal ids)"
+refused 1 "the node lacks transactions" import lost.csv
 
-# Another command uses the first nonce. The row that is signed again then takes
-# the first nonce of the next batch, whose second row leaves the file.
-expect 0 trade tx send "$ann" 1 --key alice
-expect 0 import taken.csv --valid-for 100000 --verbose
+echo "== journals with nonces and random ids, as releases 0.2.0 and 0.3.0 wrote them"
+# old_attempt BATCH ADDRESS ROW OPTION...: signs that row of `payments`, without sending it.
+old_attempt()
+{
+    path=$(dirname "$(journal lost)")/$1.jsonl to=$2 row=$3
+    shift 3
+    trade tx send "$to" "0.00000$row" TGAS --key alice --dry-run --json "$@" |
+        jq -c --argjson row "$row" --argjson height "$height" \
+            '. + {line: ($row + 1), signed_height: $height, time_ms: (now | floor * 1000)}' >>"$path"
+}
+height=$(height_of 1 trade)
+nonce=$(trade account show "$alice" --json | jq .nonce)
+payments "$dan" 3 >taken.csv
+payments "$ben" 3 >gap.csv
+payments "$eve" 3 >late.csv
+payments "$(address bob)" 3 >ids.csv
+payments "$ann" 3 >half.csv
+for n in 1 2 3; do
+    old_attempt taken "$dan" $n --nonce $((nonce + n - 1))
+    old_attempt gap "$ben" $n --nonce $((nonce + n + 2))
+    old_attempt late "$eve" $n --nonce $((nonce + n + 5)) --valid-for 2
+    old_attempt ids "$(address bob)" $n --request-expiry 5m
+done
+
+expect 0 trade tx send "$ann" 1 --key alice --nonce next
+expect 0 import taken.csv --verbose
 has "$err" "another transaction used its nonce"
 same "$(held "$dan")" 0.000006 "payments after a nonce was taken"
 sed -i 2,3d gap.csv
-expect 0 import gap.csv --fee 0.5 --same-batch
+expect 0 import gap.csv --fee 0.5
 has "$err" "the former line 3 is changed or gone, but it may have been sent"
 same "$(held "$ben")" 8.000003 "the payment behind a gap, with a higher fee"
-
-while [ "$(height_of 1 trade)" -lt $((last + 4)) ]; do
-    trade tx send "$ann" 1 --key bob >/dev/null || break
-done
 expect 0 import late.csv --verbose
 has "$err" "it expired"
 same "$(held "$eve")" 0.000006 "payments after they expired"
 before=$(sent)
 expect 0 import ids.csv --fee 0.5
 same "$(sent)" $((before + 3)) "request ids that are signed again for a higher fee"
+
+old_attempt half "$ann" 2 --request-expiry 5m
+expect 0 trade tx submit "$(jq -r .raw "$(journal half)")"
+sed 3s/2,TGAS/4,TGAS/ half.csv >edited.csv
+refused 4 "the former line 3 is changed or gone" import edited.csv --batch half
+expect 0 import half.csv
+same "$(held "$ann")" 3.000006 "a batch that an earlier release began"
 
 sed -i '1s/"raw":"../"raw":"/' "$(journal late)"
 refused 1 "line 1 is damaged" import late.csv

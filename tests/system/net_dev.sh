@@ -63,8 +63,8 @@ for chain in main trade scratch; do
         done >missing
     same "$(cat missing)" "" "nodes without the transaction on $chain"
     height=$(json .height)
-    expect 0 vtchain tx submit "$raw" --chain "$chain" --json
-    same "$(json '"\(.id) \(.height)"')" "$id $height" "the same again"
+    expect 6 vtchain tx submit "$raw" --chain "$chain" --json
+    same "$(json '.error | "\(.id) \(.height)"')" "$id $height" "the same again"
 done
 
 # twelve commands with one key at a time, as a script starts them
@@ -82,6 +82,7 @@ same "$(vtchain account show "$bob" --json | jq -r '.balances[0].amount')" \
     "$(jq -n "$had + 12 * 99999")" "what bob got by twelve commands"
 
 # a nonce that another transaction has
+expect 0 vtchain tx send "$bob" 3 --key carol --nonce 0
 expect 1 vtchain tx send "$bob" 3 --key carol --nonce 0
 has "$err" replay
 one_line

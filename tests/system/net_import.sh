@@ -210,21 +210,19 @@ payroll december "May|$rows"
 refused 4 "saved again since" import december/payroll.csv
 has "$err" "pays all 2" "--same-batch pays the other 0"
 payroll december "May|$rows|12,@c,4,"
-refused 4 "saved again since" import december/payroll.csv
-has "$err" "pays all 3" "--same-batch pays the other 1"
-touch -d '+30 days' december/payroll.csv
-refused 4 "saved again since" import december/payroll.csv --accept-changes
+refused 1 "batch 'payroll' has sent" import december/payroll.csv
+has "$err" "a new name with --batch"
 payroll december "June|$rows"
 refused 4 "the title is now 'June'" import december/payroll.csv
 payroll december "${rows%|*}"
-refused 4 "saved again since" import december/payroll.csv
-payroll december "$(echo "$rows" | sed 's/|12/|1/g')|1,@c,4,"
+refused 1 "batch 'payroll' has sent" import december/payroll.csv
+payroll december "$(echo "$rows" | sed 's/|12/|1/g')"
 refused 4 "line 2 now has '1' in the column 'period'" import december/payroll.csv --batch payroll
-has "$err" "pays all 3" "--same-batch pays the other 1"
+has "$err" "pays all 2" "--same-batch pays the other 0"
 expect 0 import december/payroll.csv --same-batch
-same "$(held "$ann") $(held "$cat")" "1 4" "balances of the same batch"
+same "$(held "$ann") $(held "$ben")" "1 2" "balances of the same batch"
 expect 0 import december/payroll.csv --batch january
-same "$(held "$ann") $(held "$cat")" "2 8" "balances of a new batch"
+same "$(held "$ann") $(held "$ben")" "2 4" "balances of a new batch"
 
 echo "== a copy that was saved again"
 for row in '@a,1,WAGE  2026-12' '@a,1,Wage Dec-26' '@a,1.00,' '@b,2,MÜLLER 7' '@b,2,M?ller 007'; do
@@ -251,11 +249,11 @@ elsewhere()
 }
 payments "$dan" 200 >one.csv
 sort -r -t, -k2 one.csv >other.csv
-elsewhere first one.csv --request-id 2027/01 --result first.csv >first.log 2>&1 &
+elsewhere first one.csv --result first.csv >first.log 2>&1 &
 first=$!
 trade tx send "$ann" 1 --key alice --keys "$net/keys" >/dev/null &
 payer=$!
-expect 0 elsewhere second other.csv --request-id 2027/01 --result second.csv
+expect 0 elsewhere second other.csv --batch one --result second.csv
 wait $first || fail "$(cat first.log)"
 wait $payer || fail "the other user of the key"
 same "$(held "$dan")" 0.0201 "the sum of 200 payments"
@@ -264,19 +262,20 @@ expect 0 trade tx show "$(sed -n 2p second.csv | cut -d, -f8)" --json
 same "$(json .tx.amount)" 0.0002 "a reported transaction"
 
 echo "== without the journal, nothing is paid again and another file conflicts"
-expect 0 elsewhere third one.csv --request-id 2027/01 --json
+expect 0 elsewhere third one.csv --json
 same "$(json .done_before)" 200 "rows that the ledger remembers"
 for edit in 's/0.000200/0.0003/' "2s/$dan/$eve/" 2d 201d "\$a$dan,0.0000001,TGAS" \
     "\$a$dan,0.00065535,TGAS"; do
     sed "$edit" one.csv >changed.csv
-    refused 1 "this --request-id has sent" elsewhere fourth changed.csv --request-id 2027/01
-    refused 1 "this --request-id has sent" \
-        elsewhere third changed.csv --request-id 2027/01 --accept-changes
+    refused 1 "batch 'one' has sent" elsewhere fourth changed.csv --batch one
+    refused 1 "batch 'one' has sent" elsewhere third changed.csv --request-id one
 done
 same "$(held "$dan") $(held "$eve")" "0.0201 0" "balances after the conflicts"
 refused 2 "leave out --batch" import one.csv --request-id a --batch b
-refused 2 "began without --request-id" import one.csv --request-id january
-refused 2 "replaces --nonce and --valid-for" import one.csv --request-id a --valid-for 9
+payments "$cat" 1 >slash.csv
+expect 0 elsewhere fifth slash.csv --request-id 2027/01
+expect 0 elsewhere sixth slash.csv --request-id 2027/01 --json
+same "$(json .done_before)" 1 "a key that is no file name"
 
 echo "== rows that expire are signed again, also in a later run"
 payments "$eve" 3 >slow.csv
@@ -287,7 +286,6 @@ for batch in --batch=slow --request-id=keyed; do
 done
 same "$(held "$eve")" 0.000012 "two batches that expired"
 grep -q '"it expired"' "$(journal slow)" || fail "no row of slow.csv expired"
-refused 2 "began with --request-id" import slow.csv --batch keyed
 
 echo "== a late resumption reads what the ledger may have forgotten"
 # Six minutes are enough, because the chain's memory may have been raised since.
@@ -309,8 +307,6 @@ refused 4 "batch 'first' has sent 2" import wage.csv
 follow "continue with"
 refused 4 "add --new-batch" import wage.csv --request-id First
 follow "continue with"
-refused 2 "began with --request-id" import wage.csv --batch first
-follow "with only"
 same "$(held "$eve")" 0.030012 "the balance after following the advice"
 rm "$(journal first)"
 expect 0 import wage.csv
@@ -357,23 +353,21 @@ same "$(jq -r '.state // "signed"' "$(journal killed)" | xargs)" "signed done" "
 
 echo "== the expiry counts from the node's time"
 echo ahead >relay.mode
-payments "$ben" 1 >ahead.csv
-refused 1 request_too_early import ahead.csv --node "$(cat relay)"
+payments "$ann" 1 >ahead.csv
+expect 0 import ahead.csv --node "$(cat relay)"
+expect 0 trade tx show "$(jq -rs '.[0].id' "$(journal ahead)")" --json
+same "$(json '.tx.request_expires_ms > (now + 1800) * 1000')" true "the expiry"
 
 echo "== so do the journal's times and the five days"
-same "$(jq '.time_ms > (now + 1800) * 1000' "$(journal ahead)")" true "the journal's time"
+same "$(jq -s '.[0].time_ms > (now + 1800) * 1000' "$(journal ahead)")" true "the journal's time"
 sed -i 's/"time_ms":[0-9]*/"time_ms":'$(($(date +%s) - 5 * 86400 + 1800))'000/' \
     "$(journal killed)"
 cp killed.csv weekly.csv
 refused 4 "batch 'killed' has sent 1" import weekly.csv --request-id weekly --dry-run
 expect 0 import weekly.csv --request-id weekly --dry-run --node "$(cat relay)"
 
-echo "== a node that is far ahead gets no expiry, and does not date the journal"
+echo "== a node that is far ahead gets no expiry"
 echo future >relay.mode
-printf 'to,amount,asset\n%s,0.00000077,TGAS\n' "$cat" >future.csv
-expect 0 import future.csv --valid-for 99 --node "$(cat relay)"
-same "$(jq -s 'map(.time_ms // empty) | max | . > 0 and . < (now + 1800) * 1000' \
-    "$(journal future)")" true "the journal's time with nonces"
 refused 1 "minutes ahead of this machine's" import weekly.csv --request-id weekly \
     --node "$(cat relay)"
 
@@ -390,7 +384,7 @@ expect 0 elsewhere winner race.csv --request-id race
 for first in 1 2; do
     race $first 3 4
     echo race >relay.mode
-    refused 1 "this --request-id has sent" \
+    refused 1 "batch 'race' has sent" \
         elsewhere loser$first race.csv --request-id race --node "$(cat relay)"
     same "$(jq -s 'map(select(.raw)) | length' loser$first/vtchain/imports/*/*/race.jsonl)" 1 \
         "rows that the other file has signed"

@@ -58,18 +58,10 @@ cp "$VT_PLUGIN_PATH"/*.so vendor
 VT_PLUGIN_PATH=$work/vendor
 expect 0 vtchain plugin check vendor/roomy.so
 
-start_single_node 2
+start_single_node
 expect 0 vtchain key new quinn --scheme roomy --no-password
 quinn=$(vtchain key address quinn)
 bob=$(vtchain key address bob)
-expect 0 vtchain tx send "$quinn" 10 --key alice
-
-# ---- rule version 2 does not know the envelope -------------------------------
-
-expect 1 vtchain tx send "$bob" 1 --key quinn --json
-has "$out" bad_encoding "rule version 3"
-expect 1 vtchain tx send "$bob" 1 --key alice --request-id one --json
-has "$out" bad_encoding "rule version 3"
 
 # used by until_true
 # shellcheck disable=SC2317
@@ -78,18 +70,15 @@ is_in_epoch()
     vtchain chain status main --json | satisfies ".epoch == $1"
 }
 
-expect 0 vtchain chain upgrade main --rules 3 --key alice
-until_true 60 is_in_epoch 1 || { fail "no upgrade"; finish; }
 expect 0 vtchain chain set main chain.signatures=schnorr,roomy chain.request_memory=3d \
     --key alice
-until_true 60 is_in_epoch 2
+until_true 60 is_in_epoch 1
 expect 0 vtchain chain params main --json
 same "$(json '.parameters[] | select(.name == "chain.request_memory") | .value')" 3d \
     "the governed memory"
 
-# ---- rule version 3 ----------------------------------------------------------
-
-expect 0 vtchain tx send "$bob" 1 --key quinn --json
+expect 0 vtchain tx send "$quinn" 10 --key alice
+expect 0 vtchain tx send "$bob" 1 --key quinn --nonce 0 --json
 expect 0 vtchain tx show "$(json .id)" --json
 same "$(json '.tx | [.nonce, (.public_key, .signature | length / 2)] | tojson')" \
     '[0,1312,2420]' "nonce and sizes"

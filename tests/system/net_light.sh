@@ -72,7 +72,7 @@ had=$(vtchain account show "$carol" --json --node "$(api_of 2)" |
 # ---- the wallet through it ---------------------------------------------------
 start_light "$relay,$(api_of 2)"
 same "$(token_of "$carol") $had" "200000000 200000000" "before the first block"
-run vtchain tx send "$carol" 7 --key alice --keys "$net/keys" --json
+run vtchain tx send "$carol" 7 --nonce next --key alice --keys "$net/keys" --json
 same "$code" 0 "a transfer: $out$err"
 same "$(json .stage)" final "its stage"
 id=$(json .id)
@@ -85,10 +85,10 @@ expect 0 vtchain tx verify proof.json --genesis "$net/chains/main.ini"
 got=$(python3 -c "from decimal import *; print(Decimal('$had') + 7 - Decimal('0.00007'))")
 same "$(token_of "$carol")" "$got" "what carol has"
 expect 0 vtchain account show "$carol" --proof
-run vtchain asset register GOLD --name Gold --decimals 2 --supply-max 1000 \
+run vtchain asset register GOLD --name Gold --decimals 2 --supply-max 1000 --nonce next \
     --key alice --keys "$net/keys" --json
 same "$code" 0 "an asset: $out$err"
-expect 0 vtchain asset issue "$carol" 12.5 "$alice/GOLD" --key alice --keys "$net/keys"
+expect 0 vtchain asset issue "$carol" 12.5 "$alice/GOLD" --nonce next --key alice --keys "$net/keys"
 expect 0 vtchain asset show "$alice/GOLD"
 has "$out" "12.5" "1000"
 expect 0 vtchain account show "$carol"

@@ -202,7 +202,10 @@ for name in '@' '#' 'BVC@' 'BVC#12' 'BVC@0x#' "$fake$fake"; do
     ask 1 asset show "$name"
     has "$err" "is not the symbol"
 done
-expect 0 vtchain move send "$bob" 3 --chain silver --to-chain gold --key bob \
+expect 2 vtchain move send "$bob" 3 --chain silver --to-chain gold --key bob \
+    --keys "$net/keys" --node "$(api_of 1)"
+has "$err" "needs --asset"
+expect 0 vtchain move send "$bob" 3 --asset BVC --chain silver --to-chain gold --key bob \
     --keys "$net/keys" --node "$(api_of 1)"
 same "$(owns gold "$bob" BVC)" $((arrived + 2)) "what came back to gold"
 
@@ -222,10 +225,10 @@ expect 0 vtchain key new rita --no-password --keys "$net/keys"
 rita=$(vtchain key address rita --keys "$net/keys")
 move 0 30s send "$rita" 4 --to-chain silver
 keyless=vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409
-expect 1 by_rita "$keyless" 3 --chain silver --to-chain gold
+expect 1 by_rita "$keyless" 3 --asset BVC --chain silver --to-chain gold
 has "$err" "nothing was sent" "no key and no contract"
 same "$(owns silver "$rita" BVC)" 4 "after a dead recipient"
-expect 1 by_rita "$rita" 3 --chain silver --to-chain scratch
+expect 1 by_rita "$rita" 3 --asset BVC --chain silver --to-chain scratch
 has "$err" "now in your own account on main" \
     "move send $rita 3 --chain main --to-chain scratch --asset"
 # a registration whose validators are not those of the chain that runs
@@ -245,7 +248,7 @@ repeats by_rita "$rita" 3 --to-chain gold
 same "$(owns gold "$rita" BVC)" 3 "what was sent on without a fee"
 
 # a route to a closing subchain does not begin
-expect 1 by_rita "$rita" 1 --chain gold --to-chain silver
+expect 1 by_rita "$rita" 1 --asset BVC --chain gold --to-chain silver
 has "$err" "nothing was sent, because silver is closing"
 same "$(owns gold "$rita" BVC)" 3 "what stayed on gold"
 
@@ -253,7 +256,7 @@ same "$(owns gold "$rita" BVC)" 3 "what stayed on gold"
 # shellcheck disable=SC2317
 stops_in_second_leg()
 {
-    run by_rita "$rita" 1 --chain silver --to-chain gold --request-id slow --timeout 1s
+    run by_rita "$rita" 1 --asset BVC --chain silver --to-chain gold --request-id slow --timeout 1s
     grep -q -e "--chain main --to-chain gold" err.txt
 }
 stop_node KILL 3

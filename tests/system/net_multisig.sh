@@ -133,8 +133,8 @@ same "$(json .stage)" final "stage of 2 of 3"
 same "$(balance "$pair")" 89.999 "what is left"
 same "$(balance "$bob")" "$(jq -n "$before + 9.9999")" "what bob got"
 bob_has=$(balance "$bob")
-expect 0 vtchain tx submit "$raw" --json
-same "$(json .id)" "$id" "the same again"
+expect 6 vtchain tx submit "$raw" --json
+same "$(json .error.id)" "$id" "the same again"
 same "$(balance "$bob")" "$bob_has" "what bob has of the same again"
 
 # a node takes nobody's word for it: one bit of a signature, another amount

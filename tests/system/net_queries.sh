@@ -8,17 +8,9 @@
 # shellcheck source=tests/system/net_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
 
-start_single_node 1
-echo 1 >one
-expect 1 vtchain notary add one --key alice
-has "$err" "vtchain chain upgrade"
-expect 1 vtchain notary show one
-has "$err" "vtchain chain upgrade main --rules 2"
-stop_all TERM
-rm -rf "$net"
-
 start_single_node
 alice=$(vtchain key address alice)
+echo 1 >one
 echo 2 >two
 : >empty
 expect 4 vtchain notary add missing --key alice

@@ -69,7 +69,7 @@ same "$(grep ' final$' paid1.txt | cut -d ' ' -f 2 | sort -u | wc -l)" "$orders"
     "final transactions"
 in_step main
 same "$(account shop '.balances[0].amount')" 11.99988 "twelve payments, less the burn"
-same "$(account alice .nonce)" 1 "nonces used"
+same "$(account alice .nonce)" 0 "nonces used"
 
 # ---- a repeat, and another intent --------------------------------------------
 
@@ -113,6 +113,41 @@ has "$out" request_expired
 expect 0 pay 1 --request-id slow
 same "$(json .repeated)" null "an expired attempt leaves its key free"
 
+# ---- without a key -----------------------------------------------------------
+
+# lasts MINUTES: the transaction in the last answer expires after about that long.
+lasts()
+{
+    expect 0 vtchain tx show "$(json .id)" --json
+    same "$(json '.tx.request_expires_ms / 60000 - now / 60 | ceil')" "$1" "minutes until the expiry"
+}
+
+expect 0 vtchain key new till --no-password
+till=$(vtchain key address till)
+sign()
+{
+    vtchain tx send "$till" 1 --key alice --dry-run "$@"
+}
+
+expect 0 vtchain tx send "$till" 1 --key alice --json
+lasts 5
+first=$(sign) second=$(sign)
+expect 0 vtchain tx submit "$first"
+expect 0 vtchain tx submit "$second" --json
+lasts 1439
+expect 6 vtchain tx submit "$second"
+has "$err" "was submitted before"
+first=$(sign --nonce 0) second=$(sign --nonce next)
+expect 0 vtchain tx submit "$first"
+expect 1 vtchain tx submit "$second"
+has "$err" replay
+first=$(sign --request-id twice) second=$(sign --request-id twice)
+expect 0 vtchain tx submit "$first"
+expect 6 vtchain tx submit "$second"
+expect 1 vtchain tx submit "$(sign --request-expiry 1ms)"
+has "$err" request_expired
+same "$(account till '.balances[0].amount')" 4.99995 "each payment that was reported"
+
 # ---- a multisig account, and a light node ------------------------------------
 
 expect 0 vtchain key multisig board alice bob --threshold 1
@@ -125,6 +160,14 @@ has "$err" "at most 1d"
 expect 0 vtchain tx send "$shop" 1 --key board --request-id two --request-expiry 1ms --unsigned two.tx
 expect 0 vtchain tx sign two.tx --key bob --out two.sig
 has "$err" "the transaction has expired"
+for name in equal1 equal2; do
+    expect 0 vtchain tx send "$till" 0.25 --key board --unsigned $name.tx
+    expect 0 vtchain tx sign $name.tx --key bob --out $name.sig
+done
+for name in equal1 equal2; do
+    expect 0 vtchain tx submit "$(vtchain tx combine $name.tx $name.sig)" --json
+    lasts 1439
+done
 expect 0 vtchain tx combine one.tx bob.sig
 expect 0 vtchain tx submit "$out"
 
@@ -136,6 +179,7 @@ until_true 30 vtchain account show "$shop" --node "$light"
 expect 0 pay 1 --request-id order-1 --node "$light"
 same "$(json '[.id, .repeated, .receipt.code] | join(" ")')" "$first_id true done" \
     "a proven repeat"
+expect 0 pay 1 --node "$light"
 
 # ---- a node that invents the first transaction -------------------------------
 
@@ -176,7 +220,7 @@ done
 echo future >relay.mode
 expect 1 pay 1 --request-id clock --node "$relay"
 has "$out" clock_skew "minutes ahead of this machine's"
-expect 0 pay 1 --node "$relay" --dry-run
+expect 0 pay 1 --node "$relay" --nonce next --dry-run
 
 # ---- limits ------------------------------------------------------------------
 
@@ -185,7 +229,8 @@ has "$out" request_too_early
 expect 2 pay 1 --request-id ''
 expect 2 pay 1 --request-id one --nonce 7
 expect 2 pay 1 --request-id one --add-to more.txt
-expect 2 pay 1 --request-expiry 1m
+expect 2 pay 1 --request-expiry 1m --valid-for 9
+expect 2 pay 1 --nonce last
 same_state main
 # The SDKs' types are generated from this description of the answers.
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" "$VTCHAIN_NODE" "$first_id"

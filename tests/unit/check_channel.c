@@ -294,8 +294,9 @@ START_TEST(escapes_fit_rule_version_1)
                                           "\\E5"};
     const struct vt_channel_text text = {
         .is_listed = 1,
-        .names = {"北京示例银行, \"A\\, B\"", "", ""},
-        .is_escaped = 1};
+        .names = {"\\E5\\8C\\97\\E4\\BA\\AC\\E7\\A4\\BA"
+                  "\\E4\\BE\\8B\\E9\\93\\B6\\E8\\A1\\8C, A\\5C\\2C B",
+                  "", ""}};
     struct vt_buf wanted = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
     uint8_t room[VT_CHANNEL_NAME_MAX];
     struct vt_tx_channel p;

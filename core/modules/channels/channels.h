@@ -35,7 +35,6 @@ struct vt_channel_text {
     /* As in a genesis file of rule version 1: every comma separates names, and
      * a quote is an ordinary character. */
     int is_literal;
-    int is_escaped; /* for a transaction under rule version 1 */
 };
 /* Appends the policy. Returns VT_OK; VT_E_INVALID for a bad name, one that
  * stands there twice, or names while not listed: err has the cure. */

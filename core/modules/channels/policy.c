@@ -60,15 +60,6 @@ static vt_status copy_name(const char **list, int is_literal, size_t max,
     return name.len > max ? VT_E_INVALID : VT_OK;
 }
 
-static void escape(char *name)
-{
-    char escaped[VT_CHANNEL_NAME_MAX + 1];
-
-    if (vt_organisation_escape(vt_view_str(name), escaped)) {
-        memcpy(name, escaped, strlen(escaped) + 1);
-    }
-}
-
 static vt_status put_list(const struct vt_channel_text *text, int which,
                           struct names *names, struct vt_buf *out,
                           struct vt_err *err)
@@ -87,9 +78,6 @@ static vt_status put_list(const struct vt_channel_text *text, int which,
         if (names->count == VT_CHANNEL_NAMES_MAX) {
             return vt_err_set(err, VT_E_INVALID, "%s: more than %u names", what,
                               VT_CHANNEL_NAMES_MAX);
-        }
-        if (text->is_escaped && which == VT_CHANNEL_ORGANISATIONS) {
-            escape(names->name[names->count]);
         }
     }
     if (status == VT_E_INVALID) {

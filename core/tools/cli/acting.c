@@ -14,7 +14,6 @@
 #include <unistd.h>
 
 #define ENDING ".acts-for"
-#define ROTATIONS_SINCE 3u
 
 int vt_cli_key_address(struct vt_cli *cli, const char *name,
                        struct vt_address *out)
@@ -258,17 +257,12 @@ int vt_cli_ruling_key(struct vt_cli *cli, const char *chain,
 int vt_cli_owner_key(struct vt_cli *cli, const char *chain,
                      const struct vt_address *account, struct vt_address *out)
 {
-    SCOPED_JSON status = NULL;
     SCOPED_JSON keys = NULL;
     int64_t refusal = 0;
     int is_replaced;
 
     *out = *account;
-    if (vt_cli_chain_status(cli, chain, &status) != 0) {
-        return cli->exit_code;
-    }
-    if (vt_json_u64_or(status, "rules", 1) >= ROTATIONS_SINCE &&
-        vt_cli_look_up(cli, "accounts.get", &keys, AS_TEXT("chain", chain),
+    if (vt_cli_look_up(cli, "accounts.get", &keys, AS_TEXT("chain", chain),
                        AS_ADDRESS("account", account)) != 0) {
         (void)vt_json_get_i64(cli->details, "node.code", &refusal, NULL);
         if (refusal != VT_RPC_DENIED) {
@@ -279,8 +273,7 @@ int vt_cli_owner_key(struct vt_cli *cli, const char *chain,
         return vt_cli_ruling_key(cli, chain, account, &is_replaced, out);
     }
     /* A Solidity contract has no keys, and shows that to other chains. */
-    if (keys == NULL && account->b[0] == VT_SCHEME_SECP256K1 &&
-        vt_json_u64_or(status, "rules", 1) >= ROTATIONS_SINCE) {
+    if (keys == NULL && account->b[0] == VT_SCHEME_SECP256K1) {
         return vt_cli_ruling_key(cli, chain, account, &is_replaced, out);
     }
     return keys == NULL

@@ -28,7 +28,8 @@ enum vt_cli_exit {
     VT_EXIT_USAGE = 2,       /* the command line itself is wrong */
     VT_EXIT_UNREACHABLE = 3, /* no node answered */
     VT_EXIT_BAD_INPUT = 4,   /* a file, address, amount ... is wrong */
-    VT_EXIT_PENDING = 5      /* not decided yet, or the outcome is unknown */
+    VT_EXIT_PENDING = 5,     /* not decided yet, or the outcome is unknown */
+    VT_EXIT_DUPLICATE = 6    /* the transaction was submitted before */
 };
 
 /* What Tab offers for a value. */
@@ -101,6 +102,8 @@ struct vt_cli_attempt {
     struct vt_buf first;        /* the last result of vt_cli_request_first */
     struct vt_hash first_chain; /* its chain id, if has_first */
     int has_first, has_missed, is_repeated;
+    int wants_nonces; /* for all steps; the command sets this */
+    int has_queued;   /* Nothing has waited for the last step. */
 };
 
 /* One invocation. What only some commands need is passed as a parameter. */

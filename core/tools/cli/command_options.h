@@ -115,7 +115,8 @@
     STRING("request_id", "KEY",                                                \
            "run at most once under this key, such as an order number"),        \
         DURATION("request_expiry", "5m", "1ms..365d",                          \
-                 "time until a transaction with --request-id expires")
+                 "time until the transaction expires; up to a day with "       \
+                 "--dry-run or --unsigned")
 /* The envelope of a transaction. */
 #define TX_OPTIONS CHAIN, ENVELOPE
 #define ENVELOPE KEY, ENVELOPE_BUT_KEY
@@ -127,10 +128,12 @@
         STRING("fee", "AMOUNT",                                                \
                "fee in whole units of the gas asset; the chain's minimum by "  \
                "default"),                                                     \
-        COUNT("nonce", "0", NULL, "the sender's next nonce by default"),       \
+        STRING("nonce", "N",                                                   \
+               "order it by this nonce, or by `next`, in place of a request "  \
+               "id and its expiry"),                                           \
         OPTION("valid_for", VT_T_UINT, 0, "0", "0..1000000", "BLOCKS",         \
                VT_COMPLETE_NONE,                                               \
-               "blocks until the transaction expires; 0 is never"),            \
+               "use a nonce, and expire after so many blocks; 0 is never"),    \
         REQUEST_ID, WAIT, TIMEOUT, PROOF,                                      \
         FLAG("dry_run", "print the signed transaction without sending it"),    \
         PATH("unsigned", "FILE", VT_COMPLETE_FILE,                             \

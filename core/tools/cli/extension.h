@@ -62,11 +62,6 @@ struct vt_cli_extension {
      * `dir`. */
     void (*net_explain)(const char *dir, struct vt_buf *steps);
 
-    /* Before a transaction is signed for a chain below rule version 3: warns if
-     * it would strand funds. An error does not stop the command. */
-    int (*warn_of_loss)(struct vt_cli *cli, const char *chain,
-                        const struct vt_tx *tx);
-
     /* For vt_cli_send: may send the record in its own way, and then sets
      * *is_sent. */
     int (*send)(struct vt_cli *cli, uint16_t kind, const void *record,

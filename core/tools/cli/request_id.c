@@ -14,12 +14,17 @@
 #include "cli/tx.h"
 #include "config/value.h"
 #include "ledger/module.h"
+#include "ledger/request.h"
 #include "modules/compound/compound.h"
 #include "net/loop.h"
 #include "plugin/host.h"
+#include "wire/salt.h"
 
 #define KEY_MAX 256u
 #define POLL_MS 100u
+#define EXPIRY_MS 300000u
+#define LATER_EXPIRY_MS 86400000u /* of bytes that are submitted later */
+#define CLOCK_MARGIN_MS 60000u    /* for a validator whose clock is behind */
 #define RUNS_MAX 4 /* Each step of a command can lose the race. */
 
 static int is_given(const struct vt_cli *cli, const char *option)
@@ -34,14 +39,23 @@ int vt_cli_has_request_id(const struct vt_cli *cli)
     return is_given(cli, "request_id");
 }
 
+int vt_cli_wants_nonce(const struct vt_cli *cli)
+{
+    return is_given(cli, "nonce") || is_given(cli, "valid_for");
+}
+
 int vt_cli_request_id_check(struct vt_cli *cli)
 {
     size_t len;
 
+    if (vt_cli_wants_nonce(cli) &&
+        (vt_cli_has_request_id(cli) || is_given(cli, "request_expiry"))) {
+        return vt_cli_usage(cli, "a transaction has either a nonce or a "
+                                 "request id, so --nonce and --valid-for "
+                                 "exclude --request-id and --request-expiry");
+    }
     if (!vt_cli_has_request_id(cli)) {
-        return is_given(cli, "request_expiry")
-                   ? vt_cli_usage(cli, "--request-expiry needs --request-id")
-                   : 0;
+        return 0;
     }
     len = strlen(vt_cli_text(cli, "request_id"));
     if (len == 0 || len > KEY_MAX) {
@@ -50,11 +64,6 @@ int vt_cli_request_id_check(struct vt_cli *cli)
                             "%u, such as an order number",
                             len, KEY_MAX);
     }
-    if (is_given(cli, "nonce") || is_given(cli, "valid_for")) {
-        return vt_cli_usage(cli, "--request-id replaces --nonce and "
-                                 "--valid-for; use --request-expiry to limit "
-                                 "the time");
-    }
     if (is_given(cli, "add_to")) {
         return vt_cli_usage(cli, "give --request-id to `tx compound`, which "
                                  "sends the file of --add-to");
@@ -62,18 +71,25 @@ int vt_cli_request_id_check(struct vt_cli *cli)
     return 0;
 }
 
-void vt_cli_request_id_of(const struct vt_cli *cli, const char *step,
-                          struct vt_hash *out)
+void vt_cli_step_id(const struct vt_hash *key, const char *step,
+                    struct vt_hash *out)
 {
-    struct vt_hash key;
-    const struct vt_view parts[] = {{key.b, VT_HASH_LEN}, vt_view_str(step)};
+    const struct vt_view parts[] = {{key->b, VT_HASH_LEN}, vt_view_str(step)};
 
-    vt_request_id_of_key(vt_view_str(vt_cli_text(cli, "request_id")), &key);
     if (strcmp(step, VT_CLI_MAIN_STEP) == 0) {
-        *out = key;
+        *out = *key;
     } else {
         vt_hash_tagged("VTC/requeststep/1", parts, 2, out);
     }
+}
+
+static void id_of_step(const struct vt_cli *cli, const char *step,
+                       struct vt_hash *out)
+{
+    struct vt_hash key;
+
+    vt_request_id_of_key(vt_view_str(vt_cli_text(cli, "request_id")), &key);
+    vt_cli_step_id(&key, step, out);
 }
 
 void vt_cli_name_step(struct vt_cli *cli, const char *step)
@@ -89,48 +105,91 @@ void vt_cli_request_id_apply(struct vt_cli *cli, const char *step,
 
     vt_tx_intent(tx, &intent);
     vt_hex_encode(intent.b, VT_HASH_LEN, content);
-    vt_cli_request_id_of(cli, step != NULL ? step : content, &tx->request_id);
+    id_of_step(cli, step != NULL ? step : content, &tx->request_id);
     cli->request.sent = tx->request_id;
     tx->version = VT_TX_VERSION_3;
     tx->guard = VT_GUARD_REQUEST_KEY;
 }
 
-/* The chain would say so only when all signatures have been collected. */
-static int check_expiry(struct vt_cli *cli, const char *chain)
+/* Returns chain.request_memory, or UINT64_MAX if the node does not tell. */
+static uint64_t ask_memory_ms(struct vt_cli *cli, const char *chain,
+                              char text[32])
 {
     SCOPED_JSON params = NULL;
-    const char *limit;
-    int64_t limit_ns = 0;
+    int64_t ns = 0;
 
     if (vt_cli_query(cli, "chain.params", &params, AS_TEXT("chain", chain)) !=
         0) {
-        vt_cli_forget_error(cli); /* The chain still checks it. */
+        vt_cli_forget_error(cli); /* The chain still checks the expiry. */
+    }
+    (void)snprintf(
+        text, 32, "%s",
+        vt_json_text_or(vt_json_named(vt_json_at(params, "parameters"),
+                                      "chain.request_memory"),
+                        "value", ""));
+    return vt_value_number(VT_T_DURATION_NS, NULL, text, &ns, NULL) == VT_OK
+               ? (uint64_t)ns / 1000000
+               : UINT64_MAX;
+}
+
+/* Signers need time, but the retry of a key must expire before the ledger
+ * forgets the first attempt. The chain would refuse too late an expiry only
+ * when all signatures have been collected. */
+static int choose_lifetime(struct vt_cli *cli, const char *chain,
+                           const struct vt_tx *tx, uint64_t *out)
+{
+    uint64_t limit_ms;
+    char limit[32];
+
+    *out = EXPIRY_MS;
+    if (!is_given(cli, "request_expiry")) {
+        if (!vt_tx_has_request_id(tx) &&
+            (is_given(cli, "dry_run") || is_given(cli, "unsigned"))) {
+            limit_ms = ask_memory_ms(cli, chain, limit) - CLOCK_MARGIN_MS;
+            *out = limit_ms < LATER_EXPIRY_MS ? limit_ms : LATER_EXPIRY_MS;
+        }
         return 0;
     }
-    limit = vt_json_text_or(
-        vt_json_named(vt_json_at(params, "parameters"), "chain.request_memory"),
-        "value", "");
-    return vt_value_number(VT_T_DURATION_NS, NULL, limit, &limit_ns, NULL) !=
-                       VT_OK ||
-                   vt_cli_u64(cli, "request_expiry") <= (uint64_t)limit_ns
+    *out = vt_cli_u64(cli, "request_expiry") / 1000000;
+    limit_ms = ask_memory_ms(cli, chain, limit);
+    return *out <= limit_ms
                ? 0
                : vt_cli_fail(cli, VT_EXIT_FAILED, "request_too_early",
                              "chain %s allows a --request-expiry of at most "
-                             "%.30s; shorten it, or have the governors raise "
-                             "chain.request_memory",
+                             "%s; shorten it, use `--nonce next`, or "
+                             "have the governors raise chain.request_memory",
                              chain, limit);
+}
+
+/* Only a key may expire more than a few minutes ahead, so a random id that
+ * must last longer is sent as one. */
+static int draw_id(struct vt_cli *cli, uint64_t lifetime_ms, struct vt_tx *tx)
+{
+    if (vt_random(tx->request_id.b, VT_HASH_LEN) != VT_OK) {
+        return vt_cli_failed(cli, "the system gives no random numbers");
+    }
+    tx->version = VT_TX_VERSION_3;
+    tx->guard = lifetime_ms + CLOCK_MARGIN_MS <= VT_RANDOM_ID_LIFETIME_MS
+                    ? VT_GUARD_RANDOM_ID
+                    : VT_GUARD_REQUEST_KEY;
+    vt_request_id_add_expiry(tx);
+    return 0;
 }
 
 int vt_cli_request_complete(struct vt_cli *cli, const char *chain,
                             const struct vt_json *status, struct vt_tx *tx)
 {
     const uint64_t now_ms = vt_cli_node_time_ms(cli, status);
+    uint64_t lifetime_ms = 0;
 
     if (vt_cli_check_node_time(cli, now_ms) != 0 ||
-        (is_given(cli, "request_expiry") && check_expiry(cli, chain) != 0)) {
+        choose_lifetime(cli, chain, tx, &lifetime_ms) != 0) {
         return cli->exit_code;
     }
-    tx->expires_ms = now_ms + vt_cli_u64(cli, "request_expiry") / 1000000;
+    tx->expires_ms = now_ms + lifetime_ms;
+    if (!vt_tx_has_request_id(tx)) {
+        return draw_id(cli, lifetime_ms, tx);
+    }
     /* Otherwise values that were signed for one chain could reach another. */
     if (cli->request.has_first && strcmp(chain, vt_cli_chain(cli)) == 0 &&
         !vt_hash_eq(&tx->chain_id, &cli->request.first_chain)) {
@@ -165,7 +224,7 @@ static int find_step(struct vt_cli *cli, const char *chain, const char *step,
     if (!vt_cli_has_request_id(cli)) {
         return 0;
     }
-    vt_cli_request_id_of(cli, step, &id);
+    id_of_step(cli, step, &id);
     return find_run(cli, chain, &id, out);
 }
 
@@ -183,13 +242,13 @@ int vt_cli_find_attempt(struct vt_cli *cli, const char *chain, int *is_found)
         !vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender)) {
         return 0;
     }
-    vt_cli_request_id_of(cli, VT_CLI_MAIN_STEP, &id);
+    id_of_step(cli, VT_CLI_MAIN_STEP, &id);
     /* In this order, an attempt that becomes final meanwhile is not missed. */
     code = vt_cli_query(cli, "tx.waiting", &waiting, AS_TEXT("chain", chain),
                         AS_ADDRESS("address", &sender), AS_HASH("id", &id));
     (void)vt_json_get_i64(cli->details, "node.code", &refusal, NULL);
-    /* An older node or a light node cannot tell. */
-    if (code == 0 || refusal == VT_RPC_METHOD || refusal == VT_RPC_ELSEWHERE) {
+    /* A light node cannot tell. */
+    if (code == 0 || refusal == VT_RPC_ELSEWHERE) {
         vt_cli_forget_error(cli);
         code =
             vt_cli_look_up(cli, "ledger.request", &ran, AS_TEXT("chain", chain),
@@ -266,7 +325,7 @@ static int is_own_step(struct vt_cli *cli, const char *step,
     struct vt_hash chain_id;
     uint8_t verdict = VT_BAD;
 
-    vt_cli_request_id_of(cli, step, &request_id);
+    id_of_step(cli, step, &request_id);
     return schemes.scheme[0] != NULL && tx->guard == VT_GUARD_REQUEST_KEY &&
            vt_hash_eq(&tx->request_id, &request_id) &&
            vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&

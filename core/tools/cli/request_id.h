@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * request_id.h - the option --request-id of the commands that send.
+ * request_id.h - the request ids of the commands that send.
  *
- * A command's main transaction has the id of the key itself. Its other steps
- * have ids that derive from the key and their names, or else their contents.
- * Every function accepts a command without the option. Thread: main.
+ * An id is random unless --request-id gives a key. A command's main transaction
+ * then has the id of the key itself. Its other steps have ids that derive from
+ * the key and their names, or else their contents. Every function accepts a
+ * command without the option. Thread: main.
  */
 #ifndef VT_CLI_REQUEST_ID_H
 #define VT_CLI_REQUEST_ID_H
@@ -15,19 +16,23 @@
 #define VT_CLI_MAIN_STEP ""
 
 int vt_cli_has_request_id(const struct vt_cli *cli);
+/* Whether --nonce or --valid-for asks for a nonce in place of a request id. */
+int vt_cli_wants_nonce(const struct vt_cli *cli);
 /* Checks --request-id against the command's other options. Returns 0 or an exit
  * code. */
 int vt_cli_request_id_check(struct vt_cli *cli);
-void vt_cli_request_id_of(const struct vt_cli *cli, const char *step,
-                          struct vt_hash *out);
+/* Derives a step's id from the id of a key. */
+void vt_cli_step_id(const struct vt_hash *key, const char *step,
+                    struct vt_hash *out);
 /* Names the next transaction of vt_cli_tx_step. The name is borrowed until
  * then. */
 void vt_cli_name_step(struct vt_cli *cli, const char *step);
 /* Gives `tx` its request id. A NULL step is named after `tx`. */
 void vt_cli_request_id_apply(struct vt_cli *cli, const char *step,
                              struct vt_tx *tx);
-/* Gives `tx`, which has its chain id, the expiry. `status` is the answer of the
- * last call. Returns 0 or an exit code. */
+/* Gives `tx`, which has its chain id, the expiry, and a random request id if it
+ * has none. `status` is the answer of the last call. Returns 0 or an exit code.
+ */
 int vt_cli_request_complete(struct vt_cli *cli, const char *chain,
                             const struct vt_json *status, struct vt_tx *tx);
 /* Whether --key has used --request-id on this chain already. Such a repeat must

@@ -11,8 +11,10 @@
 #include "cli/acting.h"
 #include "cli/multisig/multisig.h"
 #include "cli/paths.h"
+#include "cli/service.h"
 #include "cli/table.h"
 #include "cli/tx_warnings.h"
+#include "ledger/request.h"
 #include "ledger/rules.h"
 #include "modules/bank/bank.h"
 #include "modules/compound/cli/compound.h"
@@ -24,6 +26,7 @@
 #include "wire/salt.h"
 
 #include <ctype.h>
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -257,9 +260,7 @@ int vt_cli_asset_amount(struct vt_cli *cli, const char *name, const char *text,
 
 const char *vt_cli_gas_price(const struct vt_json *status)
 {
-    /* Release 0.2.0 gives the price only on a chain with contracts. */
-    return vt_json_text_or(status, "gas_price",
-                           vt_json_text_or(status, "contracts.gas_price", "0"));
+    return vt_json_text_or(status, "gas_price", "0");
 }
 
 /* What its gas costs; what is left of it comes back. */
@@ -316,8 +317,9 @@ struct vt_amount vt_cli_charge(const struct vt_json *status,
 
 /* As typed, or the least the chain takes for such a transaction. */
 static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
-                      const char *fee, uint32_t decimals, struct vt_tx *tx)
+                      const char *fee, struct vt_tx *tx)
 {
+    const uint32_t decimals = gas_decimals(status);
     const char *least = vt_json_text_or(status, "gas.fee_min", "0");
     struct vt_err err = VT_ERR_INIT;
 
@@ -338,37 +340,24 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
     return 0;
 }
 
-/* Chain id, fee, and the height the transaction is good until. */
-static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
-                     const char *fee, uint64_t valid_for, struct vt_tx *tx)
+static int has_old_rules(const struct vt_json *status)
 {
-    struct vt_json *status = NULL;
-    struct vt_err err = VT_ERR_INIT;
-    uint64_t height = 0;
-    uint64_t decimals = 0;
-    int code = vt_cli_chain_status(cli, send->chain, &status);
+    return vt_json_u64_or(status, "rules", 1) < VT_RULES_REQUEST_IDS;
+}
 
-    if (code != 0) {
-        return code;
-    }
-    if (vt_json_get_hash(status, "chain_id", &tx->chain_id, &err) != VT_OK ||
-        vt_json_get_u64(status, "final_height", &height, &err) != VT_OK ||
-        vt_json_get_u64(status, "gas.decimals", &decimals, &err) != VT_OK) {
-        code = vt_cli_bad_answer(cli, "chain.status", &err);
-    }
-    tx->valid_until = valid_for == 0 ? 0 : height + valid_for;
-    if (code == 0 && vt_tx_has_request_id(tx)) {
-        code = vt_cli_request_complete(cli, send->chain, status, tx);
-    }
-    if (code == 0 && !send->is_free) {
-        code = choose_fee(cli, status, fee,
-                          decimals > 18 ? 18 : (uint32_t)decimals, tx);
-    }
-    if (code == 0) {
-        code = vt_cli_warn_of_loss(cli, send->chain, status, tx);
-    }
-    vt_json_free(status);
-    return code;
+int vt_cli_check_rules(struct vt_cli *cli, const char *chain,
+                       const struct vt_json *status)
+{
+    return !has_old_rules(status) ||
+                   strcmp(cli->command->path, "chain upgrade") == 0
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "old_rules",
+                             "chain %s still has rule version %" PRIu64
+                             ", which this command does not support; the chain "
+                             "moves on by itself once all its validators run "
+                             "this release, unless its governors have pinned "
+                             "the version (see `vtchain chain upgrade`)",
+                             chain, vt_json_u64_or(status, "rules", 1));
 }
 
 /* *is_known is 0 while the node has not caught up. */
@@ -417,62 +406,78 @@ static int await_nonce(struct vt_cli *cli, const struct vt_cli_send *send,
                        send->chain);
 }
 
-int vt_cli_tx_make_unique(struct vt_cli *cli, struct vt_tx *tx)
+/* The salt keeps two equal payments with one nonce from counting as one. */
+static int use_nonce(struct vt_cli *cli, const struct vt_cli_send *send,
+                     const struct vt_json *status, struct vt_tx *tx)
 {
+    const int has_options = vt_cli_wants_nonce(cli);
+    const uint64_t blocks = has_options ? vt_cli_u64(cli, "valid_for") : 0;
+    const char *typed = has_options && vt_cli_given(cli, "nonce")
+                            ? vt_cli_text(cli, "nonce")
+                            : "next";
     uint64_t bits = 0;
 
     if (vt_random(&bits, sizeof bits) != VT_OK) {
         return vt_cli_failed(cli, "the system gives no random numbers");
     }
+    tx->valid_until =
+        blocks == 0 ? 0 : vt_json_u64_or(status, "final_height", 0) + blocks;
     vt_salt_apply(tx, vt_salt_from_bits(bits),
                   vt_tx_has_flag(tx, VT_KIND_METERED));
-    return 0;
+    if (strcmp(typed, "next") == 0) {
+        return await_nonce(cli, send, tx);
+    }
+    return vt_typed_u64(typed, &tx->nonce, NULL) == VT_OK
+               ? 0
+               : vt_cli_usage(cli, "--nonce '%.40s': give a number, or `next`",
+                              typed);
 }
 
-uint64_t vt_cli_gas_estimate(struct vt_cli *cli, const struct vt_json *outcome,
-                             int is_exact)
+uint64_t vt_cli_gas_estimate(struct vt_cli *cli, const struct vt_json *outcome)
 {
     uint64_t salt = 0;
 
-    /* vt_cli_tx_make_unique reports a system without random numbers. */
-    if (!is_exact && !vt_cli_flag(cli, "dry_run") &&
-        vt_cli_u64(cli, "valid_for") != 0) {
+    /* use_nonce reports a system without random numbers. */
+    if (vt_cli_wants_nonce(cli) && vt_cli_u64(cli, "valid_for") != 0) {
         (void)vt_random(&salt, sizeof salt);
     }
     return vt_salt_estimate(vt_json_u64_or(outcome, "gas_estimate", 0),
                             vt_json_u64_or(outcome, "gas_used", 0), salt);
 }
 
-static int uses_request_id(const struct vt_cli *cli,
-                           const struct vt_cli_send *send)
+/* Gives `tx`, which has its sender, the chain id, the fee, and a nonce or a
+ * request id. `chain upgrade` needs a nonce under old rules. */
+static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
+                const char *fee, int is_ordered, struct vt_tx *tx)
 {
-    return vt_cli_given(cli, "request_id") && !send->is_follow_up;
+    struct vt_err err = VT_ERR_INIT;
+    SCOPED_JSON status = NULL;
+
+    if (vt_cli_chain_status(cli, send->chain, &status) != 0 ||
+        vt_cli_check_rules(cli, send->chain, status) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_json_get_hash(status, "chain_id", &tx->chain_id, &err) != VT_OK) {
+        return vt_cli_bad_answer(cli, "chain.status", &err);
+    }
+    if (!vt_tx_has_request_id(tx) && (is_ordered || has_old_rules(status))
+            ? use_nonce(cli, send, status, tx) != 0
+            : vt_cli_request_complete(cli, send->chain, status, tx) != 0) {
+        return cli->exit_code;
+    }
+    return !send->is_free && choose_fee(cli, status, fee, tx) != 0
+               ? cli->exit_code
+               : vt_cli_warn_of_loss(cli, send->chain, status, tx);
 }
 
-/* tx has the sender's scheme, key and address. */
-static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
-                struct vt_tx *tx)
+static int fill_by_options(struct vt_cli *cli, const struct vt_cli_send *send,
+                           struct vt_tx *tx)
 {
-    const char *fee = vt_cli_text(cli, "fee");
-    const uint64_t valid_for = vt_cli_u64(cli, "valid_for");
-    int code;
-
-    if (uses_request_id(cli, send)) {
+    if (vt_cli_has_request_id(cli) && !send->is_follow_up) {
         vt_cli_request_id_apply(cli, VT_CLI_MAIN_STEP, tx);
-        return ask_chain(cli, send, fee, 0, tx);
     }
-    if (vt_cli_given(cli, "nonce")) {
-        tx->nonce = vt_cli_u64(cli, "nonce");
-        return ask_chain(cli, send, fee, valid_for, tx);
-    }
-    code = await_nonce(cli, send, tx);
-    if (code == 0) {
-        code = ask_chain(cli, send, fee, valid_for, tx);
-    }
-    if (code == 0 && !vt_cli_flag(cli, "dry_run")) {
-        code = vt_cli_tx_make_unique(cli, tx);
-    }
-    return code;
+    return fill(cli, send, vt_cli_text(cli, "fee"), vt_cli_wants_nonce(cli),
+                tx);
 }
 
 static int encode(struct vt_cli *cli, const struct vt_tx *tx,
@@ -560,7 +565,7 @@ static int send_by_account(struct vt_cli *cli, const struct vt_cli_send *send,
         tx->scheme = account.code;
         tx->pk = vt_view_of(account.pk, account.pk_len);
         vt_tx_set_sender(tx, send == NULL ? NULL : &sender);
-        code = send == NULL ? 0 : fill(cli, send, tx);
+        code = send == NULL ? 0 : fill_by_options(cli, send, tx);
     }
     if (code == 0) {
         code = encode(cli, tx, bytes);
@@ -571,50 +576,23 @@ static int send_by_account(struct vt_cli *cli, const struct vt_cli_send *send,
     return code != 0 ? code : print_request(cli, vt_buf_view(bytes), path);
 }
 
-static void end_turn(int *turn)
+static void end_turn(int turn)
 {
-    if (*turn >= 0) {
-        (void)close(*turn);
-        *turn = -1;
+    if (turn >= 0) {
+        (void)close(turn);
     }
 }
 
-/* A stage before final comes soon, and its proof only to who waits since
- * before. */
-static int is_soon(const struct vt_cli *cli)
-{
-    const char *stage = vt_cli_text(cli, "wait");
-
-    return strcmp(stage, "final") != 0 && strcmp(stage, "executed") != 0;
-}
-
-/* The next one's turn begins when the node has this one. */
-static int submit_in_turn(struct vt_cli *cli, const struct vt_cli_send *send,
-                          struct vt_view raw, int *turn)
-{
-    uint64_t sent_ns = 0;
-    int code = 0;
-
-    if (*turn >= 0 && !is_soon(cli)) {
-        sent_ns = vt_clock_mono_ns();
-        code = vt_cli_tx_hand_in(cli, send, raw, vt_cli_text(cli, "wait"));
-        end_turn(turn);
-    }
-    return code != 0 ? code : vt_cli_tx_submit(cli, send, raw, sent_ns);
-}
-
-/* From asking for the nonce until the node has the transaction this key is
- * nobody else's, else two commands at a time would take the same one. */
+/* The turn keeps other commands on this machine from taking the same nonce. */
 static int send_in_turn(struct vt_cli *cli, const struct vt_cli_send *send,
                         struct vt_cli_key *key, struct vt_tx *tx,
                         struct vt_buf *bytes)
 {
     const int is_dry = vt_cli_flag(cli, "dry_run");
-    int turn =
-        is_dry || vt_cli_given(cli, "nonce") || uses_request_id(cli, send)
-            ? -1
-            : vt_cli_key_turn(cli, vt_cli_text(cli, "key"));
-    int code = fill(cli, send, tx);
+    const int turn = !is_dry && vt_cli_wants_nonce(cli)
+                         ? vt_cli_key_turn(cli, vt_cli_text(cli, "key"))
+                         : -1;
+    int code = fill_by_options(cli, send, tx);
 
     if (code == 0) {
         code = encode(cli, tx, bytes);
@@ -625,28 +603,11 @@ static int send_in_turn(struct vt_cli *cli, const struct vt_cli_send *send,
     vt_cli_key_free(key); /* not while somebody waits */
     if (code == 0) {
         code = is_dry ? vt_cli_tx_print(cli, vt_buf_view(bytes))
-                      : submit_in_turn(cli, send, vt_buf_view(bytes), &turn);
+                      : vt_cli_tx_submit(cli, send, vt_buf_view(bytes),
+                                         vt_tx_has_request_id(tx));
     }
-    end_turn(&turn);
+    end_turn(turn);
     return code;
-}
-
-/* Somebody else uses this key, too, and was faster: what is final already, or
- * waits at the node, is not this one. */
-static int explain_taken(struct vt_cli *cli, int code)
-{
-    char name[32];
-
-    if (vt_cli_given(cli, "nonce") ||
-        (strcmp(cli->code, "replay") != 0 &&
-         strcmp(cli->code, "pool_underpriced") != 0)) {
-        return code;
-    }
-    (void)snprintf(name, sizeof name, "%s", cli->code);
-    return vt_cli_fail(cli, VT_EXIT_FAILED, name,
-                       "another transaction of this key used the nonce first, "
-                       "so this one had no effect: send it again (%s)",
-                       vt_json_text_or(cli->details, "node.data.text", name));
 }
 
 void vt_cli_tx_set_sender(const struct vt_cli_key *key, struct vt_tx *tx)
@@ -687,7 +648,7 @@ static int send_by_key(struct vt_cli *cli, const struct vt_cli_send *send,
         code = vt_cli_tx_append_signature(cli, &key, bytes);
     }
     vt_cli_key_free(&key);
-    return code == 0 || send == NULL ? code : explain_taken(cli, code);
+    return code;
 }
 
 /* Without `send`, the transaction is complete and is only signed. */
@@ -723,37 +684,22 @@ int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send)
     return code;
 }
 
-static int step_by_request(struct vt_cli *cli, const struct vt_cli_send *send,
-                           struct vt_tx *tx, struct vt_json **answer)
-{
-    const char *step = cli->request.step;
-    SCOPED_BUF bytes = VT_BUF_INIT(VT_TX_MAX);
-    SCOPED_JSON outcome = NULL;
-
-    vt_cli_name_step(cli, NULL);
-    vt_cli_request_id_apply(cli, step, tx);
-    if (ask_chain(cli, send, "", 0, tx) != 0 || encode(cli, tx, &bytes) != 0 ||
-        vt_cli_tx_append_signature(cli, send->key, &bytes) != 0 ||
-        vt_cli_tx_await(cli, send, vt_buf_view(&bytes), 0, &outcome) != 0) {
-        return cli->exit_code;
-    }
-    if (step != NULL && strcmp(step, VT_CLI_MAIN_STEP) == 0) {
-        vt_cli_note_repeat(cli, outcome);
-    }
-    if (answer != NULL) {
-        *answer = vt_json_hold(outcome);
-    }
-    return 0;
-}
-
+/* Request ids have no order, so steps that do not wait for each other have
+ * nonces, up to the one that is waited for. */
 int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
                    struct vt_json **answer)
 {
+    const char *step = cli->request.step;
+    const int has_key = vt_cli_has_request_id(cli);
+    const int is_ordered =
+        !has_key && (answer == NULL || cli->request.has_queued ||
+                     cli->request.wants_nonces);
     struct vt_tx tx = {.version = VT_TX_VERSION,
                        .kind = send->kind,
                        .payload = send->payload,
                        .gas_limit = send->gas};
-    struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF bytes = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_JSON outcome = NULL;
     int has_failed;
     int turn;
 
@@ -761,23 +707,31 @@ int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
         return cli->exit_code;
     }
     vt_cli_tx_set_sender(send->key, &tx);
-    if (vt_cli_has_request_id(cli)) {
-        return step_by_request(cli, send, &tx, answer);
+    vt_cli_name_step(cli, NULL);
+    if (has_key) {
+        vt_cli_request_id_apply(cli, step, &tx);
     }
-    turn = vt_cli_key_turn(cli, send->key->file->path);
-    has_failed = await_nonce(cli, send, &tx) != 0 ||
-                 ask_chain(cli, send, "", 0, &tx) != 0 ||
-                 vt_cli_tx_make_unique(cli, &tx) != 0;
+    turn = is_ordered ? vt_cli_key_turn(cli, send->key->file->path) : -1;
     has_failed =
-        has_failed || encode(cli, &tx, &bytes) != 0 ||
+        fill(cli, send, "", is_ordered, &tx) != 0 ||
+        encode(cli, &tx, &bytes) != 0 ||
         vt_cli_tx_append_signature(cli, send->key, &bytes) != 0 ||
-        vt_cli_tx_hand_in(cli, send, vt_buf_view(&bytes), "final") != 0;
-    end_turn(&turn);
-    if (!has_failed && answer != NULL) {
-        has_failed = vt_cli_tx_await(cli, send, vt_buf_view(&bytes), 1, answer);
+        (!has_key && vt_cli_tx_hand_in(cli, send, vt_buf_view(&bytes)) != 0);
+    end_turn(turn);
+    cli->request.has_queued = is_ordered && answer == NULL;
+    if (has_failed || (!cli->request.has_queued &&
+                       vt_cli_tx_await(cli, send, vt_buf_view(&bytes), !has_key,
+                                       &outcome) != 0)) {
+        return cli->exit_code;
     }
-    vt_buf_fini(&bytes);
-    return has_failed ? cli->exit_code : 0;
+    vt_cli_service_count_transaction();
+    if (step != NULL && strcmp(step, VT_CLI_MAIN_STEP) == 0) {
+        vt_cli_note_repeat(cli, outcome);
+    }
+    if (answer != NULL) {
+        *answer = vt_json_hold(outcome);
+    }
+    return 0;
 }
 
 int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload)

@@ -65,8 +65,13 @@ void vt_cli_fee_rules(const struct vt_json *status, struct vt_rules *out);
 struct vt_amount vt_cli_charge(const struct vt_json *status,
                                const struct vt_tx *tx);
 
+/* Fails if such an answer shows rule version 1 or 2, unless the command is
+ * `chain upgrade`. Returns 0 or an exit code. */
+int vt_cli_check_rules(struct vt_cli *cli, const char *chain,
+                       const struct vt_json *status);
+
 /*
- * Fill the envelope (chain id, nonce, fee, limits by the command's options),
+ * Fill the envelope (chain id, request id or nonce, fee, by the options),
  * sign with --key, submit and print the outcome; with --dry-run print the
  * bytes instead. When --key is an account of several keys, write the unsigned
  * transaction to --unsigned instead. Returns the exit code.
@@ -119,11 +124,10 @@ struct vt_cli_send {
 };
 /* Works and returns as vt_cli_tx_send. */
 int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send);
-/* Signs with send->key and submits with the next nonce and the minimum fee. Of
- * the command's options it reads only --timeout and --request-id. With `answer`
- * it waits until the transaction is final, and gives the result of tx.submit,
- * which the caller frees. It always waits under a request id, because those
- * have no order. Returns 0 or an exit code. */
+/* Signs with send->key and submits with the minimum fee. With `answer` it waits
+ * until the transaction is final, and gives the result of tx.submit, which the
+ * caller frees. A command's steps run in their order. Returns 0 or an exit
+ * code. */
 int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
                    struct vt_json **answer);
 
@@ -137,14 +141,11 @@ int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload,
  * instead. Returns 0 or an exit code. */
 int vt_cli_tx_sign(struct vt_cli *cli, struct vt_tx *tx, struct vt_buf *out);
 
-/* The steps of signing, for commands that choose nonces themselves. */
+/* The steps of signing, for commands that fill the envelope themselves. */
 void vt_cli_tx_set_sender(const struct vt_cli_key *key, struct vt_tx *tx);
-/* Salts `tx` as wire/salt.h describes. Returns 0 or an exit code. */
-int vt_cli_tx_make_unique(struct vt_cli *cli, struct vt_tx *tx);
-/* The gas limit that a simulation suggests. With --valid-for it is salted,
- * unless this is a dry run or `is_exact` is set, which reads no option. */
-uint64_t vt_cli_gas_estimate(struct vt_cli *cli, const struct vt_json *outcome,
-                             int is_exact);
+/* The gas limit that a simulation suggests. With --valid-for it is salted, as
+ * wire/salt.h describes. */
+uint64_t vt_cli_gas_estimate(struct vt_cli *cli, const struct vt_json *outcome);
 /* The price of one unit of gas, borrowed from the answer of chain.status. */
 const char *vt_cli_gas_price(const struct vt_json *status);
 /* `bytes` holds an unsigned transaction. Returns 0 or an exit code. */
@@ -169,20 +170,19 @@ void vt_cli_tx_tell(const struct vt_cli *cli, const struct vt_tx *tx);
  * the exit code. */
 int vt_cli_tx_print(struct vt_cli *cli, struct vt_view raw);
 /* Submit finished bytes: the node has them, no more is waited for or printed.
- * Returns 0, or an exit code, also when the node had them before. `goal` is the
- * stage that the command wants, for the message after a timeout. */
+ * Returns 0 or an exit code. */
 int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
-                      struct vt_view raw, const char *goal);
+                      struct vt_view raw);
 /* Waits until the bytes are final; was_received says that a node has taken them
  * already. *answer is as above. */
 int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,
                     struct vt_view raw, int was_received,
                     struct vt_json **answer);
-/* Submit finished bytes, perhaps once more, and print the outcome. since_ns is
- * when this command handed them in (vt_clock_mono_ns), or 0. Returns the exit
- * code. */
+/* Submits finished bytes and prints the outcome. It fails with `duplicate` if
+ * the node had them before, unless `is_own` says that this command gave them
+ * their request id. Returns the exit code. */
 int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
-                     struct vt_view raw, uint64_t since_ns);
+                     struct vt_view raw, int is_own);
 
 /* Sends an encoded payload, frees it, and with `must_wait` fails unless it has
  * had its effect. */

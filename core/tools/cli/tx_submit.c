@@ -4,7 +4,6 @@
  */
 #include "base/bytes.h"
 #include "cli/run.h"
-#include "cli/service.h"
 #include "cli/tx.h"
 #include "cli/tx_proof.h"
 #include "cli/tx_warnings.h"
@@ -33,8 +32,7 @@ static void put_amount(struct vt_json_maker *m, const struct vt_cli_send *send,
 /* The answer with the time it took and the bytes that were sent. */
 static vt_status outcome(struct vt_cli *cli, const struct vt_json *answer,
                          struct vt_view raw, const struct vt_cli_send *send,
-                         uint64_t took_ms, int is_handed_in,
-                         struct vt_json **out)
+                         uint64_t took_ms, struct vt_json **out)
 {
     const struct vt_json *plain = vt_json_at(answer, "run");
     SCOPED_JSON run = plain != NULL && send->explain_run != NULL
@@ -48,7 +46,7 @@ static vt_status outcome(struct vt_cli *cli, const struct vt_json *answer,
     for (size_t i = 0; i < vt_json_count(answer); i++) {
         const struct vt_json *value = vt_json_member(answer, i, &key);
 
-        if (!is_handed_in || strcmp(key, "duplicate") != 0) {
+        if (strcmp(key, "duplicate") != 0) {
             vt_json_put(&m, key, value == plain ? run : value);
         }
     }
@@ -250,7 +248,7 @@ static int explain_failure(struct vt_cli *cli, const struct vt_cli_send *send,
     case PENDING:
         break;
     }
-    if (vt_tx_has_request_id(&tx)) {
+    if (vt_cli_has_request_id(cli)) {
         return vt_cli_time_over(
             cli,
             "not %s after %" PRIu64
@@ -326,24 +324,12 @@ static int submit(struct vt_cli *cli, const struct vt_cli_send *send,
 }
 
 int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
-                      struct vt_view raw, const char *goal)
+                      struct vt_view raw)
 {
-    struct vt_json *answer = NULL;
-    int code = submit(cli, send, raw, "received", 0, &answer);
+    SCOPED_JSON answer = NULL;
+    const int code = submit(cli, send, raw, "received", 0, &answer);
 
-    if (code == 0 && vt_json_bool_or(answer, "duplicate", 0)) {
-        code = vt_cli_fail(
-            cli, VT_EXIT_FAILED, "duplicate",
-            "the node already had transaction %s, so this command added "
-            "nothing; look at it with `vtchain tx show` before you send again",
-            vt_json_text_or(answer, "id", "?"));
-    }
-    vt_json_free(answer);
-    if (code != 0) {
-        return explain_failure(cli, send, raw, goal, 0, code);
-    }
-    vt_cli_service_count_transaction();
-    return 0;
+    return code == 0 ? 0 : explain_failure(cli, send, raw, "final", 0, code);
 }
 
 int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,
@@ -357,40 +343,65 @@ int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,
                : explain_failure(cli, send, raw, "final", was_received, code);
 }
 
-int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
-                     struct vt_view raw, uint64_t since_ns)
+/* The exit code is neither that of a new payment nor that of a refusal, after
+ * which a script might sign another one. */
+static int fail_as_duplicate(struct vt_cli *cli, const struct vt_cli_send *send,
+                             struct vt_json *answer)
 {
-    const uint64_t start_ns = since_ns != 0 ? since_ns : vt_clock_mono_ns();
-    struct vt_json *answer = NULL;
-    struct vt_json *result = NULL;
-    int code = submit(cli, send, raw, vt_cli_text(cli, "wait"),
-                      vt_cli_flag(cli, "proof"), &answer);
+    const char *id = vt_json_text_or(answer, "id", "?");
 
-    if (code != 0) {
-        return explain_failure(cli, send, raw, vt_cli_text(cli, "wait"),
-                               since_ns != 0, code);
+    vt_json_free(cli->details);
+    cli->details = vt_json_hold(answer);
+    return vt_cli_fail(cli, VT_EXIT_DUPLICATE, "duplicate",
+                       "transaction %s was submitted before and is %s, so this "
+                       "command added nothing; see `vtchain tx show --chain %s "
+                       "%s`",
+                       id, vt_json_text_or(answer, "stage", "known"),
+                       send->chain, id);
+}
+
+/* A node that has taken a transaction may still refuse to wait for it. Handing
+ * it in first tells that from a rejection, which a key makes unnecessary. But a
+ * proof of an early stage goes only to a client that waits from the start. */
+static int hands_in_first(const struct vt_cli *cli, const char *stage)
+{
+    return !vt_cli_has_request_id(cli) &&
+           (strcmp(stage, "final") == 0 || strcmp(stage, "executed") == 0);
+}
+
+int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
+                     struct vt_view raw, int is_own)
+{
+    const uint64_t start_ns = vt_clock_mono_ns();
+    const char *stage = vt_cli_text(cli, "wait");
+    SCOPED_JSON taken = NULL;
+    SCOPED_JSON answer = NULL;
+    struct vt_json *result = NULL;
+    int has_failed;
+
+    if ((hands_in_first(cli, stage) &&
+         submit(cli, send, raw, "received", 0, &taken) != 0) ||
+        submit(cli, send, raw, stage, vt_cli_flag(cli, "proof"), &answer) !=
+            0) {
+        return explain_failure(cli, send, raw, stage, taken != NULL,
+                               cli->exit_code);
     }
-    if (vt_json_bool_or(answer, "repeated", 0)) {
-        vt_cli_note_repeat(cli, answer);
-    } else if (since_ns == 0 && vt_json_bool_or(answer, "duplicate", 0)) {
-        vt_cli_note(cli, "this transaction was submitted before and is not "
-                         "executed again; this is its outcome");
+    has_failed =
+        strcmp(vt_json_text_or(answer, "receipt.code", "done"), "done") != 0;
+    if (!is_own && !has_failed &&
+        (vt_json_bool_or(taken != NULL ? taken : answer, "duplicate", 0) ||
+         vt_json_bool_or(answer, "repeated", 0))) {
+        return fail_as_duplicate(cli, send, answer);
     }
-    if (vt_cli_flag(cli, "proof") &&
-        strcmp(vt_json_text_or(answer, "receipt.code", "done"), "done") == 0) {
+    vt_cli_note_repeat(cli, answer);
+    if (vt_cli_flag(cli, "proof") && !has_failed) {
         cli->request.is_repeated = 0; /* A proof has no other members. */
-        code = prove(cli, send, raw, answer);
-        vt_json_free(answer);
-        return code;
+        return prove(cli, send, raw, answer);
     }
-    if (outcome(cli, answer, raw, send,
-                (vt_clock_mono_ns() - start_ns) / 1000000, since_ns != 0,
-                &result) != VT_OK) {
-        vt_json_free(answer);
-        return vt_cli_no_memory(cli);
-    }
-    vt_json_free(answer);
-    return judge(cli, send, result);
+    return outcome(cli, answer, raw, send,
+                   (vt_clock_mono_ns() - start_ns) / 1000000, &result) == VT_OK
+               ? judge(cli, send, result)
+               : vt_cli_no_memory(cli);
 }
 
 int vt_cli_tx_fetch(struct vt_cli *cli, const struct vt_hash *id,

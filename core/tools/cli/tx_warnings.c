@@ -12,7 +12,6 @@
 #include "base/typed.h"
 #include "cli/acting.h"
 #include "cli/common.h"
-#include "cli/extension.h"
 #include "cli/node.h"
 #include "cli/request_id.h"
 #include "cli/table.h"
@@ -21,7 +20,6 @@
 #include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
 #include "modules/governance/governance.h"
-#include "modules/moves/moves.h"
 
 #include <string.h>
 #include <strings.h>
@@ -54,27 +52,19 @@ void vt_cli_key_advice(struct vt_cli *cli, const char *from, const char *to,
                        const struct vt_address *there,
                        char out[VT_KEY_ADVICE_SIZE])
 {
-    const int is_original = vt_address_eq(account, there);
     SCOPED_JSON status = NULL;
-    char upgrade[160] = "";
 
-    (void)vt_cli_chain_status(cli, is_original ? to : from, &status);
+    (void)vt_cli_chain_status(cli, from, &status);
     vt_cli_forget_error(cli);
     out[0] = '\0';
-    if (is_original) {
-        if (vt_json_u64_or(status, "rules", 1) < VT_RULES_KEYED_MOVES) {
-            (void)snprintf(upgrade, sizeof upgrade,
-                           "the governors there first run `vtchain chain "
-                           "upgrade %.40s --rules %u`, and then ",
-                           to, VT_RULES_KEYED_MOVES);
-        }
+    if (vt_address_eq(account, there)) {
         (void)snprintf(out, VT_KEY_ADVICE_SIZE,
                        ". Its original key, which may be lost or stolen, still "
-                       "rules on %.40s. To replace it, %sthe owner runs "
+                       "rules on %.40s. To replace it, the owner runs "
                        "`vtchain account rotate --chain %.40s --key ORIGINAL "
                        "--to NEW`; the old key signs that, and the account "
                        "needs that chain's gas for any fee",
-                       to, upgrade, to);
+                       to, to);
     } else if (vt_json_text_or(status, "parent", "")[0] == '\0') {
         /* A key on a subchain is no reason to doubt the one elsewhere. */
         (void)snprintf(out, VT_KEY_ADVICE_SIZE,
@@ -110,8 +100,8 @@ int vt_cli_unless_withheld(struct vt_cli *cli, int code)
     int64_t refusal = 0;
 
     (void)vt_json_get_i64(cli->details, "node.code", &refusal, NULL);
-    if (code != 0 && (refusal == VT_RPC_DENIED || refusal == VT_RPC_NOT_FOUND ||
-                      refusal == VT_RPC_METHOD)) {
+    if (code != 0 &&
+        (refusal == VT_RPC_DENIED || refusal == VT_RPC_NOT_FOUND)) {
         vt_cli_forget_error(cli);
         return 0;
     }
@@ -464,76 +454,6 @@ static void warn_of_keyless_role(const struct vt_tx *tx)
     }
 }
 
-/* ---- what rule version 3 refuses or settles ------------------------------ */
-
-void vt_cli_warn_of_old_rules(const char *chain, const char *problem)
-{
-    (void)fprintf(stderr,
-                  "warning: under the rules of chain %s, %s; `vtchain chain "
-                  "upgrade %s --rules %u` changes that\n",
-                  chain, problem, chain, VT_RULES_ENDINGS);
-}
-
-static int seals_paused_contract(struct vt_cli *cli, const char *chain,
-                                 const struct vt_tx *tx)
-{
-    struct vt_tx_contract p;
-    char status[32];
-
-    if (tx->kind != VT_TX_CONTRACT ||
-        vt_tx_contract_decode(tx->payload, &p) != VT_OK ||
-        p.act != VT_CONTRACT_SEAL) {
-        return 0;
-    }
-    ask_status(cli, chain, &p.contract, status);
-    return strcmp(status, "paused") == 0;
-}
-
-/* vt_amendment_add writes each assignment below a section of its own. */
-static int ends_elections(const struct vt_tx *tx)
-{
-    static const char key[] = "[election]\nevery";
-    const uint8_t *end;
-    const uint8_t *at;
-    struct vt_tx_switch p;
-
-    if (tx->kind != VT_TX_SWITCH ||
-        vt_tx_switch_decode(tx->payload, &p) != VT_OK || p.options.len == 0 ||
-        vt_amendment_version(&p) >= VT_RULES_ENDINGS) {
-        return 0;
-    }
-    at = memmem(p.options.ptr, p.options.len, key, strlen(key));
-    if (at == NULL) {
-        return 0;
-    }
-    end = p.options.ptr + p.options.len;
-    at += strlen(key);
-    while (at < end && (*at == ' ' || *at == '=' || *at == '0')) {
-        at++;
-    }
-    return at == end || *at == '\n';
-}
-
-static void warn_of_endings(struct vt_cli *cli, const char *chain,
-                            const struct vt_tx *tx)
-{
-    if (seals_paused_contract(cli, chain, tx)) {
-        vt_cli_warn_of_old_rules(chain,
-                                 "a paused contract that is made immutable can "
-                                 "never be resumed, and keeps its funds");
-    }
-    if (ends_elections(tx)) {
-        vt_cli_warn_of_old_rules(
-            chain, "nobody can withdraw stake while elections are off");
-    }
-    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
-        if (vt_cli_extensions[i]->warn_of_loss != NULL &&
-            vt_cli_extensions[i]->warn_of_loss(cli, chain, tx) != 0) {
-            vt_cli_forget_error(cli);
-        }
-    }
-}
-
 /* Bytes that run later may find a contract at the address. A metered
  * transaction has been simulated, unless --gas sends it anyway. */
 static int runs_untried(const struct vt_cli *cli, const struct vt_tx *tx)
@@ -546,12 +466,10 @@ static int runs_untried(const struct vt_cli *cli, const struct vt_tx *tx)
 int vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
                         const struct vt_json *status, const struct vt_tx *tx)
 {
-    const int is_old = vt_json_u64_or(status, "rules", 1) < VT_RULES_ENDINGS;
     struct vt_tx_compound compound;
     struct vt_tx action;
 
-    if (check_payment(cli, chain, status, tx,
-                      !is_old && runs_untried(cli, tx)) != 0) {
+    if (check_payment(cli, chain, status, tx, runs_untried(cli, tx)) != 0) {
         return cli->exit_code;
     }
     if (tx->kind == VT_TX_COMPOUND &&
@@ -561,9 +479,6 @@ int vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
                 return cli->exit_code;
             }
         }
-    }
-    if (is_old) {
-        warn_of_endings(cli, chain, tx);
     }
     warn_of_empty_collection(cli, chain, tx);
     warn_if_not_frozen(cli, chain, tx);

@@ -16,7 +16,7 @@ enum vt_cli_recipient {
     VT_RECIPIENT_BURNS,
     VT_RECIPIENT_UNLISTED, /* The chain has not added its scheme. */
     VT_RECIPIENT_CONTRACT, /* It is not told of a plain payment. */
-    /* Rule version 3 refuses payments to these two. */
+    /* The ledger refuses payments to these two. */
     VT_RECIPIENT_RETIRED,
     VT_RECIPIENT_KEYLESS
 };
@@ -35,8 +35,8 @@ void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
     FLAG("other_key", "send although the recipient has replaced its key only " \
                       "on the parent chain")
 
-/* Takes the result of a request, and forgets the error if the node denies it,
- * does not run the chain or lacks the method. */
+/* Takes the result of a request, and forgets the error if the node denies it or
+ * does not run the chain. */
 int vt_cli_unless_withheld(struct vt_cli *cli, int code);
 /* Sets *differ if the account has replaced its key on the parent and has
  * another one, *there, on the subchain. A parent that the node withholds counts
@@ -68,8 +68,6 @@ void vt_cli_warn_of_prefix(struct vt_cli *cli, const char *typed);
 /* `asset` is any object of the node that has a `symbol`. */
 void vt_cli_warn_of_closed_origin(const struct vt_json *asset);
 
-/* Prints what goes wrong under the chain's rules, and how to upgrade them. */
-void vt_cli_warn_of_old_rules(const char *chain, const char *problem);
 /* Gives every warning for a transaction, which has its sender and payload.
  * `status` is the chain's answer to chain.status. Returns 0, or an exit code
  * for a payment that the chain would refuse and charge for, or that a replaced

@@ -47,12 +47,12 @@ echo "== both applications share the currency, and setup.sh can be repeated"
 as alice app publish cars
 set_up "$work/cars"
 set_up "$app"
-run vtchain account show "$(address alice)" --chain lending --json
-nonce=$(json .nonce)
+run vtchain chain status lending --json
+sent=$(json .txs_total)
 set_up "$work/cars"
 set_up "$app"
-run vtchain account show "$(address alice)" --chain lending --json
-same "$(json .nonce)" "$nonce" "the transactions of a repeated setup"
+run vtchain chain status lending --json
+same "$(json .txs_total)" "$sent" "the transactions of a repeated setup"
 run vtchain asset show "$(address alice)/DCNY" --chain lending --json
 yuan=$(json .id)
 house=cars/contracts/auction

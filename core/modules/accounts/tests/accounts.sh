@@ -210,9 +210,8 @@ finish_after 1 1 third
 finish_after 2 16 alice
 
 # Transfers that were signed before their recipient replaced its key.
-sed 's/= gold/= zinc/; /^rules/d' gold.ini >zinc.ini
+sed 's/= gold/= zinc/' gold.ini >zinc.ini
 expect 0 vtchain chain create zinc --genesis zinc.ini --validators node1 --key alice
-has "$err" "zinc has rule version 1, but main has 3"
 until_true 60 vtchain move list --to-chain zinc
 for name in client fresh thief; do
     expect 0 vtchain key new "$name" --no-password
@@ -223,11 +222,11 @@ to_silver=$(vtchain move send "$client" 1 --to-chain silver --key bob --dry-run)
 expect 0 vtchain account rotate --to fresh --key client
 expect 0 vtchain tx submit "$to_zinc"
 refused other_key move finish 0 --to-chain zinc --key alice
-has "$out" "chain upgrade zinc --rules 3" "account rotate --chain zinc" "refunds it after its deadline"
+has "$out" "account rotate --chain zinc" "refunds it after its deadline"
 expect 0 vtchain move list --to-chain zinc --json
-same "$(json '.[0] | .state + " " + .reason')" "pending other_key" "the transfer to older rules"
+same "$(json '.[0] | .state + " " + .reason')" "pending other_key" "the transfer to the original key"
 refused other_key move send "$client" 1 --to-chain zinc --key alice
-has "$out" "chain upgrade zinc --rules 3"
+has "$out" "account rotate --chain zinc"
 
 # The old key gives the account away on a subchain, so no rotation is advised.
 expect 0 vtchain account rotate --to thief --key client --chain silver

@@ -141,6 +141,9 @@ static int read_chain(struct vt_release *r)
         return vt_cli_usage(cli, "publishing takes several transactions, so it "
                                  "needs a key and not a multisig account");
     }
+    /* By nonces, a second run sees what an interrupted one left pending, and
+     * knows a contract's address before it is deployed. */
+    cli->request.wants_nonces = 1;
     if (vt_remote_open(cli, &r->target) != 0 ||
         vt_remote_address(r->target, r->sender, &r->owner) != 0 ||
         vt_release_await_nonce(r, &nonce) != 0 ||

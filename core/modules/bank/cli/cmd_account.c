@@ -237,7 +237,7 @@ static void print_account(const struct vt_json *account)
 {
     static const struct vt_column fields[] = {
         {"address", "address", 0},
-        {"transactions sent", "nonce", 0},
+        {"nonce", "nonce", 0},
         {"next nonce", "next_nonce", 0},
         {"at height", "height", 0},
         {"proven by block", "verified.block_height", 0},

@@ -43,13 +43,9 @@ start_node 3
 ready 1 2 3
 
 echo "== proofs begin with rule version 3"
-require on_node 1 tx send "$carol" 1 --key carol
-expect 1 statement 1 "$carol" --proof
-has "$err" "rule version 3" "chain upgrade"
-require on_node 1 chain upgrade main --rules 3 --key alice
 has_new_rules()
 {
-    on_node 1 chain status main --json | satisfies '.rules == 3'
+    on_node 1 chain status main --json | satisfies '.rules >= 3'
 }
 eventually 120 has_new_rules
 
@@ -200,12 +196,11 @@ expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/journal.py" "$(api_of 1)" main 
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --events \
     "$(api_of 1)" main final transaction posting
 
-echo "== without the journal, an export shows what transactions state"
-expect 0 on_node 2 tx export "$bob" --out bob.csv --json
-same "$(json .journal)" false "the journal of a validator that is no data node"
-expect 0 on_node 2 tx export "$bob"
-has "$err" "may not add up" "data or coordinator"
-has "$out" ",transfer,done,$alice,$bob,100,"
+echo "== without the journal, an export fails"
+expect 1 on_node 2 tx export "$bob" --out missing.csv --json
+same "$(json .error.code)" no_journal "the export of a validator that is no data node"
+has "$out" "data or coordinator"
+expect 1 test -e missing.csv
 
 echo "== a node that becomes a coordinator executes its blocks again"
 expect 1 statement 2 "$bob"

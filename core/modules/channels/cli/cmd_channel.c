@@ -81,10 +81,10 @@ void vt_cli_print_channel(const struct vt_json *channel)
 
 /* What is not given stays as it is; an open channel has no lists. */
 static int make_policy(struct vt_cli *cli, const struct vt_json *now,
-                       int is_escaped, struct vt_buf *payload)
+                       struct vt_buf *payload)
 {
     struct vt_buf names[VT_CHANNEL_LISTS];
-    struct vt_channel_text text = {.is_escaped = is_escaped};
+    struct vt_channel_text text = {.is_listed = 0};
     struct vt_err err = VT_ERR_INIT;
     vt_status status;
 
@@ -110,57 +110,18 @@ static int make_policy(struct vt_cli *cli, const struct vt_json *now,
     return vt_cli_check(cli, status, &err);
 }
 
-static int needs_upgrade(const struct vt_buf *payload, struct vt_view *name)
-{
-    struct vt_tx_channel policy;
-
-    return vt_tx_channel_decode(vt_buf_view(payload), &policy) == VT_OK &&
-           vt_channel_needs_upgrade(&policy, name);
-}
-
-/* Writes the policy again with escapes, if the chain's rules need them. */
-static int fit_version(struct vt_cli *cli, const struct vt_json *now,
-                       struct vt_buf *payload)
-{
-    SCOPED_JSON status = NULL;
-    int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-    const uint64_t version = vt_json_u64_or(status, "rules", 1);
-    struct vt_view name;
-
-    if (code != 0 || version >= VT_CHANNEL_UTF8_SINCE) {
-        return code;
-    }
-    vt_buf_clear(payload);
-    code = make_policy(cli, now, 1, payload);
-    if (code == 0 && needs_upgrade(payload, &name)) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "needs_upgrade",
-                           "'%.*s' is too long for rule version 1: run "
-                           "`vtchain chain upgrade %s "
-                           "--rules %u` first",
-                           (int)name.len, (const char *)name.ptr,
-                           vt_cli_chain(cli), VT_CHANNEL_UTF8_SINCE);
-    }
-    vt_cli_note(cli, "nodes of release 0.1.0 do not admit organisations with "
-                     "commas or other than ASCII characters");
-    return code;
-}
-
 static int vt_cmd_channel_set(struct vt_cli *cli)
 {
     SCOPED_BUF payload = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
     SCOPED_JSON now = vt_cli_ask_chain(cli, "chain.channel");
-    int code =
-        now == NULL ? cli->exit_code : make_policy(cli, now, 0, &payload);
+    const int code =
+        now == NULL ? cli->exit_code : make_policy(cli, now, &payload);
     struct vt_err doubt = VT_ERR_INIT;
-    struct vt_view name;
 
     /* Also with --json and --quiet: a split name grants access to others. */
     if (vt_typed_names_doubt(vt_cli_text(cli, "organisations"), &doubt)) {
         (void)fprintf(stderr, "vtchain: warning: --organisations: %s\n",
                       doubt.text);
-    }
-    if (code == 0 && needs_upgrade(&payload, &name)) {
-        code = fit_version(cli, now, &payload);
     }
     return code != 0
                ? code

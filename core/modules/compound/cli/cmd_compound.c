@@ -195,7 +195,7 @@ static int estimate_gas(struct vt_cli *cli, struct vt_cli_send *send,
     vt_json_put_address(&m, "caller", &caller);
     vt_json_put_hex(&m, "payload", send->payload);
     code = vt_cli_call(cli, "tx.simulate", &m, VT_CLI_RUN_WAIT_MS, &outcome);
-    send->gas = vt_cli_gas_estimate(cli, outcome, vt_cli_given(cli, "nonce"));
+    send->gas = vt_cli_gas_estimate(cli, outcome);
     if (code == 0 && !vt_outcome_is_done(outcome)) {
         vt_cli_failure_text(outcome, vt_json_at(outcome, "run"), &why);
         code = vt_cli_fail(

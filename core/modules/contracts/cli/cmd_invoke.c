@@ -280,7 +280,7 @@ static int fail_with(struct vt_cli *cli, const char *code, const char *before,
     return vt_cli_report(cli, VT_EXIT_FAILED, &m);
 }
 
-static int estimate_gas(struct job *j, const char *advice, int is_exact)
+static int estimate_gas(struct job *j, const char *advice)
 {
     SCOPED_JSON outcome = NULL;
     int code;
@@ -291,7 +291,7 @@ static int estimate_gas(struct job *j, const char *advice, int is_exact)
         return fail_with(j->cli, vt_json_text_or(outcome, "code", "failed"),
                          "the transaction would fail with ", advice, outcome);
     }
-    j->call.gas = vt_cli_gas_estimate(j->cli, outcome, is_exact);
+    j->call.gas = vt_cli_gas_estimate(j->cli, outcome);
     vt_cli_trace(j->cli, "the estimated gas limit is %" PRIu64, j->call.gas);
     return code;
 }
@@ -349,8 +349,7 @@ static int send(struct job *j, const struct vt_action *before)
 
     if (!is_deferred && before == NULL && !vt_cli_given(cli, "gas") &&
         !vt_cli_request_id_is_used(cli, vt_cli_chain(cli)) &&
-        estimate_gas(j, "; nothing was sent (--gas sends it anyway)",
-                     vt_cli_given(cli, "nonce")) != 0) {
+        estimate_gas(j, "; nothing was sent (--gas sends it anyway)") != 0) {
         return cli->exit_code;
     }
     tx.gas = j->call.gas;
@@ -739,7 +738,7 @@ int vt_code_change_send(struct vt_target *t,
     struct job j;
     int code = begin_change(&j, t, change);
 
-    code = code != 0 ? code : estimate_gas(&j, "", 1);
+    code = code != 0 ? code : estimate_gas(&j, "");
     j.call.mode = VT_MODE_SEND;
     code = code != 0 ? code : t->ops->invoke(t, &j.call, &outcome);
     if (code == 0 && !vt_outcome_is_done(outcome)) {

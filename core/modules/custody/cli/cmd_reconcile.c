@@ -13,7 +13,6 @@
 struct review {
     struct vt_cli *cli;
     uint64_t paused_ms;
-    int has_batches;           /* by the rule version */
     uint64_t surveyed_network; /* that of the argument, or 0 */
     struct vt_json *assets;
     struct vt_buf obstacles; /* each ends with "; " */
@@ -30,7 +29,7 @@ static int is_with_governors(const struct vt_json *asset)
  * operators have looked for deposits without an owner. */
 static int is_paused_unseen(const struct review *r, const struct vt_json *asset)
 {
-    return r->has_batches && vt_json_text_is(asset, "paused", "shortfall") &&
+    return vt_json_text_is(asset, "paused", "shortfall") &&
            vt_json_u64_or(asset, "audited_ms", 0) < r->paused_ms &&
            vt_json_u64_or(asset, "terms.network", 0) != r->surveyed_network;
 }
@@ -114,8 +113,7 @@ static int is_known_unpaid(struct review *r, const struct vt_json *payout)
         is_whole |=
             vt_json_text_is(asset, "asset", id) && !is_with_governors(asset);
     }
-    if (r->has_batches && is_whole &&
-        vt_json_u64_or(payout, "to_vault", 0) == 0 &&
+    if (is_whole && vt_json_u64_or(payout, "to_vault", 0) == 0 &&
         vt_cli_look_up(r->cli, "custody.costs", &costs, AS_TEXT("asset", id)) !=
             0) {
         vt_cli_forget_error(r->cli);
@@ -153,15 +151,14 @@ static int review_payouts(struct review *r, const struct vt_json *network)
 static int review_record(struct review *r, const struct vt_json *status,
                          const struct vt_json *networks)
 {
-    enum vt_restore_record record;
-    const int code = vt_cli_restore_record(r->cli, status, &record);
+    int is_recorded;
+    const int code = vt_cli_restore_record(r->cli, status, &is_recorded);
     int has_vault = 0;
 
-    r->has_batches = code == 0 && record != VT_RECORD_IMPOSSIBLE;
     VT_JSON_FOR (network, networks) {
         has_vault |= vt_json_u64_or(network, "vault", 0) != 0;
     }
-    if (record == VT_RECORD_ABSENT && has_vault) {
+    if (!is_recorded && has_vault) {
         (void)vt_buf_printf(&r->obstacles,
                             "the chain has no record of the restore yet, so "
                             "start an operator on this node, or let a governor "
@@ -244,7 +241,7 @@ const struct vt_cli_command vt_cli_reconcile_commands[] = {
          "During the pause the operators sign and send nothing. They "
          "read the outside ledgers again, report what was paid, and "
          "count the vaults. This command checks that each asset is whole "
-         "or paused on the chain, and from rule version 3 that the chain has a "
+         "or paused on the chain, and that the chain has a "
          "record of the restore. It then ends the node's pause. Run it "
          "on every restored node, with the right administer.",
      .args = {OPTIONAL_ARG("NETWORK", "an outside network in which to look for "

@@ -178,7 +178,6 @@ static int put_strays(struct vt_cli *cli, const struct vt_json *asset,
     return code;
 }
 
-/* What rule version 3 adds. */
 static int put_findings(struct vt_cli *cli, const struct vt_json *asset,
                         uint32_t decimals, struct vt_json_maker *m)
 {

@@ -109,26 +109,16 @@ static int is_public(const struct vt_outside_network *n)
            strcmp(n->identity, "eip155:1337") != 0;
 }
 
-/* The chain passes over block 0, and before rule version 3 over any block. */
+/* The chain passes over block 0. */
 static int check_later_block(struct vt_cli *cli, const struct vt_json *network,
                              uint64_t from_block)
 {
     const uint64_t height = vt_json_u64_or(network, "height", 0);
-    SCOPED_JSON status = NULL;
     SCOPED_JSON tally = NULL;
 
     if (!vt_cli_given(cli, "from_block") || from_block == height ||
-        vt_cli_request_id_is_used(cli, vt_cli_chain(cli)) ||
-        vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0) {
+        vt_cli_request_id_is_used(cli, vt_cli_chain(cli))) {
         return cli->exit_code;
-    }
-    if (vt_json_u64_or(status, "rules", 1) < VT_RULES_CUSTODY_CHECKS) {
-        return vt_cli_fail(
-            cli, VT_EXIT_FAILED, "custody_fixed",
-            "--from-block: the operators are at block %" PRIu64
-            ", and moving them needs rule version 3; leave the option out, or "
-            "go back with `vtchain settlement pause` and `resume --rescan`",
-            height);
     }
     if (from_block == 0 &&
         vt_cli_look_up(cli, "custody.tally", &tally,
@@ -451,7 +441,7 @@ const struct vt_cli_command vt_cli_custody_setup_commands[] = {
     {.path = "settlement vault",
      .summary = "approve a network's first or next vault, as a governor",
      .details =
-         MOTION "Its operators take over, from rule version 3 once all of them "
+         MOTION "Its operators take over once all of them "
                 "have proven their keys. They then sweep the earlier vaults.",
      .args = {VAULT_ARGS},
      .options = {STRING("locator", "HEX", "what `settlement deploy` printed"),
@@ -463,7 +453,7 @@ const struct vt_cli_command vt_cli_custody_setup_commands[] = {
     {.path = "settlement asset",
      .summary = "approve an outside asset or its new limits, as a governor",
      .details = MOTION
-     "From rule version 3, it opens once the operators have checked it, and "
+     "It opens once the operators have checked it, and "
      "can be corrected until then. Later, only the amounts can change.",
      .args = {ARG("SYMBOL", "its symbol on this chain"), NETWORK_ARG},
      .options = {OPTION("decimals", VT_T_UINT, VT_KF_REQUIRED, NULL, "0..18",

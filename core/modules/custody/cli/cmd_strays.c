@@ -41,8 +41,7 @@ static int read_claim(struct vt_cli *cli, struct vt_tx_stray_claim *p)
 {
     SCOPED_JSON network = NULL;
 
-    if (vt_cli_require_checks(cli, "a stray deposit") != 0 ||
-        vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &network) != 0) {
+    if (vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &network) != 0) {
         return cli->exit_code;
     }
     p->network = (uint32_t)vt_json_u64_or(network, "number", 0);
@@ -284,8 +283,7 @@ static int cmd_assign(struct vt_cli *cli)
     struct vt_tx_stray_assign p = {.token = ""};
     SCOPED_JSON network = NULL;
 
-    if (vt_cli_require_checks(cli, "a stray deposit") != 0 ||
-        vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &network) != 0 ||
+    if (vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &network) != 0 ||
         vt_cli_key_or_address(cli, vt_cli_arg(cli, 2), &p.account) != 0) {
         return cli->exit_code;
     }
@@ -312,7 +310,7 @@ const struct vt_cli_command vt_cli_strays_commands[] = {
     {.path = "settlement claim",
      .summary = "credit a stray deposit to its account",
      .details = "Anybody may claim one for its owner if it has become an "
-                "ordinary deposit. It needs rule version 3.",
+                "ordinary deposit.",
      .args = {NETWORK_ARG, STRAY_ARG},
      .options = {STRING("owner", "ACCOUNT", "its owner; the sender by default"),
                  ACTION_OPTIONS, TX_OPTIONS},
@@ -322,8 +320,7 @@ const struct vt_cli_command vt_cli_strays_commands[] = {
     {.path = "settlement return",
      .summary = "pay one's stray deposit out to an outside address",
      .details = "The fee comes out of the funds. For an unlisted token, it "
-                "comes out of the sender's balance of the network's coin. It "
-                "needs rule version 3.",
+                "comes out of the sender's balance of the network's coin.",
      .args = {NETWORK_ARG, STRAY_ARG,
               ARG("ADDRESS", "the recipient on the outside ledger")},
      .options = {STRING("amount", "AMOUNT",

@@ -107,8 +107,8 @@ static int cmd_quote(struct vt_cli *cli)
                ? vt_cli_show_fields(cli, quote, VT_COLUMNS(fields))
                : vt_cli_failed(cli,
                                "there is no quote for %s: it is not open yet, "
-                               "or this is no full node of release 0.3.0 or "
-                               "later; see `vtchain settlement reserves`",
+                               "or this is no full node; see `vtchain "
+                               "settlement reserves`",
                                asset.symbol);
 }
 
@@ -506,12 +506,6 @@ static int boost(struct vt_cli *cli, const struct vt_json *payout,
         .owner = *owner, .number = raise->number, .asset = raise->asset};
     struct vt_tx_payout_boost first;
 
-    if (vt_cli_require_checks(
-            cli,
-            "a raise for another account, or on a ledger with accounts,") !=
-        0) {
-        return cli->exit_code;
-    }
     if (vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_PAYOUT_BOOST,
                              &first)) {
         p.amount = first.amount;
@@ -525,7 +519,6 @@ static int boost(struct vt_cli *cli, const struct vt_json *payout,
     return vt_cli_send(cli, VT_TX_PAYOUT_BOOST, &p);
 }
 
-/* An owner's raise with coins is the only one that rule version 2 has. */
 static int cmd_raise(struct vt_cli *cli)
 {
     SCOPED_JSON payout = NULL;

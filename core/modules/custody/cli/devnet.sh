@@ -128,14 +128,9 @@ start_services()
     # markets need that.
     await "check of LTC by the operators" "$program" settlement quote LTC
     await "check of ETH by the operators" "$program" settlement quote ETH
-    # A kept chain of rule version 2 refuses a report that has a currency.
-    currencies="currency:USD=1 currency:CNY=0.14"
-    # shellcheck disable=SC2086
-    as demo-feeder1 rates feed $currencies || currencies=
     for n in 1 2 3; do
-        # shellcheck disable=SC2086
-        start feeders "$program" rates feed BVC=1 LTC=80 ETH=2400 $currencies --every 1m \
-            --key "demo-feeder$n" --keys "$keys"
+        start feeders "$program" rates feed BVC=1 LTC=80 ETH=2400 currency:USD=1 currency:CNY=0.14 \
+            --every 1m --key "demo-feeder$n" --keys "$keys"
     done
 }
 

@@ -36,7 +36,7 @@ static void name_address(struct vt_operator *op, const struct vt_json *slot)
     memcpy(p->destination, named.address, VT_OUTSIDE_TEXT_MAX);
     memcpy(p->memo, named.memo, VT_OUTSIDE_TEXT_MAX);
     memcpy(both.plain, named.plain, VT_OUTSIDE_TEXT_MAX);
-    if (op->now.has_checks && both.plain[0] != '\0') {
+    if (both.plain[0] != '\0') {
         (void)vt_operator_send(op, VT_TX_REPORT_ADDRESSES, &both,
                                "reported address %s for slot %" PRIu32,
                                both.plain, p->slot);
@@ -133,8 +133,7 @@ vt_status vt_operator_report_stray(struct vt_operator *op,
         .network = op->now.number, .slot = event->slot, .coin = event->id};
     uint32_t code;
 
-    if (!op->now.has_checks ||
-        !vt_run_read_amount(event->amount_be, &p.units) ||
+    if (!vt_run_read_amount(event->amount_be, &p.units) ||
         vt_operator_is_dust(op, event->token, p.units) ||
         (event->kind == VT_AD_STRAY &&
          vt_snapshot_asset(&op->now, "terms.token", event->token) == NULL)) {

@@ -67,27 +67,12 @@ int vt_cli_optional(struct vt_cli *cli, int code)
     int64_t refusal = 0;
 
     (void)vt_json_get_i64(cli->details, "node.code", &refusal, NULL);
-    if (code != 0 &&
-        (refusal == VT_RPC_METHOD || refusal == VT_RPC_DENIED ||
-         refusal == VT_RPC_ELSEWHERE || refusal == VT_RPC_NOT_FOUND)) {
+    if (code != 0 && (refusal == VT_RPC_DENIED || refusal == VT_RPC_ELSEWHERE ||
+                      refusal == VT_RPC_NOT_FOUND)) {
         vt_cli_forget_error(cli);
         return 0;
     }
     return code;
-}
-
-int vt_cli_require_checks(struct vt_cli *cli, const char *what)
-{
-    SCOPED_JSON status = NULL;
-    const int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-
-    return code != 0 ||
-                   vt_json_u64_or(status, "rules", 1) >= VT_RULES_CUSTODY_CHECKS
-               ? code
-               : vt_cli_failed(cli,
-                               "%s needs rule version 3; the governors can run "
-                               "`vtchain chain upgrade %s --rules 3`",
-                               what, vt_cli_chain(cli));
 }
 
 int vt_cli_waits(struct vt_cli *cli, const struct vt_address *account,
@@ -194,19 +179,16 @@ int vt_cli_has_no_outcome(const struct vt_cli *cli)
             vt_cli_given(cli, "add_to"));
 }
 
-/* A node that lacks the method cannot run a chain of that rule version. */
 int vt_cli_restore_record(struct vt_cli *cli, const struct vt_json *status,
-                          enum vt_restore_record *out)
+                          int *is_recorded)
 {
     SCOPED_JSON record = NULL;
-    int code;
+    const int code =
+        vt_cli_check_rules(cli, vt_cli_chain(cli), status) != 0
+            ? cli->exit_code
+            : vt_cli_look_up(cli, "custody.restore", &record, NO_MEMBERS);
 
-    *out = VT_RECORD_IMPOSSIBLE;
-    if (vt_json_u64_or(status, "rules", 1) < VT_RULES_RESTORES) {
-        return 0;
-    }
-    code = vt_cli_look_up(cli, "custody.restore", &record, NO_MEMBERS);
-    *out = record != NULL ? VT_RECORD_PRESENT : VT_RECORD_ABSENT;
+    *is_recorded = record != NULL;
     return code;
 }
 

@@ -19,11 +19,9 @@ int vt_cli_network(struct vt_cli *cli, const char *name, uint64_t number,
  * only its symbol. */
 int vt_cli_outside_asset(struct vt_cli *cli, const char *name,
                          struct vt_cli_asset *asset, struct vt_json **out);
-/* Takes the result of a query that an older node, an older rule version or a
- * light node lacks, and forgets such a failure. */
+/* Takes the result of a query that a light node lacks or the caller may not
+ * make, and forgets such a failure. */
 int vt_cli_optional(struct vt_cli *cli, int code);
-/* Refuses, before it costs a fee, what rule version 2 does not know. */
-int vt_cli_require_checks(struct vt_cli *cli, const char *what);
 /* Gives an array from custody.waiting, or NULL if the node cannot tell. A NULL
  * account stands for all. */
 int vt_cli_waits(struct vt_cli *cli, const struct vt_address *account,
@@ -51,14 +49,10 @@ int vt_cli_destination(struct vt_cli *cli, const char *text,
 /* Whether the command only prepares its transaction, or does not wait for it.
  */
 int vt_cli_has_no_outcome(const struct vt_cli *cli);
-/* What the chain says about restores. `status` is an answer of chain.status. */
-enum vt_restore_record {
-    VT_RECORD_IMPOSSIBLE, /* under its rule version */
-    VT_RECORD_ABSENT,
-    VT_RECORD_PRESENT
-};
+/* Whether the chain has the record of a restore. `status` is an answer of
+ * chain.status. */
 int vt_cli_restore_record(struct vt_cli *cli, const struct vt_json *status,
-                          enum vt_restore_record *out);
+                          int *is_recorded);
 /* A whole number in an argument. `what` names it in errors. */
 int vt_cli_number(struct vt_cli *cli, const char *what, const char *text,
                   uint64_t max, uint64_t *out);

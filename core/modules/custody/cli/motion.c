@@ -21,7 +21,6 @@ enum vt_motion_stage vt_cli_stage_of(const struct vt_json *proposal,
     return VT_MOTION_REFUSED;
 }
 
-/* The outcome of rule version 2 does not say whether the motion has passed. */
 static int find_stage(struct vt_cli *cli, const struct vt_cli_motion *motion,
                       const struct vt_json *outcome, struct vt_buf *text,
                       enum vt_motion_stage *stage)

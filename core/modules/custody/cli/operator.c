@@ -116,8 +116,7 @@ uint32_t vt_operator_send(struct vt_operator *op, uint16_t kind,
 
 int vt_operator_has_batches(const struct vt_operator *op)
 {
-    return op->now.has_checks && op->now.has_coins &&
-           (op->adapter.table->flags & VT_ADF_BATCH) != 0;
+    return op->now.has_coins && (op->adapter.table->flags & VT_ADF_BATCH) != 0;
 }
 
 int vt_operator_starts_alone(const struct vt_operator *op,
@@ -233,9 +232,7 @@ static void check_assets(struct vt_operator *op)
 static void serve_asset(struct vt_operator *op, const struct vt_json *asset)
 {
     vt_operator_audit(op, asset, 0);
-    if (op->now.has_checks) {
-        vt_operator_balance(op, asset);
-    }
+    vt_operator_balance(op, asset);
     if (op->is_reorganised) {
         return;
     }
@@ -254,10 +251,8 @@ static void report(struct vt_operator *op)
     check_assets(op);
     vt_operator_name_addresses(op);
     vt_operator_scan(op);
-    if (op->now.has_checks) {
-        vt_operator_preview(op);
-        vt_operator_reread(op);
-    }
+    vt_operator_preview(op);
+    vt_operator_reread(op);
     VT_JSON_FOR (asset, op->now.assets) {
         if (vt_snapshot_is_open(&op->now, asset)) {
             serve_asset(op, asset);
@@ -322,10 +317,8 @@ static void work(struct vt_operator *op)
     if (!op->is_reorganised) {
         vt_operator_pay(op);
     }
-    if (op->now.has_checks) {
-        vt_operator_mend(op);
-    }
-    if (op->now.has_checks && is_reporter) {
+    vt_operator_mend(op);
+    if (is_reporter) {
         vt_operator_publish(op);
     }
 }
@@ -334,7 +327,7 @@ static void work(struct vt_operator *op)
  * lacks it. */
 static void record_restore(struct vt_operator *op)
 {
-    if (op->now.is_restored && op->now.record == VT_RECORD_ABSENT &&
+    if (op->now.is_restored && !op->now.is_recorded &&
         vt_operator_own(op, vt_json_at(op->now.network, "progress")) != NULL) {
         (void)vt_operator_send(op, VT_TX_REPORT_RESTORE, &op->now.number,
                                "recorded the restore on the chain");

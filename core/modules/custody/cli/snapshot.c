@@ -318,19 +318,17 @@ static int ask(struct vt_cli *cli, struct vt_custody_snapshot *s)
         vt_cli_scan(cli, "custody.vaults", &s->vault_list,
                     AS_NUMBER("network", s->number)) != 0 ||
         vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0 ||
-        vt_cli_restore_record(cli, status, &s->record) != 0) {
+        vt_cli_restore_record(cli, status, &s->is_recorded) != 0) {
         return cli->exit_code;
     }
     s->paused_ms = vt_json_u64_or(status, "custody_paused_ms", 0);
-    s->is_restored = s->record == VT_RECORD_PRESENT ||
-                     vt_json_u64_or(status, "custody_restored_ms", 0) != 0;
-    s->has_checks = s->record != VT_RECORD_IMPOSSIBLE;
+    s->is_restored =
+        s->is_recorded || vt_json_u64_or(status, "custody_restored_ms", 0) != 0;
     /* A check names its proposal's revision, so the terms must not be older. */
-    if (s->has_checks &&
-        (vt_cli_look_up(cli, "custody.vault_proposal", &s->vault_proposal,
-                        AS_NUMBER("network", s->number)) != 0 ||
-         vt_cli_scan(cli, "custody.asset_proposals", &s->asset_proposals,
-                     NO_MEMBERS) != 0)) {
+    if (vt_cli_look_up(cli, "custody.vault_proposal", &s->vault_proposal,
+                       AS_NUMBER("network", s->number)) != 0 ||
+        vt_cli_scan(cli, "custody.asset_proposals", &s->asset_proposals,
+                    NO_MEMBERS) != 0) {
         return cli->exit_code;
     }
     return vt_cli_scan(cli, "custody.assets", &s->assets, NO_MEMBERS);

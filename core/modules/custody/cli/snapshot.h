@@ -18,12 +18,11 @@ struct vt_custody_snapshot {
      * the withdrawals that are in a batch. */
     struct vt_json *network, *vault_list, *assets, *queue;
     struct vt_json *vault_proposal, *asset_proposals; /* may be NULL */
-    int has_checks; /* the rule version is VT_RULES_CUSTODY_CHECKS or later */
     uint32_t number;
     int has_coins;
     uint64_t paused_ms; /* since when the node pauses custody; or 0 */
     int is_restored;    /* by the node's mark or the chain's record */
-    enum vt_restore_record record;
+    int is_recorded;    /* The chain has that record. */
     struct vt_ad_vault vaults[VT_VAULTS_MAX]; /* vault N is at N - 1 */
     uint32_t vault_count;
     struct vt_ad_payout *payouts; /* one for each item of the queue */

@@ -85,10 +85,7 @@ struct vt_ad_scan vt_operator_range(const struct vt_operator *op,
                                     struct vt_tab payouts,
                                     struct vt_ad_vault vaults[VT_VAULTS_MAX])
 {
-    /* The size tells the adapter whether the chain takes strays. */
-    range.size = op->now.has_checks
-                     ? VT_UPTO(struct vt_ad_scan, tokens)
-                     : VT_UPTO(struct vt_ad_scan, is_after_restore);
+    range.size = VT_UPTO(struct vt_ad_scan, tokens);
     range.is_after_restore = op->now.is_restored != 0;
     range.vaults = watched_vaults(&op->now, vaults);
     range.payouts = payouts;

@@ -116,9 +116,6 @@ static int send_order(struct vt_cli *cli, enum vt_side side)
     if (p->type != VT_ORDER_MARKET) {
         vt_cli_note(cli, "the order's id is %" PRIu64, p->id);
     }
-    if (!is_repeat) {
-        vt_cli_order_warn(cli, &order);
-    }
     return vt_cli_order_send(cli, &order);
 }
 

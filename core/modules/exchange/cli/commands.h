@@ -12,8 +12,6 @@
 #include "modules/exchange/exchange.h"
 #include "modules/rates/cli/prices.h"
 
-int vt_cli_rule_version(struct vt_cli *cli, uint32_t *out);
-
 /* Sends a payment with enough gas for a book that moves a little. Works as
  * vt_cli_send. */
 int vt_cli_trade_send(struct vt_cli *cli, uint16_t kind, const void *record,
@@ -22,16 +20,14 @@ int vt_cli_trade_send(struct vt_cli *cli, uint16_t kind, const void *record,
 struct vt_cli_order {
     struct vt_tx_order terms;
     struct vt_cli_asset base, quote;
-    uint32_t rules; /* the chain's rule version */
 };
 /* The same for an order. */
 int vt_cli_order_send(struct vt_cli *cli, const struct vt_cli_order *order);
 
 /* order_checks.c */
-/* Sets order->rules, and fails if the pair trades only the other way round. */
-int vt_cli_order_check_pair(struct vt_cli *cli, struct vt_cli_order *order);
-/* Warns on stderr if old rules would break the limit or drop the rest. */
-void vt_cli_order_warn(struct vt_cli *cli, const struct vt_cli_order *order);
+/* Fails if the pair trades only the other way round. */
+int vt_cli_order_check_pair(struct vt_cli *cli,
+                            const struct vt_cli_order *order);
 /* The `put_more` of a vt_cli_send, whose context is the order. */
 void vt_cli_order_put_outcome(const void *context, const struct vt_json *run,
                               struct vt_json_maker *m);

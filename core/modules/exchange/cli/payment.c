@@ -21,7 +21,6 @@ static int ask_quote(struct vt_cli *cli, const struct vt_cli_payment *p,
     struct vt_json_maker m;
     struct vt_address payer = {{0}};
     const char *outcome;
-    uint32_t rules;
 
     if (!converts(p)) {
         vt_json_begin(&m);
@@ -29,12 +28,8 @@ static int ask_quote(struct vt_cli *cli, const struct vt_cli_payment *p,
         *quote = vt_cli_made(cli, &m);
         return *quote != NULL ? 0 : cli->exit_code;
     }
-    if (vt_cli_rule_version(cli, &rules) != 0) {
-        return cli->exit_code;
-    }
     vt_cli_chain_params(cli, &m);
-    if (rules >= VT_RULES_MARKET_TERMS &&
-        vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &payer)) {
+    if (vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &payer)) {
         vt_json_put_address(&m, "caller", &payer);
     }
     vt_json_put_hash(&m, "asset", &p->wanted.id);

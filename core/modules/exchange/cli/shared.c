@@ -8,15 +8,6 @@
 
 #define SPARE_ORDERS 8u
 
-int vt_cli_rule_version(struct vt_cli *cli, uint32_t *out)
-{
-    SCOPED_JSON status = NULL;
-    const int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-
-    *out = (uint32_t)vt_json_u64_or(status, "rules", 1);
-    return code;
-}
-
 static int send_record(struct vt_cli *cli, struct vt_cli_send send,
                        const void *record)
 {

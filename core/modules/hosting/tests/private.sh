@@ -94,13 +94,16 @@ expect 0 cmp record copy
 expect 0 sh -c "vtchain file get $id - --key alice | cmp - record"
 
 # Repeating the command finds the same file, and has nothing left to send.
-nonce=$(vtchain account show "$alice" --json | jq -e .next_nonce) || fail nonce
+sent_by_alice()
+{
+    vtchain tx export "$alice" 2>/dev/null | cut -d, -f4,7 | grep ",$alice"
+}
+sent=$(sent_by_alice) || fail "no export"
 expect 0 vtchain file put record --readers bob --key alice --json
 same "$(json .id)" "$id" "the id on repeating"
 expect 0 vtchain file put record --private --key alice
 has "$err" "$bob still has an earlier grant"
-expect 0 vtchain account show "$alice" --json
-same "$(json .next_nonce)" "$nonce" "transactions on repeating"
+same "$(sent_by_alice)" "$sent" "transactions on repeating"
 
 refused 1 no_grant file get "$id" denied --key stranger
 has "$out" "vtchain file grant $id"

@@ -183,8 +183,7 @@ static int compare_past(struct vt_cli *cli, const struct vt_move_leg *leg,
     return 0;
 }
 
-/* There is nothing to compare if the leg leads to no registered subchain, or if
- * the node is of an older release. */
+/* There is nothing to compare if the leg leads to no registered subchain. */
 static int compare_attesters(struct vt_cli *cli, const struct vt_move_leg *leg,
                              enum difference *out)
 {
@@ -199,9 +198,6 @@ static int compare_attesters(struct vt_cli *cli, const struct vt_move_leg *leg,
         return cli->exit_code;
     }
     epoch = vt_json_item(epochs, vt_json_count(epochs) - 1);
-    if (vt_json_text_or(epoch, "attestation_quorum", NULL) == NULL) {
-        return 0;
-    }
     if (vt_cli_query(cli, "exit.get", &known, AS_TEXT("chain", leg->from),
                      AS_TEXT("name", leg->to)) != 0) {
         if (strcmp(cli->code, "not_found") != 0) {

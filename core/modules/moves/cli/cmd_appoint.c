@@ -188,7 +188,7 @@ const struct vt_cli_command vt_cli_appoint_commands[] = {
          "reads the current validators from the node, which "
          "must run both chains. They can then release all that is locked for "
          "the subchain, so use a node that you trust, and compare the keys "
-         "first with --dry-run. Needs rule version 3.",
+         "first with --dry-run.",
      .args = {ARG("NAME", "name of the subchain")},
      .options = {FLAG("force", "vote although the node is behind or has pruned "
                                "the block that it must check"),

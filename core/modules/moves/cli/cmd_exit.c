@@ -111,21 +111,16 @@ static int vt_cmd_exit_show(struct vt_cli *cli)
 
 /* ---- closing ------------------------------------------------------------- */
 
-/* It writes to stderr, also with --json, and never fails the command, because
- * a node of an older release does not know the method. */
-static void tell_funds(struct vt_cli *cli, int is_sent)
+/* It writes to stderr, also with --json, and never fails the command, which has
+ * sent its transaction. */
+static void tell_funds(struct vt_cli *cli)
 {
     SCOPED_BUF text = VT_BUF_INIT(1u << 20);
     SCOPED_JSON exit = NULL;
-    int has_exit;
 
     (void)vt_cli_query(cli, "exit.get", &exit,
                        AS_TEXT("name", vt_cli_arg(cli, 0)));
     vt_cli_forget_error(cli);
-    has_exit = exit != NULL && vt_json_bool_or(exit, "has_exit", 0);
-    if (exit == NULL || has_exit != is_sent) {
-        return;
-    }
     VT_JSON_FOR (asset, vt_json_at(exit, "escrow")) {
         vt_json_expand(asset, "  {left} {symbol} are locked for it\n", &text);
     }
@@ -140,16 +135,11 @@ static void tell_funds(struct vt_cli *cli, int is_sent)
     }
     vt_json_expand(
         exit,
-        has_exit ? "Holders can move their funds home while it runs. After "
-                   "that they claim them with `vtchain exit claim {name} "
-                   "ADDRESS`.\n"
-                 : "Archiving strands these funds, because this chain's rules "
-                   "have no exit. Holders can claim them only after `vtchain "
-                   "chain upgrade` and `vtchain exit request {name}`.\n",
+        "Holders can move their funds home while it runs. After that they "
+        "claim them with `vtchain exit claim {name} ADDRESS`.\n",
         &text);
-    (void)fprintf(stderr, "%ssubchain %s has funds on %s:\n%s",
-                  has_exit ? "" : "warning: ", vt_cli_arg(cli, 0),
-                  vt_cli_chain(cli), vt_buf_text(&text));
+    (void)fprintf(stderr, "subchain %s has funds on %s:\n%s",
+                  vt_cli_arg(cli, 0), vt_cli_chain(cli), vt_buf_text(&text));
 }
 
 static int vt_cmd_chain_archive(struct vt_cli *cli)
@@ -164,10 +154,9 @@ static int vt_cmd_chain_archive(struct vt_cli *cli)
                                 "a chain has a name of lowercase letters, "
                                 "digits and hyphens that starts with a letter");
     }
-    tell_funds(cli, 0);
     code = vt_cli_send(cli, VT_TX_SUBCHAIN, &p);
     if (code == 0) {
-        tell_funds(cli, 1);
+        tell_funds(cli);
     }
     return code;
 }

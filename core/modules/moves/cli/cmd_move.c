@@ -25,7 +25,7 @@
 
 /* ---- move finish --------------------------------------------------------- */
 
-/* A node that is older, or does not run that parent, cannot tell. */
+/* A node that does not run that parent cannot tell. */
 static int note_if_closed(struct vt_cli *cli, const char *parent,
                           const char *subchain, const char **closed)
 {
@@ -73,6 +73,28 @@ static int vt_cmd_move_finish(struct vt_cli *cli)
 
 /* ---- move send ----------------------------------------------------------- */
 
+/* On a subchain, people mean its own token as often as the parent's. */
+static int choose_asset(struct vt_cli *cli, struct vt_cli_asset *out)
+{
+    SCOPED_JSON status = NULL;
+
+    if (vt_cli_given(cli, "asset")) {
+        return vt_cli_asset_get(cli, vt_cli_text(cli, "asset"), out);
+    }
+    if (vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0) {
+        return cli->exit_code;
+    }
+    return vt_json_text_or(status, "parent", "")[0] == '\0'
+               ? vt_cli_asset_get(
+                     cli, vt_json_text_or(status, "token.symbol", ""), out)
+               : vt_cli_usage(cli,
+                              "a transfer from subchain %s needs --asset, "
+                              "because it could mean the token of either "
+                              "chain; `vtchain account show ADDRESS --chain "
+                              "%s` lists what an account holds",
+                              vt_cli_chain(cli), vt_cli_chain(cli));
+}
+
 static int read_order(struct vt_cli *cli, struct vt_tx_move *p,
                       struct vt_cargo *cargo)
 {
@@ -80,7 +102,7 @@ static int read_order(struct vt_cli *cli, struct vt_tx_move *p,
 
     *p = (struct vt_tx_move){.act = VT_MOVE_SEND};
     if (vt_cli_address(cli, vt_cli_arg(cli, 0), &p->to) != 0 ||
-        vt_cli_asset_get(cli, vt_cli_text(cli, "asset"), &cargo->asset) != 0 ||
+        choose_asset(cli, &cargo->asset) != 0 ||
         vt_cli_amount(cli, vt_cli_arg(cli, 1), &cargo->asset, &p->amount) !=
             0) {
         return cli->exit_code;
@@ -95,7 +117,6 @@ static int read_order(struct vt_cli *cli, struct vt_tx_move *p,
     return 0;
 }
 
-/* The default asset is not that of `tx send`, so the user may mean another. */
 static int explain_refusal(struct vt_cli *cli, const struct vt_journey *j)
 {
     char text[256];
@@ -123,30 +144,21 @@ static int fail_number_used(struct vt_cli *cli, const struct vt_journey *j)
                      "the number");
 }
 
-/* Older rules take no transfer that names a key. Only original keys rule there,
- * so an account that has returned to that one needs no such protection. */
 static int choose_act(struct vt_cli *cli, const struct vt_move_leg *leg,
                       struct vt_tx_move *p)
 {
-    SCOPED_JSON there = NULL;
     struct vt_address key;
     int is_replaced = 0;
+    const int code =
+        vt_cli_flag(cli, "other_key")
+            ? vt_cli_ruling_key(cli, leg->from, &p->to, &is_replaced, &key)
+            : 0;
 
-    if (vt_cli_move_needed_key(cli, leg->from, &p->to, &is_replaced, &key) !=
-            0 ||
-        (is_replaced && vt_cli_chain_status(cli, leg->to, &there) != 0)) {
-        return cli->exit_code;
-    }
-    if (is_replaced &&
-        (vt_cli_flag(cli, "other_key") ||
-         (vt_address_eq(&key, &p->to) &&
-          vt_json_u64_or(there, "rules", 1) < VT_RULES_KEYED_MOVES))) {
-        p->act = VT_MOVE_SEND_ANY_KEY;
-    }
-    return 0;
+    p->act = is_replaced ? VT_MOVE_SEND_ANY_KEY : VT_MOVE_SEND;
+    return code;
 }
 
-/* The act depends on keys and rules, which may have changed since the first
+/* The act depends on keys, which may have changed since the first
  * attempt under this request id. The id is spent, so the other act can only
  * fetch that attempt's outcome. */
 static int send_either_act(struct vt_cli *cli, struct vt_cli_send send,
@@ -269,8 +281,8 @@ static int check_recipient_key(struct vt_cli *cli,
     int is_replaced = 0;
 
     for (size_t i = 0; i < legs->count && !vt_cli_flag(cli, "other_key"); i++) {
-        if (vt_cli_move_needed_key(cli, legs->at[i].from, to, &is_replaced,
-                                   &here) != 0 ||
+        if (vt_cli_ruling_key(cli, legs->at[i].from, to, &is_replaced, &here) !=
+                0 ||
             vt_cli_owner_key(cli, end, to, &there) != 0) {
             return cli->exit_code;
         }
@@ -522,8 +534,7 @@ const struct vt_cli_command vt_cli_move_commands[] = {
      .summary = "transfer an amount to an account on another chain",
      .details =
          "The amount is locked on --chain and arrives on --to-chain as an "
-         "asset labelled SYMBOL@CHAIN. From rule version 3, the way between "
-         "two "
+         "asset labelled SYMBOL@CHAIN. The way between two "
          "subchains leads through your own account on their parent. "
          "Sending it back burns that asset and "
          "unlocks the original. The subchain's validators attest each "
@@ -533,9 +544,10 @@ const struct vt_cli_command vt_cli_move_commands[] = {
      .args = {ARG("TO", "recipient's address on the destination chain"),
               ARG("AMOUNT", "in whole units, such as 12.5")},
      .options = {TX_OPTIONS, TO_CHAIN,
-                 TEXT("asset", "BVC", "ASSET", VT_COMPLETE_NONE,
-                      "a label such as BVC or GLD@gold, an id, or "
-                      "ISSUER/SYMBOL"),
+                 STRING("asset", "ASSET",
+                        "a label such as BVC or GLD@gold, an id, or "
+                        "ISSUER/SYMBOL; the token by default, but required on "
+                        "a subchain"),
                  DURATION("within", "1h", "1s..720h",
                           "time after which the transfer is refunded"),
                  FLAG("other_key",

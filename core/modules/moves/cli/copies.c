@@ -19,26 +19,6 @@
 
 #define LOOK_MS 100u
 
-static int ask_rules(struct vt_cli *cli, const char *chain, uint64_t *out)
-{
-    SCOPED_JSON status = NULL;
-    const int code = vt_cli_chain_status(cli, chain, &status);
-
-    *out = vt_json_u64_or(status, "rules", 0);
-    return code;
-}
-
-static int require_rules(struct vt_cli *cli, const char *chain, uint64_t rules)
-{
-    return rules >= VT_RULES_CONTROLS
-               ? 0
-               : vt_cli_fail(cli, VT_EXIT_FAILED, "controls_unsupported",
-                             "%s cannot enforce the controls of this asset, so "
-                             "it takes none of it; its governors can run "
-                             "`vtchain chain upgrade`",
-                             chain);
-}
-
 static int look_up(struct vt_cli *cli, const char *chain,
                    const struct vt_hash *asset, struct vt_json **out)
 {
@@ -50,12 +30,8 @@ static int look_up(struct vt_cli *cli, const char *chain,
 static int ask_entry(struct vt_cli *cli, const char *chain,
                      const struct vt_hash *asset, struct vt_json **out)
 {
-    uint64_t rules = 0;
-    const int code =
-        vt_asset_is_native(asset) ? 0 : ask_rules(cli, chain, &rules);
-
     *out = NULL;
-    return rules >= VT_RULES_CONTROLS ? look_up(cli, chain, asset, out) : code;
+    return vt_asset_is_native(asset) ? 0 : look_up(cli, chain, asset, out);
 }
 
 static int has_controls(const struct vt_json *entry)
@@ -145,8 +121,7 @@ static int check_officers(struct vt_cli *cli, const char *from, const char *to,
         if (!changes_role(source, copy, i)) {
             continue;
         }
-        if (vt_cli_move_needed_key(cli, from, &officer, &is_replaced, &here) !=
-                0 ||
+        if (vt_cli_ruling_key(cli, from, &officer, &is_replaced, &here) != 0 ||
             vt_cli_owner_key(cli, to, &officer, &there) != 0) {
             return cli->exit_code;
         }
@@ -378,10 +353,8 @@ static int check_leg(struct vt_cli *cli, struct crossing *c,
 
     if (vt_cli_move_arrival(cli, leg, &c->arrival) != 0 ||
         (is_controlled &&
-         (check_departure(cli, c, *source, &is_approved) != 0 ||
-          require_rules(cli, leg->to, leg->to_rules) != 0)) ||
-        (leg->to_rules >= VT_RULES_CONTROLS &&
-         look_up(cli, leg->to, &c->arrival.asset, &there) != 0)) {
+         check_departure(cli, c, *source, &is_approved) != 0) ||
+        look_up(cli, leg->to, &c->arrival.asset, &there) != 0) {
         return cli->exit_code;
     }
     if (!is_controlled || c->arrival.is_home) {
@@ -430,12 +403,9 @@ static int compare(struct vt_cli *cli, const struct vt_journey *j,
     SCOPED_JSON source = NULL;
     SCOPED_JSON copy = NULL;
     struct vt_hash id;
-    uint64_t rules = 0;
 
     vt_moved_asset(&j->from_id, &j->asset, &id);
-    if (ask_rules(cli, j->to, &rules) != 0 ||
-        require_rules(cli, j->to, rules) != 0 ||
-        look_up(cli, j->from, &j->asset, &source) != 0 ||
+    if (look_up(cli, j->from, &j->asset, &source) != 0 ||
         look_up(cli, j->to, &id, &copy) != 0) {
         return cli->exit_code;
     }

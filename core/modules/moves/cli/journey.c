@@ -58,27 +58,14 @@ static const struct vt_json *row_of(const struct vt_json *rows, uint64_t number)
     return NULL;
 }
 
-/* The rows would lack the transfers of others for a signed-in account. Only
- * older nodes, which have no sign-in, leave it to them. */
 static int ask_next_number(struct vt_cli *cli, const struct vt_journey *j,
                            uint64_t *out)
 {
     SCOPED_JSON answer = NULL;
-    SCOPED_JSON rows = NULL;
-    int code = vt_cli_query(cli, "move.get", &answer, JOURNEY_ABOUT(j, 0),
-                            AS_NUMBER("number", 0));
+    const int code = vt_cli_query(cli, "move.get", &answer, JOURNEY_ABOUT(j, 0),
+                                  AS_NUMBER("number", 0));
 
-    if (code != 0 ||
-        vt_json_get_u64(answer, "next_outgoing", out, NULL) == VT_OK) {
-        return code;
-    }
-    code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0));
-    *out = 0;
-    VT_JSON_FOR (row, rows) {
-        const uint64_t number = vt_json_u64_or(row, "number", 0);
-
-        *out = number < *out ? *out : number + 1;
-    }
+    *out = vt_json_u64_or(answer, "next_outgoing", 0);
     return code;
 }
 
@@ -125,20 +112,16 @@ static int read_needed_key(const struct vt_journey *j, struct vt_view proof,
     return 1;
 }
 
-/* Older rules answer such a proof with bad_proof, as they do one that is merely
- * early, so the refusal alone would not end the wait. */
 static int check_key(struct vt_cli *cli, struct vt_journey *j,
                      struct vt_view proof)
 {
-    SCOPED_JSON status = NULL;
     char advice[VT_KEY_ADVICE_SIZE];
     struct vt_address account;
     struct vt_address needed;
     struct vt_address there;
 
     if (!read_needed_key(j, proof, &account, &needed) ||
-        vt_cli_owner_key(cli, j->to, &account, &there) != 0 ||
-        vt_cli_chain_status(cli, j->to, &status) != 0) {
+        vt_cli_owner_key(cli, j->to, &account, &there) != 0) {
         vt_cli_forget_error(cli);
         return 0;
     }
@@ -150,13 +133,7 @@ static int check_key(struct vt_cli *cli, struct vt_journey *j,
                            "%s when the transfer was sent%s",
                            j->to, j->from, advice);
     }
-    return vt_json_u64_or(status, "rules", 1) >= VT_RULES_KEYED_MOVES
-               ? 0
-               : vt_cli_fail(cli, VT_EXIT_FAILED, "needs_upgrade",
-                             "the transfer names the recipient's key, which %s "
-                             "cannot check until its governors run `vtchain "
-                             "chain upgrade %s --rules %u`",
-                             j->to, j->to, VT_RULES_KEYED_MOVES);
+    return 0;
 }
 
 int vt_journey_check_key(struct vt_cli *cli, struct vt_journey *j)

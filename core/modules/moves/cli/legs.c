@@ -10,7 +10,6 @@
 #include "cli/scoped.h"
 #include "cli/tx.h"
 #include "cli/tx_warnings.h"
-#include "ledger/ending.h"
 #include "modules/moves/moves.h"
 
 #include <stdio.h>
@@ -19,26 +18,20 @@
 struct chain {
     char name[VT_CHAIN_NAME_MAX + 1], parent[VT_CHAIN_NAME_MAX + 1];
     struct vt_hash id;
-    uint64_t rules;
 };
-
-static int has_routes(const struct chain *chain)
-{
-    return chain->rules >= 3;
-}
 
 static int ask_chain(struct vt_cli *cli, const char *name, struct chain *out)
 {
     SCOPED_JSON status = NULL;
     struct vt_err err = VT_ERR_INIT;
 
-    if (vt_cli_chain_status(cli, name, &status) != 0) {
+    if (vt_cli_chain_status(cli, name, &status) != 0 ||
+        vt_cli_check_rules(cli, name, status) != 0) {
         return cli->exit_code;
     }
     (void)snprintf(out->name, sizeof out->name, "%s", name);
     (void)snprintf(out->parent, sizeof out->parent, "%s",
                    vt_json_text_or(status, "parent", ""));
-    out->rules = vt_json_u64_or(status, "rules", 0);
     return vt_json_get_hash(status, "chain_id", &out->id, &err) == VT_OK
                ? 0
                : vt_cli_bad_answer(cli, "chain.status", &err);
@@ -120,8 +113,7 @@ int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
     if (ask_chain(cli, from, &here) != 0 || ask_chain(cli, to, &end) != 0) {
         return cli->exit_code;
     }
-    is_routed = (has_routes(&here) || has_routes(&end)) &&
-                !vt_hash_eq(&here.id, &end.id);
+    is_routed = !vt_hash_eq(&here.id, &end.id);
     for (out->count = 0; out->count < VT_MOVE_LEGS_MAX;) {
         struct vt_move_leg *leg = &out->at[out->count++];
         const int is_subchain = here.parent[0] != '\0';
@@ -131,8 +123,8 @@ int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
         memcpy(leg->to, end.name, sizeof leg->to);
         leg->from_id = here.id;
         leg->asset = id;
-        leg->is_free = !is_subchain && has_routes(&here) &&
-                       (out->count > 1 || has_free_send(cli, leg));
+        leg->is_free =
+            !is_subchain && (out->count > 1 || has_free_send(cli, leg));
         if (is_routed && is_subchain &&
             leave_subchain(cli, &here, &end, leg, &id) != 0) {
             return cli->exit_code;
@@ -144,7 +136,6 @@ int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
             return cli->exit_code;
         }
         leg->to_id = here.id;
-        leg->to_rules = here.rules;
         if (is_last) {
             return 0;
         }
@@ -183,8 +174,7 @@ int vt_cli_move_arrival(struct vt_cli *cli, const struct vt_move_leg *leg,
 
 /* ---- what the destination would refuse ----------------------------------- */
 
-/* The ledger itself refuses a single leg. Only a main chain has subchains, and
- * an older node knows no exits. */
+/* The ledger itself refuses a single leg. Only a main chain has subchains. */
 int vt_cli_move_check_open(struct vt_cli *cli, const struct vt_move_legs *legs)
 {
     const struct vt_move_leg *leg = &legs->at[legs->count - 1];
@@ -220,34 +210,15 @@ int vt_cli_move_check_recipient(struct vt_cli *cli, const char *chain,
 {
     const enum vt_cli_recipient verdict =
         vt_cli_judge_recipient(cli, chain, to);
-    SCOPED_JSON status = NULL;
 
-    if (verdict == VT_RECIPIENT_GOOD ||
-        vt_cli_chain_status(cli, chain, &status) != 0) {
-        return cli->exit_code;
-    }
-    if ((verdict == VT_RECIPIENT_KEYLESS || verdict == VT_RECIPIENT_RETIRED) &&
-        vt_json_u64_or(status, "rules", 1) >= VT_RULES_ENDINGS) {
+    if (verdict == VT_RECIPIENT_KEYLESS || verdict == VT_RECIPIENT_RETIRED) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "dead_recipient",
                            "nothing was sent, because %s would refuse the "
                            "transfer: %s; give an address of that chain",
                            chain, vt_cli_recipient_text(verdict));
     }
-    vt_cli_warn_of_recipient(cli, chain, to);
-    return 0;
-}
-
-int vt_cli_move_needed_key(struct vt_cli *cli, const char *chain,
-                           const struct vt_address *account, int *is_replaced,
-                           struct vt_address *out)
-{
-    SCOPED_JSON status = NULL;
-
-    *is_replaced = 0;
-    if (vt_cli_chain_status(cli, chain, &status) != 0) {
-        return cli->exit_code;
+    if (verdict != VT_RECIPIENT_GOOD) {
+        vt_cli_warn_of_recipient(cli, chain, to);
     }
-    return vt_json_u64_or(status, "rules", 1) < VT_RULES_KEYED_MOVES
-               ? 0
-               : vt_cli_ruling_key(cli, chain, account, is_replaced, out);
+    return 0;
 }

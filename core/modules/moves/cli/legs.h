@@ -15,7 +15,6 @@
 struct vt_move_leg {
     char from[VT_CHAIN_NAME_MAX + 1], to[VT_CHAIN_NAME_MAX + 1];
     struct vt_hash from_id, to_id;
-    uint64_t to_rules;    /* when the route was planned */
     struct vt_hash asset; /* its id on `from` */
     int is_free;          /* an arrival has earned it a free send */
 };
@@ -25,7 +24,7 @@ struct vt_move_legs {
     size_t count;
 };
 
-/* Between chains of older rules there is one leg. Returns 0 or an exit code. */
+/* Returns 0 or an exit code. */
 int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
                      const struct vt_hash *asset, struct vt_move_legs *out);
 
@@ -44,11 +43,5 @@ int vt_cli_move_check_open(struct vt_cli *cli, const struct vt_move_legs *legs);
  * the usual warning. Returns 0 or an exit code. */
 int vt_cli_move_check_recipient(struct vt_cli *cli, const char *chain,
                                 const struct vt_address *to);
-/* Gives the key that must rule the account where a transfer or a role from this
- * chain arrives. *is_replaced stays 0 if any key may. Returns 0 or an exit
- * code. */
-int vt_cli_move_needed_key(struct vt_cli *cli, const char *chain,
-                           const struct vt_address *account, int *is_replaced,
-                           struct vt_address *out);
 
 #endif

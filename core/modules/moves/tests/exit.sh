@@ -161,7 +161,7 @@ grep -v -e consensus.pbft -e heartbeat gold.ini >idle.ini
 mv idle.ini gold.ini
 create tin 1 ''
 require vtchain move send "$dave" 1 --to-chain tin --key alice --timeout 60s
-require vtchain move send "$alice" 1 --chain tin --to-chain main --key dave --timeout 60s
+require vtchain move send "$alice" 1 --asset BVC --chain tin --to-chain main --key dave --timeout 60s
 stop_node TERM 1
 require rm -r "$net/node1/data/subchains/tin" "$net"/node1/node.key.votes/tin-*
 start_node 1

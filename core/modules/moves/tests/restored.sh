@@ -18,12 +18,6 @@ attested_height()
     vtchain exit show "$1" --json | jq .root_height
 }
 
-# shellcheck disable=SC2317
-is_in_epoch()
-{
-    vtchain chain status main --json | satisfies ".epoch == $1" >/dev/null
-}
-
 # fund NAME: creates a subchain, on which Bob gets 10.
 fund()
 {
@@ -70,11 +64,12 @@ withdraw()
 {
     from=$1
     shift
-    vtchain move send "$bob" "$@" --chain "$from" --to-chain main --key bob
+    vtchain move send "$bob" "$@" --asset BVC --chain "$from" --to-chain main --key bob
 }
 
 make_chain pbft 1
-set_option "$net/main.ini" chain rules 2
+set_option "$net/main.ini" exits challenge 2s
+set_option "$net/main.ini" exits claim_period 1s
 set_option "$net/main.ini" chain switch_freeze 16
 set_option "$net/main.ini" governors alice "$alice"
 set_option "$net/node1/node.ini" subchains accept auto
@@ -88,8 +83,7 @@ export VTCHAIN_NODE
 start_all
 ready 1
 
-# Older rules let the restored subchain attest again. It then looks as if false
-# validators had attested a state and taken funds.
+# The parent has paid a transfer that the restored subchain lacks.
 fund old
 save old
 require withdraw old 4 --timeout 60s
@@ -101,16 +95,8 @@ expect 0 vtchain move list --chain old --to-chain main --json
 same "$(json length)" 0 'transfers after the refusal'
 expect 1 withdraw old 1 --force
 has "$err" 'has used up that number'
-eventually 60 exit_is old ".root_height > $limit"
-expect 1 vtchain move send "$bob" 1 --to-chain old --key alice --timeout 1s --json
-same "$(json .error.code)" short_escrow 'a deposit of the asset that was paid twice'
 expect 1 vtchain move send "$bob" 1 --asset BVG --to-chain old --key alice --timeout 1s --json
 same "$(json .error.code)" wrong_attested_state 'a deposit while a foreign state can pay'
-
-require vtchain chain upgrade main --rules 3 --key alice
-eventually 60 is_in_epoch 1 || finish
-require vtchain chain set main exits.challenge=2s exits.claim_period=1s --key alice
-eventually 60 is_in_epoch 2 || finish
 
 # The lost state has paid nothing, so the governors let the subchain go on.
 fund gold

@@ -190,6 +190,7 @@ const char *const vt_help_exit_codes[][2] = {
     {"3", "no node could be reached"},
     {"4", "a file, key, address or amount given is wrong"},
     {"5", "pending: not decided yet, or the outcome is unknown"},
+    {"6", "the transaction was submitted before, so nothing was added"},
     {NULL, NULL}};
 
 const char *const vt_help_environment[][2] = {

@@ -126,26 +126,24 @@ static int choose_range(struct vt_export *e)
 static int open_journal(struct vt_export *e)
 {
     struct vt_account_postings *p = &e->postings;
+    int is_open = 0;
 
     *p = (struct vt_account_postings){
         .cli = e->cli, .account = e->account, .from = e->from, .to = e->to};
-    if (e->account == NULL || vt_postings_open(p, &e->has_journal) != 0 ||
-        e->has_journal) {
+    if (e->account == NULL || vt_postings_open(p, &is_open) != 0 || is_open) {
         return e->cli->exit_code;
     }
-    vt_cli_note(e->cli, "warning: these rows show what transactions state, and "
-                        "may not add up to the balance");
-    if (p->complete_from > e->from) {
-        vt_cli_note(e->cli,
-                    "this node's journal begins later; --from %" PRIu64
-                    " lists every credit and debit from there on",
-                    p->complete_from);
-    } else {
-        vt_cli_note(e->cli,
-                    "for every credit and debit, ask a node of this release "
-                    "whose [node] roles include data or coordinator");
-    }
-    return 0;
+    return p->complete_from > e->from
+               ? vt_cli_fail(e->cli, VT_EXIT_FAILED, "no_journal",
+                             "this node's journal begins at block %" PRIu64
+                             ", so earlier payments would be missing; use "
+                             "--from %" PRIu64 ", or ask a node with the whole "
+                             "journal",
+                             p->complete_from, p->complete_from)
+               : vt_cli_fail(e->cli, VT_EXIT_FAILED, "no_journal",
+                             "this node gives no journal, so payments would be "
+                             "missing; ask a node whose [node] roles include "
+                             "data or coordinator");
 }
 
 static int write_file(struct vt_export *e)
@@ -202,19 +200,19 @@ static int vt_cmd_tx_export(struct vt_cli *cli)
     vt_json_put_u64(&m, "rows", e.rows);
     vt_json_put_u64(&m, "from", e.from);
     vt_json_put_u64(&m, "to", e.to);
-    vt_json_put_bool(&m, "journal", e.has_journal);
+    vt_json_put_bool(&m, "journal", e.account != NULL);
     return vt_cli_report(cli, 0, &m);
 }
 
 const struct vt_cli_command vt_cli_tx_export_commands[] = {
     {.path = "tx export",
      .summary = "write the transactions of an account or a chain as CSV",
-     .details =
-         "Lists final transactions, the oldest first. For an account, "
-         "a node with the journal adds every other credit and debit, so that "
-         "the rows add up to its balances. Text that a "
-         "spreadsheet would evaluate or convert gets an apostrophe in "
-         "front, and so does an amount that it would round.",
+     .details = "Lists final transactions, the oldest first. For an account, "
+                "it adds every other credit and debit from the node's journal, "
+                "so that "
+                "the rows add up to its balances. Text that a "
+                "spreadsheet would evaluate or convert gets an apostrophe in "
+                "front, and so does an amount that it would round.",
      .args = {OPTIONAL_ARG("ADDRESS", "sender, recipient or contract; the "
                                       "whole chain by default")},
      .options = {CHAIN,

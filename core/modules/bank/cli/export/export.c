@@ -227,7 +227,7 @@ static int reach_block(struct vt_export *e, uint64_t height)
     struct vt_account_postings *p = &e->postings;
     int code = 0;
 
-    while (e->has_journal && p->height < height && code == 0) {
+    while (e->account != NULL && p->height < height && code == 0) {
         const uint64_t next = vt_postings_next_height(p);
 
         code = write_postings(e, UINT64_MAX);
@@ -400,7 +400,7 @@ static int write_rows(void *ctx, size_t index, const struct vt_json *answer)
         if (!is_wanted(e, tx, action)) {
             continue;
         }
-        if (e->has_journal && is_text(answer, "receipt.code", "done")) {
+        if (e->account != NULL && is_text(answer, "receipt.code", "done")) {
             find_posted(e, tx, action, &funds);
         } else {
             find_stated(e, tx, action, costs, &funds);
@@ -464,7 +464,7 @@ int vt_export_page(void *ctx, const struct vt_json *page, uint64_t first)
 void vt_export_begin(struct vt_export *e)
 {
     vt_csv_begin(&e->writer, titles);
-    if (e->has_journal && !e->postings.is_searching && e->from == 1) {
+    if (e->account != NULL && !e->postings.is_searching && e->from == 1) {
         write_genesis(e);
     }
 }

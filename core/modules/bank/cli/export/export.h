@@ -4,7 +4,7 @@
  *
  * An account's amounts come from the journal. A transaction's row shows the
  * posting from its sender to its recipient, and every other posting gets a row
- * of its own. Without the journal, a row shows what its transaction states.
+ * of its own. For a whole chain, a row shows what its transaction states.
  *
  * Functions that return int return 0, or an exit code with the command's error
  * set. Thread: main.
@@ -24,7 +24,6 @@ struct vt_export {
     const struct vt_address *account; /* NULL for the whole chain */
     uint64_t from, to, rows;
     struct vt_account_postings postings;
-    int has_journal;
     size_t next_posting; /* the first of the block that may be unused */
     /* The page that is being written. */
     const struct vt_json *page;

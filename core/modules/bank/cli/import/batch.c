@@ -31,17 +31,16 @@ static int is_good_name(const char *name, size_t len)
 static int name_after_key(struct vt_import *im)
 {
     const char *key = vt_cli_text(im->cli, "request_id");
-    struct vt_hash id;
 
     if (vt_cli_given(im->cli, "batch")) {
         return vt_cli_usage(
             im->cli, "--request-id names the batch, so leave out --batch");
     }
+    vt_request_id_of_key(vt_view_str(key), &im->batch_key);
     if (is_good_name(key, strlen(key))) {
         (void)snprintf(im->batch, sizeof im->batch, "%s", key);
     } else {
-        vt_cli_request_id_of(im->cli, VT_CLI_MAIN_STEP, &id);
-        vt_hex_encode(id.b, VT_HASH_LEN, im->batch);
+        vt_hex_encode(im->batch_key.b, VT_HASH_LEN, im->batch);
     }
     return 0;
 }
@@ -71,6 +70,7 @@ static int choose_name(struct vt_import *im)
                             name, BATCH_MAX);
     }
     memcpy(im->batch, name, len);
+    vt_request_id_of_key(vt_view_of(name, len), &im->batch_key);
     return 0;
 }
 
@@ -113,44 +113,17 @@ static int lock_folder(struct vt_import *im)
                : vt_cli_failed(im->cli, "%s: %s", im->folder, strerror(errno));
 }
 
-static int has_key(const struct vt_import_journal *journal)
-{
-    size_t at = 0;
-    const struct vt_attempt *first = vt_import_journal_next(journal, &at);
-
-    return first != NULL && first->tx.guard == VT_GUARD_REQUEST_KEY;
-}
-
 /* Writes the option that continues a batch. */
-static void option_of(const char *batch, int is_keyed, char out[OPTION_SIZE])
+static void option_of(const char *batch, char out[OPTION_SIZE])
 {
     struct vt_hash id;
 
     /* name_after_key may have kept only the hash of the key. */
-    if (is_keyed &&
-        vt_hex_decode(batch, strlen(batch), id.b, VT_HASH_LEN) == 0) {
+    if (vt_hex_decode(batch, strlen(batch), id.b, VT_HASH_LEN) == 0) {
         (void)snprintf(out, OPTION_SIZE, "the --request-id that it began with");
     } else {
-        (void)snprintf(out, OPTION_SIZE, "%s '%s'",
-                       is_keyed ? "--request-id" : "--batch", batch);
+        (void)snprintf(out, OPTION_SIZE, "--batch '%s'", batch);
     }
-}
-
-/* Another machine with the key would not see rows that were sent without it. */
-static int check_key(struct vt_import *im)
-{
-    const int had_key = has_key(&im->journal);
-    char option[OPTION_SIZE];
-
-    option_of(im->batch, had_key, option);
-    return vt_map_count(im->journal.by_id) == 0 ||
-                   had_key == vt_cli_has_request_id(im->cli)
-               ? 0
-               : vt_cli_usage(
-                     im->cli,
-                     "batch '%s' began %s --request-id; continue it "
-                     "with only %s, or choose another name for new payments",
-                     im->batch, had_key ? "with" : "without", option);
 }
 
 int vt_import_open_batch(struct vt_import *im)
@@ -169,8 +142,7 @@ int vt_import_open_batch(struct vt_import *im)
         (!vt_cli_flag(im->cli, "dry_run") && lock_folder(im) != 0)) {
         return im->cli->exit_code;
     }
-    return read_journal(im, im->batch, &im->journal) != 0 ? im->cli->exit_code
-                                                          : check_key(im);
+    return read_journal(im, im->batch, &im->journal);
 }
 
 static void report_missing(struct vt_import *im, const struct vt_attempt *a,
@@ -196,12 +168,12 @@ static void report_missing(struct vt_import *im, const struct vt_attempt *a,
         date, id);
 }
 
-/* An edited row looks like a new one, and would be paid a second time. */
+/* If a row was sent with a nonce or a random id, only the journal can keep its
+ * edited form from being paid as a new one. */
 static int compare_own(struct vt_import *im)
 {
     const struct vt_import_counts counts = vt_import_count(im);
-    const int is_accepted = vt_cli_flag(im->cli, "accept_changes") ||
-                            counts.unsent + counts.failed == 0;
+    const int is_accepted = counts.unsent == 0;
     const struct vt_attempt *a;
     size_t missing = 0;
 
@@ -217,9 +189,7 @@ static int compare_own(struct vt_import *im)
                : vt_cli_fail(im->cli, VT_EXIT_BAD_INPUT, "file_changed",
                              "the file lacks %zu of the rows that batch '%s' "
                              "has sent, so nothing was sent now; restore them, "
-                             "or use --accept-changes to send every changed or "
-                             "new row, or --batch with a new name to send all "
-                             "rows",
+                             "or use --batch with a new name to send all rows",
                              missing, im->batch);
 }
 
@@ -241,7 +211,7 @@ static int is_recent_or_unfinished(const struct vt_import_journal *journal,
 /* What another batch has in common with the file. */
 struct overlap {
     const char *batch;
-    int is_keyed, is_named_copy;
+    int is_named_copy;
     size_t shared, equal;
     uint32_t first_line;
 };
@@ -253,9 +223,9 @@ static void refuse_overlap(struct vt_import *im, const struct overlap *o)
     char to_continue[OPTION_SIZE];
     char to_begin[OPTION_SIZE] = "--new-batch";
 
-    option_of(o->batch, o->is_keyed, to_continue);
+    option_of(o->batch, to_continue);
     if (!is_keyed) {
-        option_of(im->batch, 0, to_begin);
+        option_of(im->batch, to_begin);
     }
     (void)vt_cli_fail(
         im->cli, VT_EXIT_BAD_INPUT, "sent_before",
@@ -308,7 +278,6 @@ static void compare_other(void *ctx, const char *batch)
             o.equal += (size_t)is_equal;
         }
     }
-    o.is_keyed = has_key(&other);
     vt_map_free(payments);
     vt_import_journal_close(&other);
     if (o.shared > 0) {

@@ -244,7 +244,7 @@ int vt_import_estimate(struct vt_import *im, struct vt_import_row *row)
                           "a column `gas`",
                           vt_buf_text(&cause));
     }
-    row->gas = vt_cli_gas_estimate(im->cli, outcome, 0);
+    row->gas = vt_cli_gas_estimate(im->cli, outcome);
     vt_buf_fini(&cause);
     vt_json_free(outcome);
     return code;

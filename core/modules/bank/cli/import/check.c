@@ -298,8 +298,7 @@ static void check_recipient(struct checker *c, const struct vt_import_row *row)
     verdict = vt_cli_judge_recipient(im->cli, vt_cli_chain(im->cli), &row->to);
     if (verdict == VT_RECIPIENT_GOOD) {
         c->is_good_scheme[scheme] = scheme != 0;
-    } else if (verdict == VT_RECIPIENT_KEYLESS &&
-               vt_json_u64_or(im->status, "rules", 1) >= VT_RULES_ENDINGS) {
+    } else if (verdict == VT_RECIPIENT_KEYLESS) {
         vt_import_problem(im, row->record, VT_FIELD_TO,
                           "%s; copy the address again",
                           vt_cli_recipient_text(verdict));

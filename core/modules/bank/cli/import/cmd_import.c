@@ -12,7 +12,6 @@
 #include "cli/csv/workbook.h"
 #include "cli/multisig/multisig.h"
 #include "cli/tx_warnings.h"
-#include "ledger/request.h"
 #include "modules/bank/cli/import/import.h"
 
 #include <errno.h>
@@ -31,11 +30,11 @@ static int read_chain(struct vt_import *im)
     uint32_t decimals;
 
     if (vt_cli_chain_status(cli, vt_cli_chain(cli), &im->status) != 0 ||
+        vt_cli_check_rules(cli, vt_cli_chain(cli), im->status) != 0 ||
         vt_import_asset(im, NULL, vt_json_text_or(im->status, "gas.symbol", ""),
                         &im->gas) != 0) {
         return cli->exit_code;
     }
-    vt_import_read_time(im, im->status);
     fee_min = vt_json_text_or(im->status, "gas.fee_min", "0");
     decimals = im->gas == NULL ? 0 : im->gas->asset.decimals;
     if (im->gas == NULL ||
@@ -144,6 +143,10 @@ static int read_options(struct vt_import *im)
             "write 0.01 or 1000, for example, and 1.2500 for 1.250",
             scale);
     }
+    if (vt_cli_flag(cli, "new_batch") && !vt_cli_has_request_id(cli)) {
+        return vt_cli_usage(cli, "--new-batch needs --request-id; without a "
+                                 "key, give --batch a new name");
+    }
     return vt_sheet_columns_parse(vt_cli_text(cli, "columns"), &im->columns,
                                   &err) == VT_OK
                ? 0
@@ -167,34 +170,6 @@ static int open_key(struct vt_import *im)
     return 0;
 }
 
-/* Nonces keep calls in order without waiting for a block between them, and
- * only they have an expiry in blocks. */
-static int choose_guard(struct vt_import *im)
-{
-    struct vt_cli *cli = im->cli;
-    const int has_ids =
-        vt_json_u64_or(im->status, "rules", 1) >= VT_RULES_REQUEST_IDS;
-
-    if (!vt_cli_has_request_id(cli)) {
-        if (vt_cli_flag(cli, "new_batch")) {
-            return vt_cli_usage(cli, "--new-batch needs --request-id; without "
-                                     "a key, give --batch a new name");
-        }
-        im->guard = has_ids && !vt_import_has_calls(im) &&
-                            vt_cli_u64(cli, "valid_for") == 0
-                        ? VT_GUARD_RANDOM_ID
-                        : VT_GUARD_NONCE;
-        return 0;
-    }
-    im->guard = VT_GUARD_REQUEST_KEY;
-    return has_ids ? vt_cli_request_id_check(cli)
-                   : vt_cli_usage(
-                         cli,
-                         "--request-id needs rule version %u, which chain %s "
-                         "does not have yet; name the batch with --batch",
-                         VT_RULES_REQUEST_IDS, vt_cli_chain(cli));
-}
-
 /* Everything up to the question; nothing is sent. */
 static int prepare(struct vt_import *im)
 {
@@ -203,14 +178,13 @@ static int prepare(struct vt_import *im)
 
     if (read_options(im) != 0 || read_chain(im) != 0 || read_file(im) != 0 ||
         open_key(im) != 0 || vt_import_check(im) != 0 ||
-        choose_guard(im) != 0) {
+        vt_cli_request_id_check(cli) != 0) {
         return cli->exit_code;
     }
     row_problems = im->problems.count;
     /* A row with a problem would seem to be missing from the file. */
     if (vt_import_open_batch(im) != 0 ||
-        (row_problems == 0 && im->guard == VT_GUARD_REQUEST_KEY &&
-         vt_import_assign_ids(im) != 0) ||
+        (row_problems == 0 && vt_import_assign_ids(im) != 0) ||
         vt_import_plan(im) != 0 ||
         (row_problems == 0 && vt_import_compare(im) != 0)) {
         return cli->exit_code;
@@ -279,12 +253,9 @@ static int send_rows(struct vt_import *im)
                ? 0
                : vt_cli_fail(cli, VT_EXIT_FAILED, "rows_failed",
                              "%zu of the rows failed and had no effect but "
-                             "their fees; %s",
-                             counts.failed,
-                             im->guard == VT_GUARD_REQUEST_KEY
-                                 ? "send them in a file of their own with a "
-                                   "new --request-id"
-                                 : "the same command tries them again");
+                             "their fees; remove the cause, and send them "
+                             "in a file of their own as a new batch",
+                             counts.failed);
 }
 
 static int open_result(struct vt_import *im, FILE **out)
@@ -419,7 +390,7 @@ const struct vt_cli_command vt_cli_tx_import_commands[] = {
                 "file is checked before anything is sent, and it is refused "
                 "if it has two readings. After an "
                 "interruption, the same command continues and pays no row "
-                "twice.",
+                "twice, on this or another machine.",
      .args = {FILE_ARG("FILE", "CSV or an .xlsx workbook")},
      .options =
          {CHAIN,
@@ -434,15 +405,13 @@ const struct vt_cli_command vt_cli_tx_import_commands[] = {
                  "each row is paid once per batch; the file's name without its "
                  "extension by default"),
           STRING("request_id", "KEY",
-                 "name the batch on the chain, so that other machines do not "
-                 "pay it again"),
+                 "name the batch by any key, and refuse rows that a recent "
+                 "batch has sent"),
           DURATION(
               "request_expiry", "5m", "1ms..5m",
-              "time until a row with a request id expires and is signed again"),
+              "time until a row's transaction expires and is signed again"),
           FLAG("new_batch", "pay under a new --request-id although another "
                             "batch has sent the same rows"),
-          FLAG("accept_changes",
-               "continue although rows that were sent are changed or gone"),
           FLAG("same_batch", "continue the batch although the file looks like "
                              "that of a new period"),
           STRING(
@@ -469,9 +438,6 @@ const struct vt_cli_command vt_cli_tx_import_commands[] = {
                  "Windows-1252"),
           STRING("fee", "AMOUNT",
                  "fee of each row before gas; the chain's minimum by default"),
-          OPTION("valid_for", VT_T_UINT, 0, "0", "0..1000000", "BLOCKS",
-                 VT_COMPLETE_NONE,
-                 "use nonces, and sign a row again after this many blocks"),
           DURATION("timeout", "60s", "1ms..24h",
                    "how long to wait while no transaction becomes final"),
           PLUGINS},

@@ -4,10 +4,10 @@
  *
  *     check -> batch -> settle -> plan -> confirm -> send -> report
  *
- * No row is paid twice because of two rules. A transaction is in the journal
- * before a node sees it. And a row gets a transaction with another nonce or
- * request id only when all its earlier ones have failed or provably cannot be
- * executed.
+ * No row is paid twice because its request id derives from its batch, on any
+ * machine. The journal remembers for longer than the ledger. Journals of 0.2.0
+ * and 0.3.0 also have attempts with nonces or random ids; their rows get a new
+ * transaction only when those provably cannot be executed.
  *
  * Functions that return int return 0, or an exit code with the command's error
  * set. A fault of the file is no such error: it is added to the findings, so
@@ -39,7 +39,7 @@ struct vt_import_asset {
 struct vt_import_row {
     const struct vt_csv_record *record;
     struct vt_hash id;
-    struct vt_hash request_id; /* with --request-id */
+    struct vt_hash request_id;
     uint32_t copy;
     const struct vt_import_row *twin; /* the last equal row above it */
     uint16_t kind;
@@ -105,9 +105,8 @@ struct vt_import {
     struct vt_sheet_columns columns;
     struct vt_sheet sheet;
     struct vt_import_source source;
-    struct vt_hash digest;   /* of its bytes */
-    uint64_t saved_ahead_ms; /* how far its date lies in the future */
-    char decimal_mark;       /* 0 if it is unknown */
+    struct vt_hash digest; /* of its bytes */
+    char decimal_mark;     /* 0 if it is unknown */
     char scale[VT_TYPED_SIZE];
     const struct vt_import_asset *asset_above; /* the last that a cell named */
     struct vt_import_total *totals;
@@ -128,23 +127,22 @@ struct vt_import {
 
     /* The batch. */
     char batch[NAME_MAX + 1];
-    char folder[PATH_MAX]; /* of this account's journals on this chain */
+    struct vt_hash batch_key; /* from which the rows' ids derive */
+    char folder[PATH_MAX];    /* of this account's journals on this chain */
     int lock;
     struct vt_import_journal journal;
     struct vt_attempt **pending; /* in the order of signing */
     size_t pending_count, pending_capacity;
-    size_t done_before, final_count;
-    size_t failed_for_good; /* rows whose failure has used up their key */
+    size_t done_before, failed_before, final_count;
     struct vt_amount fees_due;
 
     /* Request ids. */
-    enum vt_tx_guard guard;        /* of new attempts */
-    uint64_t final_height;         /* at the last settling */
-    uint64_t next_inquiry;         /* the height that may bring news */
-    struct vt_import_row **places; /* with --request-id, the order of sending */
-    struct vt_map *by_request;     /* with it, the row of each id */
+    uint64_t final_height;           /* at the last settling */
+    uint64_t next_inquiry;           /* the height that may bring news */
+    struct vt_import_row **places;   /* the order of sending */
+    struct vt_map *by_request;       /* the row of each id */
     uint64_t known_height, known_ms; /* the journal has what ran up to here */
-    uint64_t fingerprint;            /* of all rows, with --request-id */
+    uint64_t fingerprint;            /* of all rows */
     /* The first payment, until it has shown that the key is this file's. */
     const struct vt_import_row *claim;
 };
@@ -256,11 +254,6 @@ int vt_import_is_named_copy(const char *batch, const char *other);
 /* settle.c: reads the account, and records the outcome of each pending attempt
  * that has one by now. */
 int vt_import_settle(struct vt_import *im);
-/* Sets now_ms to the node's time. If that is too far ahead to be trusted with
- * the journal's times and a file's dates, this machine's clock replaces it.
- * Returns the node's time in both cases. */
-uint64_t vt_import_read_time(struct vt_import *im,
-                             const struct vt_json *status);
 int vt_import_add_pending(struct vt_import *im, struct vt_attempt *attempt);
 int vt_import_record(struct vt_import *im, struct vt_attempt *a,
                      const struct vt_attempt *outcome);
@@ -279,7 +272,7 @@ int vt_import_settle_requests(struct vt_import *im);
 int vt_import_take_entry(struct vt_import *im, const struct vt_hash *request_id,
                          const struct vt_json *answer);
 
-/* keyed.c: gives each row its request id under --request-id. */
+/* keyed.c: gives each row its request id. */
 int vt_import_assign_ids(struct vt_import *im);
 /* Records the rows that ran under the key, and refuses another file. */
 int vt_import_look_up_rows(struct vt_import *im);

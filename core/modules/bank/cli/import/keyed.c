@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * keyed.c - the request ids of an import with --request-id.
+ * keyed.c - the request ids of an import.
  *
- * A row's id derives from the key and the row's place, not from its content,
+ * A row's id derives from the batch and the row's place, not from its content,
  * so that the ledger refuses a changed row. Payments take their places in
  * sorted order, which makes the order of the file irrelevant. A file with calls
  * keeps its own order.
@@ -27,7 +27,7 @@ static void id_of_place(const struct vt_import *im, size_t place,
     char step[32];
 
     (void)snprintf(step, sizeof step, "row %zu", place + 1);
-    vt_cli_request_id_of(im->cli, step, out);
+    vt_cli_step_id(&im->batch_key, step, out);
 }
 
 static int by_payload(const void *first, const void *second)
@@ -101,10 +101,12 @@ static int conflict(struct vt_import *im, const char *what,
 
     vt_hex_encode(first->b, VT_HASH_LEN, id);
     return vt_cli_fail(im->cli, VT_EXIT_FAILED, "request_conflict",
-                       "%s: this --request-id has sent %s, as transaction %s; "
+                       "%s: batch '%s' has sent %s, as transaction %s; "
                        "continue with the original file, and pay new or "
-                       "changed rows in a file of their own with a new key",
-                       im->path, what, id);
+                       "changed rows in a file of their own, or give other "
+                       "payments a new name with %s",
+                       im->path, im->batch, what, id,
+                       vt_import_batch_option(im));
 }
 
 int vt_import_conflict(struct vt_import *im, const struct vt_import_row *row,
@@ -138,8 +140,8 @@ static int check_foreign_claim(struct vt_import *im, const struct vt_attempt *a)
     return strcmp(im->cli->code, "not_found") != 0
                ? im->cli->exit_code
                : vt_cli_fail(im->cli, VT_EXIT_FAILED, "outcome_unknown",
-                             "this node cannot tell which file began under "
-                             "this --request-id; use a full node that has "
+                             "this node cannot tell which file began this "
+                             "batch; use a full node that has "
                              "block %" PRIu64,
                              a->height);
 }
@@ -201,11 +203,14 @@ int vt_import_look_up_rows(struct vt_import *im)
         const struct vt_import_row *row =
             vt_map_get(im->by_request, a->tx.request_id.b);
 
-        if (a->state != VT_ATTEMPT_VOID &&
-            (row == NULL || !vt_hash_eq(&row->id, &a->row))) {
+        if (a->state == VT_ATTEMPT_VOID ||
+            a->tx.guard != VT_GUARD_REQUEST_KEY) {
+            continue;
+        }
+        if (row == NULL || !vt_hash_eq(&row->id, &a->row)) {
             return vt_import_conflict(im, row, &a->ran);
         }
-        if (a->state != VT_ATTEMPT_VOID && vt_hash_eq(&a->ran, &a->tx.id) &&
+        if (vt_hash_eq(&a->ran, &a->tx.id) &&
             check_fingerprint(im, &a->tx) != 0) {
             return im->cli->exit_code;
         }

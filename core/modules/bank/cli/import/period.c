@@ -13,7 +13,6 @@
 #include "cli/ca/ca.h"
 #include "cli/csv/words.h"
 #include "modules/bank/cli/import/import.h"
-#include "net/loop.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -21,11 +20,6 @@
 
 #define HASH_DIGITS 8u
 #define NOTE_LEN (2 * HASH_DIGITS)
-#define HOUR_MS UINT64_C(3600000)
-/* After this long, --accept-changes no longer shows that a file is a
- * correction. */
-#define FINISHED_MS (12 * HOUR_MS)
-#define UNFINISHED_MS (5 * 24 * HOUR_MS)
 
 static void put_hash(const char *text, char *out)
 {
@@ -138,14 +132,8 @@ void vt_import_describe_source(struct vt_import *im)
     (void)stat(im->path, &info);
     put_stamp(im, &info);
     if (S_ISREG(info.st_mode) && realpath(im->path, path) != NULL) {
-        /* A file's date is by this machine's clock, not by the node's. */
-        const int64_t now_s = vt_clock_wall_ms() / 1000;
-
         vt_utf8_clean(vt_view_str(path), im->source.path,
                       sizeof im->source.path);
-        im->saved_ahead_ms = info.st_mtime <= now_s
-                                 ? 0
-                                 : (uint64_t)(info.st_mtime - now_s) * 1000;
     }
     for (size_t i = 0; (value = heading(im, i, &name, joined)) != NULL; i++) {
         if (value[0] != '\0') {
@@ -214,10 +202,6 @@ static void compare_files(const struct vt_import *im, struct history *h)
 {
     const struct vt_import_source *former = &im->journal.source;
     const int is_finished = h->done >= former->rows;
-    const uint64_t latest_ms = im->now_ms + im->saved_ahead_ms;
-    const int is_correction =
-        vt_cli_flag(im->cli, "accept_changes") &&
-        latest_ms <= h->last_ms + (is_finished ? FINISHED_MS : UNFINISHED_MS);
     struct stat info;
 
     /* An unfinished batch may move to another folder or machine. */
@@ -225,7 +209,7 @@ static void compare_files(const struct vt_import *im, struct history *h)
         (is_finished || stat(former->path, &info) == 0)) {
         (void)snprintf(h->sign, sizeof h->sign, "that was from %s",
                        former->path);
-    } else if (strcmp(im->source.stamp, former->stamp) != 0 && !is_correction) {
+    } else if (strcmp(im->source.stamp, former->stamp) != 0) {
         (void)snprintf(h->sign, sizeof h->sign,
                        "the file has been saved again since");
     }

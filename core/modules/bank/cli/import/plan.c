@@ -9,7 +9,6 @@
 #include "cli/tx_warnings.h"
 #include "ledger/dispatch.h"
 #include "modules/bank/bank.h"
-#include "modules/moves/moves.h"
 
 /* No balance is this large, so a sum that overflows is refused as too much. */
 static struct vt_amount plus(struct vt_amount a, struct vt_amount b)
@@ -160,13 +159,6 @@ static void report_shortage(struct vt_import *im,
                       have);
 }
 
-static int has_failed_for_good(const struct vt_import *im,
-                               const struct vt_attempt *a)
-{
-    return a != NULL && a->state == VT_ATTEMPT_FAILED &&
-           im->guard == VT_GUARD_REQUEST_KEY;
-}
-
 static int add_row(struct vt_import *im, struct vt_import_row *row)
 {
     const struct vt_attempt *a = vt_import_journal_find(&im->journal, &row->id);
@@ -178,8 +170,8 @@ static int add_row(struct vt_import *im, struct vt_import_row *row)
         im->done_before++;
         return 0;
     }
-    if (has_failed_for_good(im, a)) {
-        im->failed_for_good++;
+    if (a != NULL && a->state == VT_ATTEMPT_FAILED) {
+        im->failed_before++;
         return 0;
     }
     if (row->kind == VT_TX_INVOKE && row->gas == 0) {
@@ -238,7 +230,7 @@ static int check_keys(struct vt_import *im)
     }
     code = vt_cli_unless_withheld(
         im->cli, vt_cli_chain_status(im->cli, parent, &status));
-    if (vt_json_u64_or(status, "rules", 1) < VT_RULES_KEYED_MOVES) {
+    if (status == NULL) {
         return code;
     }
     verdicts = vt_map_new(sizeof(struct vt_address), VT_SHEET_ROWS_MAX, seed);
@@ -249,11 +241,9 @@ static int check_keys(struct vt_import *im)
                              "rows");
     for (size_t i = 0; i < im->row_count && code == 0; i++) {
         const struct vt_import_row *row = &im->rows[i];
-        const struct vt_attempt *a =
-            vt_import_journal_find(&im->journal, &row->id);
 
-        if (row->kind == VT_TX_TRANSFER && !vt_attempt_counts(a) &&
-            !has_failed_for_good(im, a)) {
+        if (row->kind == VT_TX_TRANSFER &&
+            vt_import_journal_find(&im->journal, &row->id) == NULL) {
             code = check_key(im, verdicts, parent, row);
         }
         vt_progress_update(&progress, i + 1);

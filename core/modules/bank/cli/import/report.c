@@ -90,7 +90,7 @@ void vt_import_print_plan(const struct vt_import *im)
     vt_json_free(made);
     (void)fprintf(to, "rows: %zu in the file, %zu done before, %zu to send\n",
                   im->row_count, im->done_before,
-                  im->row_count - im->done_before - im->failed_for_good);
+                  im->row_count - im->done_before - im->failed_before);
     (void)fflush(to);
 }
 

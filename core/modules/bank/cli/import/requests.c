@@ -373,15 +373,13 @@ static int read_clock(struct vt_import *im, uint64_t *final_ms)
 {
     struct vt_err err = VT_ERR_INIT;
     SCOPED_JSON status = vt_cli_ask_chain(im->cli, "chain.status");
-    uint64_t node_ms;
 
     if (status == NULL) {
         return im->cli->exit_code;
     }
     *final_ms = vt_json_u64_or(status, "final_time_ms", 0);
-    node_ms = vt_import_read_time(im, status);
-    if (im->guard != VT_GUARD_NONCE &&
-        vt_cli_check_node_time(im->cli, node_ms) != 0) {
+    im->now_ms = vt_cli_node_time_ms(im->cli, status);
+    if (vt_cli_check_node_time(im->cli, im->now_ms) != 0) {
         return im->cli->exit_code;
     }
     return vt_json_get_u64(status, "executed_height", &im->final_height,

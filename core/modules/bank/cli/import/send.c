@@ -12,10 +12,8 @@
 #include "modules/bank/bank.h"
 #include "modules/bank/cli/import/import.h"
 #include "net/loop.h"
-#include "wire/salt.h"
 
 #include <inttypes.h>
-#include <unistd.h>
 
 #define PAUSE_MS 20u
 #define RETRY_MS 250u
@@ -26,26 +24,13 @@
 struct sender {
     struct vt_import *im;
     /* From `first` on, the rows without an outcome. */
-    struct job {
-        const struct vt_import_row *row;
-        const struct vt_attempt *old_failure; /* from an earlier run */
-    } * jobs;
+    const struct vt_import_row **jobs;
     size_t first, count;
     struct vt_attempt *outgoing[VT_IMPORT_WINDOW];
     size_t outgoing_count;
 };
 
 /* ---- signing ------------------------------------------------------------- */
-
-static struct vt_tx nonce_guard(const struct vt_import *im, uint64_t nonce)
-{
-    const uint64_t valid_for = vt_cli_u64(im->cli, "valid_for");
-
-    return (struct vt_tx){
-        .version = VT_TX_VERSION,
-        .nonce = nonce,
-        .valid_until = valid_for == 0 ? 0 : im->account.height + valid_for};
-}
 
 static int sign(const struct vt_import *im, const struct vt_import_row *row,
                 const struct vt_tx *guard, struct vt_buf *raw)
@@ -61,9 +46,7 @@ static int sign(const struct vt_import *im, const struct vt_import_row *row,
     tx.kind = row->kind;
     tx.payload = row->payload;
     vt_cli_tx_set_sender(&im->key, &tx);
-    if ((vt_tx_has_request_id(&tx) ||
-         vt_cli_tx_make_unique(im->cli, &tx) == 0) &&
-        vt_tx_encode_unsigned(&tx, raw) == VT_OK &&
+    if (vt_tx_encode_unsigned(&tx, raw) == VT_OK &&
         vt_cli_tx_append_signature(im->cli, &im->key, raw) == 0) {
         return 0;
     }
@@ -110,62 +93,36 @@ static int attempt(struct vt_import *im, const struct vt_import_row *row,
                : vt_import_add_pending(im, a);
 }
 
-/* An attempt whose row has left the file is never submitted again, so its nonce
- * is free for another row. */
-static int holds_nonce(const struct vt_import *im, uint64_t from, uint64_t to)
+static struct vt_tx new_guard(const struct vt_import *im,
+                              const struct vt_import_row *row)
 {
-    for (size_t i = 0; i < im->pending_count; i++) {
-        const struct vt_attempt *a = im->pending[i];
-
-        if (a->is_wanted && !vt_tx_has_request_id(&a->tx) &&
-            a->tx.nonce >= from && a->tx.nonce <= to) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
-static int attempt_anew(struct vt_import *im, const struct vt_import_row *row,
-                        uint64_t *nonce)
-{
-    struct vt_tx guard = {.version = VT_TX_VERSION_3,
-                          .guard = (uint8_t)im->guard,
+    return (struct vt_tx){.version = VT_TX_VERSION_3,
+                          .guard = VT_GUARD_REQUEST_KEY,
                           .request_id = row->request_id,
                           .expires_ms =
                               im->now_ms +
                               vt_cli_u64(im->cli, "request_expiry") / 1000000};
-
-    if (im->guard == VT_GUARD_NONCE) {
-        while (holds_nonce(im, *nonce, *nonce)) {
-            ++*nonce;
-        }
-        guard = nonce_guard(im, (*nonce)++);
-    } else if (im->guard == VT_GUARD_RANDOM_ID) {
-        if (vt_random(guard.request_id.b, VT_HASH_LEN) != VT_OK) {
-            return vt_cli_failed(im->cli, "the system gives no random numbers");
-        }
-        vt_request_id_add_expiry(&guard);
-    }
-    return attempt(im, row, guard);
 }
 
-static struct vt_tx guard_of(const struct vt_import *im, const struct vt_tx *tx)
+static struct vt_tx guard_of(const struct vt_tx *tx)
 {
-    return !vt_tx_has_request_id(tx)
-               ? nonce_guard(im, tx->nonce)
-               : (struct vt_tx){.version = tx->version,
-                                .guard = tx->guard,
-                                .request_id = tx->request_id,
-                                .expires_ms = tx->expires_ms};
+    return (struct vt_tx){.version = tx->version,
+                          .guard = tx->guard,
+                          .nonce = tx->nonce,
+                          .valid_until = tx->valid_until,
+                          .request_id = tx->request_id,
+                          .expires_ms = tx->expires_ms};
 }
 
 /* Request ids have no order, so a call is in flight alone. So is the payment
- * that claims the key; see keyed.c. */
+ * that claims the key; see keyed.c. A nonce may wait for that of any row. */
 static int goes_alone(const struct vt_import *im,
                       const struct vt_import_row *row)
 {
-    return row == im->claim ||
-           (im->guard != VT_GUARD_NONCE && row->kind != VT_TX_TRANSFER);
+    const struct vt_attempt *a = vt_import_journal_find(&im->journal, &row->id);
+
+    return (row == im->claim || row->kind != VT_TX_TRANSFER) &&
+           (a == NULL || vt_tx_has_request_id(&a->tx));
 }
 
 /* If the fee has risen, a row is signed again for the same nonce or id. At most
@@ -183,33 +140,31 @@ static int is_underpaid(const struct vt_import *im,
 static int fill_window(struct sender *s)
 {
     struct vt_import *im = s->im;
-    uint64_t nonce = im->account.next_nonce;
     size_t open = 0;
     int code = 0;
 
     s->outgoing_count = 0;
     for (size_t i = s->first;
          i < s->count && open < VT_IMPORT_WINDOW && code == 0; i++) {
-        const struct job job = s->jobs[i];
-        struct vt_attempt *a =
-            vt_import_journal_find(&im->journal, &job.row->id);
+        const struct vt_import_row *row = s->jobs[i];
+        struct vt_attempt *a = vt_import_journal_find(&im->journal, &row->id);
 
         if (open > 0 &&
-            (goes_alone(im, job.row) || goes_alone(im, s->jobs[i - 1].row))) {
+            (goes_alone(im, row) || goes_alone(im, s->jobs[i - 1]))) {
             break;
         }
-        if (a == NULL || a == job.old_failure) {
-            code = attempt_anew(im, job.row, &nonce);
+        if (a == NULL) {
+            code = attempt(im, row, new_guard(im, row));
         } else if (a->state != VT_ATTEMPT_PENDING) {
             memmove(&s->jobs[s->first + 1], &s->jobs[s->first],
-                    open * sizeof job);
+                    open * sizeof(struct vt_import_row *));
             s->first++;
             continue;
-        } else if (is_underpaid(im, job.row, a)) {
-            code = attempt(im, job.row, guard_of(im, &a->tx));
+        } else if (is_underpaid(im, row, a)) {
+            code = attempt(im, row, guard_of(&a->tx));
         }
         open++;
-        a = vt_import_journal_find(&im->journal, &job.row->id);
+        a = vt_import_journal_find(&im->journal, &row->id);
         if (code == 0 && !a->is_submitted && a->tx.nonce >= im->account.nonce) {
             s->outgoing[s->outgoing_count++] = a;
         }
@@ -277,6 +232,20 @@ static int take_verdict(void *ctx, size_t index, const struct vt_json *answer)
                                        s->outgoing[index]->line, cli->message);
 }
 
+/* An attempt whose row has left the file is never submitted again. */
+static int holds_nonce(const struct vt_import *im, uint64_t from, uint64_t to)
+{
+    for (size_t i = 0; i < im->pending_count; i++) {
+        const struct vt_attempt *a = im->pending[i];
+
+        if (a->is_wanted && !vt_tx_has_request_id(&a->tx) &&
+            a->tx.nonce >= from && a->tx.nonce <= to) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 /* Rows can wait behind a nonce that no row is left to use. Moving one of them
  * there could pay it twice, so the sender pays itself the smallest unit. */
 static int close_gap(struct vt_import *im)
@@ -285,7 +254,7 @@ static int close_gap(struct vt_import *im)
     const struct vt_tx_transfer transfer = {.to = im->key.account,
                                             .asset = vt_asset_gas,
                                             .amount = vt_amount_u64(1)};
-    const struct vt_tx guard = nonce_guard(im, gap);
+    const struct vt_tx guard = {.version = VT_TX_VERSION, .nonce = gap};
     struct vt_import_row row = {.kind = VT_TX_TRANSFER};
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
@@ -313,15 +282,11 @@ static int close_gap(struct vt_import *im)
 
 /* ---- rounds -------------------------------------------------------------- */
 
-/* The key's turn keeps other commands on this machine off the same nonces. */
 static int run_round(struct sender *s)
 {
     struct vt_import *im = s->im;
     struct vt_bulk fetch = {"tx.submit", 0, ask_submit, take_verdict, s};
     struct vt_err err = VT_ERR_INIT;
-    const int turn = im->guard != VT_GUARD_NONCE
-                         ? -1
-                         : vt_cli_key_turn(im->cli, im->key.file->path);
     int code = vt_import_settle(im);
 
     if (code == 0) {
@@ -337,13 +302,7 @@ static int run_round(struct sender *s)
         fetch.count = s->outgoing_count;
         code = vt_bulk_call(im->cli, &fetch);
     }
-    if (code == 0) {
-        code = close_gap(im);
-    }
-    if (turn >= 0) {
-        (void)close(turn);
-    }
-    return code;
+    return code != 0 ? code : close_gap(im);
 }
 
 static void submit_again(struct vt_import *im)
@@ -398,27 +357,21 @@ static void add_jobs(struct sender *s, int are_pending)
     const struct vt_import *im = s->im;
 
     for (size_t i = 0; i < im->row_count; i++) {
-        const struct vt_import_row *row =
-            im->places != NULL ? im->places[i] : &im->rows[i];
-        const struct vt_attempt *now =
-            vt_import_journal_find(&im->journal, &row->id);
-        const struct vt_attempt *a = vt_map_get(im->journal.by_row, row->id.b);
+        const struct vt_attempt *a =
+            vt_import_journal_find(&im->journal, &im->places[i]->id);
 
-        while (a != NULL && a->state != VT_ATTEMPT_FAILED) {
-            a = a->earlier;
-        }
-        if (are_pending ? now != NULL && now->state == VT_ATTEMPT_PENDING
-            : im->guard == VT_GUARD_REQUEST_KEY ? now == NULL
-                                                : !vt_attempt_counts(now)) {
-            s->jobs[s->count++] = (struct job){row, a};
+        if (are_pending ? a != NULL && a->state == VT_ATTEMPT_PENDING
+                        : a == NULL) {
+            s->jobs[s->count++] = im->places[i];
         }
     }
 }
 
 int vt_import_send(struct vt_import *im)
 {
-    struct sender s = {.im = im,
-                       .jobs = vt_alloc_array(im->row_count, sizeof *s.jobs)};
+    struct sender s = {
+        .im = im,
+        .jobs = vt_alloc_array(im->row_count, sizeof(struct vt_import_row *))};
     struct vt_err err = VT_ERR_INIT;
     struct vt_progress progress;
     int code;
@@ -426,8 +379,7 @@ int vt_import_send(struct vt_import *im)
     if (s.jobs == NULL) {
         return vt_cli_no_memory(im->cli);
     }
-    /* Pending rows hold the lowest nonces, wherever they are in the file now.
-     */
+    /* Pending rows are in flight already, so they count towards the window. */
     add_jobs(&s, 1);
     add_jobs(&s, 0);
     im->final_count = 0;

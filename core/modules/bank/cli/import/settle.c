@@ -12,9 +12,7 @@
 #include "base/utf8.h"
 #include "cli/fetch.h"
 #include "cli/run.h"
-#include "ledger/request.h"
 #include "modules/bank/cli/import/import.h"
-#include "net/loop.h"
 
 #include <inttypes.h>
 
@@ -40,17 +38,6 @@ int vt_import_add_pending(struct vt_import *im, struct vt_attempt *attempt)
     return 0;
 }
 
-uint64_t vt_import_read_time(struct vt_import *im, const struct vt_json *status)
-{
-    const uint64_t node_ms = vt_cli_node_time_ms(im->cli, status);
-    struct vt_err err = VT_ERR_INIT;
-
-    im->now_ms = vt_client_check_time(node_ms, &err) == VT_OK
-                     ? node_ms
-                     : (uint64_t)vt_clock_wall_ms();
-    return node_ms;
-}
-
 static int read_account(struct vt_import *im)
 {
     struct vt_import_account *account = &im->account;
@@ -65,7 +52,6 @@ static int read_account(struct vt_import *im)
     if (answer == NULL) {
         return im->cli->exit_code;
     }
-    vt_import_read_time(im, im->status);
     if (!vt_json_bool_or(answer, "caught_up", 1)) {
         code = vt_cli_fail(im->cli, VT_EXIT_FAILED, "not_caught_up",
                            "the node has not caught up with chain %s; use "
@@ -259,8 +245,7 @@ int vt_import_settle(struct vt_import *im)
     if (code == 0 && q.used != NULL) {
         code = inquire(&q);
     }
-    if (code == 0 &&
-        vt_json_u64_or(im->status, "rules", 1) >= VT_RULES_REQUEST_IDS) {
+    if (code == 0) {
         code = vt_import_settle_requests(im);
     }
     for (size_t i = 0; i < im->pending_count; i++) {
