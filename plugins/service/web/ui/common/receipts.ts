@@ -86,6 +86,7 @@ const chinese: Record<Code, string> = {
   no_switch: '没有进行中的切换',
   no_proposal: '没有该编号的提案',
   proposal_closed: '该提案的表决已结束',
+  no_upgrade: '只有验证者可以为更高的规则版本投票，且只能投一次；治理者已固定版本时不可投票',
   no_vote: '发送方未对该提案投票',
   too_many_proposals: '每位治理者最多同时赞成 16 个未决提案，每天最多发起 64 个未通过的提案，请撤回一票或稍后再试',
   no_election: '此链没有验证者选举',
