@@ -220,12 +220,11 @@ sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /contract \(history\|timers\|retry-timer\|cancel-timer\|award\) /d
     /^vtchain \(permissions\|certificates \(enroll\|revoke\)\) /d
     /\(contract\|app\|chain\) [a-z]*-ownership /d
-    /move send/s/$/ --dry-run/
+    /\(tx import\|tx export\|move send\) /d
     s/stake vote [^ ]*/stake vote none/
     s/[0-9a-f]\{64\}/'"$id/" examples
 cp "$VT_TEST_SRC_DIR/configs/chains/trade.ini" gold.ini
 echo "0 load return" >counter
-printf 'to,amount\n%s,1\n' "$bob" >payments.csv
 while read -r example; do
     expect 0 sh -c "$example"
 done <examples

@@ -178,14 +178,13 @@ START_TEST(lists_that_cannot_be_are_refused_with_the_cure)
         struct vt_channel_text text;
         const char *want;
     } bad[] = {
-        {{0, {"Acme", "", ""}, 0, 0}, "say access = listed"},
-        {{1, {"Acme, Acme", "", ""}, 0, 0}, "organisations: 'Acme' is there"},
-        {{1, {"", "", "b\xc3\xbcro"}, 0, 0}, "printable ASCII"},
+        {{0, {"Acme", "", ""}, 0}, "say access = listed"},
+        {{1, {"Acme, Acme", "", ""}, 0}, "organisations: 'Acme' is there"},
+        {{1, {"", "", "b\xc3\xbcro"}, 0}, "printable ASCII"},
         {{1,
           {"", "",
            "a2345678901234567890123456789012345678901234567890123456789"
            "012345"},
-          0,
           0},
          "longer than 64"}};
     struct vt_buf out = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
