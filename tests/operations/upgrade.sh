@@ -16,6 +16,7 @@ start_node 2
 start_node 4
 eventually 60 chain_is 1 '.upgrade_obstacle | test("node3 is not connected")'
 expect 0 chain_is 1 '.rules == 1'
+has "$(vtchain doctor "$net/node1/node.ini")" "stays on rule version 1"
 require on_node 1 chain status main --json
 id=$(json .chain_id)
 expect 1 pay_bob 1 10

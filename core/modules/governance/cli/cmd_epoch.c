@@ -90,9 +90,6 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
             cli, "--to, --options or --validators is malformed: give a plugin "
                  "name, `name = value` pairs, and names without spaces");
     }
-    if (code == 0 && members->count > 0) {
-        vt_cli_warn_of_stranding(cli, 0);
-    }
     vt_free(members);
     return code;
 }

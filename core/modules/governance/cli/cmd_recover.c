@@ -66,7 +66,6 @@ static int draft(struct vt_cli *cli, const char *path, struct vt_recovery **out)
                      AS_HEX("raw", vt_buf_view(&spec))) != 0) {
         return cli->exit_code;
     }
-    vt_cli_warn_of_stranding(cli, 1);
     return vt_recovery_from_json(answer, out, &err) == VT_OK
                ? 0
                : vt_cli_bad_answer(cli, "chain.draft_recovery", &err);

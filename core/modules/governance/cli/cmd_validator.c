@@ -95,7 +95,6 @@ static int run(struct vt_cli *cli, int is_new)
     }
     if (code == 0) {
         preview(cli, now, at);
-        vt_cli_warn_of_stranding(cli, 0);
         if (is_new) {
             warn_if_absent(cli, now->list[now->count - 1].name);
         }

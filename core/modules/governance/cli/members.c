@@ -9,8 +9,6 @@
 #include "base/text.h"
 #include "base/typed.h"
 #include "config/value.h"
-#include "modules/governance/recovery.h"
-#include "plugin/fault_model.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -77,53 +75,6 @@ uint32_t vt_cli_members_find(const struct vt_cli_members *members,
         }
     }
     return UINT32_MAX;
-}
-
-/* Whether the validators in reach fall short of what old rules ask for. */
-static int lacks_two_thirds(struct vt_cli *cli, const struct vt_json *status)
-{
-    struct vt_cli_members *now = vt_alloc(sizeof *now);
-    struct vt_voting_power total = {0};
-    struct vt_voting_power reached;
-
-    if (now == NULL || vt_cli_members_of(cli, vt_cli_chain(cli), now) != 0) {
-        vt_free(now);
-        return 0;
-    }
-    for (uint32_t i = 0; i < now->count; i++) {
-        total.weight += now->list[i].weight;
-    }
-    reached = total;
-    VT_JSON_FOR (name, vt_json_at(status, "validators_unreachable")) {
-        const uint32_t i =
-            vt_cli_members_find(now, vt_json_text_or(name, "", ""));
-
-        reached.weight -= i == UINT32_MAX ? 0 : now->list[i].weight;
-    }
-    vt_free(now);
-    return !vt_quorum_is_met(VT_QUORUM_TWO_THIRDS_WEIGHT, reached, total);
-}
-
-void vt_cli_warn_of_stranding(struct vt_cli *cli, int is_recovery)
-{
-    SCOPED_JSON status = NULL;
-    SCOPED_JSON parent = NULL;
-    const char *name;
-
-    (void)vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-    name = vt_json_text_or(status, "parent", "");
-    if (name[0] != '\0' && vt_cli_chain_status(cli, name, &parent) == 0 &&
-        vt_json_u64_or(parent, "rules", 1) < VT_RULES_SUCCESSIONS &&
-        (is_recovery || lacks_two_thirds(cli, status))) {
-        (void)fprintf(
-            stderr,
-            "warning: %s learns new validators only from over two thirds of "
-            "the current ones, so funds that were moved to %s will be stranded "
-            "there; to release them, run `vtchain chain upgrade %s --rules 3`, "
-            "and if that is not enough, `vtchain chain appoint %s`\n",
-            name, vt_cli_chain(cli), name, vt_cli_chain(cli));
-    }
-    vt_cli_forget_error(cli);
 }
 
 /* ---- typed --------------------------------------------------------------- */

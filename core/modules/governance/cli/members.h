@@ -44,8 +44,4 @@ int vt_cli_switch_encode(struct vt_tx_switch p,
 int vt_cli_members_ini(struct vt_cli *cli, const char *typed,
                        struct vt_buf *out);
 
-/* Before a change of the command's chain's validators: warns on stderr if it is
- * a subchain whose parent would not learn the new ones. It never fails. */
-void vt_cli_warn_of_stranding(struct vt_cli *cli, int is_recovery);
-
 #endif

@@ -253,6 +253,22 @@ static void check_switch(struct vt_doctor *doctor, const char *chain,
     }
 }
 
+static void check_rules(struct vt_doctor *doctor, const char *chain,
+                        const struct vt_json *status)
+{
+    const struct vt_finding old = {
+        "old_rules",
+        "Run this release on every validator, or let the governors run "
+        "`vtchain chain upgrade`.",
+        chain, 1};
+    const char *obstacle = vt_json_text_or(status, "upgrade_obstacle", NULL);
+
+    if (obstacle != NULL) {
+        vt_doctor_add(doctor, old, "the chain stays on rule version %" PRIu64 ": %s",
+                      vt_json_u64_or(status, "rules", 0), obstacle);
+    }
+}
+
 static void check_compiler(struct vt_doctor *doctor, const char *chain,
                            const struct vt_json *entry)
 {
@@ -301,6 +317,7 @@ static void check_chain(struct vt_doctor *doctor, const struct vt_json *entry)
     } else {
         check_validators(doctor, chain, status);
         check_switch(doctor, chain, status);
+        check_rules(doctor, chain, status);
     }
     if (doctor->errors == errors_before) {
         check_progress(doctor, chain, status);
