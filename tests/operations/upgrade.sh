@@ -24,11 +24,12 @@ has "$err" "still has rule version 1" "moves on by itself"
 require on_node 1 chain upgrade main --rules "$newest" --key alice --dry-run --json
 same "$(json '.raw[:4]')" 0100 "the envelope of a governor's upgrade"
 start_node 3
+eventually 60 chain_is 1 '.upgrade_obstacle == null'
+require pay_bob 1 10
 for number in 1 2 3 4; do
     eventually 60 chain_is "$number" ".rules == $newest and .chain_id == \"$id\""
 done
 expect 0 chain_is 1 '.upgrade_obstacle == null and .epoch == 1'
-require pay_bob 1 10
 stop_all TERM
 
 echo "== a pinned version"

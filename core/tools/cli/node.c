@@ -8,6 +8,7 @@
 #include "api/endpoint.h"
 #include "base/items.h"
 #include "cli/contexts.h"
+#include "ledger/request.h"
 #include "net/loop.h"
 
 #include <stdio.h>
@@ -528,13 +529,31 @@ void vt_cli_chain_params(const struct vt_cli *cli, struct vt_json_maker *m)
     vt_cli_params(vt_cli_chain(cli), m);
 }
 
+/* No command can send to such a chain, but it is about to move on. */
+static int is_leaving_old_rules(const struct vt_json *status)
+{
+    return vt_json_u64_or(status, "rules", 0) < VT_RULES_REQUEST_IDS &&
+           !vt_json_bool_or(status, "rules_pinned", 1) &&
+           !vt_json_is_null(vt_json_at(status, "self")) &&
+           vt_json_is_null(vt_json_at(status, "upgrade_obstacle"));
+}
+
 int vt_cli_chain_status(struct vt_cli *cli, const char *chain,
                         struct vt_json **out)
 {
-    struct vt_json_maker m;
+    for (;;) {
+        struct vt_json_maker m;
+        int code;
 
-    vt_cli_params(chain, &m);
-    return vt_cli_call(cli, "chain.status", &m, 0, out);
+        vt_cli_params(chain, &m);
+        code = vt_cli_call(cli, "chain.status", &m, 0, out);
+        if (code != 0 || vt_cli_allows_stale(cli) ||
+            !is_leaving_old_rules(*out) || !keeps_waiting(cli)) {
+            return code;
+        }
+        vt_json_free(*out);
+        *out = NULL;
+    }
 }
 
 uint64_t vt_cli_node_time_ms(const struct vt_cli *cli,

@@ -264,7 +264,8 @@ static void check_rules(struct vt_doctor *doctor, const char *chain,
     const char *obstacle = vt_json_text_or(status, "upgrade_obstacle", NULL);
 
     if (obstacle != NULL) {
-        vt_doctor_add(doctor, old, "the chain stays on rule version %" PRIu64 ": %s",
+        vt_doctor_add(doctor, old,
+                      "the chain stays on rule version %" PRIu64 ": %s",
                       vt_json_u64_or(status, "rules", 0), obstacle);
     }
 }
