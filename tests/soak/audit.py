@@ -54,7 +54,7 @@ def _read_statement(client: Client, address: str,
                     asset: str) -> tuple[list[Any], list[str]]:
     statement = client.statement(address, asset, page_size=1000)
     entries, balance = list(statement), client.balance(address, asset)
-    natives = (client.units(0, TOKEN)[0], client.units(0, GAS)[0])
+    natives = (client.units("0", TOKEN)[0], client.units("0", GAS)[0])
     opening = ALLOWANCE if asset in natives else 0
     change = sum(int(entry["units"]) for entry in entries)
     if (statement.complete_from <= 1 and statement.opening == opening
