@@ -14,6 +14,7 @@ fails_with()
     expect "$exit_code" "$@" --json
     same "$(json .error.code)" "$error_code" "the error of $*"
 }
+# shellcheck disable=SC2317 # expect calls it.
 verify() { vtchain tx verify --genesis "$net/main.ini" "$@"; }
 sender_of() { on_node 1 tx show "$1" --json | jq -r .tx.sender; }
 
