@@ -85,7 +85,7 @@ struct vt_node_config {
     char *cert_file, *key_tls_file, *ca_file;
     char *key_tls_password_file; /* "" = the key has none */
     char *key_tls_token;         /* PKCS#11 URI, "" = the key is in its file */
-    char *crl_file;              /* revocation lists, "" = none */
+    char *crl_file;              /* see vt_trust_crl_path */
     uint64_t frame_max_bytes;
     uint64_t reconnect_max_ns;
     uint64_t lag_max_ns; /* ordinary: a data node so far behind is left */

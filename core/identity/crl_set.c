@@ -117,7 +117,10 @@ static vt_status retain(struct vt_crl_set *set, X509_CRL *earlier,
                           "node and delete known-crls.pem in its data folder",
                           VT_CRLS_MAX);
     }
-    if (sk_X509_CRL_push(set->crls, earlier) <= 0) {
+    if (set->crls == NULL) {
+        set->crls = sk_X509_CRL_new_null();
+    }
+    if (set->crls == NULL || sk_X509_CRL_push(set->crls, earlier) <= 0) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for a CRL");
     }
     (void)X509_CRL_up_ref(earlier);
@@ -196,16 +199,6 @@ int vt_crl_set_revokes(const struct vt_crl_set *set, X509 *cert, X509 *issuer)
         if (X509_CRL_get0_by_cert(crl, &entry, cert) == 1 &&
             (i < set->installed_count || is_permanent(entry)) &&
             vt_x509_verify_crl(crl, issuer)) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
-int vt_crl_set_has_entries(const struct vt_crl_set *set)
-{
-    for (int i = 0; i < sk_X509_CRL_num(set->crls); i++) {
-        if (entry_count(sk_X509_CRL_value(set->crls, i)) > 0) {
             return 1;
         }
     }

@@ -39,7 +39,6 @@ vt_status vt_crl_set_save(const struct vt_crl_set *set, const char *path,
 
 /* Whether any CRL that issuer has signed lists cert. */
 int vt_crl_set_revokes(const struct vt_crl_set *set, X509 *cert, X509 *issuer);
-int vt_crl_set_has_entries(const struct vt_crl_set *set);
 /* The latest installed CRL that names this CA as its signer, borrowed, or NULL.
  * The signature is not checked. */
 X509_CRL *vt_crl_set_find(const struct vt_crl_set *set, X509 *ca);

@@ -38,9 +38,11 @@ vt_status vt_trust_load_node(struct vt_trust *trust,
                              const struct vt_node_config *config,
                              struct vt_err *err);
 vt_status vt_trust_save(struct vt_trust *trust, struct vt_err *err);
-/* The CRL file to watch: [network] crl, or else crl.pem beside the certificate,
- * which is read only to warn that it is not in use. */
+/* The CRL file to watch: [network] crl, or crl.pem beside the certificate. */
 void vt_trust_crl_path(const struct vt_node_config *config, char out[4096]);
+/* Returns that path in `out`, or "" if it is the default and does not exist. */
+const char *vt_trust_crl_in_use(const struct vt_node_config *config,
+                                char out[4096]);
 
 /* Each of these returns 0 if all is well, or writes the cause and the fix. */
 #define VT_TRUST_WARNING_TEXT 256u
@@ -49,7 +51,7 @@ void vt_trust_crl_path(const struct vt_node_config *config, char out[4096]);
  * days; or VT_TRUST_EXPIRED. The text continues "the certificate ". */
 int vt_trust_expiry_warning(const struct vt_trust *trust, int64_t now_ms,
                             char out[VT_TRUST_WARNING_TEXT]);
-/* 1: the CRL file is unused, outdated, expired or not from the node's CAs. */
+/* 1: the CRL file is outdated, expired or not from the node's CAs. */
 int vt_trust_crl_warning(const struct vt_trust *trust, int64_t now_ms,
                          char out[VT_TRUST_WARNING_TEXT]);
 /* 1: CRLs are in use, but there is none from a CA in this verified path. */

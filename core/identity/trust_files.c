@@ -14,6 +14,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #define DAY_MS INT64_C(86400000)
 #define INSTALL_CRL "Install a current CRL file (`vtchain ca crl`)"
@@ -108,18 +109,11 @@ void vt_trust_crl_path(const struct vt_node_config *config, char out[4096])
     }
 }
 
-static int has_unused_crl(const struct vt_node_config *config)
+const char *vt_trust_crl_in_use(const struct vt_node_config *config,
+                                char out[4096])
 {
-    struct vt_crl_set set = {0};
-    char path[4096];
-    int found;
-
-    vt_trust_crl_path(config, path);
-    found = !is_set(config->crl_file) &&
-            vt_crl_set_read(&set, path, NULL) == VT_OK &&
-            vt_crl_set_has_entries(&set);
-    vt_crl_set_fini(&set);
-    return found;
+    vt_trust_crl_path(config, out);
+    return is_set(config->crl_file) || access(out, F_OK) == 0 ? out : "";
 }
 
 /* node is NULL for callers that have no certificate and no data folder. */
@@ -138,18 +132,18 @@ static vt_status load(struct vt_trust *trust, const char *ca_path,
     status = add_roots(files.store, ca_path, err);
     if (status == VT_OK && node != NULL && is_set(node->cert_file)) {
         files.own_path = path_to_root(files.store, node->cert_file);
-        files.has_unused_crl = has_unused_crl(node);
     }
     if (status == VT_OK && is_set(crl_path)) {
         status = add_crls(&files, crl_path, err);
-        if (status == VT_OK) {
-            status = vt_crl_set_retain(&files.crls, &trust->files.crls, err);
-        }
-        if (status == VT_OK && node != NULL && is_set(node->data_dir)) {
-            (void)snprintf(files.history, sizeof files.history,
-                           "%s/known-crls.pem", node->data_dir);
-            status = vt_crl_set_restore(&files.crls, files.history, err);
-        }
+    }
+    /* Deleting the file must not readmit anybody. */
+    if (status == VT_OK) {
+        status = vt_crl_set_retain(&files.crls, &trust->files.crls, err);
+    }
+    if (status == VT_OK && node != NULL && is_set(node->data_dir)) {
+        (void)snprintf(files.history, sizeof files.history, "%s/known-crls.pem",
+                       node->data_dir);
+        status = vt_crl_set_restore(&files.crls, files.history, err);
     }
     ERR_clear_error();
     if (status != VT_OK) {
@@ -171,7 +165,10 @@ vt_status vt_trust_load_node(struct vt_trust *trust,
                              const struct vt_node_config *config,
                              struct vt_err *err)
 {
-    return load(trust, config->ca_file, config->crl_file, config, err);
+    char path[4096];
+
+    return load(trust, config->ca_file, vt_trust_crl_in_use(config, path),
+                config, err);
 }
 
 vt_status vt_trust_save(struct vt_trust *trust, struct vt_err *err)
@@ -224,12 +221,7 @@ int vt_trust_crl_warning(const struct vt_trust *trust, int64_t now_ms,
     const int64_t end_ms = vt_trust_lists_end(trust);
 
     out[0] = '\0';
-    if (files->has_unused_crl) {
-        (void)snprintf(out, VT_TRUST_WARNING_TEXT,
-                       "crl.pem beside this node's certificate revokes "
-                       "certificates but is not in use. Name it in [network] "
-                       "crl");
-    } else if (files->crls.outdated[0] != '\0') {
+    if (files->crls.outdated[0] != '\0') {
         (void)snprintf(out, VT_TRUST_WARNING_TEXT,
                        "[network] crl: the CRL of '%s' is older than one seen "
                        "before, or lacks some of its revocations. They stay "

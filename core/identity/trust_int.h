@@ -16,7 +16,6 @@ struct vt_trust_files {
     struct vt_crl_set crls;
     STACK_OF(X509) * own_path; /* from our certificate to its root, or NULL */
     char history[PATH_MAX]; /* where to save the CRLs; "" once that is done */
-    int has_unused_crl;     /* see vt_trust_crl_path */
 };
 
 struct vt_trust {

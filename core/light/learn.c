@@ -22,6 +22,7 @@
 vt_status vt_light_trust(struct vt_light *light, struct vt_err *err)
 {
     const char *ca = light->args.node->ca_file;
+    char crl[4096];
 
     if (ca == NULL || access(ca, F_OK) != 0) {
         return VT_OK; /* it stays with those it was told of */
@@ -29,8 +30,8 @@ vt_status vt_light_trust(struct vt_light *light, struct vt_err *err)
     light->trust = vt_trust_new();
     return light->trust == NULL
                ? vt_err_set(err, VT_E_NOMEM, "no memory for an authority")
-               : vt_trust_load(light->trust, ca, light->args.node->crl_file,
-                               err);
+               : vt_trust_load(light->trust, ca,
+                               vt_trust_crl_in_use(light->args.node, crl), err);
 }
 
 /* Sources are never taken away: others may be asking them. */

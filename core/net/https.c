@@ -37,6 +37,7 @@ struct vt_https {
     struct vt_trust *trust; /* NULL without client certificates */
     /* Separate, so that a bad server certificate does not hold up a new CRL. */
     struct file_set identity, authorities;
+    char crl_path[4096];
     uint64_t generation; /* changes when a verdict may be out of date */
     int64_t expires_ms;  /* of the certificate; 0 once the expiry is logged */
 };
@@ -220,6 +221,7 @@ vt_status vt_https_new(const struct vt_node_config *config,
     }
     https->config = config;
     https->generation = 1;
+    vt_trust_crl_path(config, https->crl_path);
     https->identity =
         (struct file_set){.what = "API certificate",
                           .paths = {config->api_cert_file, config->api_key_file,
@@ -227,7 +229,7 @@ vt_status vt_https_new(const struct vt_node_config *config,
                           .load = load_identity};
     https->authorities =
         (struct file_set){.what = "CA and CRL for API clients",
-                          .paths = {config->ca_file, config->crl_file},
+                          .paths = {config->ca_file, https->crl_path},
                           .load = load_authorities};
     https->identity.loaded = vt_https_version_of(https->identity.paths);
     https->authorities.loaded = vt_https_version_of(https->authorities.paths);

@@ -56,9 +56,8 @@ done
 install_crl current
 expect 0 vtchain node "$ini" --check
 expect 1 test -e "$net/node1/data/known-crls.pem"
-grep -v '^crl' "$ini" >"$net/node1/unset.ini"
-expect 0 vtchain config check "$net/node1/unset.ini"
-has "$err" "is not in use"
+# From here on, the file counts because it lies beside the certificate.
+sed -i '/^crl/d' "$ini"
 
 # A DER file closes a connection, and no later file reopens it.
 install_crl older
@@ -81,6 +80,9 @@ eventually 60 rejects "'node2' is revoked"
 expect 0 logged 1 "warn.*older than"
 expect 0 curl -s --noproxy '*' "http://$(api_of 1)/metrics"
 has "$out" "vtchain_crl_warning 1"
+rm "$net/node1/crl.pem"
+restart_node1
+eventually 60 rejects "'node2' is revoked"
 install_crl current
 eventually 60 warns 1 crl_warning '^$'
 

@@ -29,7 +29,7 @@ struct service {
     struct vt_signer_server server;
     /* The API's TLS code takes a node's configuration, and borrows it. */
     struct vt_node_config tls;
-    char cert[PATH_MAX], key[PATH_MAX], ca[PATH_MAX], crl[PATH_MAX];
+    char cert[PATH_MAX], key[PATH_MAX], ca[PATH_MAX];
     char password[PATH_MAX], state[PATH_MAX];
     struct vt_https *https;
     struct vt_loop *loop;
@@ -125,17 +125,13 @@ static vt_status open_tls(struct vt_cli *cli, struct service *s,
     (void)snprintf(s->cert, sizeof s->cert, "%s/node.crt", dir);
     (void)snprintf(s->key, sizeof s->key, "%s/tls.key", dir);
     (void)snprintf(s->ca, sizeof s->ca, "%s/ca.crt", dir);
-    (void)snprintf(s->crl, sizeof s->crl, "%s/crl.pem", dir);
     (void)snprintf(s->password, sizeof s->password, "%s",
                    vt_cli_text(cli, "key_password_file"));
-    if (access(s->crl, F_OK) != 0) {
-        s->crl[0] = '\0';
-    }
     s->tls.api_cert_file = s->cert;
     s->tls.api_key_file = s->key;
     s->tls.api_key_password_file = s->password;
     s->tls.ca_file = s->ca;
-    s->tls.crl_file = s->crl;
+    s->tls.cert_file = s->cert; /* The CRL lies beside it. */
     s->tls.api_client_certs = VT_CLIENT_CERTS_REQUIRED;
     if (s->password[0] != '\0') {
         status = vt_password_read(&ask, &password, err);
