@@ -62,6 +62,7 @@ struct vt_cli_file_quote {
     struct vt_tx_file_store store;
     uint64_t daily_rent;
     int is_paid;           /* nothing needs to be sent */
+    int was_erased;        /* as a private file, so it may have grants */
     struct vt_rules rules; /* as above */
 };
 int vt_cli_file_quote(struct vt_cli *cli, const struct vt_cli_file_put *put,

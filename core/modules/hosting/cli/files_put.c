@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "cli/node.h"
 #include "cli/send.h"
+#include "modules/hosting/cli/private.h"
 #include "net/loop.h"
 
 #include <inttypes.h>
@@ -239,6 +240,7 @@ int vt_cli_file_quote(struct vt_cli *cli, const struct vt_cli_file_put *put,
                            "erased, so it cannot be stored again",
                            put->name);
     }
+    out->was_erased = file.copies == 0 && file.is_private;
     store->copies =
         (uint8_t)(put->copies > 0 ? put->copies
                                   : default_copies(&hosting, &file));
@@ -366,7 +368,9 @@ int vt_cli_file_put(struct vt_cli *cli, const struct vt_cli_file_put *put,
             put->copies > 0 ? quote.store.copies : first.copies;
         code = send_store(cli, put, &quote.store);
     } else if (code == 0 && !quote.is_paid) {
-        code = pay(cli, put, &quote);
+        code =
+            quote.was_erased ? vt_cli_grants_end(cli, put->key, &quote.id) : 0;
+        code = code != 0 ? code : pay(cli, put, &quote);
     }
     if (code == 0) {
         code = vt_cli_file_upload(cli, &quote.id, &list, put->source, out);

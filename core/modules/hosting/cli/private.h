@@ -62,6 +62,9 @@ int vt_cli_private_put_begin(struct vt_cli *cli, struct vt_cli_file_put *put,
 int vt_cli_private_put_grant(struct vt_cli *cli,
                              const struct vt_cli_private_put *p,
                              const struct vt_hash *file);
+/* Withdraws all grants of a file without a subject, except the owner's. */
+int vt_cli_grants_end(struct vt_cli *cli, struct vt_cli_key *owner,
+                      const struct vt_hash *file);
 void vt_cli_private_put_free(struct vt_cli_private_put *p); /* NULL is fine */
 
 /* ---- reading (private_get.c) --------------------------------------------- */

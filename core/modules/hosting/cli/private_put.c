@@ -230,6 +230,30 @@ int vt_cli_private_put_grant(struct vt_cli *cli,
     return code;
 }
 
+int vt_cli_grants_end(struct vt_cli *cli, struct vt_cli_key *owner,
+                      const struct vt_hash *file)
+{
+    SCOPED_JSON grants = NULL;
+    int code =
+        vt_cli_scan(cli, "hosting.grants", &grants, AS_HASH("file", file));
+
+    VT_JSON_FOR (grant, grants) {
+        const char *address = vt_json_text_or(grant, "reader", "");
+        const struct vt_tx_read_grant end = {
+            .file = *file, .reader = vt_cli_grant_reader(grant)};
+        char step[128];
+
+        if (code == 0 && !vt_address_eq(&end.reader, &owner->account)) {
+            vt_cli_note(cli, "withdrawing the erased file's grant from %s",
+                        address);
+            (void)snprintf(step, sizeof step, "withdraw %.100s", address);
+            vt_cli_name_step(cli, step);
+            code = vt_cli_send_step(cli, owner, VT_TX_READ_GRANT, &end, 1);
+        }
+    }
+    return code;
+}
+
 void vt_cli_private_put_free(struct vt_cli_private_put *p)
 {
     if (p != NULL) {

@@ -242,6 +242,17 @@ expect 0 vtchain file put keyed --readers bob --key alice --request-id keyed
 refused 1 no_grant file get "$keyed" denied --key bob
 expect 0 vtchain file erase "$keyed" --key alice
 
+# An erased file that is stored again is closed to its former readers.
+echo again >again
+expect 0 vtchain file put again --readers bob --key alice --json
+again=$(json .id)
+expect 0 vtchain file erase "$again" --key alice
+expect 0 vtchain file put again --readers lender --key alice --json
+same "$(json .id)" "$again" "the id of the same content"
+refused 1 no_grant file get "$again" denied --key bob
+expect 0 vtchain file get "$again" again.copy --key lender --password-file password
+expect 0 vtchain file erase "$again" --key alice
+
 # ---- a file about a person -----------------------------------------------------
 refused 2 usage file put next --subject bob --readers lender --key alice
 refused 1 no_reader_key file put next --subject carol --key alice
