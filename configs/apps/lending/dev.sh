@@ -123,7 +123,7 @@ open_exchange()
 set_up()
 {
     APP_SOURCE=$PWD/app APP_CHAIN=$chain APP_OPERATOR=alice APP_CURRENCY=DCNY \
-        APP_ASSETS=DUSD,DGOLD APP_STRANGERS=admitted sh app/setup.sh
+        APP_ASSETS=DUSD,DGOLD sh app/setup.sh
 }
 
 # bring ASSET AMOUNT PRICE: moves some of alice's deposit from the main chain to pine.

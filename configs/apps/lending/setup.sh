@@ -84,15 +84,5 @@ if [ -n "${APP_SCORING:-}" ] && [ "$(echo "$overview" | member scoring)" != "$AP
 fi
 [ "$(ask "$records" reader | member result)" = "$market_address" ] ||
     act contract call "$records" setMarket "$market_address"
-case ${APP_STRANGERS:-refused} in
-refused) is_refused=true ;;
-admitted) is_refused=false ;;
-*)
-    echo "setup.sh: strangers is '$APP_STRANGERS'; write refused or admitted" >&2
-    exit 1
-    ;;
-esac
-[ "$(ask "$market" admitsStrangers | member result)" != $is_refused ] ||
-    act contract call "$market" refuseStrangers $is_refused
 fund_timers "$market_address"
 sponsor

@@ -63,7 +63,7 @@ function paymentForms(id, { payable, payoff }) {
   ], (text, asset) => callWithFunds(units(text), asset, 'repay', [id, units(text)]), className);
   return payoff > 0n && [
     payment(t('Pay', '还款'), payable, 'main'), payment(t('Pay it off', '全部结清'), payoff),
-    !world.admitsStrangers && payerForm(),
+    payerForm(),
   ];
 }
 

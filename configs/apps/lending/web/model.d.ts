@@ -86,8 +86,6 @@ export interface Market {
   accept(id: bigint, maxRate: number): string;
   cancel(id: bigint): null;
   allowPayer(payer: string, isAllowed: boolean): null;
-  admitsStrangers(): boolean;
-  refuseStrangers(isRefused: boolean): null;
   setCurrency(currency: string, decimals: number): null;
   acceptAsset(asset: string): null;
   setRules(next: Rules): null;
@@ -114,7 +112,6 @@ export interface Asset extends AssetInfo { name: string }
 
 /** What every view needs; it is loaded once for each drawing. */
 export interface World {
-  admitsStrangers: boolean;
   overview: Overview;
   currency: Asset;
   assets: Asset[];

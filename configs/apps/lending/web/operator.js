@@ -70,26 +70,18 @@ function rulesCard() {
     h('footer', {}, change, replace));
 }
 
-function exposure() {
-  return card(t('The records are not closed', '信用记录尚未限制访问'), null,
-    faint(t('Until they know this market, others may be able to read the bands.',
-      '记录合约尚未绑定本平台。绑定之前，他人可能读取各项区间。')),
+function connectCard() {
+  return card(t('The market cannot read the records', '平台尚无法读取信用记录'), null,
+    faint(t('Until they know this market, nobody can request a loan.',
+      '记录合约尚未绑定本平台。绑定之前，无法申请借款。')),
     h('footer', {}, button(t('Let only this market read them', '仅允许本平台读取'),
       () => records.call('setMarket', marketAddress()), 'main')));
-}
-
-function strangersCard() {
-  return card(t('Anybody may pay a loan', '任何人均可代还借款'), null,
-    faint(t('Anybody can therefore find out what a loan still owes.', '因此任何人都能得知某笔借款的欠款金额。')),
-    h('footer', {}, button(t('Refuse strangers', '拒绝无关人员'),
-      () => market.call('refuseStrangers', true))));
 }
 
 export async function operatorView() {
   const [providers, reader] = await Promise.all([records.ask('providers'), records.ask('reader')]);
   return [
-    reader !== marketAddress() && exposure(),
-    world.admitsStrangers && strangersCard(),
+    reader !== marketAddress() && connectCard(),
     h('div', { className: 'pair' }, assetCard(), rulesCard()),
     providerList(providers),
   ];

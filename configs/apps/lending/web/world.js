@@ -30,15 +30,15 @@ async function loadLenders() {
 }
 
 export async function loadWorld() {
-  const [overview, admitsStrangers, lenders, roles] = await Promise.all([
-    market.ask('overview'), market.ask('admitsStrangers'), loadLenders(),
+  const [overview, lenders, roles] = await Promise.all([
+    market.ask('overview'), loadLenders(),
     vtchain.account ? market.ask('rolesOf', vtchain.account) : [],
   ]);
   const assets = await Promise.all(overview.assets.map(({ asset }) => assetOf(asset)));
   const currency =
     /** @type {Asset} */ (assets.find(({ name }) => name === overview.setup.currency));
   const others = assets.filter((asset) => asset !== currency);
-  world = { overview, admitsStrangers, currency, assets: [currency, ...others], lenders, roles };
+  world = { overview, currency, assets: [currency, ...others], lenders, roles };
 }
 
 /** @param {bigint} id */

@@ -77,8 +77,6 @@ public class Market {
     private final StorageMap<Address, Books.Account> accounts = new StorageMap<>(Books.Account.NEW);
     private final StorageMap<Books.Line, Books.Entry> lines = new StorageMap<>();
     private final StorageMap<Payer, Boolean> payers = new StorageMap<>();
-    /** Version 1.0 let anybody repay, close and review, and that holds until this is set. */
-    private final Cell<Boolean> refusesStrangers = new Cell<>(false);
     /** What a payout lost on its way because the currency burns, if it lost anything. */
     private final StorageMap<Long, Amount> burned = new StorageMap<>(Amount.ZERO);
     private final Vault vault = new Vault(held);
@@ -130,15 +128,6 @@ public class Market {
     public void setRules(Rules next) {
         next.check();
         configure(requireOperator(), next);
-    }
-
-    /**
-     * Chooses whether only those who see a loan may repay, close and review it. Do so before a
-     * customer gets the right "own": simulating these calls tells what is owed.
-     */
-    public void refuseStrangers(boolean isRefused) {
-        requireOperator();
-        refusesStrangers.set(isRefused);
     }
 
     // ---- lenders ----
@@ -266,15 +255,14 @@ public class Market {
 
     /**
      * Pays up to this amount of the currency out of what is sent, and returns the amount paid. What
-     * is not needed returns. The borrower can allow a payer whom the market would refuse.
+     * is not needed returns. Those who see the loan may pay, and those whom the borrower allows.
      */
     @Payable
     public Amount repay(long id, Amount amount) {
         if (amount.isZero()) {
             throw new Refusal.BadInput("a payment is more than 0");
         }
-        if (refusesStrangers.get()
-                && !payers.containsKey(new Payer(requestOf(id).borrower(), Chain.caller()))) {
+        if (!payers.containsKey(new Payer(requestOf(id).borrower(), Chain.caller()))) {
             requireParty(id);
         }
         Loan loan = currentLoan(id);
@@ -283,12 +271,11 @@ public class Market {
         return paid;
     }
 
-    // ---- timers, for which a caller may stand in ----
+    // ---- timers, for which those who see a request or a loan may stand in ----
 
     /** After a request's closing time, pays out the earliest quote that meets it. */
     public void close(long id) {
-        Request request =
-                refusesStrangers.get() ? deal(id, Optional.empty()).request : requestOf(id);
+        Request request = deal(id, Optional.empty()).request;
         if (Chain.time() < request.closes()) {
             throw new Refusal.NotAllowed("request " + id + " still takes quotes");
         }
@@ -299,9 +286,7 @@ public class Market {
 
     /** Applies the late fees and the default that are due. */
     public void review(long id) {
-        if (refusesStrangers.get()) {
-            requireParty(id);
-        }
+        requireParty(id);
         Loan loan = currentLoan(id);
         loan.setTimer();
         loans.put(id, loan.stored());
@@ -325,11 +310,6 @@ public class Market {
             }
         }
         return new Overview(setup.get(), rules.get(), assets, count.get());
-    }
-
-    @View
-    public boolean admitsStrangers() {
-        return !refusesStrangers.get();
     }
 
     @View

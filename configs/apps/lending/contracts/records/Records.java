@@ -217,8 +217,7 @@ public class Records {
     /** The bands, while they have not expired and their provider is listed and certified. */
     @View
     public Optional<Figures> figuresOf(Address subject) {
-        // An upgraded deployment must go on lending until its operator has called setMarket.
-        requireAccess(market.find().isEmpty() || isMarket() || seesRecordOf(subject));
+        requireAccess(isMarket() || seesRecordOf(subject));
         return consents.find(subject)
                 .filter(consent -> providers.containsKey(consent.provider)
                         && Chain.roles(consent.provider).contains("provider"))
@@ -230,7 +229,7 @@ public class Records {
     /** The id of the subject's private file. */
     @View
     public Optional<byte[]> fileOf(Address subject) {
-        requireAccess(market.find().isEmpty() || isMarket() || seesRecordOf(subject));
+        requireAccess(isMarket() || seesRecordOf(subject));
         return consents.find(subject).flatMap(Consent::attestation).map(Attestation::file);
     }
 
@@ -248,7 +247,7 @@ public class Records {
     }
 
     private boolean isMarket() {
-        return Chain.caller().equals(market.get());
+        return market.find().filter(Chain.caller()::equals).isPresent();
     }
 
     private boolean seesRecordOf(Address subject) {

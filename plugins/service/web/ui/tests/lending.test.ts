@@ -171,7 +171,6 @@ async function repay(network: Network, maria: User): Promise<void> {
   const before = await holding(network, 'pine', 'DCNY');
   await maria.submit(loan, 'Pay', { Amount: '2060' });
   await maria.sees(loan, /this month0\.00 DCNYTo pay it off4,000\.00 DCNY/);
-  await invoke(network, 'call', 'market', 'refuseStrangers', 'true', '--key', 'alice');
   const { id: yuan } = await holding(network, 'lina', 'DCNY');
   const help = () => invoke(network, 'ask', 'market', 'repay', '5', '100', '--value', '1',
     '--asset', yuan, '--key', 'lina');
