@@ -38,7 +38,7 @@ refused 5 "no host 'c'" '[host.c]' 'log = debug'
 refused 5 "no host 'c'" '[index]' 'hosts = a, c'
 refused 5 "rate" '[nodes]' 'api.rate = fast'
 refused 5 "capacty" '[data_nodes]' 'capacty = 1GiB'
-refused 5 "open, listed" '[chain.main]' 'access = closed'
+refused 5 "listed, open" '[chain.main]' 'access = closed'
 refused 5 "paxos" '[chain.main]' 'consensus = paxos'
 refused 6 "rnt" '[chain.x]' 'access = open' 'fees.rnt = 1'
 refused 5 "every host runs" '[chain.main]' 'hosts = a'
@@ -55,7 +55,7 @@ refused 6 "its own" '[pages]' 'origin = https://x.example' 'wallet_origin = http
 refused 5 "--decimls" '[asset.GOLD]' 'decimls = 2'
 refused 5 "no template" '[application.x]' 'template = none'
 refused 5 "app.ini" '[application.x]' 'folder = nowhere'
-expect 2 vtchain net init d.ini --out refused --listed
+expect 2 vtchain net init d.ini --out refused --open
 expect 2 vtchain net init --hosts a --out refused --dry-run
 
 # The examples and the manual's fragments are valid. A dry run asks no new host.
@@ -85,7 +85,7 @@ if [ -n "$has_pages" ]; then
     expect 5 vtchain net init d.ini --out site
     has "$out" "Delete a/grants/group-Audit.ini on its host too"
 
-    # A chain with sign-in is listed unless the file says otherwise.
+    # A chain is listed unless the file says otherwise.
     set -- '[chain.main]' 'sign_in = own' "$@"
     describe "$@"
     expect 5 vtchain net init d.ini --out shop
@@ -93,12 +93,14 @@ if [ -n "$has_pages" ]; then
     expect 0 grep -x 'access = listed' shop/a/main.ini
     sed 's/^sign_in.*/&\naccess = open/' d.ini >open.ini
     expect 5 vtchain net init open.ini --out public
-    has "$out" "WARNING: open.ini:5: main has" "every customer's data"
-    sed 's/^sign_in.*/economy = standard/' d.ini >plain.ini
-    for file in open.ini plain.ini; do
-        expect 1 vtchain net init "$file" --out shop
-        has "$err" "$file:5: this opens the listed chain main" --confirm
-    done
+    cp public/a/main.ini founded.ini
+    expect 1 vtchain net init d.ini --out public
+    has "$err" "this closes the open chain main" --confirm
+    expect 5 vtchain net init d.ini --out public --confirm
+    has "$out" "+ [channel] access = listed"
+    expect 0 cmp founded.ini public/a/main.ini
+    expect 1 vtchain net init open.ini --out shop
+    has "$err" "open.ini:5: this opens the listed chain main" --confirm
     expect 0 grep -x 'sign_in_rights = main:own' shop/a/node.ini
     expect 0 vtchain net init open.ini --out shop --dry-run
     has "$out" "this opens the listed chain main" "needs --confirm"

@@ -76,6 +76,7 @@ for plugin in universal pbft raft dpos pos pow; do
     require vtchain net init --consensus "$plugin" --out "$plugin" \
         --hosts "$(seq -s, -f "127.0.0.%g:$first_port:$((first_port + 1))" 4)"
     expect 0 grep -x "consensus = $plugin" "$plugin/node1/main.ini"
+    expect 0 grep -x "access = listed" "$plugin/node1/main.ini"
     expect 0 vtchain node "$plugin/node1/node.ini" --check
 done
 
@@ -90,7 +91,7 @@ refused "vtchain net request" --requests "$net/node2/tls.key"
 require vtchain key new bob --no-password
 bob=$(vtchain key address bob)
 require vtchain net init --hosts "127.0.0.1:$first_port:$((first_port + 1))" \
-    --requests mailed.json --governors "$bob" --consensus pbft --out "bob's net"
+    --requests mailed.json --governors "$bob" --consensus pbft --open --out "bob's net"
 has "$out" "$fingerprint" "The Bank"
 require sh -c "$(sed -n '/vtchain context set/,/[^\\]$/p' out.txt)"
 same "$(cd "bob's net/node2" && echo *)" \

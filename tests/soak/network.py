@@ -102,7 +102,7 @@ class Network:
             return ",".join(f"{name}={self.hosts[name].address}" for name in names)
 
         self.current.command("net", "init", "--hosts", listed(VALIDATORS),
-                             "--coordinator", "--no-password", "--out", "net")
+                             "--coordinator", "--open", "--no-password", "--out", "net")
         self.current.command("net", "add", "--hosts", listed(ARCHIVE), "--out", "net")
         self.current.command("ca", "issue", "receiver", "--hosts", CLIENT_ADDRESS,
                              "--ca", "net/admin/ca", "--unencrypted-key")

@@ -23,7 +23,7 @@
 
 /* ---- changes that need --confirm ----------------------------------------- */
 
-static void find_opened_chains(struct vt_deploy *run, struct vt_buf *out)
+static void find_changed_access(struct vt_deploy *run, struct vt_buf *out)
 {
     for (size_t i = 0; i < run->file.chain_count; i++) {
         const struct vt_deployment_chain *chain = &run->file.chains[i];
@@ -34,7 +34,15 @@ static void find_opened_chains(struct vt_deploy *run, struct vt_buf *out)
             (void)vt_buf_printf(out,
                                 "%s: this opens the listed chain %s, so that "
                                 "anybody can read it and its whole history; "
-                                "`access = listed` keeps it closed.\n",
+                                "without `access = open` it stays closed.\n",
+                                chain->where, chain->name);
+        } else if (strcmp(before, "open") == 0 &&
+                   vt_doc_find(&run->file.source, chain->section, "access") ==
+                       NULL) {
+            (void)vt_buf_printf(out,
+                                "%s: this closes the open chain %s to clients "
+                                "without a token and to other nodes; `access = "
+                                "open` keeps it open.\n",
                                 chain->where, chain->name);
         }
     }
@@ -71,28 +79,13 @@ static int record_wallet(struct vt_deploy *run)
                : vt_deploy_save(run, path, origin);
 }
 
-static void warn_of_open_sign_ins(struct vt_deploy *run)
-{
-    for (size_t i = 0; i < run->file.chain_count; i++) {
-        const struct vt_deployment_chain *chain = &run->file.chains[i];
-
-        if (chain->sign_in != NULL && !chain->is_listed) {
-            (void)vt_buf_printf(&run->warnings,
-                                "WARNING: %s: %s has `access = open`, so "
-                                "`sign_in` hides nothing: anybody can read "
-                                "every customer's data without a token.\n",
-                                chain->where, chain->name);
-        }
-    }
-}
-
 /* One refusal names all such changes, because one flag confirms them all. */
 static int check_consequences(struct vt_deploy *run)
 {
     SCOPED_BUF grave = VT_BUF_INIT(NOTES_MAX);
     const int is_confirmed = vt_cli_flag(run->cli, "confirm");
 
-    find_opened_chains(run, &grave);
+    find_changed_access(run, &grave);
     find_moved_wallet(run, &grave);
     if (grave.failed != VT_OK) {
         return vt_cli_no_memory(run->cli);
@@ -108,7 +101,6 @@ static int check_consequences(struct vt_deploy *run)
                             vt_buf_text(&grave),
                             is_confirmed ? "" : "That needs --confirm.\n");
     }
-    warn_of_open_sign_ins(run);
     return 0;
 }
 

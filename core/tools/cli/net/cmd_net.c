@@ -300,7 +300,7 @@ static int init(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
         return cli->exit_code;
     }
     founding.password = vt_cli_password_view(ca.password);
-    net->inventory.is_listed = vt_cli_flag(cli, "listed");
+    net->inventory.is_listed = !vt_cli_flag(cli, "open");
     if (vt_net_create(net, VT_NET_ADMIN, &err) != VT_OK ||
         vt_net_write_keys(net, &err) != VT_OK ||
         vt_net_write_admin(net, &founding, &err) != VT_OK ||
@@ -432,7 +432,7 @@ static int vt_cmd_net_init(struct vt_cli *cli)
 {
     const int has_file = vt_cli_arg(cli, 0) != NULL;
     const char *others = has_file ? "hosts requests coordinator organisation "
-                                    "valid consensus listed governors name"
+                                    "valid consensus open governors name"
                                   : "confirm dry_run overwrite wait";
     char name[VT_CLI_WORD_SIZE];
     char dashed[VT_CLI_WORD_SIZE];
@@ -490,15 +490,14 @@ const struct vt_cli_command vt_cli_net_commands[] = {
          {NET_HOSTS, NET_OUT("where to create the folders"),
           TEXT("consensus", "universal", "PLUGIN", VT_COMPLETE_STEM,
                "consensus plugin"),
-          FLAG("listed",
-               "only validators and clients with a token may read the chain"),
+          FLAG("open", "let clients without a token read the chain"),
           STRING("governors", "LIST", "addresses of further governors"),
           TEXT("name", "network", "NAME", VT_COMPLETE_NONE, "name of the CA"),
           FLAG("dry_run", "only show what FILE would change"),
           FLAG("overwrite",
                "replace files that were edited by hand, and keep copies"),
           FLAG("confirm",
-               "let FILE open a listed chain or change wallet_origin"),
+               "let FILE open or close a chain, or change wallet_origin"),
           DURATION("wait", "0s", "0s..1d",
                    "wait this long for the nodes, and fail if a step of FILE "
                    "is left"),

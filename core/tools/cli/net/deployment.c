@@ -586,11 +586,8 @@ static void read_chain(struct parser *p, struct vt_deployment_chain *chain)
                chain->name);
     }
     read_sign_in(p, chain);
-    /* On an open chain a sign-in hides nothing. */
     chain->is_listed =
-        take(p, chain->section, "access") == NULL
-            ? chain->sign_in != NULL
-            : take_choice(p, chain->section, "access", "open, listed") == 1;
+        take_choice(p, chain->section, "access", "listed, open") == 0;
     check_retention(p, chain);
 }
 

@@ -83,7 +83,7 @@ has "$err" "d.ini:4:" "evm = on"
 describe 'evm = on' "evm_port = $port"
 expect 4 vtchain net init d.ini --out site --no-password
 has "$err" "d.ini:5:" "uses that port"
-describe 'evm = on' "evm_port = $((port + 2))"
+describe 'evm = on' "evm_port = $((port + 2))" 'access = open'
 expect 5 vtchain net init d.ini --out site --no-password
 "$vtchain" node site/a/node.ini >site.log 2>&1 &
 balance_is_zero()
