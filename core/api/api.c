@@ -384,6 +384,10 @@ vt_status vt_api_start(struct vt_api *api, struct vt_err *err)
     if (event_add(api->clock, &every) != 0) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
     }
+    if (!api->node.is_exposed && config->role_bits != 0) {
+        vt_admin_token_write(&api->auth.admin_token, config->data_dir,
+                             vt_http_endpoint(api->rpc.http));
+    }
     vt_api_refresh(&api->node);
     for (uint32_t i = 0; i < api->node.chain_count; i++) {
         vt_cursor_warn_of_originals(api->events->cursors, api->node.chains[i]);

@@ -62,6 +62,25 @@ static const char *conflict_in(const struct vt_node_config *config)
     return NULL;
 }
 
+static vt_status read_anonymous(struct vt_auth *auth,
+                                const struct vt_node_config *config,
+                                struct vt_err *err)
+{
+    const char *rights =
+        is_set(config->api_anonymous) ? config->api_anonymous : "";
+
+    if (strcmp(rights, "auto") != 0) {
+        return vt_rights_parse(vt_view_str(rights), &auth->anonymous_rights,
+                               err);
+    }
+    auth->anonymous_rights = VT_RIGHTS_CLIENT;
+    /* A development network has only local callers and pages. */
+    auth->hides_customers = is_set(config->api_sign_in) &&
+                            (vt_auth_is_exposed(config) ||
+                             strstr(config->api_sign_in, "https://") != NULL);
+    return VT_OK;
+}
+
 vt_status vt_auth_init(struct vt_auth *auth,
                        const struct vt_node_config *config, struct vt_err *err)
 {
@@ -70,9 +89,7 @@ vt_status vt_auth_init(struct vt_auth *auth,
     if (conflict != NULL) {
         return vt_err_set(err, VT_E_INVALID, "[api] %s", conflict);
     }
-    if (is_set(config->api_anonymous) &&
-        vt_rights_parse(vt_view_str(config->api_anonymous),
-                        &auth->anonymous_rights, err) != VT_OK) {
+    if (read_anonymous(auth, config, err) != VT_OK) {
         return vt_err_wrap(err, "[api] anonymous");
     }
     if ((auth->anonymous_rights & VT_RIGHT_OWN) != 0) {
@@ -101,6 +118,8 @@ vt_status vt_auth_init(struct vt_auth *auth,
 
 void vt_auth_fini(struct vt_auth *auth)
 {
+    vt_admin_token_remove(&auth->admin_token);
+    vt_sign_outs_fini(&auth->sign_outs);
     vt_https_free(auth->https);
     vt_rate_fini(&auth->by_address);
     vt_rate_fini(&auth->by_credential);
@@ -117,9 +136,7 @@ void vt_auth_on_clock(struct vt_auth *auth)
     if (auth->oidc != NULL) {
         vt_oidc_on_clock(auth->oidc);
     }
-    if (auth->sign_ins != NULL) {
-        vt_auth_warn_of_open_chains(auth);
-    }
+    vt_auth_watch_sessions(auth);
 }
 
 /* ---- credentials --------------------------------------------------------- */
@@ -237,6 +254,12 @@ static vt_status find_grant(struct vt_auth *auth,
     caller->has_grant = status == VT_OK;
     (void)snprintf(caller->principal, sizeof caller->principal, "%.11s %s",
                    vt_grant_kinds[grant->kind], grant->name);
+    if (grant->is_disabled) {
+        return vt_err_set(err, VT_E_DENIED,
+                          "the grant of %s comes from a backup; the node's "
+                          "operator confirms it with `vtchain access enable`",
+                          caller->principal);
+    }
     if (grant->expires_ms != 0 && grant->expires_ms <= vt_clock_wall_ms()) {
         return vt_err_set(err, VT_E_DENIED,
                           "the grant of %s has expired; ask the node's "
@@ -280,6 +303,23 @@ static vt_status check_credentials(struct vt_auth *auth,
     return find_grant(auth, client, caller, err);
 }
 
+/* A token can only add to the rights of a local client, whose cursors stay the
+ * operator's. */
+static void identify_local(struct vt_auth *auth,
+                           const struct vt_gate_client *client,
+                           struct vt_caller *caller)
+{
+    if (client->has_token) {
+        if (vt_admin_token_matches(&auth->admin_token, client->token)) {
+            caller->has_admin_token = 1;
+        } else if (find_grant(auth, client, caller, NULL) != VT_OK) {
+            *caller = (struct vt_caller){.auth = auth};
+        }
+    }
+    caller->principal[0] = '\0';
+    caller->is_trusted = 1;
+}
+
 vt_status vt_auth_identify(struct vt_auth *auth,
                            const struct vt_http_call *http,
                            struct vt_caller *out, struct vt_err *err)
@@ -288,8 +328,8 @@ vt_status vt_auth_identify(struct vt_auth *auth,
     vt_status status = VT_OK;
 
     *out = (struct vt_caller){.auth = auth};
-    if (!auth->node->is_exposed && !client->is_exposed) {
-        out->is_trusted = 1;
+    if (!auth->node->is_exposed && !client->is_forwarded) {
+        identify_local(auth, client, out);
         return VT_OK;
     }
     if (auth->node->args.config->api_client_certs != VT_CLIENT_CERTS_OFF) {

@@ -9,11 +9,13 @@
 #ifndef VT_API_AUTH_H
 #define VT_API_AUTH_H
 
+#include "api/admin_token.h"
 #include "api/chains.h"
 #include "api/grants.h"
 #include "api/rate.h"
 #include "api/server.h"
 #include "api/sign_in.h"
+#include "api/sign_out.h"
 #include "config/node_config.h"
 #include "identity/certs.h"
 
@@ -24,10 +26,13 @@
 struct vt_auth {
     struct vt_api_node *node;  /* borrowed; set before the first request */
     uint32_t anonymous_rights; /* on open chains */
+    int hides_customers;       /* except on those with the right own */
     struct vt_https *https;    /* owned; NULL without TLS */
     struct vt_sign_in_cache *sign_ins; /* owned; NULL without [api] sign_in */
     struct vt_oidc *oidc;              /* owned; NULL without an issuer */
     struct vt_interfaces *interfaces;  /* owned; see own/own.h */
+    struct vt_admin_token admin_token; /* unset on an exposed node */
+    struct vt_sign_outs sign_outs;
     /* Separate, so that many addresses cannot crowd out known clients. */
     struct vt_rate by_address, by_credential;
     uint64_t quiet_until_ns; /* of the log of unreadable grants */
@@ -38,6 +43,7 @@ struct vt_auth {
 struct vt_caller {
     struct vt_auth *auth;
     int is_trusted; /* a local client of a node that is not exposed */
+    int has_admin_token;
     int has_grant;
     int has_certificate; /* and presented no token */
     struct vt_grant grant;
@@ -46,6 +52,7 @@ struct vt_caller {
      */
     int is_signed_in;
     struct vt_sign_in sign_in;
+    struct vt_session session; /* of an account or an OIDC user */
     char groups[VT_GROUPS_MAX]
                [VT_GRANT_RIGHTS_MAX + 1]; /* an OIDC user's grants */
     uint32_t group_count;
@@ -92,12 +99,16 @@ vt_status vt_auth_identify_account(struct vt_auth *auth, struct vt_view token,
                                    struct vt_err *err);
 vt_status vt_auth_identify_user(struct vt_auth *auth, struct vt_view token,
                                 struct vt_caller *caller, struct vt_err *err);
+/* Notes the times of blocks, and deletes expired records of sign-outs. */
+void vt_auth_watch_sessions(struct vt_auth *auth);
+/* Ends the caller's session. Returns as vt_sign_outs_add, or VT_E_INVALID for a
+ * caller that has none. */
+vt_status vt_auth_sign_out(const struct vt_caller *caller, struct vt_err *err);
 
 /* ---- rights.c ------------------------------------------------------------ */
 
-/* Logs each chain on which `own` has begun to hide nothing, because callers
- * without credentials can read it. Thread: loop. */
-void vt_auth_warn_of_open_chains(const struct vt_auth *auth);
+/* Whether [api] sign_in_rights gives accounts the right own on a chain. */
+int vt_api_offers_own(const struct vt_api_node *node, const char *chain);
 /* The caller's enum vt_right bits on a chain. With 0 the response must be the
  * one for an unknown chain, except in an outage. A chain whose policy is
  * unknown counts as listed. */

@@ -57,7 +57,7 @@ struct vt_client {
     uint64_t date_ms; /* the last response's field Date; 0 without one */
     unsigned send_count;
     unsigned lazy_count; /* requests that were sent without libcurl */
-    int certificate_failed, is_embedded;
+    int certificate_failed, is_embedded, forgoes_admin_token;
     char detail[256];       /* libcurl's last error message */
     struct vt_json *answer; /* of the last refused call */
 };

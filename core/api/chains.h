@@ -23,6 +23,8 @@
 /* Sender and nonce: of all transactions with the same one becomes final. */
 #define VT_API_PLACE_LEN (VT_ADDRESS_LEN + 8u)
 
+#define VT_API_MARKS 1024U
+
 /* What was last seen of a chain. */
 struct vt_snap {
     struct vt_chain_status status;
@@ -53,7 +55,11 @@ struct vt_api_chain {
     uint32_t is_refreshing; /* a look is under way */
     uint64_t look_turn;     /* see vt_runner_is_look_due */
     int is_attached;        /* the assets that accounts hold are known */
-    int shows_customers;    /* the log has said that anybody can read them */
+    struct {
+        uint64_t height;
+        int64_t time_ms;
+    } marks[VT_API_MARKS]; /* a ring; see identify.c */
+    uint64_t mark_count;
     _Atomic uint32_t subscribers;
     struct {
         struct vt_hop *checking;

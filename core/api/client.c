@@ -4,6 +4,7 @@
  */
 #include "api/client.h"
 
+#include "api/admin_token.h"
 #include "api/carrier.h"
 #include "base/alloc.h"
 #include "base/status.h"
@@ -47,7 +48,7 @@ vt_status vt_client_make(const struct vt_client_args *args,
     c->answer_max =
         args->answer_max_bytes == 0 ? ANSWER_MAX : args->answer_max_bytes;
     c->stop = args->stop;
-    c->is_embedded = args->is_embedded;
+    c->is_embedded = c->forgoes_admin_token = args->is_embedded;
     status = vt_client_load_credentials(c, args, err);
     if (status != VT_OK) {
         vt_client_free(c);
@@ -292,13 +293,23 @@ vt_status vt_client_ask(struct vt_client *c, const char *method,
     return status;
 }
 
+void vt_client_forgo_admin_token(struct vt_client *c)
+{
+    c->forgoes_admin_token = 1;
+}
+
 vt_status vt_client_call(struct vt_client *c, const char *method,
                          const struct vt_json *params, uint32_t wait_ms,
                          struct vt_json **out, struct vt_err *err)
 {
-    const vt_status status =
-        vt_client_ask(c, method, params, wait_ms, out, err);
+    vt_status status = vt_client_ask(c, method, params, wait_ms, out, err);
 
+    if (status == VT_E_DENIED && !c->forgoes_admin_token &&
+        vt_admin_token_read(
+            vt_json_text_or(c->answer, "error.data.token_file", ""), &c->where,
+            c->token)) {
+        status = vt_client_ask(c, method, params, wait_ms, out, err);
+    }
     return status == VT_E_DENIED ? vt_client_follow(c, method, params, out, err)
                                  : status;
 }

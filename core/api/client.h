@@ -64,10 +64,15 @@ const char *vt_client_endpoint(const struct vt_client *client);
  * names endpoint, cause and what to do; VT_E_CORRUPT when the answer is no
  * JSON-RPC; VT_E_DENIED when the node says no: err has its words and
  * vt_client_error() all of it; VT_E_NOMEM.
+ *
+ * If a local node asks for its admin token and this user can read that, a
+ * client that is not embedded repeats the call with it, and keeps it.
  */
 vt_status vt_client_call(struct vt_client *client, const char *method,
                          const struct vt_json *params, uint32_t wait_ms,
                          struct vt_json **out, struct vt_err *err);
+/* For a client that relays the calls of others. */
+void vt_client_forgo_admin_token(struct vt_client *client);
 /*
  * Up to VT_CLIENT_BATCH_MAX calls of one method in one request. params has
  * count of them, borrowed until return. Returns VT_OK and *out, an array with

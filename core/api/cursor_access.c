@@ -32,15 +32,20 @@ struct vt_cursor_access vt_cursor_access_of(struct vt_cursors *cursors,
                                             const struct vt_api_chain *chain,
                                             const struct vt_caller *caller)
 {
-    const int is_operator = caller->is_trusted && caller->principal[0] == '\0';
     const uint32_t rights = vt_caller_rights(caller, chain->name);
 
     return (struct vt_cursor_access){
         .cursors = cursors,
         .chain = chain,
-        .scopes = {is_operator ? chain->id : scope_of(chain, caller->principal),
+        .scopes = {caller->is_trusted ? chain->id
+                                      : scope_of(chain, caller->principal),
                    chain->id, scope_of(chain, "")},
         .is_administrator = (rights & VT_RIGHT_ADMINISTER) != 0};
+}
+
+int vt_caller_may_own_cursors(const struct vt_caller *caller)
+{
+    return caller->is_trusted || caller->principal[0] != '\0';
 }
 
 int vt_cursor_is_service(const char *name)
@@ -125,7 +130,7 @@ static int has_successor(struct vt_cursors *cursors,
 void vt_cursor_warn_of_originals(struct vt_cursors *cursors,
                                  const struct vt_api_chain *chain)
 {
-    const struct vt_caller local = {.is_trusted = 1};
+    const struct vt_caller local = {.is_trusted = 1, .has_admin_token = 1};
     const struct vt_cursor_access access =
         vt_cursor_access_of(cursors, chain, &local);
     const struct vt_hash tombstones = tombstone_key(&chain->id);

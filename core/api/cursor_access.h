@@ -3,9 +3,9 @@
  * cursor_access.h - which cursors a caller sees, and which it may change.
  *
  * A cursor is stored under a scope that stands for its owner: a token, a
- * certificate, the anonymous clients of an exposed node, or the operator, which
- * means trusted local clients and services. Cursors are borrowed from their
- * table. Thread: loop.
+ * certificate, or the operator, which means trusted local clients and services.
+ * Releases up to 0.3.0 also stored cursors of anonymous clients. Cursors are
+ * borrowed from their table. Thread: loop.
  */
 #ifndef VT_API_CURSOR_ACCESS_H
 #define VT_API_CURSOR_ACCESS_H
@@ -29,6 +29,11 @@ struct vt_cursor_access vt_cursor_access_of(struct vt_cursors *cursors,
                                             const struct vt_api_chain *chain,
                                             const struct vt_caller *caller);
 
+#define VT_CURSOR_ANONYMOUS_TEXT                                               \
+    "a cursor needs a token or client certificate; without one, resume with "  \
+    "Last-Event-ID"
+/* Anonymous clients cannot be told apart, so they would share their cursors. */
+int vt_caller_may_own_cursors(const struct vt_caller *caller);
 int vt_cursor_is_service(const char *name);
 /* Returns 0 for a service's name, unless the caller is an administrator. */
 int vt_cursor_may_use(const struct vt_cursor_access *access, const char *name);

@@ -139,8 +139,9 @@ static const struct vt_key grant_keys[] = {
     {"sha256", VT_T_HEX, 0, "", NULL, "Hash of the token.", "0.1"},
     {"expires_ms", VT_T_UINT, 0, "0", NULL, "Unix time; 0 is never.", "0.1"},
     {"rate", VT_T_UINT, 0, "0", "0..1000000", "Calls per second.", "0.1"},
+    {"disabled", VT_T_BOOL, 0, "off", NULL, "A restore sets it.", "0.4"},
 };
-enum { KEY_RIGHTS, KEY_SHA256, KEY_EXPIRES, KEY_RATE };
+enum { KEY_RIGHTS, KEY_SHA256, KEY_EXPIRES, KEY_RATE, KEY_DISABLED };
 
 static vt_status on_grant_row(void *options, const struct vt_config_row *row,
                               struct vt_err *err)
@@ -178,6 +179,7 @@ static vt_status fill_grant(const char *path, const struct vt_options *options,
                    vt_options_text(options, KEY_RIGHTS));
     grant->expires_ms = vt_options_i64(options, KEY_EXPIRES);
     grant->rate = (uint32_t)vt_options_u64(options, KEY_RATE);
+    grant->is_disabled = vt_options_u64(options, KEY_DISABLED) != 0;
     if (vt_grant_rights(grant, "", &unused, err) == VT_E_INVALID) {
         (void)vt_err_wrap(err, "%s", vt_options_origin(options, KEY_RIGHTS));
         return VT_E_INVALID;
@@ -317,12 +319,6 @@ static vt_status write_grant(const char *path, const struct vt_grant *grant,
     char hash[65];
     vt_status status;
 
-    if (access(path, F_OK) == 0) {
-        return vt_err_set(err, VT_E_STATE,
-                          "%s '%s' already has a grant; choose another name or "
-                          "run `vtchain access revoke` first",
-                          vt_grant_kinds[grant->kind], grant->name);
-    }
     (void)vt_buf_printf(
         &text, "[grant]\nrights = %s\nexpires_ms = %" PRId64 "\nrate = %u\n",
         grant->rights, grant->expires_ms, grant->rate);
@@ -330,11 +326,43 @@ static vt_status write_grant(const char *path, const struct vt_grant *grant,
         vt_hex_encode(grant->hash.b, sizeof grant->hash.b, hash);
         (void)vt_buf_printf(&text, "sha256 = %s\n", hash);
     }
+    if (grant->is_disabled) {
+        (void)vt_buf_printf(&text, "disabled = on\n");
+    }
     status = text.failed == VT_OK
                  ? vt_pem_write_text(path, vt_buf_view(&text), err)
                  : vt_err_set(err, VT_E_NOMEM, "no memory for a grant");
     vt_buf_fini(&text);
     return status;
+}
+
+/* `access revoke` leaves this of a certificate, and a new grant replaces it. */
+static int is_revoked(const char *dir, struct vt_grant grant)
+{
+    return grant.kind == VT_GRANT_CERTIFICATE &&
+           vt_grant_load(dir, &grant, NULL) == VT_OK &&
+           strcmp(grant.rights, "*:none") == 0;
+}
+
+static vt_status create_grant(const char *dir, const char *path,
+                              const struct vt_grant *grant, struct vt_err *err)
+{
+    if (access(path, F_OK) == 0 && !is_revoked(dir, *grant)) {
+        return vt_err_set(err, VT_E_STATE,
+                          "%s '%s' already has a grant; choose another name or "
+                          "run `vtchain access revoke` first",
+                          vt_grant_kinds[grant->kind], grant->name);
+    }
+    return write_grant(path, grant, err);
+}
+
+vt_status vt_grant_replace(const char *dir, const struct vt_grant *grant,
+                           struct vt_err *err)
+{
+    char path[PATH_MAX];
+    const vt_status status = find_file(dir, grant, path, err);
+
+    return status == VT_OK ? write_grant(path, grant, err) : status;
 }
 
 static vt_status system_error(const char *path, struct vt_err *err)
@@ -379,7 +407,7 @@ vt_status vt_grant_save(const char *dir, const struct vt_grant *grant,
         return system_error(dir, err);
     }
     /* The lock keeps two commands from both taking a name. */
-    status = flock(folder, LOCK_EX) == 0 ? write_grant(path, grant, err)
+    status = flock(folder, LOCK_EX) == 0 ? create_grant(dir, path, grant, err)
                                          : system_error(dir, err);
     (void)close(folder);
     return status;

@@ -45,7 +45,8 @@ struct vt_grant {
     char rights[VT_GRANT_RIGHTS_MAX + 1]; /* "main:read+submit, *:read" */
     struct vt_hash hash;                  /* SHA-256 of the token */
     int64_t expires_ms;                   /* Unix time; 0: never */
-    uint32_t rate; /* calls per second; 0: [api] rate applies */
+    uint32_t rate;   /* calls per second; 0: [api] rate applies */
+    int is_disabled; /* restored from a backup, and not yet confirmed */
 };
 
 /* The name of one right, a static string. */
@@ -71,6 +72,9 @@ vt_status vt_grant_new_token(struct vt_grant *grant, char token[VT_TOKEN_SIZE],
  * VT_E_STATE if the name is taken; VT_E_INVALID; VT_E_IO; VT_E_NOMEM. */
 vt_status vt_grant_save(const char *dir, const struct vt_grant *grant,
                         struct vt_err *err);
+/* Overwrites a grant durably. Returns as vt_grant_remove. */
+vt_status vt_grant_replace(const char *dir, const struct vt_grant *grant,
+                           struct vt_err *err);
 /* Deletes the grant of that kind and name durably. Returns VT_OK,
  * VT_E_NOTFOUND or VT_E_IO. */
 vt_status vt_grant_remove(const char *dir, const struct vt_grant *grant,

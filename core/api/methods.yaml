@@ -277,6 +277,12 @@ methods:
       sign_in_max_ms: number The longest lifetime of a sign-in.
       oidc|null:
         issuer client_id: string The provider whose tokens are accepted, and the audience that they must name.
+  access.sign_out:
+    help: Ends the client's sign-in on this node, and the earlier ones of its key and site, or of its OIDC user.
+    access: public
+    compute: loop
+    result:
+      ended: bool Always true.
   peer.list:
     help: Lists the peers.
     access: all_chains

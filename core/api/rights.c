@@ -6,7 +6,6 @@
 #include "api/auth.h"
 
 #include "base/bytes.h"
-#include "base/log.h"
 #include "modules/accounts/accounts.h"
 #include "modules/channels/channels.h"
 #include "net/loop.h"
@@ -99,43 +98,13 @@ static uint32_t right_of_key(const struct vt_state *state,
                : 0;
 }
 
-static int offers_own(const struct vt_api_node *node, const char *chain)
+int vt_api_offers_own(const struct vt_api_node *node, const char *chain)
 {
     uint32_t rights = 0;
 
     return vt_rights_on(node->args.config->api_sign_in_rights, chain, &rights,
                         NULL) == VT_OK &&
            (rights & VT_RIGHT_OWN) != 0;
-}
-
-/* The governors can open a chain at any time, so its files do not tell. */
-void vt_auth_warn_of_open_chains(const struct vt_auth *auth)
-{
-    static const struct vt_caller anonymous = {.has_certificate = 0};
-    const struct vt_api_node *node = auth->node;
-    /* A development network has only local callers and pages. */
-    const int is_local =
-        !node->is_exposed &&
-        strstr(node->args.config->api_sign_in, "https://") == NULL;
-
-    if ((auth->anonymous_rights & (VT_RIGHT_READ | VT_RIGHT_SUBSCRIBE)) == 0) {
-        return;
-    }
-    for (uint32_t i = 0; i < node->chain_count; i++) {
-        struct vt_api_chain *chain = node->chains[i];
-        const int shows = offers_own(node, chain->name) &&
-                          standing_on(chain, &anonymous) == STANDING_OPEN;
-
-        if (shows && !chain->shows_customers) {
-            vt_log("api", is_local ? VT_LOG_INFO : VT_LOG_WARN,
-                   "%s is open, so anybody can read every customer's data "
-                   "without a token, although [api] sign_in_rights gives only "
-                   "own; run `vtchain read-policy set %s --access listed`, or "
-                   "set [api] anonymous = none",
-                   chain->name, chain->name);
-        }
-        chain->shows_customers = shows;
-    }
 }
 
 /* A sign-in ends on a chain with the block that replaces its key. */
@@ -146,7 +115,7 @@ static uint32_t own_right(const struct vt_caller *caller,
     struct vt_snap snap;
 
     if (!caller->is_signed_in || chain == NULL ||
-        !offers_own(chain->node, chain->name)) {
+        !vt_api_offers_own(chain->node, chain->name)) {
         return 0;
     }
     vt_api_snap(chain, &snap);
@@ -156,14 +125,27 @@ static uint32_t own_right(const struct vt_caller *caller,
     return rights;
 }
 
+/* The right own would hide nothing if anybody could read the chain. */
+static uint32_t anonymous_rights(const struct vt_auth *auth, const char *chain)
+{
+    return auth->hides_customers && vt_api_offers_own(auth->node, chain)
+               ? 0
+               : auth->anonymous_rights;
+}
+
 uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain)
 {
     struct vt_api_chain *running;
     enum standing standing;
     uint32_t granted = 0;
 
-    if (caller->is_trusted) {
+    if (caller->has_admin_token) {
         return VT_RIGHTS_ALL;
+    }
+    /* A tunnel leaves no trace, so the address alone never administers. */
+    if (caller->is_trusted) {
+        (void)is_granted(caller, chain, &granted);
+        return VT_RIGHTS_CLIENT | granted;
     }
     running = vt_api_chain_find(caller->auth->node, chain);
     standing = standing_on(running, caller);
@@ -181,7 +163,8 @@ uint32_t vt_caller_rights(const struct vt_caller *caller, const char *chain)
         return VT_RIGHTS_CLIENT;
     }
     return own_right(caller, running) |
-           (standing == STANDING_OPEN ? caller->auth->anonymous_rights : 0);
+           (standing == STANDING_OPEN ? anonymous_rights(caller->auth, chain)
+                                      : 0);
 }
 
 int vt_caller_may_have_rights(const struct vt_caller *caller, const char *chain)
@@ -195,8 +178,9 @@ int vt_caller_may_have_rights(const struct vt_caller *caller, const char *chain)
         return granted != 0;
     }
     return (caller->has_certificate && !caller->has_grant) ||
-           (caller->is_signed_in && offers_own(caller->auth->node, chain)) ||
-           caller->auth->anonymous_rights != 0;
+           (caller->is_signed_in &&
+            vt_api_offers_own(caller->auth->node, chain)) ||
+           anonymous_rights(caller->auth, chain) != 0;
 }
 
 /* A chain that has just been opened is in the API before its policy is. */

@@ -278,9 +278,25 @@ void vt_call_fail_no_chain(struct vt_call *call, const char *name)
                                          "rights on it)");
 }
 
+static void ask_for_admin_token(struct vt_call *call, const char *path)
+{
+    char message[VT_API_MESSAGE_MAX];
+    struct vt_json_maker m;
+
+    (void)snprintf(message, sizeof message,
+                   "the call needs the right administer; run it as the node's "
+                   "user with --token-file %.150s, or use a token from "
+                   "`vtchain access token`",
+                   path);
+    vt_call_begin_fail(call, &m, VT_RPC_DENIED, message);
+    put_error_text(&m, "token_file", path);
+    vt_call_end(call, &m);
+}
+
 int vt_call_require(struct vt_call *call, uint32_t right, const char *chain)
 {
     const char *principal = call->batch->caller.principal;
+    const char *admin_token = call->batch->rpc->auth->admin_token.path;
 
     if ((vt_caller_rights(&call->batch->caller, chain) & right) != 0) {
         return 1;
@@ -291,9 +307,13 @@ int vt_call_require(struct vt_call *call, uint32_t right, const char *chain)
                      chain, vt_right_name(right));
         return 0;
     }
+    if (call->batch->caller.is_trusted && admin_token[0] != '\0') {
+        ask_for_admin_token(call, admin_token);
+        return 0;
+    }
     vt_call_fail(call, VT_RPC_DENIED,
-                 "this API is exposed to others, and the call needs a token or "
-                 "client certificate with the right %s:%s",
+                 "the call needs a token or client certificate with the right "
+                 "%s:%s",
                  chain, vt_right_name(right));
     return 0;
 }

@@ -10,20 +10,19 @@
 
 #define PREFIX_LEN (sizeof VT_SIGN_IN_PREFIX - 1)
 #define BYTES_MAX 8192U /* half of the longest header */
-/* How far a browser's clock may be ahead of the node's. */
-#define CLOCK_SKEW_MS 600000
 
 static void chain_id_of(struct vt_view audience, struct vt_hash *out)
 {
     vt_hash_bytes("VTC/sign-in/1", audience.ptr, audience.len, out);
 }
 
-vt_status vt_sign_in_envelope(struct vt_view audience, int64_t expires_ms,
-                              struct vt_tx *out)
+vt_status vt_sign_in_envelope(struct vt_view audience, int64_t now_ms,
+                              int64_t expires_ms, struct vt_tx *out)
 {
     *out = (struct vt_tx){.version = VT_TX_VERSION_3,
                           .guard = VT_GUARD_RANDOM_ID,
                           .nonce = VT_TX_NO_NONCE,
+                          .gas_limit = (uint64_t)now_ms,
                           .expires_ms = (uint64_t)expires_ms,
                           .payload = audience};
     chain_id_of(audience, &out->chain_id);
@@ -51,7 +50,8 @@ static int decode(struct vt_view token, uint8_t bytes[BYTES_MAX],
         return 0;
     }
     chain_id_of(out->payload, &chain_id);
-    return out->kind == 0 && out->guard == VT_GUARD_RANDOM_ID &&
+    return out->kind == 0 && out->gas_limit <= out->expires_ms &&
+           out->guard == VT_GUARD_RANDOM_ID &&
            vt_hash_eq(&out->chain_id, &chain_id);
 }
 
@@ -113,20 +113,28 @@ static vt_status verify(const struct vt_sign_in_terms *terms,
                           "the sign-in has a wrong signature, or one of a "
                           "scheme that this node's chains do not list");
     }
-    *out = (struct vt_sign_in){tx.sender, tx.signer, (int64_t)tx.expires_ms,
-                               tx.chain_id};
+    *out = (struct vt_sign_in){tx.sender, tx.signer, (int64_t)tx.gas_limit,
+                               (int64_t)tx.expires_ms, tx.chain_id};
     return VT_OK;
 }
 
 static vt_status check_time(const struct vt_sign_in_terms *terms,
-                            int64_t expires_ms, struct vt_err *err)
+                            struct vt_sign_in *sign_in, struct vt_err *err)
 {
+    const int64_t longest_ms = terms->lifetime_max_ms + VT_SIGN_IN_SKEW_MS;
+    const int64_t expires_ms = sign_in->expires_ms;
+
     if (expires_ms <= terms->now_ms) {
         return vt_err_set(err, VT_E_DENIED,
                           "the sign-in has expired; sign in again, and check "
                           "this device's clock");
     }
-    if (expires_ms - terms->now_ms > terms->lifetime_max_ms + CLOCK_SKEW_MS) {
+    if (sign_in->issued_ms == 0) { /* It counts as old as it can be. */
+        sign_in->issued_ms = expires_ms - longest_ms;
+    }
+    if (sign_in->issued_ms > terms->now_ms + VT_SIGN_IN_SKEW_MS ||
+        expires_ms - terms->now_ms > longest_ms ||
+        expires_ms - sign_in->issued_ms > longest_ms) {
         return vt_err_set(err, VT_E_DENIED,
                           "the sign-in lasts longer than the %lld minutes of "
                           "[api] sign_in_max; check this device's clock",
@@ -154,5 +162,5 @@ vt_status vt_sign_in_check(const struct vt_sign_in_terms *terms,
         cache->slots[slot].token = hash;
     }
     *out = cache->slots[slot].proven;
-    return check_time(terms, out->expires_ms, err);
+    return check_time(terms, out, err);
 }

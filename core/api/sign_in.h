@@ -3,7 +3,7 @@
  * sign_in.h - bearer tokens that an account signs for itself.
  *
  * A token is a transaction envelope that no chain accepts, so every signer can
- * make one and no node keeps a session. docs/api-access.md has its format.
+ * make one without a node. docs/sign-in.md has its format.
  * Arguments are borrowed. Thread: any, but a cache belongs to one thread.
  */
 #ifndef VT_API_SIGN_IN_H
@@ -13,11 +13,13 @@
 
 #define VT_SIGN_IN_PREFIX "vts_"
 #define VT_SIGN_IN_CACHED 1024U
+/* How far a browser's clock may be ahead of the node's. */
+#define VT_SIGN_IN_SKEW_MS 600000
 
 /* What a token proves. Whether `signer` rules `account` differs by chain. */
 struct vt_sign_in {
     struct vt_address account, signer;
-    int64_t expires_ms;
+    int64_t issued_ms, expires_ms;
     struct vt_hash audience; /* see vt_sign_in_audience */
 };
 
@@ -39,8 +41,8 @@ struct vt_sign_in_terms {
 
 /* Sets all of an envelope but its sender. It borrows `audience`. Returns VT_OK,
  * or VT_E_IO if the system has no random numbers. */
-vt_status vt_sign_in_envelope(struct vt_view audience, int64_t expires_ms,
-                              struct vt_tx *out);
+vt_status vt_sign_in_envelope(struct vt_view audience, int64_t now_ms,
+                              int64_t expires_ms, struct vt_tx *out);
 /* Returns the item of the list that the token is for, or an empty view. */
 struct vt_view vt_sign_in_audience(const struct vt_sign_in *sign_in,
                                    const char *audiences);

@@ -70,7 +70,9 @@ static const struct vt_setting network_keys[] = {
         "pkcs11:token=NAME;object=NAME.",
         "0.1"),
     KEY(crl_file, "crl", VT_T_PATH, 0, "", NULL,
-        "Certificate revocation lists (CRLs); empty for none.", "0.1"),
+        "Certificate revocation lists (CRLs); empty for crl.pem beside the "
+        "certificate, if it exists.",
+        "0.1"),
     KEY(frame_max_bytes, "frame_max", VT_T_BYTES, 0, "33MiB", "64KiB..33MiB",
         "Largest frame accepted from a peer.", "0.1"),
     KEY(reconnect_max_ns, "reconnect_max", VT_T_DURATION_NS, 0, "10s",
@@ -120,10 +122,9 @@ static const struct vt_setting api_keys[] = {
         "0.1"),
     KEY(api_grants_dir, "grants", VT_T_PATH, 0, "grants", NULL,
         "Folder of token hashes and rights; see `vtchain access`.", "0.1"),
-    KEY(api_anonymous, "anonymous", VT_T_STRING, 0, "read, submit, subscribe",
-        "0..60",
-        "Rights of clients without credentials on the open chains of an "
-        "exposed node, or none.",
+    KEY(api_anonymous, "anonymous", VT_T_STRING, 0, "auto", "0..60",
+        "Rights of clients without credentials on open chains, or none; auto "
+        "is read, submit and subscribe, but none on chains with sign-in.",
         "0.1"),
     KEY(api_rate, "rate", VT_T_UINT, 0, "0", "0..1000000",
         "Calls per second for each token, certificate or anonymous address; 0 "

@@ -93,4 +93,10 @@ set_option "$ini" api anonymous none
 start_node 1
 eventually 60 as_client auditor chain status main
 expect 1 anonymous chain status main
+
+# Revoking a grant does not bring back the default rights.
+require vtchain access revoke auditor --certificate --config "$ini"
+expect 1 as_client auditor chain status main
+require vtchain access certificate auditor --config "$ini" --rights main:read
+expect 0 as_client auditor chain status main
 finish

@@ -23,6 +23,7 @@ start_node 1
 eventually 60 responds 200 /ready
 new_token admin '*:all'
 new_token public main:all
+new_token partner main:subscribe
 
 # With open chains only, anonymous clients see everything.
 expect 0 anonymous tx send "$bob" 5 --key alice
@@ -53,11 +54,11 @@ lacks "$(fetch /metrics)" cellar
 # A client's cursor is its own.
 subscribe own.events 'chain=main&cursor=books' -H "$(bearer public)"
 books='{"chain":"main","cursor":"books"}'
-has "$(rpc events.forget "$books")" "no cursor"
+has "$(rpc events.forget "$books" -H "$(bearer admin)")" "no cursor"
 lacks "$(rpc events.cursors '{"chain":"main"}')" books
 has "$(rpc events.cursors '{"chain":"main"}' -H "$(bearer public)")" books
-subscribe anonymous.events 'chain=main&cursor=books'
-expect 0 responds 403 '/events?chain=main&cursor=service.index'
+subscribe anonymous.events 'chain=main'
+expect 0 responds 403 '/events?chain=main&cursor=service.index' -H "$(bearer partner)"
 
 # Node 2 is an exposed light node with a token for node 1.
 light=$net/node2/node.ini

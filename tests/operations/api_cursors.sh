@@ -55,12 +55,19 @@ stop_node TERM 1
 set_option "$ini" api expose on
 new_token admin main:all
 new_token partner main:subscribe
+new_token vendor main:subscribe
 start_node 1
 ready 1
 
+echo "== an anonymous client has no cursors"
+expect 0 responds 403 '/events?chain=main&cursor=till'
+has "$(events nobody forget idle)" -32005 'needs a token'
+has "$(events nobody ack audit 3)" -32005 'needs a token'
+same "$(positions nobody)" "" "the cursors that it sees"
+
 echo "== other clients continue with copies of the operator's cursors"
 follow admin shop
-for who in nobody partner; do
+for who in vendor partner; do
     has "$(events $who forget idle)" '"result"'
     has "$(events $who ack audit 3)" '"result"'
     follow $who books -H 'Last-Event-ID: 2'
@@ -70,7 +77,7 @@ for who in nobody partner; do
     has "$(events $who forget audit)" '"result"'
     same "$(positions admin)" "audit=1 books=1 idle=1 shop=1" "the originals after $who"
 done
-lacks "$(cat admin.shop nobody.shop)" evicted
+lacks "$(cat admin.shop vendor.shop)" evicted
 
 echo "== a forgotten name starts afresh, and each start warns of the originals"
 same "$(warnings books) $(warnings idle)" "2 2" "the warnings, one per client"
@@ -79,7 +86,7 @@ stop_node TERM 1
 start_node 1
 ready 1
 same "$(warnings books) $(warnings idle)" "1 1" "the warnings of a start"
-for who in nobody partner; do
+for who in vendor partner; do
     same "$(positions $who)" "books=2 shop=1" "what $who has not forgotten"
     has "$(events $who ack audit 3)" 'there is no cursor'
     has "$(events $who forget audit)" 'there is no cursor'
@@ -90,24 +97,24 @@ for who in nobody partner; do
     has "$(events $who forget audit)" '"result"'
 done
 
-echo "== a cursor that began as anonymous is safe once it has a token"
-subscribe first.events 'chain=main&from=2&cursor=till'
-follow partner till
-has "$(events nobody ack till 3)" '"result"'
-
 echo "== an administrator deletes the originals"
-follow admin till
-has "$(events admin forget till)" '"result"'
-has "$(events admin ack till 3)" 'there is no cursor'
-has "$(positions admin)" till=3
-for name in audit idle till; do
+subscribe first.events 'chain=main&from=2&cursor=till' -H "$(bearer partner)"
+for name in audit idle; do
     has "$(events admin forget $name)" '"result"'
 done
-same "$(positions nobody)" "books=2 shop=1" "the anonymous cursors"
-same "$(positions partner)" "books=2 shop=1 till=1" "the token's cursors"
+same "$(positions vendor)" "books=2 shop=1" "a token's cursors"
+same "$(positions partner)" "books=2 shop=1 till=1" "the other's"
 
 echo "== tombstones are deleted with the original"
+stop_node TERM 1
+set_option "$ini" api expose off
+start_node 1
+ready 1
 subscribe second.events 'chain=main&from=3&cursor=idle'
+stop_node TERM 1
+set_option "$ini" api expose on
+start_node 1
+ready 1
 has "$(positions partner)" idle=2
 
 echo "== an administrator releases the cursors of other owners"
@@ -115,9 +122,6 @@ release()
 {
     rpc events.release "{\"chain\":\"main\",\"height\":$2}" -H "$(credentials "$1")"
 }
-stop_node TERM 1
-start_node 1
-ready 1
 follow partner till
 has "$(release partner 2)" '"error"'
 same "$(release admin 2 | jq -c '[.result[].cursor] | sort')" '["books","shop","shop","shop"]' \

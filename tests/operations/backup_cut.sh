@@ -147,6 +147,8 @@ expect 4 vtchain backup restore backups "$ini" --archive nowhere
 expect 1 test -e "$net/node1/grants" -o -e "$data/cursors" -o -e "$data/.staged-files"
 expect 0 vtchain backup restore backups "$ini"
 has "$err" "the grant token-shop.ini: *:read"
+has "$err" "vtchain access enable"
+expect 0 vtchain access enable shop --config "$ini"
 expect 0 diff -r old-grants "$net/node1/grants"
 expect 0 cmp old-cursors "$data/cursors"
 expect 0 test -s "$data/settlements/clock/00/7.json"
@@ -166,5 +168,7 @@ install_command=$(json .files.install_command)
 rm etc
 mkdir etc
 expect 0 sh -c "$install_command"
+expect 1 diff -r old-grants etc/grants
+expect 0 vtchain access enable shop --config "$ini"
 expect 0 diff -r old-grants etc/grants
 finish

@@ -175,6 +175,8 @@ def search_methods(document):
     revealing, count = set(), 0
     for method in document["methods"]:
         name, asked = method["name"], questions(method)
+        if name == "access.sign_out":  # It would end her sign-in.
+            continue
         count += len(asked)
         for params, reply in ask_all(EVES, name, asked):
             assert not markers_in(reply, params), (name, params, reply)

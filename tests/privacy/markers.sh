@@ -97,9 +97,6 @@ expect 0 vtchain move send "$alice" 1 --asset BVC --chain gold --to-chain main -
 act order victim exchange sell 5 BVC --for BVG --price 2 --id 7319041
 act asset alice asset register GOLD --name Gold --controls freeze
 act freeze alice asset freeze "$bob" "$alice/GOLD" --reason MARKER
-# The log names the chain that is still open once, and never the listed one.
-same "$(grep -c "main is open, so anybody can read every customer's data" "$net/node1/node.log")" 1 "warnings of main"
-expect 1 grep 'gold is open' "$net/node1/node.log"
 act policy alice read-policy set main --access listed
 expect 0 vtchain access token staff --config "$ini" --rights '*:read+submit+subscribe' --out staff.token
 

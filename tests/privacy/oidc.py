@@ -74,16 +74,16 @@ def token(kid="rsa", alg="RS256", key=None, roles=("readers",), **changes):
     return text + "." + encode(sign(key or KEYS[kid], alg, text.encode()))
 
 
-def ask(bearer):
+def ask(bearer, method="access.get", params=("main",)):
     """Returns the rights on main, or the status and the text of a refusal."""
-    call = {"jsonrpc": "2.0", "id": 1, "method": "access.get", "params": ["main"]}
+    call = {"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
     connection = http.client.HTTPConnection(API, timeout=90)
     connection.request("POST", "/rpc", json.dumps(call),
                        {"VTChain-Exposed": "1", "Authorization": f"Bearer {bearer}"})
     with connection.getresponse() as response:
         text = response.read().decode()
     if response.status == 200:
-        return json.loads(text)["result"]["rights"]
+        return json.loads(text)["result"].get("rights")
     return f"{response.status} {text}"
 
 
@@ -130,6 +130,10 @@ def main():
                        (head + ".e30.A===", "malformed"),
                        ("a.b.c", "malformed")):
         assert ask(bad).startswith("401") and words in ask(bad), (words, ask(bad))
+
+    first, second = (token(sub="eva", iat=int(time.time()) - age) for age in (9, 0))
+    assert ask(first, "access.sign_out", ()) is None
+    assert "signed out" in ask(first) and ask(second) == ask(token()) == ["read"]
 
     old, brief = token(), token(exp=int(time.time()) + 2)
     assert ask(old) == ["read"]

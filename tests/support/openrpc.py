@@ -66,6 +66,7 @@ def require(condition: object, message: str) -> None:
 class Node:
     def __init__(self, address: str) -> None:
         self.address = address
+        self.headers = {"Content-Type": "application/json"}
         self.document = self.post("rpc.discover", {})["result"]
         self.methods = {m["name"]: m for m in self.document["methods"]}
         events = self.document["x-events"] + self.document["x-module-events"]
@@ -77,10 +78,14 @@ class Node:
     def post(self, method: str, params: Json | list[Any]) -> Any:
         connection = http.client.HTTPConnection(self.address, timeout=90)
         call = dict(jsonrpc="2.0", id=1, method=method, params=params)
-        connection.request("POST", "/rpc", json.dumps(call),
-                           {"Content-Type": "application/json"})
+        connection.request("POST", "/rpc", json.dumps(call), self.headers)
         with connection.getresponse() as response:
-            return json.load(response)
+            reply = json.load(response)
+        path = reply.get("error", {}).get("data", {}).get("token_file")
+        if path is None or "Authorization" in self.headers:
+            return reply
+        self.headers["Authorization"] = f"Bearer {Path(path).read_text()}"
+        return self.post(method, params)
 
     def resolve(self, reference: Json) -> Any:
         _, _, section, name = reference["$ref"].split("/")
@@ -233,7 +238,7 @@ def main(address: str, tx_id: str, record: str = "") -> None:
     names = [name for name, method in node.methods.items()
              if (method["x-light-node"] or not is_light)
              and name not in NEEDS_PACKAGE + NEEDS_MARKET + NEEDS_CUSTODY
-             and not name.startswith("evm.")
+             and not name.startswith("evm.") and name != "access.sign_out"
              and (record or name not in NEEDS_FIXTURE)]
     # The node must leave the subchain before it can join it.
     for name in sorted(names, key=lambda name: name == "subchain.join"):

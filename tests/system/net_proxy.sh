@@ -63,7 +63,7 @@ until_true 20 answers || fail "no proxy: $(cat nginx.log error.log)"
 call chain.status '{"chain":"main"}'
 has "$out" '"engine"' 200
 call subchain.leave '{"chain":"main","name":"gold"}'
-has "$out" "exposed to others"
+has "$out" "needs a token"
 ask /metrics
 same "$(tail -n 1 out.txt)" 404 "metrics"
 ask /rpc

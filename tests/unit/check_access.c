@@ -138,6 +138,8 @@ static void check_method(const struct vt_method *method, const char *token,
         expect_text(method, "\"result\":{\"openrpc\"", 1);
     } else if (strcmp(method->name, "access.get") == 0) {
         check_access_get(method, token, rights);
+    } else if (strcmp(method->name, "access.sign_out") == 0) {
+        expect_text(method, "has no sign-in to end", 1);
     } else if (method->params[0].name == NULL) {
         expect_text(method, "\"result\"", 1);
         if ((rights & VT_RIGHT_READ) == 0) {

@@ -346,6 +346,8 @@ static struct vt_api_chain *authorize(struct vt_events *events,
                 (wish->wants & VT_WANT_FINDING) != 0)) {
         vt_http_answer_text(http, 403,
                             "cursors and findings need the right subscribe");
+    } else if (wish->cursor[0] != '\0' && !vt_caller_may_own_cursors(caller)) {
+        vt_http_answer_text(http, 403, VT_CURSOR_ANONYMOUS_TEXT);
     } else if (vt_fork_of_chain(chain->name, &fork)) {
         vt_http_answer_fork(http, chain->name, &fork);
     } else {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc_access.c - access.get: who the caller is, and how one can sign in.
+ * rpc_access.c - who the caller is, and how one signs in and out.
  */
 #include "api/methods.h"
 
@@ -111,4 +111,18 @@ void vt_compute_access_get(struct vt_answer *a, const struct vt_args *args)
     }
     put_caller(&a->json, caller);
     put_offers(&a->json, caller->auth);
+}
+
+void vt_compute_access_sign_out(struct vt_answer *a, const struct vt_args *args)
+{
+    struct vt_err err = VT_ERR_INIT;
+    const vt_status status = vt_auth_sign_out(&a->call->batch->caller, &err);
+
+    (void)args;
+    if (status == VT_OK) {
+        vt_json_put_bool(&a->json, "ended", 1);
+    } else {
+        vt_answer_fail(a, status == VT_E_INVALID ? VT_RPC_DENIED : VT_RPC_BUSY,
+                       "%s", err.text);
+    }
 }

@@ -24,7 +24,15 @@ static struct vt_cursor *require_cursor(struct vt_call *call, const char *name,
                                         const struct vt_cursor_access *access,
                                         struct vt_cursor *cursor)
 {
-    if (cursor == NULL || !vt_cursor_may_use(access, name)) {
+    if (!vt_caller_may_own_cursors(&call->batch->caller)) {
+        vt_call_fail(call, VT_RPC_DENIED, VT_CURSOR_ANONYMOUS_TEXT);
+        return NULL;
+    }
+    if (vt_cursor_is_service(name) &&
+        !vt_call_require(call, VT_RIGHT_ADMINISTER, access->chain->name)) {
+        return NULL;
+    }
+    if (cursor == NULL) {
         vt_call_fail(
             call, VT_RPC_NOT_FOUND,
             "there is no cursor '%.63s': /events?cursor=NAME creates it", name);
@@ -198,6 +206,9 @@ void vt_compute_events_cursors(struct vt_answer *a, const struct vt_args *args)
     const struct vt_cursor_access access = access_of(a->call, args);
     const struct vt_hash *scopes = access.scopes;
 
+    if (!vt_caller_may_own_cursors(&a->call->batch->caller)) {
+        return;
+    }
     for (size_t i = 0; i < VT_SCOPE_COUNT; i++) {
         if (i == VT_SCOPE_OWN ||
             !vt_hash_eq(&scopes[i], &scopes[VT_SCOPE_OWN])) {

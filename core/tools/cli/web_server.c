@@ -94,6 +94,7 @@ static void put_answer(struct vt_cli *cli, const struct vt_json *call,
     vt_json_put_text(m, "jsonrpc", "2.0");
     vt_json_put(m, "id", vt_json_at(call, "id"));
     if (vt_cli_client(cli, &client) == 0) {
+        vt_client_forgo_admin_token(client);
         status = vt_client_call(client, vt_json_text_or(call, "method", ""),
                                 vt_json_at(call, "params"), 0, &result, NULL);
     }
@@ -155,9 +156,10 @@ static void serve(void *ctx, struct vt_http_call *exchange)
         vt_head_method_name(method == VT_HTTP_HEAD ? VT_HTTP_GET : method),
         path, vt_http_body(exchange)};
 
-    if (!is_own_page(server, vt_http_head(exchange))) {
+    if (!is_own_page(server, vt_http_head(exchange)) ||
+        vt_http_client(exchange)->is_forwarded) {
         vt_web_refuse(exchange, VT_WEB_FORBIDDEN, "foreign_origin",
-                      "use the address that vtchain printed");
+                      "use the address that vtchain printed, without a proxy");
     } else {
         vt_http_decode_path(exchange, path);
         server->handle(server->ctx, &request);

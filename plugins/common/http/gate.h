@@ -37,7 +37,7 @@ struct vt_https_session;
 struct vt_gate_client {
     int fd;
     struct vt_https_session *tls; /* NULL without TLS */
-    int is_exposed;               /* see struct vt_head */
+    int is_forwarded;             /* it seems to come through a proxy */
     int wants_events;             /* see struct vt_head */
     int is_over_limit; /* one client too many: its request must be refused */
     int has_token;

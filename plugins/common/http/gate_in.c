@@ -55,7 +55,8 @@ static void keep_client(struct vt_gate_conn *conn, const struct vt_head *head)
     struct vt_gate_client *client = &conn->client;
 
     client->fd = bufferevent_getfd(conn->socket);
-    client->is_exposed = head->is_exposed;
+    /* By default nginx adds no field, but it speaks HTTP/1.0. */
+    client->is_forwarded = head->is_forwarded || head->is_http10;
     client->wants_events = head->wants_events && head->method == VT_HTTP_GET;
     client->is_over_limit = conn->state == VT_CONN_FULL;
     client->has_token = head->token.ptr != NULL;

@@ -391,16 +391,17 @@ static vt_status on_authorization(struct reading *r, struct vt_view value)
 /* Only the last entry is the nearest proxy's; the client may forge the rest. */
 static vt_status on_forwarded_for(struct reading *r, struct vt_view value)
 {
+    r->out->is_forwarded = 1;
     while (value.len > 0) {
         r->out->forwarded_for = trim(cut(&value, ','));
     }
     return VT_OK;
 }
 
-static vt_status on_exposed(struct reading *r, struct vt_view value)
+static vt_status on_proxy_field(struct reading *r, struct vt_view value)
 {
     (void)value;
-    r->out->is_exposed = 1;
+    r->out->is_forwarded = 1;
     return VT_OK;
 }
 
@@ -412,7 +413,12 @@ static const struct {
               {"host", on_host},
               {"authorization", on_authorization},
               {"x-forwarded-for", on_forwarded_for},
-              {"vtchain-exposed", on_exposed},
+              {"forwarded", on_proxy_field},
+              {"via", on_proxy_field},
+              {"x-forwarded-host", on_proxy_field},
+              {"x-forwarded-proto", on_proxy_field},
+              {"x-real-ip", on_proxy_field},
+              {"vtchain-exposed", on_proxy_field},
               {"origin", on_origin},
               {"connection", on_connection},
               {"accept", on_accept},

@@ -82,7 +82,7 @@ struct vt_head {
     struct vt_view token;       /* of Authorization: Bearer; ptr NULL without */
     struct vt_view cors_origin; /* an Origin on the allowlist, or empty */
     struct vt_view forwarded_for; /* last entry of X-Forwarded-For */
-    int is_exposed;               /* a proxy added VTChain-Exposed */
+    int is_forwarded;             /* it has a field that proxies add */
 };
 
 /* head is a whole one, as vt_head_scan found it. Returns VT_OK and *out;

@@ -23,6 +23,9 @@
 #define ARCHIVE_TIMEOUT_S 15L
 #define UNIX_PREFIX "unix:"
 #define SUBMIT "\"tx.submit\""
+#define SIGN_OUT "\"access.sign_out\""
+#define SIGN_OUT_BYTES_MAX 100U /* too few for a second call */
+#define SIGN_OUT_TIMEOUT_S 5L
 
 struct web_fetch {
     LIST_ENTRY(web_fetch) link;
@@ -34,7 +37,7 @@ struct web_fetch {
     size_t node;
     int status; /* of the newest complete answer */
     int is_streaming;
-    int is_submission;
+    int is_submission, is_sign_out;
     unsigned unanswered; /* copies of the request that a node may have got */
     struct web_trail trail;
     const char *call; /* a copy of the body, if it may go to an archive */
@@ -197,7 +200,9 @@ static int configure(struct web_fetch *f)
            SET(PREREQFUNCTION, on_send) && SET(PREREQDATA, f) &&
            SET(WRITEFUNCTION, on_body) && SET(WRITEDATA, f) &&
            SET(CONNECTTIMEOUT, CONNECT_TIMEOUT_S) && SET(TCP_KEEPALIVE, 1L) &&
-           SET(TIMEOUT, args->on_data == NULL ? CALL_TIMEOUT_S : 0L) &&
+           SET(TIMEOUT, f->is_sign_out          ? SIGN_OUT_TIMEOUT_S
+                        : args->on_data == NULL ? CALL_TIMEOUT_S
+                                                : 0L) &&
            (ca[0] == '\0' || SET(CAINFO, ca)) &&
            SET(NOBODY, (long)args->is_head) &&
            (args->body == NULL || set_body(f, args->body, args->body_len));
@@ -249,6 +254,9 @@ struct web_fetch *web_fetch_start(struct web_upstream *upstream,
     f->is_submission =
         args->body != NULL &&
         memmem(args->body, args->body_len, SUBMIT, strlen(SUBMIT)) != NULL;
+    f->is_sign_out =
+        args->body != NULL && args->body_len <= SIGN_OUT_BYTES_MAX &&
+        memmem(args->body, args->body_len, SIGN_OUT, strlen(SIGN_OUT)) != NULL;
     f->curl = curl_easy_init();
     f->body = evbuffer_new();
     if (f->curl == NULL || f->body == NULL || !add_headers(f) ||
@@ -286,8 +294,8 @@ static void end(struct web_fetch *f)
     struct curl_header *header = NULL;
 
     (void)curl_easy_getinfo(f->curl, CURLINFO_CONTENT_TYPE, &answer.type);
-    if (f->trail.count >
-        0) { /* An archive does not choose what our origin serves. */
+    /* An archive does not choose what our origin serves. */
+    if (f->best != NULL || f->trail.count > 0) {
         answer.type = WEB_JSON;
     }
     if (curl_easy_header(f->curl, "Retry-After", 0, CURLH_HEADER, -1,
@@ -371,6 +379,27 @@ static int has_error(const struct web_fetch *f)
            evbuffer_search(f->body, code, sizeof code - 1, NULL).pos >= 0;
 }
 
+/* Each node keeps its own record of sign-outs, so all get the call. The answer
+ * is the last error, or else the first result. Returns as follow. */
+static int spread_sign_out(struct web_fetch *f)
+{
+    if (f->status == WEB_OK && (f->best == NULL || has_error(f))) {
+        f->best = f->best == NULL ? evbuffer_new() : f->best;
+        if (f->best == NULL) {
+            return 0;
+        }
+        (void)evbuffer_drain(f->best, ANSWER_MAX);
+        (void)evbuffer_add_buffer(f->best, f->body);
+    }
+    if (f->node + 1 < f->upstream->node_count) {
+        (void)curl_multi_remove_handle(f->upstream->multi, f->curl);
+        f->node++;
+        f->status = 0;
+        return ask_node(f);
+    }
+    return f->best != NULL && give_up(f);
+}
+
 /* Repeating a call at another node is safe: a transaction executes once. But
  * that node's error would invite a second payment while the first node may
  * hold this one, so it counts as no answer. */
@@ -381,8 +410,9 @@ static void on_transfer_done(struct web_fetch *f, CURLcode result)
 
         f->status = may_be_held && has_error(f) ? 0 : status_of(f);
     }
-    if (f->awaits_rights ? follow_if_allowed(f)
-                         : f->call != NULL && follow(f)) {
+    if (f->is_sign_out     ? spread_sign_out(f)
+        : f->awaits_rights ? follow_if_allowed(f)
+                           : f->call != NULL && follow(f)) {
         return;
     }
     if (!f->is_streaming && f->node + 1 < f->upstream->node_count &&

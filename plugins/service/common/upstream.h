@@ -6,7 +6,7 @@
  * browser's token and tells the node not to trust the local connection, so it
  * has exactly the browser's rights. A call for pruned data goes on to the
  * archives that the node names, without the token, if the browser may read the
- * whole chain. Thread: the server's.
+ * whole chain. A sign-out goes to all nodes. Thread: the server's.
  */
 #ifndef VT_COMMON_UPSTREAM_H
 #define VT_COMMON_UPSTREAM_H

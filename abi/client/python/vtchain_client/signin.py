@@ -26,7 +26,9 @@ def sign_in(signer: AnySigner, audience: str,
         raise InputError("`lifetime` must be a positive number of seconds, or a "
                          "timedelta")
     chain_id = tagged_hash("VTC/sign-in/1", audience.encode()).hex()
-    request = RequestId.random(int((time.time() + seconds) * 1000))
-    envelope = Envelope(chain_id, 0, 0, 0, 0, request)
+    now_ms = int(time.time() * 1000)
+    request = RequestId.random(now_ms + int(seconds * 1000))
+    # The gas limit holds the time of issue, by which a node ends a sign-in.
+    envelope = Envelope(chain_id, 0, 0, now_ms, 0, request)
     body = encode_envelope(signer, 0, audience.encode(), envelope)
     return "vts_" + (body + sized(signer.sign(tagged_hash("VTC/tx/1", body)))).hex()

@@ -35,7 +35,7 @@ export * from './private-files.js';
 export * from './proof.js';
 export { Proposal } from './proposal.js';
 export { deployedAddress, keyedRequest, randomRequest } from './requests.js';
-export { decodeSignIn, signIn, verifySignIn, type SignInClaims } from './sign-in.js';
+export { decodeSignIn, signIn, signOut, verifySignIn, type SignInClaims } from './sign-in.js';
 export type { Statement, StatementEntry, StatementOptions } from './statement.js';
 export {
   decodeTransaction, encodePayload, signTransaction,

@@ -4,6 +4,7 @@
 import { formatAddress, parseAddress } from './address.js';
 import { taggedHash, toHex, utf8 } from './bytes.js';
 import { Client, type ClientOptions } from './client.js';
+import { Connection, parseEndpoint, type Fetch } from './connection.js';
 import { AccessError, InputError } from './errors.js';
 import { senderOf, type AnySigner } from './key.js';
 import { randomRequest } from './requests.js';
@@ -11,6 +12,7 @@ import { decodeTransaction, encodeUnsigned, withSignature } from './transaction.
 
 export const SIGN_IN_PREFIX = 'vts_';
 const HOUR_MS = 3_600_000;
+const SIGN_OUT_MS = 60_000;
 
 /** What a sign-in token says. */
 export interface SignInClaims {
@@ -42,9 +44,31 @@ export async function signIn(
     throw new InputError('the lifetime must be a positive whole number of milliseconds');
   }
   const requestId = randomRequest(nowMs + lifetimeMs);
-  const envelope = { chainId: chainIdOf(audience), requestId, gasLimit: 0n, fee: 0n };
+  // The gas limit holds the time of issue, by which a node ends a sign-in.
+  const gasLimit = BigInt(Math.floor(nowMs));
+  const envelope = { chainId: chainIdOf(audience), requestId, gasLimit, fee: 0n };
   const body = encodeUnsigned(senderOf(signer), 0, utf8(audience), envelope);
   return SIGN_IN_PREFIX + withSignature(body, await signer.sign(taggedHash('VTC/tx/1', body)));
+}
+
+/**
+ * Ends a sign-in, and the earlier ones of its key and site, on each of these nodes. It throws if
+ * one of them may still accept the token; calling it again is safe.
+ */
+export async function signOut(
+  token: string,
+  options: { nodes: readonly string[]; fetch?: Fetch },
+): Promise<void> {
+  const send = options.fetch ?? ((url, init) => fetch(url, init));
+  const outcomes = await Promise.allSettled(options.nodes.map(async (url) =>
+    new Connection(parseEndpoint({ url, token }), 'main', SIGN_OUT_MS, send)
+      .call('access.sign_out', {})));
+  for (const outcome of outcomes) {
+    if (outcome.status === 'fulfilled') continue;
+    const error = outcome.reason as Error;
+    // A node that refuses the token has nothing to end.
+    if (!(error instanceof AccessError && error.message.includes('HTTP 401'))) throw error;
+  }
 }
 
 /** Decodes a token. It does not verify the signature. */

@@ -6,6 +6,8 @@
 #include "cli/backup/restore_files.h"
 
 #include "api/backup_files.h"
+#include "api/grants.h"
+#include "api/sign_out.h"
 #include "base/bytes.h"
 #include "base/file.h"
 #include "cli/backup/policy_files.h"
@@ -14,6 +16,7 @@
 #include "cli/common.h"
 #include "cli/progress.h"
 #include "cli/scoped.h"
+#include "net/loop.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -359,6 +362,56 @@ static void drop_stale_mark(void *ctx, const char *name)
     }
 }
 
+struct disabling {
+    const char *dir;
+    struct vt_err *err;
+    vt_status status;
+    size_t count;
+};
+
+/* A grant that cannot be read admits nobody. Leaving a grant out instead would
+ * give a certificate its default rights. */
+static void disable_grant(void *ctx, const char *file)
+{
+    struct disabling *d = ctx;
+    struct vt_grant grant;
+
+    if (d->status == VT_OK && vt_grant_of_filename(file, &grant) &&
+        vt_grant_load(d->dir, &grant, NULL) == VT_OK) {
+        grant.is_disabled = 1;
+        d->status = vt_grant_replace(d->dir, &grant, d->err);
+        d->count++;
+    }
+}
+
+/* The backup cannot tell what was revoked or erased after it was made. */
+static vt_status hold_back(struct vt_restore_files *files, struct vt_err *err)
+{
+    const struct vt_cli *cli = files->node->cli;
+    char path[PATH_MAX];
+    struct disabling d = {.dir = path, .err = err};
+
+    (void)snprintf(path, sizeof path, "%.3850s/enrolment", files->stage);
+    if (!vt_cli_flag(cli, "enrolment") && access(path, F_OK) == 0) {
+        vt_dir_remove(path);
+        files->omits_enrolment = 1;
+        vt_cli_note(cli, "the backup's requests to join are not restored, "
+                         "because some may have been erased since; "
+                         "--enrolment restores them");
+    }
+    (void)snprintf(path, sizeof path, "%.3850s/grants", files->stage);
+    if (access(files->node->config->api_grants_dir, F_OK) != 0) {
+        (void)vt_dir_each(path, "", disable_grant, &d);
+    }
+    if (d.count > 0) {
+        vt_cli_note(cli, "the restored grants are disabled; run `vtchain "
+                         "access enable NAME` for each one that you have not "
+                         "revoked since the backup");
+    }
+    files->disabled_grants = d.count;
+    return d.status;
+}
+
 /* They are copied, because a folder may be on another file system. */
 static vt_status copy_staged(struct run *r)
 {
@@ -386,11 +439,16 @@ static vt_status copy_staged(struct run *r)
 vt_status vt_restore_files_install(struct vt_restore_files *files,
                                    struct vt_err *err)
 {
-    vt_status status;
+    vt_status status = vt_sign_outs_end_all(files->node->config->data_dir,
+                                            vt_clock_wall_ms(), err);
     struct run r;
 
-    if (files->stage[0] == '\0') {
-        return VT_OK;
+    if (status != VT_OK || files->stage[0] == '\0') {
+        return status;
+    }
+    status = hold_back(files, err);
+    if (status != VT_OK) {
+        return status;
     }
     (void)vt_dir_each(files->left.dir, ".left", drop_stale_mark, files);
     begin_run(&r, files, err);
@@ -411,6 +469,8 @@ void vt_restore_files_fini(struct vt_restore_files *files,
     vt_json_put_u64(m, "restored", files->restored);
     vt_json_put_u64(m, "kept", files->kept);
     vt_json_put_u64(m, "unused", files->unused);
+    vt_json_put_u64(m, "disabled_grants", files->disabled_grants);
+    vt_json_put_bool(m, "enrolment_omitted", files->omits_enrolment);
     vt_report_put_text(m, "install_command",
                        files->command.len > 0 ? vt_buf_text(&files->command)
                                               : "");

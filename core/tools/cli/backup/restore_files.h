@@ -22,7 +22,8 @@ struct vt_restore_files {
     struct vt_file_roots staged; /* the node's roots, within that folder */
     struct vt_hosted_files left; /* the staged marks of left subchains */
     struct vt_buf command;       /* that installs what this user could not */
-    uint64_t restored, kept, unused;
+    uint64_t restored, kept, unused, disabled_grants;
+    int omits_enrolment;
 };
 
 /* Call it before any chain is loaded: it points node->recoveries to the staged
@@ -36,7 +37,8 @@ vt_status vt_restore_files_stage(struct vt_restore_files *files,
 /* Whether the node had left this subchain at the time of the backup. */
 int vt_restore_files_has_left(const struct vt_restore_files *files,
                               const char *name);
-/* The INIs of the restored subchains must be in place. */
+/* The INIs of the restored subchains must be in place. It also ends all
+ * sign-ins, and disables the grants that it puts back. */
 vt_status vt_restore_files_install(struct vt_restore_files *files,
                                    struct vt_err *err);
 /* Adds the outcome to the open object of m, and removes the staged files. */

@@ -72,6 +72,8 @@ const struct vt_cli_command vt_cli_backup_commands[] = {
                  FLAG("accept_loss", "undo final blocks that are not restored"),
                  FLAG("pause_custody",
                       "pause custody even if no block is known to be lost"),
+                 FLAG("enrolment", "also restore the requests to join, "
+                                   "including those erased since the backup"),
                  NO_ROOM_CHECK, S3_OPTIONS, PLUGINS},
      .example = "vtchain backup restore backups node.ini",
      .run = vt_cmd_backup_restore},

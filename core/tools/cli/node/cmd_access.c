@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_access.c - access token, certificate, group, list and revoke. They work
- * on the node's folder of grants, so the node need not run and nobody can lock
- * the operator out.
+ * cmd_access.c - access token, certificate, group, list, enable and revoke.
+ * They work on the node's folder of grants, so the node need not run and nobody
+ * can lock the operator out.
  */
 #include "cli/commands.h"
 
@@ -27,8 +27,9 @@ static int find_folder(struct vt_cli *cli, char out[PATH_MAX])
     }
     (void)snprintf(out, PATH_MAX, "%s", config->api_grants_dir);
     if (!vt_auth_is_exposed(config)) {
-        vt_cli_note(cli, "this node is not exposed: local clients have all "
-                         "rights until you set [api] expose = on");
+        vt_cli_note(cli, "this node is not exposed: local clients read, submit "
+                         "and subscribe without a token until you set [api] "
+                         "expose = on");
     }
     vt_node_config_free(config);
     return out[0] != '\0'
@@ -168,12 +169,47 @@ static int vt_cmd_access_group(struct vt_cli *cli)
     return create_grant(cli, VT_GRANT_GROUP);
 }
 
+static enum vt_grant_kind kind_of(const struct vt_cli *cli)
+{
+    return vt_cli_flag(cli, "certificate") ? VT_GRANT_CERTIFICATE
+           : vt_cli_flag(cli, "group")     ? VT_GRANT_GROUP
+                                           : VT_GRANT_TOKEN;
+}
+
+static int vt_cmd_access_enable(struct vt_cli *cli)
+{
+    struct vt_grant grant = {.kind = kind_of(cli)};
+    struct vt_err err = VT_ERR_INIT;
+    char dir[PATH_MAX];
+    const int code = locate_grant(cli, &grant, dir);
+
+    if (code != 0) {
+        return code;
+    }
+    if (vt_grant_load(dir, &grant, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    grant.is_disabled = 0;
+    return vt_grant_replace(dir, &grant, &err) == VT_OK
+               ? report(cli, &grant, "enabled", NULL)
+               : vt_cli_fail_err(cli, &err);
+}
+
+/* Without a grant, a certificate would have the default rights. */
+static vt_status lock_out(const char *dir, const struct vt_grant *grant,
+                          struct vt_err *err)
+{
+    struct vt_grant none = {.kind = grant->kind, .rights = "*:none"};
+    vt_status status;
+
+    memcpy(none.name, grant->name, sizeof none.name);
+    status = vt_grant_replace(dir, &none, err);
+    return status == VT_E_NOTFOUND ? vt_grant_save(dir, &none, err) : status;
+}
+
 static int vt_cmd_access_revoke(struct vt_cli *cli)
 {
-    struct vt_grant grant = {
-        .kind = vt_cli_flag(cli, "certificate") ? VT_GRANT_CERTIFICATE
-                : vt_cli_flag(cli, "group")     ? VT_GRANT_GROUP
-                                                : VT_GRANT_TOKEN};
+    struct vt_grant grant = {.kind = kind_of(cli)};
     struct vt_err err = VT_ERR_INIT;
     char dir[PATH_MAX];
     const int code = locate_grant(cli, &grant, dir);
@@ -182,14 +218,10 @@ static int vt_cmd_access_revoke(struct vt_cli *cli)
         return code;
     }
     (void)vt_grant_load(dir, &grant, NULL); /* a damaged one is revoked too */
-    if (vt_grant_remove(dir, &grant, &err) != VT_OK) {
+    if ((grant.kind == VT_GRANT_CERTIFICATE
+             ? lock_out(dir, &grant, &err)
+             : vt_grant_remove(dir, &grant, &err)) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
-    }
-    if (grant.kind == VT_GRANT_CERTIFICATE) {
-        vt_cli_note(
-            cli,
-            "the certificate now has the default rights on chains that admit "
-            "it; to lock it out, run `vtchain ca revoke` or grant it '*:none'");
     }
     return report(cli, &grant, "revoked", NULL);
 }
@@ -215,6 +247,8 @@ static void put_file(void *ctx, const char *filename)
     } else if (grant.expires_ms != 0 &&
                grant.expires_ms <= vt_clock_wall_ms()) {
         state = "expired";
+    } else if (grant.is_disabled) {
+        state = "disabled";
     }
     vt_json_open_object(maker, NULL);
     put_grant(maker, &grant);
@@ -270,15 +304,16 @@ static int print_sign_in(struct vt_cli *cli, struct vt_view raw,
 
 static int vt_cmd_access_sign_in(struct vt_cli *cli)
 {
+    const int64_t now_ms = vt_clock_wall_ms();
     const int64_t expires_ms =
-        vt_clock_wall_ms() + (int64_t)(vt_cli_u64(cli, "valid") / 1000000);
+        now_ms + (int64_t)(vt_cli_u64(cli, "valid") / 1000000);
     struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
     struct vt_cli_key key;
     struct vt_tx tx;
     int code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
 
     if (code == 0 &&
-        vt_sign_in_envelope(vt_view_str(vt_cli_text(cli, "audience")),
+        vt_sign_in_envelope(vt_view_str(vt_cli_text(cli, "audience")), now_ms,
                             expires_ms, &tx) != VT_OK) {
         code = vt_cli_failed(cli, "the system provides no random numbers");
     }
@@ -358,11 +393,21 @@ const struct vt_cli_command vt_cli_access_commands[] = {
      .options = {GRANTS_OF},
      .example = "vtchain access list",
      .run = vt_cmd_access_list},
+    {.path = "access enable",
+     .summary = "confirm a grant that was restored from a backup",
+     .details = "A restore disables the grants that it puts back, because you "
+                "may have revoked some since the backup.",
+     .args = {ARG("NAME", "name of the token")},
+     .options = {GRANTS_OF,
+                 FLAG("certificate", "enable a certificate's grant instead"),
+                 FLAG("group", "enable a group's grant instead")},
+     .example = "vtchain access enable shop",
+     .run = vt_cmd_access_enable},
     {.path = "access revoke",
      .summary = "revoke a token and end its event streams",
      .args = {ARG("NAME", "name of the token")},
      .options = {GRANTS_OF,
-                 FLAG("certificate", "remove a certificate's grant instead"),
+                 FLAG("certificate", "end a certificate's rights instead"),
                  FLAG("group", "remove a group's grant instead")},
      .example = "vtchain access revoke shop",
      .run = vt_cmd_access_revoke},

@@ -28,7 +28,7 @@ def token_of(who: str) -> str:
     """A name without a token's file is that of a key, which is made if need be."""
     if Path(f"{who}.token").exists():
         return Path(f"{who}.token").read_text().strip()
-    if who not in ("alice", "bob"):
+    if who not in ("alice", "bob") and not Path(f"{who}.ended").exists():
         vtchain("key", "new", who, "--no-password", "--quiet")
     token = vtchain("access", "sign-in", "--key", who, "--audience", ORIGIN)
     Path(f"{who}.token").write_text(token)

@@ -102,14 +102,17 @@ stop_node KILL 1
 start_node 1
 ready 1
 
-echo "== a backup brings back the requests, and the grants of groups"
+echo "== a backup brings back the requests only on demand, and the grants of groups"
 expect 0 vtchain access group auditors --config "$ini" --rights main:read
 expect 0 vtchain backup create saved
 stop_node TERM 1
 requests=$(cat store/enrolment.db.copies/*)
 rm -r store
 expect 0 vtchain backup restore saved "$ini" --replace
-has "$err" group-auditors.ini
+has "$err" group-auditors.ini --enrolment
+expect 1 test -e store/enrolment.db.copies
+expect 0 vtchain backup restore saved "$ini" --replace --enrolment
+grep -l '^vts_' ./*.token | while read -r ended; do mv "$ended" "${ended%.token}.ended"; done
 start_node 1
 ready 1
 stop_node TERM 1

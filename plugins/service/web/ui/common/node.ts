@@ -8,8 +8,8 @@ const PROBE_TIMEOUT_MS = 5000;
 const GATEWAY_ERRORS = [502, 503, 504];
 
 const UNAUTHORIZED = 401;
-/** Enough to replace a session's token and then a keyring's. */
-const ATTEMPTS_MAX = 3;
+/** Enough to replace a session's token, and then a keyring's twice. */
+const ATTEMPTS_MAX = 4;
 
 /** A page's own source of tokens, for the time in which the origin has no session. */
 export interface Keyring {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ways to begin and to end the session that all pages of an origin share.
-import { Client } from '@vtchain/client';
+import { Client, signOut } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import { loadAccess, useAccess, type Access } from './access.js';
 import { Button, Card, Dialog, Field, Form, IconButton } from './controls.js';
@@ -28,6 +28,7 @@ const t = catalogue({
   who: ['Signed in as', '登录身份'],
   until: ['Until', '有效期至'],
   everywhere: ['Signing out applies to all tabs of this site.', '退出登录对本站的所有标签页生效。'],
+  forgetOnly: ['Only remove it from this browser', '仅从本浏览器移除'],
   noRightsTitle: ['Your sign-in gives no access here', '当前登录无权访问此处'],
   noRights: [
     'Check the address, ask the operator for access, or sign out and sign in as somebody else.',
@@ -119,6 +120,13 @@ function Ways({ access }: { access?: Access }) {
 
 function Session({ access }: { access?: Access }) {
   const { account, principal, expires_ms: until } = access ?? {};
+  const task = useTask(async () => {
+    const bearer = token.value;
+    const fetch = (url: string, init: RequestInit) => fetchWith(bearer, url, init);
+    // An operator's token is not this user's to end.
+    if (!bearer.startsWith('vtc_')) await signOut(bearer, { nodes: [location.origin], fetch });
+    endSession('signedOut');
+  });
   return (
     <div class="stack">
       <Facts items={[
@@ -127,8 +135,14 @@ function Session({ access }: { access?: Access }) {
         Boolean(until) && [t('until'), <Time ms={Number(until)} />],
       ]} />
       <p class="muted small">{t('everywhere')}</p>
+      <ErrorNotice error={task.error} />
       <div class="row end">
-        <Button variant="primary" onClick={() => endSession('signedOut')}>{t('signOut')}</Button>
+        {task.error !== undefined && (
+          <Button onClick={() => endSession('signedOut')}>{t('forgetOnly')}</Button>
+        )}
+        <Button variant="primary" isBusy={task.isBusy} onClick={() => task.run()}>
+          {t('signOut')}
+        </Button>
       </div>
     </div>
   );

@@ -247,10 +247,14 @@ test('enrol: from Apply to the first sponsored call', async (session) => {
   await isIn('approved');
 
   await desk.getByRole('link', { name: 'Members' }).click();
+  session.allowErrors(/status of 401/);
   await press(desk, 'Revoke all roles');
   await approve(desk.context());
   await desk.locator('.badge').getByText('Revoked').waitFor();
   await page.reload();
+  await shows(page, 'Your session has ended');
+  await press(page, 'Sign in with your wallet');
+  await approve(page.context());
   await isIn('revoked');
   await press(page, 'Your request');
   await press(page, 'Withdraw and erase');

@@ -96,11 +96,13 @@ test('a newcomer makes a wallet and uses an application', async (session, bank) 
     await shows(explorer, 'This needs staff rights');
   }
   await screenshots(explorer, 'sign-in-staff-only');
+  const copy = await explorer.evaluate(() => localStorage.getItem('vtchain.token'));
+  allowErrors(/status of 401/);
   await signOut(explorer);
   await shows(page, 'Your wallet proves who you are');
+  await assert.rejects(verifySignIn(copy!, bank.site, { nodes: [bank.site] }), /signed out/);
   assert.equal(await page.locator('iframe').count(), 0);
 
-  allowErrors(/status of 401/);
   const expired = await signIn(Key.generate(), bank.site, 1, Date.now() - 1000);
   await explorer.evaluate((text) => localStorage.setItem('vtchain.token', text), expired);
   await shows(page, 'Your session has ended');

@@ -38,7 +38,7 @@ export const refusals = new Store<readonly string[]>([]);
 
 /** The tokens of keys last until the wallet locks. Those of passkeys are in the vault. */
 const tokens = new Map<string, Promise<string>>();
-const expiries = new Map<string, number>();
+const replacements = new Map<string, number>();
 const guests = new Map<string, AnySigner>();
 let terms: Promise<Terms> | undefined;
 
@@ -75,9 +75,7 @@ function signerFor(account: SoleAccount): AnySigner {
 async function makeToken(signer: AnySigner, audience: string): Promise<string> {
   const { maxMs, skewMs } = await loadTerms();
   const lifetimeMs = Math.floor(maxMs * LIFETIME_SHARE);
-  const token = await signIn(signer, audience, lifetimeMs, Date.now() + skewMs);
-  expiries.set(token, Date.now() + lifetimeMs);
-  return token;
+  return signIn(signer, audience, lifetimeMs, Date.now() + skewMs);
 }
 
 /** A passkey's token, or ''. Only its user can make a new one. */
@@ -145,19 +143,18 @@ async function tokenFor(body: unknown): Promise<string> {
   return '';
 }
 
-/** An expired token is simply replaced. Any other refusal is about the key, or the terms. */
+/** A token that has expired or ended is replaced. If the new one fails too, the key is refused. */
 async function forget(token: string): Promise<void> {
   const { address } = decodeSignIn(token);
   if (storedToken(address) === token) storeToken(address, '');
   else if ((await tokens.get(address)) !== token) return;
   tokens.delete(address);
   terms = undefined;
-  // The node's clock is known only to the second.
-  if (Date.now() + 2000 < (expiries.get(token) ?? 0)) {
+  if (performance.now() - (replacements.get(address) ?? -Infinity) < REFUSAL_MS) {
     refusals.set([...refusals.value, address]);
     setTimeout(() => refusals.set(refusals.value.filter((one) => one !== address)), REFUSAL_MS);
   }
-  expiries.delete(token);
+  replacements.set(address, performance.now());
 }
 
 setKeyring({ tokenFor, forget });
@@ -165,7 +162,7 @@ setKeyring({ tokenFor, forget });
 let storedBefore = '';
 contents.subscribe((wallet) => {
   if (!wallet) {
-    for (const secrets of [tokens, expiries, guests]) secrets.clear();
+    for (const secrets of [tokens, replacements, guests]) secrets.clear();
     // This machine's clock may be set before the wallet is unlocked again.
     terms = undefined;
   }
