@@ -26,6 +26,7 @@ node2 = 127.0.0.1:$((first_port + 2)):$((first_port + 12))
 [chain.main]
 consensus = pbft
 validators = node1
+access = open
 economy = paper
 [asset.ORE]
 chain = gold

@@ -57,6 +57,7 @@ async function open(network: Network): Promise<Bank> {
   await network.kill();
   writeFileSync(ini, readFileSync(ini, 'utf8').replace(/^sign_in.*\n/gm, '').replace('[api]\n',
     `[api]\nsign_in = ${site}, ${shop}\nsign_in_rights = main:own, market:own\nsign_in_max = 1h
+anonymous = read, submit, subscribe
 origins = ${shop}\noidc_issuer = ${provider.issuer}\noidc_audience = ${CLIENT_ID}\n`));
   // With `origins`, the node no longer trusts local callers.
   process.env.VTCHAIN_TOKEN = token;
