@@ -21,7 +21,7 @@ finds()
     has "$err" "violates $rule"
 }
 
-for name in ring shelf sums abacus notary herald; do
+for name in ring shelf sums tally notary herald; do
     # shellcheck disable=SC2086
     plant "$name" $good_link
     expect 0 vtchain plugin debug "$name.so"
@@ -39,7 +39,7 @@ finds ring EXPORT R1 "ring_helper"
 case $out in *"in the call"*) fail "a file is judged in a call: $out" ;; esac
 finds shelf ABORT R42 'get(space 0, key "lost")' "abort()"
 finds sums BATCH R43 "verify_many("
-finds abacus FREE R44 "execute(gas "
+finds tally FREE R44 "execute(gas "
 finds notary LOOSE R45 "check_proof(idem "
 finds herald HOARD R46 "put(event " ", 65536 bytes)" "after"
 

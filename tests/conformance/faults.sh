@@ -36,10 +36,6 @@ has "$out" "sums.so: " " 0 failed"
 plant shelf $good_link
 expect 0 vtchain plugin check --conformance shelf.so
 has "$out" "shelf.so: " " 0 failed"
-plant abacus $good_link
-expect 0 vtchain plugin check --conformance abacus.so
-has "$out" "abacus.so: " " 0 failed"
-has "$out" "WARNING: no loop was found"
 plant tally $good_link
 expect 0 vtchain plugin check --conformance tally.so
 has "$out" "tally.so: " " 0 failed"
@@ -151,21 +147,12 @@ caught sums STATUS stands_what_is_no_signature R25
 
 # ---- what a virtual machine owes ---------------------------------------------
 
-caught abacus BORROWED keeps_the_contract_in_every_call R27
-caught abacus IDLE runs_its_sample R44
-caught abacus CHANCE comes_to_the_same_result R38
-caught abacus ADDRESS comes_to_the_same_elsewhere R38
-caught abacus BEYOND stands_hostile_code R26
-caught abacus FREE keeps_within_its_gas R44
-caught abacus DEAF ends_where_the_host_refuses R44
-caught abacus STATUS stands_hostile_code R26
-caught abacus PRICES has_one_table_of_prices R44
-
 caught tally BORROWED keeps_the_contract_in_every_call R27
 caught tally FRAME keeps_the_contract_in_every_call R44
 caught tally STALE keeps_the_contract_in_every_call R44
 caught tally ENDED keeps_the_contract_in_every_call R25
 caught tally NOMEM stands_the_end_of_memory R60
+caught tally IDLE runs_its_sample R44
 caught tally GARBLED runs_its_sample R44
 caught tally STALE runs_its_sample R44
 caught tally ENDED runs_its_sample R25
@@ -188,12 +175,8 @@ has "$out" "a loop uses no gas" "nj"
 # Its own loop is metered, but one that differs by a byte is not.
 caught tally JUMP has_no_loop_without_gas R44
 
-# A draft VM that names no loop: the search finds one from its gas table.
-draft_vm forth .
-expect 0 vtchain plugin check --conformance forth.so
-has "$out" " 0 failed"
-case $out in *WARNING*) fail "no loop of the draft VM was found" ;; esac
-draft_vm forth . 's/\("NUMBER", 0, 1,\) 1/\1 0/; s/\("until", 1, 0,\) 1/\1 0/'
+# Only dup and drop use gas. The search finds a loop without them in the gas table.
+template_vm forth . 's/gas -= GAS_PER_WORD/& * (info->text[0] == *"d")/; s/0 until"/0 dup drop until"/'
 caught_as forth - has_no_loop_without_gas R44
 has "$out" "a loop uses no gas" "begin 0 until"
 

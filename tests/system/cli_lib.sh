@@ -154,16 +154,17 @@ without_modules()
     grep -v -f module.patterns
 }
 
-# draft_vm NAME FOLDER [SED-PROGRAM]: builds FOLDER/NAME.so, a virtual machine
-# of the draft interface, from tests/support/draft_vm with these edits.
-draft_vm()
+# template_vm NAME FOLDER [SED-PROGRAM]: builds FOLDER/NAME.so from the template of
+# a virtual machine, with these edits. template_vm/pack.sh makes its packages.
+template_vm()
 {
-    mkdir -p draft_vm
-    for source in "$VT_TEST_SRC_DIR"/tests/support/draft_vm/*; do
-        sed -e "s/newplugin/$1/g" -e "${3:-}" "$source" >"draft_vm/${source##*/}"
+    mkdir -p template_vm
+    for source in newplugin.c words.c words.h pack.sh; do
+        sed -e "s/newplugin/$1/g" -e "${3:-}" \
+            "$VT_TEST_SRC_DIR/packaging/kit/engine/$source" >"template_vm/$source"
     done
     $VT_TEST_CC -std=gnu11 -O1 -shared -fPIC -fvisibility=hidden -w \
-        -I"$VT_TEST_SRC_DIR/abi" draft_vm/*.c -Wl,-z,relro,-z,now,-z,nodelete \
+        -I"$VT_TEST_SRC_DIR/abi" template_vm/*.c -Wl,-z,relro,-z,now,-z,nodelete \
         -o "$2/$1.so" 2>cc.log || fail "cannot compile $1: $(cat cc.log)"
     chmod 755 "$2/$1.so"
 }

@@ -216,7 +216,7 @@ sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /^vtchain checkout /{/ list/!d}
     /^vtchain \(file\|data-node\) /d
     /chain \(params\|upgrade\|set\|recover\|appoint\) /d
-    /contract \(upload\|verify\|prove\|pause\|resume\|retire\) /d
+    /contract \(deploy\|upgrade\|upload\|verify\|prove\|pause\|resume\|retire\) /d
     /contract \(history\|timers\|retry-timer\|cancel-timer\|award\) /d
     /^vtchain \(permissions\|certificates \(enroll\|revoke\)\) /d
     /\(contract\|app\|chain\) [a-z]*-ownership /d
@@ -224,7 +224,6 @@ sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     s/stake vote [^ ]*/stake vote none/
     s/[0-9a-f]\{64\}/'"$id/" examples
 cp "$VT_TEST_SRC_DIR/configs/chains/trade.ini" gold.ini
-echo "0 load return" >counter
 while read -r example; do
     expect 0 sh -c "$example"
 done <examples

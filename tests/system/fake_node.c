@@ -386,7 +386,6 @@ static int contract(struct fake_chain *n, const struct vt_json *params,
 {
     (void)n;
     vt_json_put_text(m, "contract", vt_json_text_or(params, "address", ""));
-    vt_json_put_bool(m, "good", 1);
     vt_json_put_u64(m, "outcome", 0);
     vt_json_put_text(m, "text", "done");
     vt_json_put_text(m, "output", "0000000000000005");
@@ -550,8 +549,7 @@ static int ask(struct fake_chain *n, const char *method,
                    {"move.get", move_get},
                    {"tx.list", tx_list},
                    {"contract.get", contract},
-                   {"contract.ask", contract},
-                   {"contract.check", contract}};
+                   {"contract.ask", contract}};
 
     if (strcmp(method, "node.status") == 0) {
         node_status(n, m);

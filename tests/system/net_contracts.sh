@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# net_contracts.sh - contracts in running networks, on the draft machine in
-# tests/support/draft_vm: on chains that many members fill at once (Universal) and
+# net_contracts.sh - contracts in running networks, on the virtual machine in
+# packaging/kit/engine: on chains that many members fill at once (Universal) and
 # that one leads (PBFT), called from everywhere at a time, proven to a stranger,
 # through a crash and from one consensus to another.
 # shellcheck source=tests/system/cli_lib.sh
@@ -12,11 +12,11 @@
 
 mkdir plugins
 cp "$VT_TEST_PLUGIN_DIR"/*.so plugins/
-draft_vm forth plugins
+template_vm forth plugins
 chmod 755 plugins/*.so
 
 # its words: adds its first argument to what it has; 0 only asks
-cat >counter <<'END'
+sh template_vm/pack.sh - >counter <<'END'
 0 load  0 arg if  0 arg +  dup 0 store  dup event  then  return
 END
 

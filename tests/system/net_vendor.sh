@@ -31,8 +31,6 @@ service tap
 settlement notary
 END
 
-draft_vm forth vendor
-
 mkdir syslogger
 shown c >syslogger/syslogger.c
 compile "${VT_TEST_CC%% *}" syslogger syslogger
@@ -42,7 +40,7 @@ make_net
 sed -i -e '/^engines /d' \
     -e 's/^consensus .*/consensus = turbo/' -e 's/^storage .*/storage = shelf/' \
     -e 's/^log_storage .*/log_storage = shelf/' \
-    -e 's/^signatures .*/signatures = schnorr, sealed\nengines = forth, stack/' \
+    -e 's/^signatures .*/signatures = schnorr, sealed\nengines = stack/' \
     "$net/chains/scratch.ini"
 i=1
 while [ "$i" -le "$nodes" ]; do
@@ -123,7 +121,7 @@ dora=$(vtchain key address dora --keys "$net/keys")
 bob=$(vtchain key address bob --keys "$net/keys")
 pay alice "$dora" 10
 sed -n 's/^    //p' "$VT_TEST_SRC_DIR/packaging/kit/engine/README.md" |
-    sed -n '/^# counter.txt/,/^return/p' >counter
+    sed -n '/^# counter.txt/,/^return/p' | sh pack.sh - >counter
 in_step scratch
 expect 0 vtchain contract deploy counter 5 --chain scratch --key alice \
     --keys "$net/keys" --plugins vendor --node "$(api_of 1)" --json
@@ -141,18 +139,13 @@ start_node 4
 ready 4
 final_everywhere "$id" scratch
 same_state scratch
-echo "0 lod return" >typo
-run vtchain contract upgrade "$counter" typo --chain scratch --key alice \
-    --keys "$net/keys" --plugins vendor --node "$(api_of 2)"
-same "$code" 4 "code with a typo"
-has "$err" "typo: 'lod' is no word of this language"
 in_step scratch
 for n in 1 2 3 4; do
     expect 0 vtchain contract query "$counter" 0 --chain scratch \
         --node "$(api_of "$n")" --json
     same "$(json .output)" 000000000000000c "the contract on node$n"
 done
-echo "0 load 2 * return" >double
+echo "0 load dup + return" | sh pack.sh - >double
 expect 0 vtchain contract upgrade "$counter" double --chain scratch --key alice \
     --keys "$net/keys" --plugins vendor --node "$(api_of 2)"
 has "$out" "$counter" 0000000000000018
@@ -162,25 +155,18 @@ run vtchain contract upgrade "$counter" double --chain scratch --key alice \
     --keys "$net/keys" --plugins vendor --node "$(api_of 2)"
 same "$code" 1 "an upgrade of a sealed contract"
 in_step scratch
-expect 0 vtchain contract show "$counter" --entry 0 --chain scratch \
+expect 0 vtchain contract show "$counter" --chain scratch \
     --node "$(api_of 3)" --json
-same "$(json '"\(.owner) \(.version) \(.entry)"')" \
-    "null 2 $(printf %063dc 0)" "the contract in the end"
+same "$(json '"\(.owner) \(.version)"')" \
+    "null 2" "the contract in the end"
 
-# The same counter on the template's VM, which has the stable interface.
 # on_stack COMMAND ARGUMENT...
 on_stack()
 {
     run vtchain contract "$@" --chain scratch --key alice --keys "$net/keys" \
         --plugins vendor --node "$(api_of 2)" --json
 }
-sh pack.sh counter >counter.vtc
-on_stack deploy counter.vtc 5
-same "$code $(json .run.output)" "0 0000000000000005" "a deployed package: $out"
-on_stack call "$(json .run.contract)" 7
-same "$(json '.run.output + " " + .run.events[0].data')" \
-    "000000000000000c 000000000000000c" "a call of the package"
-sh pack.sh typo >typo.vtc
+echo "0 lod return" | sh pack.sh - >typo.vtc
 on_stack deploy typo.vtc
 has "$out" "line 1: 'lod' is no word of this language"
 echo 'begin 0 until' >endless
@@ -193,7 +179,7 @@ sed 's/^rules .*/rules = 1/' "$net/chains/scratch.ini" >old-rules.ini
 expect 4 vtchain config check old-rules.ini --plugins vendor
 has "$out$err" "engine stack needs rule version 2" "rules = $(vtchain version --json | jq .rules)"
 
-for name in turbo shelf sealed forth stack; do
+for name in turbo shelf sealed stack; do
     grep -q "/$name\.so" "/proc/$(pid_of 1)/maps" || fail "$name is not mapped"
 done
 # used by until_true

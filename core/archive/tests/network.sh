@@ -18,7 +18,7 @@ require mount -t tmpfs -o size=64m,mode=700 tmpfs disk
 make_archived_chain
 mkdir plugins
 cp "$VT_TEST_PLUGIN_DIR"/*.so plugins
-draft_vm forth plugins
+template_vm forth plugins
 VT_PLUGIN_PATH=$work/plugins
 set_option "$net/main.ini" chain engines forth
 set_option "$archive_ini" archive folder "$work/disk/archive"
@@ -44,7 +44,7 @@ start_node 1
 ready 1
 pay 5
 first_id=$id first_height=$height
-echo '0 arg dup 0 store dup event return' >contract
+echo '0 arg dup 0 store dup event return' | sh template_vm/pack.sh - >contract
 require on_node 1 contract deploy contract 7 --key alice --json
 run_id=$(json .id)
 expect 0 on_node 1 tx show "$run_id" --json

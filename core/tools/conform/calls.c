@@ -324,9 +324,6 @@ void vt_calls_watch(struct vt_trial *t)
     if (copy.signature != NULL) {
         copy.signature = vt_watch_signature(copy.signature);
     }
-    if (copy.engine != NULL) {
-        copy.engine = vt_watch_engine(copy.engine);
-    }
     if (copy.vm != NULL) {
         copy.vm = vt_watch_vm(copy.vm);
     }

@@ -13,7 +13,6 @@ struct vt_watched {
     const struct vt_consensus *consensus;
     const struct vt_storage *storage;
     const struct vt_signature *signature;
-    const struct vt_vm_engine *engine;
     const struct vt_vm_table *vm;
     const struct vt_settlement *settlement;
     const struct vt_service *service;
@@ -31,7 +30,6 @@ void vt_effect(uint32_t who, const char *fmt, ...)
 /* Tables whose functions write a line and go on to the given one's. */
 const struct vt_storage *vt_watch_storage(const struct vt_storage *table);
 const struct vt_signature *vt_watch_signature(const struct vt_signature *table);
-const struct vt_vm_engine *vt_watch_engine(const struct vt_vm_engine *table);
 const struct vt_vm_table *vt_watch_vm(const struct vt_vm_table *table);
 const struct vt_settlement *vt_watch_settlement(
     const struct vt_settlement *table);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * cell.h - the host of one virtual machine under test: a few entries, a record
- * of all that it was asked, and a call at which it refuses. It hides which of
- * the two interfaces the machine has. Private to core/tools/conform.
+ * of all that it was asked, and a call at which it refuses. Private to
+ * core/tools/conform.
  */
 #ifndef VT_CONFORM_CELL_H
 #define VT_CONFORM_CELL_H
@@ -11,8 +11,6 @@
 #include "conform/probe.h"
 #include "conform/trial.h"
 
-#define VT_CELL_SLOTS 64u
-#define VT_CELL_OUTPUT_MAX 16384u
 #define VT_CELL_CODE_MAX (UINT32_C(1) << 20)
 #define VT_CELL_INPUT "12345678"
 #define VT_CELL_GAS INT64_C(10000000) /* enough for a sample */
@@ -24,28 +22,24 @@ struct vt_cell_end {
     int32_t outcome;
     int64_t gas_left;
     uint64_t asked;       /* calls to the host */
-    int is_limited;       /* it said VT_E_LIMIT by itself */
-    int is_echo;          /* stable: it finished with its input */
+    int is_echo;          /* it finished with its input */
     struct vt_hash words; /* of those, their answers and the output */
 };
 
 struct vt_cell {
     struct vt_trial *t;
-    const struct vt_vm_engine *table; /* the draft, or NULL */
-    const struct vt_vm_table *stable; /* or NULL */
+    const struct vt_vm_table *stable;
     struct vt_vm *vm;
-    /* the refuse_at-th call from now on, from 1, is answered with that; 0: none
-     */
+    /* The number of the host function that ends a call; 0 for none. */
     uint64_t refuse_at;
-    vt_status refusal;
-    uint64_t refused_calls; /* after it: there must be none */
-    /* Stable only: the flags of each frame, and a hook that runs inside the
-     * first host function of each call. */
+    /* The flags of each frame, and a hook that runs inside the first host
+     * function of each call. */
     uint32_t flags;
     void (*during)(struct vt_cell *cell, uint32_t depth);
 };
 
-/* Without a machine: vt_cell_open makes it. */
+/* Without a machine: vt_cell_open makes it. It skips the test for a plugin of
+ * the draft interface. */
 void vt_cell_init(struct vt_cell *cell, struct vt_trial *t);
 vt_status vt_cell_open(struct vt_cell *cell, const struct vt_host *host,
                        const struct vt_cfg *cfg, struct vt_err *err);
@@ -65,21 +59,18 @@ vt_status vt_cell_prices(struct vt_cell *cell, struct vt_sink *out);
  * and the prices. Returns what they could not do. */
 vt_status vt_cell_check(struct vt_cell *cell, struct vt_view code,
                         struct vt_err *err);
-/* Prepares code and calls it once, on entries that are all empty. Returns what
- * prepare did; *end is of the call. */
+/* Loads code and calls it once, on entries that are all empty. Returns what
+ * load did; *end is of the call. */
 vt_status vt_cell_run(struct vt_cell *cell, struct vt_view code, int64_t gas,
                       struct vt_cell_end *end);
 /* What the plugin says can be called. */
 struct vt_view vt_cell_sample(const struct vt_cell *cell);
-/* Its endless loop. It is empty if a draft has none. */
-struct vt_view vt_cell_endless(const struct vt_cell *cell);
 int vt_cell_is_same(const struct vt_cell_end *a, const struct vt_cell_end *b);
 /* Adds something that the machine told its host to end->words. */
 void vt_cell_record(struct vt_cell_end *end, uint8_t what, const void *bytes,
                     size_t len);
 
-/* cell_vm.c, for the stable interface only. Returns what load returned; the
- * caller releases loaded->code. */
+/* cell_vm.c. Returns what load returned; the caller releases loaded->code. */
 vt_status vt_cell_load(struct vt_cell *cell, struct vt_view code, int64_t gas,
                        struct vt_vm_loaded *loaded, struct vt_err *err);
 /* One call on empty storage. Thread: any, also several on one cell. */

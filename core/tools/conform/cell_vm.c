@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cell_vm.c - the mock host of the stable interface. It has a few storage
+ * cell_vm.c - the mock host of a virtual machine. It has a few storage
  * entries and no other contracts, and its answers depend only on the call.
  */
 #include "conform/cell.h"

@@ -217,7 +217,7 @@ static vt_status live_machine(struct vt_life *life)
     if (status != VT_OK) {
         return status;
     }
-    if (cell.stable != NULL && cell.stable->transact != NULL) {
+    if (cell.stable->transact != NULL) {
         vt_cell_close(&cell); /* It has no sample, and tests of its own. */
         return VT_OK;
     }

@@ -48,7 +48,7 @@ static void runs_its_sample(struct vt_trial *t)
               "its sample asks the host %" PRIu64 " times: let it store "
               "something and read it back",
               end.asked);
-    VT_EXPECT(t, cell.stable == NULL || end.is_echo,
+    VT_EXPECT(t, end.is_echo,
               "its sample does not finish with the input that it stored");
     vt_cell_close(&cell);
     vt_probe_judge(&probe);
@@ -119,11 +119,9 @@ static void keeps_within_its_gas(struct vt_trial *t)
     vt_cell_close(&cell);
 }
 
-/* What the host refuses ends the call, as a trap or with that status. The
- * stable interface has one refusal, and its mock checks what follows. */
+/* The mock checks that no host function follows the one that ended the call. */
 static void ends_where_the_host_refuses(struct vt_trial *t)
 {
-    static const vt_status refusals[] = {VT_E_LIMIT, VT_E_DENIED, VT_E_NOMEM};
     struct vt_probe probe;
     struct vt_cell cell;
     struct vt_cell_end end;
@@ -133,22 +131,14 @@ static void ends_where_the_host_refuses(struct vt_trial *t)
     (void)run_sample(&cell, &end);
     calls = end.asked < REFUSALS_MAX ? end.asked : REFUSALS_MAX;
     for (uint64_t at = 1; at <= calls; at++) {
-        for (size_t i = 0; i < (cell.stable != NULL ? 1u : 3u); i++) {
-            cell.refuse_at = at;
-            cell.refusal = refusals[i];
-            vt_trial_note(t, "%s at call %" PRIu64 " to the host",
-                          vt_status_name(refusals[i]), at);
-            (void)vt_cell_run(&cell, vt_cell_sample(&cell), GAS, &end);
-            VT_EXPECT(t, cell.refused_calls == 0,
-                      "goes on after %s at call %" PRIu64,
-                      vt_status_name(refusals[i]), at);
-            VT_EXPECT(t,
-                      end.status == refusals[i] ||
-                          (end.status == VT_OK && end.outcome > 0 &&
-                           refusals[i] != VT_E_NOMEM),
-                      "status %d, outcome %d after %s at call %" PRIu64,
-                      end.status, end.outcome, vt_status_name(refusals[i]), at);
-        }
+        cell.refuse_at = at;
+        vt_trial_note(t, "a refusal at call %" PRIu64 " to the host", at);
+        (void)vt_cell_run(&cell, vt_cell_sample(&cell), GAS, &end);
+        VT_EXPECT(t,
+                  end.status == VT_E_LIMIT ||
+                      (end.status == VT_OK && end.outcome > 0),
+                  "status %d, outcome %d after a refusal at call %" PRIu64,
+                  end.status, end.outcome, at);
     }
     cell.refuse_at = 0;
     vt_cell_close(&cell);
@@ -209,9 +199,8 @@ static void stands_hostile_code(struct vt_trial *t)
             VT_EXPECT(t, vt_cell_run(&cell, code, HOSTILE_GAS, &end) == VT_OK,
                       "code that validate takes cannot be prepared");
             VT_EXPECT(t,
-                      (end.status == VT_E_LIMIT && end.is_limited) ||
-                          (end.status == VT_OK && end.outcome >= 0 &&
-                           end.gas_left >= 0 && end.gas_left <= HOSTILE_GAS),
+                      end.status == VT_OK && end.outcome >= 0 &&
+                          end.gas_left >= 0 && end.gas_left <= HOSTILE_GAS,
                       "status %d, outcome %d, %" PRId64 " units left",
                       end.status, end.outcome, end.gas_left);
         }

@@ -88,12 +88,10 @@ static void runs_out_of_gas_in_its_endless_loop(struct vt_trial *t)
     struct vt_cell cell;
 
     vt_cell_begin(&cell, t, &probe);
-    if (vt_cell_endless(&cell).len == 0) {
-        vt_trial_skip(t, "its table has no `endless` program");
-    }
+    (void)vt_cell_sample(&cell); /* It skips a VM that has no programs. */
     start_watchdog(t);
     for (int64_t gas = 1; gas <= VT_CELL_GAS; gas *= 10) {
-        const int32_t outcome = run_watched(&cell, vt_cell_endless(&cell), gas);
+        const int32_t outcome = run_watched(&cell, cell.stable->endless, gas);
 
         VT_EXPECT(t, outcome >= 0, "its `endless` program does not run");
         VT_EXPECT(t, outcome == VT_OUT_NO_GAS,
@@ -110,7 +108,6 @@ struct search {
     struct vt_cell cell;
     int64_t gas;
     clock_t deadline;
-    int has_seen_loop; /* some program used up even a hundred times the gas */
     struct vt_view words[WORDS_MAX];
     uint32_t word_count;
 };
@@ -124,11 +121,7 @@ static void set_deadline(struct search *s)
 /* Returns 0 once the search has used its time. */
 static int try_program(struct search *s, struct vt_view code)
 {
-    if (run_watched(&s->cell, code, s->gas) == VT_OUT_NO_GAS &&
-        !s->has_seen_loop) {
-        s->has_seen_loop =
-            run_watched(&s->cell, code, 100 * s->gas) == VT_OUT_NO_GAS;
-    }
+    (void)run_watched(&s->cell, code, s->gas);
     return clock() < s->deadline;
 }
 
@@ -234,18 +227,13 @@ static void has_no_loop_without_gas(struct vt_trial *t)
     (void)vt_cell_prices(&s.cell, &sink);
     add_word(&s, vt_view_str("0"));
     add_word(&s, vt_view_str("1"));
-    add_words(&s, vt_cell_endless(&s.cell));
+    add_words(&s, s.cell.stable->endless);
     add_words(&s, vt_buf_view(&prices));
     add_words(&s, vt_cell_sample(&s.cell));
     start_watchdog(t);
     search_phrases(&s);
-    search_mutations(&s, vt_cell_endless(&s.cell));
+    search_mutations(&s, s.cell.stable->endless);
     search_mutations(&s, vt_cell_sample(&s.cell));
-    if (!s.has_seen_loop && vt_cell_endless(&s.cell).len == 0) {
-        vt_trial_skip(t, "WARNING: no loop was found, so nothing shows that "
-                         "loops use gas; if the language has loops, set "
-                         "`endless` in the table");
-    }
     vt_buf_fini(&prices);
     vt_cell_close(&s.cell);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * tests_vm.c - what only the stable interface asks of a virtual machine. The
- * tests in tests_engine.c and tests_loops.c apply to both interfaces.
+ * tests_vm.c - a virtual machine gives the same result and gas however its code
+ * is loaded and called.
  */
 #include "conform/cell.h"
 
@@ -27,9 +27,6 @@ static void set_up(struct vt_trial *t, struct fixture *f)
 {
     struct vt_err err = VT_ERR_INIT;
 
-    if (t->module->vm == NULL) {
-        vt_trial_skip(t, "only for " VT_IF_VM);
-    }
     vt_cell_begin(&f->cell, t, &f->probe);
     VT_EXPECT(t,
               vt_cell_load(&f->cell, vt_cell_sample(&f->cell), VT_CELL_LOAD_GAS,

@@ -163,6 +163,10 @@ static vt_status execute(struct vt_vm *vm, struct vt_code *code,
     size_t position[1];
 #endif
 
+#ifdef FAULT_IDLE
+    (void)host->finish(frame, VT_OUT_DONE, frame->input);
+    return VT_OK;
+#endif
 #ifdef FAULT_FRAME
     frame->height++;
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_contract.c - the contract commands that ask a node. It handles plain code
- * on a draft VM itself, and passes packages to the folder contract/.
+ * cmd_contract.c - the commands that apply to any deployed contract. It handles
+ * the plain code of a draft VM itself, and passes packages on.
  */
 #include "modules/contracts/cli/commands.h"
 
@@ -13,12 +13,10 @@
 #include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
-#include "modules/contracts/cli/package.h"
+#include "modules/contracts/cli/remote.h"
 
-#include <errno.h>
 #include <string.h>
 #include <strings.h>
-#include <unistd.h>
 
 /* ---- what goes along ----------------------------------------------------- */
 
@@ -75,125 +73,26 @@ int vt_cli_raw_input(struct vt_cli *cli, size_t first, struct vt_buf *out)
     return code;
 }
 
-/* Counts the VMs that run packages, or the others. *name is the last one's. */
-static size_t count_machines(const struct vt_json *status, int packages,
-                             const char **name)
+/* ---- calling ------------------------------------------------------------- */
+
+static int call_draft(struct vt_cli *cli)
 {
-    size_t count = 0;
-
-    VT_JSON_FOR (item, vt_json_at(status, "contracts.engines")) {
-        if (vt_json_bool_or(item, "packages", 0) == packages) {
-            *name = vt_json_text_or(item, "bytecode", "");
-            count++;
-        }
-    }
-    return count;
-}
-
-/* The only kind of code the chain runs, when none is named. */
-static int choose_bytecode(struct vt_cli *cli, const char *path,
-                           char out[VT_BYTECODE_MAX + 1])
-{
-    const char *name = vt_cli_text(cli, "bytecode");
-    SCOPED_JSON status = NULL;
-    size_t count = 0;
-    int code = 0;
-
-    if (name[0] == '\0') {
-        code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-        count = count_machines(status, 0, &name);
-    }
-    if (count == 0 && count_machines(status, 1, &name) > 0) {
-        code = vt_cli_bad_input(
-            cli,
-            "%s: %s; give a contract's folder, or the package that `vtchain "
-            "contract build` made of it",
-            path,
-            access(path, R_OK) == 0 ? "is not a package" : strerror(errno));
-    }
-    if (code == 0 && status != NULL && count != 1) {
-        code = vt_cli_bad_input(
-            cli,
-            count == 0 ? "chain %.40s runs no contracts: `engines` in its INI "
-                         "names no virtual machine"
-                       : "chain %.40s has several virtual machines: choose one "
-                         "with --bytecode",
-            vt_cli_chain(cli));
-    }
-    (void)snprintf(out, VT_BYTECODE_MAX + 1, "%s", name);
-    return code;
-}
-
-static int read_code(struct vt_cli *cli, const char *path, struct vt_buf *out)
-{
-    const int error = vt_file_read(path, out);
-
-    if (error == EFBIG || out->len == VT_TX_MAX) {
-        return vt_cli_bad_input(cli, "%s: does not fit into a transaction",
-                                path);
-    }
-    if (error != 0 || out->len == 0) {
-        return vt_cli_bad_input(cli, "%s: %s", path,
-                                error == 0 ? "is empty" : strerror(error));
-    }
-    return 0;
-}
-
-/* Said before it is paid for. Nodes that keep no state cannot say it. */
-static int check_code(struct vt_cli *cli, const char *path,
-                      const char *bytecode, struct vt_view code)
-{
-    SCOPED_JSON answer = NULL;
-    struct vt_err err = VT_ERR_INIT;
-    int is_good = 1;
-
-    if (vt_cli_query(cli, "contract.check", &answer,
-                     AS_TEXT("bytecode", bytecode),
-                     AS_HEX("code", code)) != 0) {
-        return strcmp(cli->code, "denied") == 0 ? 0 : cli->exit_code;
-    }
-    if (vt_json_get_bool(answer, "good", &is_good, &err) != VT_OK) {
-        return vt_cli_bad_answer(cli, "contract.check", &err);
-    }
-    return is_good ? 0
-                   : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_code", "%s: %s",
-                                 path, vt_json_text_or(answer, "text", "?"));
-}
-
-/* ---- saying it ----------------------------------------------------------- */
-
-/* The input follows argument number `last`, which is the file if the act has
- * code. */
-static int act(struct vt_cli *cli, enum vt_contract_act what, size_t last)
-{
-    const char *path = vt_cli_arg(cli, last);
     const char *value = vt_cli_text(cli, "value");
-    struct vt_tx_contract p = {.act = what};
-    SCOPED_BUF code = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_contract p = {.act = VT_CONTRACT_CALL};
     SCOPED_BUF input = VT_BUF_INIT(VT_TX_MAX);
-    char bytecode[VT_BYTECODE_MAX + 1] = "";
 
-    if (what != VT_CONTRACT_PUBLISH &&
-        vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract) != 0) {
+    if (vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract) != 0) {
         return cli->exit_code;
     }
     if (vt_cli_given(cli, "asset")) {
         return vt_cli_usage(cli, "--asset needs a package; a contract on a "
                                  "draft VM receives only the token");
     }
-    if (what != VT_CONTRACT_CALL &&
-        (choose_bytecode(cli, path, bytecode) != 0 ||
-         read_code(cli, path, &code) != 0 ||
-         check_code(cli, path, bytecode, vt_buf_view(&code)) != 0)) {
-        return cli->exit_code;
-    }
-    if (vt_cli_raw_input(cli, last + 1, &input) != 0 ||
+    if (vt_cli_raw_input(cli, 1, &input) != 0 ||
         (strcmp(value, "0") != 0 &&
          vt_cli_asset_amount(cli, NULL, value, NULL, &p.value) != 0)) {
         return cli->exit_code;
     }
-    p.bytecode = vt_view_str(bytecode);
-    p.code = vt_buf_view(&code);
     p.input = vt_buf_view(&input);
     return vt_cli_send_as(cli,
                           (struct vt_cli_send){.kind = VT_TX_CONTRACT,
@@ -208,12 +107,10 @@ static int may_name_method(struct vt_cli *cli)
 {
     const char *word = vt_cli_arg(cli, 1);
     SCOPED_JSON status = NULL;
-    const char *name;
-    const int may = word != NULL && strchr("-0123456789", word[0]) == NULL &&
-                    vt_cli_chain_status(cli, vt_cli_chain(cli), &status) == 0 &&
-                    count_machines(status, 1, &name) > 0;
 
-    return may;
+    return word != NULL && strchr("-0123456789", word[0]) == NULL &&
+           vt_cli_chain_status(cli, vt_cli_chain(cli), &status) == 0 &&
+           vt_status_runs_packages(status);
 }
 
 /* A node may be unable to describe a contract that it can send a transaction
@@ -232,28 +129,6 @@ static int route(struct vt_cli *cli,
     vt_cli_forget_error(cli);
     return vt_json_at(contract, "package") != NULL ? to_package(cli, contract)
                                                    : to_draft(cli);
-}
-
-int vt_cmd_contract_publish(struct vt_cli *cli)
-{
-    return vt_cli_default_key(cli) != 0 ? cli->exit_code
-           : vt_cli_is_package(vt_cli_arg(cli, 0))
-               ? vt_cmd_package_deploy(cli)
-               : act(cli, VT_CONTRACT_PUBLISH, 0);
-}
-
-int vt_cmd_contract_upgrade(struct vt_cli *cli)
-{
-    return vt_cli_default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0
-               ? cli->exit_code
-           : vt_cli_is_package(vt_cli_arg(cli, 1))
-               ? vt_cmd_package_upgrade(cli)
-               : act(cli, VT_CONTRACT_UPGRADE, 1);
-}
-
-static int call_draft(struct vt_cli *cli)
-{
-    return act(cli, VT_CONTRACT_CALL, 0);
 }
 
 int vt_cmd_contract_call(struct vt_cli *cli)

@@ -517,11 +517,8 @@ int vt_cmd_package_ask(struct vt_cli *cli, const struct vt_json *contract)
     if (j.call.mode == VT_MODE_SIMULATE) {
         vt_json_put_u64(&m, "gas_estimate",
                         vt_json_u64_or(outcome, "gas_estimate", 0));
-        if (vt_json_at(outcome, "time_ms") !=
-            NULL) { /* An older node has none. */
-            vt_json_put(&m, "height", vt_json_at(outcome, "height"));
-            vt_json_put(&m, "time_ms", vt_json_at(outcome, "time_ms"));
-        }
+        vt_json_put_u64(&m, "height", vt_json_u64_or(outcome, "height", 0));
+        vt_json_put_u64(&m, "time_ms", vt_json_u64_or(outcome, "time_ms", 0));
         vt_cli_note(cli, "this was a simulation; `vtchain contract call` makes "
                          "its changes");
     } else if (vt_paged_items(j.method) != NULL &&
@@ -578,6 +575,9 @@ int vt_cmd_package_deploy(struct vt_cli *cli)
 {
     struct job j;
 
+    if (vt_cli_default_key(cli) != 0) {
+        return cli->exit_code;
+    }
     return end(&j, begin(&j, cli, VT_INVOKE_DEPLOY) != 0 ||
                            prepare(&j, 0, "init") != 0 || upload(&j) != 0
                        ? cli->exit_code
@@ -633,6 +633,9 @@ int vt_cmd_package_upgrade(struct vt_cli *cli)
 {
     struct job j;
 
+    if (vt_cli_default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0) {
+        return cli->exit_code;
+    }
     if (begin(&j, cli, VT_INVOKE_UPGRADE) != 0 ||
         prepare(&j, 1, "migrate") != 0) {
         return end(&j, cli->exit_code);

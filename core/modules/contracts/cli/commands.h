@@ -66,13 +66,11 @@ int vt_cmd_package_storage(struct vt_cli *cli, const struct vt_json *contract);
 int vt_cmd_contract_timers(struct vt_cli *cli);
 
 /* cmd_contract.c: for both packages and the plain code of draft VMs. */
-int vt_cmd_contract_publish(struct vt_cli *cli);
 int vt_cmd_contract_call(struct vt_cli *cli);
 int vt_cmd_contract_ask(struct vt_cli *cli);
 int vt_cmd_contract_show(struct vt_cli *cli);
 int vt_cmd_contract_prove(struct vt_cli *cli);
 int vt_cmd_contract_history(struct vt_cli *cli);
-int vt_cmd_contract_upgrade(struct vt_cli *cli);
 /* Appends the arguments from number `first` on as raw bytes. */
 int vt_cli_raw_input(struct vt_cli *cli, size_t first, struct vt_buf *out);
 

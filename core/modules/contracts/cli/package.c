@@ -97,10 +97,11 @@ static int decode_package(struct vt_cli *cli, struct vt_cli_package *p)
     struct vt_err err = VT_ERR_INIT;
 
     if (vt_package_decode(vt_buf_view(&p->bytes), &p->parts) != VT_OK) {
-        return vt_cli_bad_input(cli,
-                                "%s: is not a package; `vtchain contract build "
-                                "DIR` makes one",
-                                p->path);
+        return vt_cli_bad_input(
+            cli,
+            "%s: is not a package; give a contract's folder, "
+            "or the package that `vtchain contract build` made of it",
+            p->path);
     }
     if (p->parts.interface.len > 0 &&
         vt_interface_parse(p->parts.interface, &p->interface, &err) != VT_OK) {

@@ -328,7 +328,7 @@ static void close_remote(struct vt_target *t)
     vt_free(r);
 }
 
-static int runs_packages(const struct vt_json *status)
+int vt_status_runs_packages(const struct vt_json *status)
 {
     int found = 0;
 
@@ -363,7 +363,7 @@ int vt_remote_open(struct vt_cli *cli, struct vt_target **out)
     r->target =
         (struct vt_target){vt_target_adapter.wrap(&ops), cli, &r->rules};
     code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-    if (code == 0 && !runs_packages(status)) {
+    if (code == 0 && !vt_status_runs_packages(status)) {
         code = vt_cli_fail(
             cli, VT_EXIT_FAILED, "no_machine",
             "chain %s runs no packages; its governors can run "

@@ -9,6 +9,8 @@
 #include "modules/contracts/cli/target.h"
 #include "modules/contracts/cli/values.h"
 
+/* Does this answer of chain.status name a VM for packages? */
+int vt_status_runs_packages(const struct vt_json *status);
 /* Reads words with the names of keys and multisig accounts as addresses. */
 struct vt_word_reader vt_remote_reader(struct vt_target *t);
 /* An address, or the name of a key or a multisig account. */

@@ -11,8 +11,7 @@
 #define CONTRACT                                                               \
     ARG("CONTRACT",                                                            \
         "the contract's address, or the folder it was deployed from")
-#define CODE                                                                   \
-    FILE_ARG("FILE", "a contract's folder or package, or code for a draft VM")
+#define CODE FILE_ARG("FILE", "a contract's folder or package")
 #define SOURCE                                                                 \
     {                                                                          \
         "DIR", "the contract's folder; the current one by default",            \
@@ -23,10 +22,10 @@
         name, help, VT_ARG_OPTIONAL | VT_ARG_MANY, VT_COMPLETE_NONE            \
     }
 #define INPUT(what)                                                            \
-    WORDS("INPUT",                                                             \
-          what ": words, key names for addresses, and JSON for lists and "     \
-               "records. For a draft VM: numbers (8 bytes, big-endian), 0x "   \
-               "and hexadecimal bytes, or text; concatenated")
+    WORDS("INPUT", what                                                        \
+          ": words, key names for addresses, and JSON for lists and "          \
+          "records. Without an interface: numbers (8 bytes, big-endian), 0x "  \
+          "and hexadecimal bytes, or text; concatenated")
 #define SENDING CHAIN, SIGNER, ENVELOPE_BUT_KEY
 #define RUNNING                                                                \
     COUNT("gas", "1000000", NULL,                                              \
@@ -37,10 +36,6 @@
         STRING("asset", "ASSET",                                               \
                "asset of --value instead of the token: a native symbol, "      \
                "ISSUER/SYMBOL or an id")
-#define BYTECODE                                                               \
-    STRING("bytecode", "NAME",                                                 \
-           "bytecode format, if the chain has several draft VMs; see "         \
-           "`contracts` in `chain status --json`")
 #define TAKES_INPUT (VT_CLI_NEEDS_NODE | VT_CLI_SIGNED_ARGS)
 
 const struct vt_cli_command vt_cli_contract_commands[] = {
@@ -112,9 +107,9 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
                 "command is repeated. The deployer can upgrade the contract "
                 "until it is made immutable.",
      .args = {CODE, INPUT("the arguments of `init`")},
-     .options = {SENDING, RUNNING, BYTECODE},
+     .options = {SENDING, RUNNING},
      .example = "vtchain contract deploy counter --chain gold --key alice",
-     .run = vt_cmd_contract_publish,
+     .run = vt_cmd_package_deploy,
      .flags = TAKES_INPUT},
     {.path = "contract upload",
      .summary = "store a package on the chain without deploying it",
@@ -122,7 +117,7 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
          "For a deployment that a multisig account signs later. The "
          "pieces pay the minimum fee. A package that no contract uses is "
          "deleted after a day.",
-     .args = {FILE_ARG("FILE", "a contract's folder or package")},
+     .args = {CODE},
      .options = {CHAIN, SIGNER, KEYS, PASSWORD_FILE, REQUEST_ID, TIMEOUT,
                  PLUGINS},
      .example = "vtchain contract upload counter --chain gold --key alice",
@@ -246,11 +241,11 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
          "command follows such a migration to its end. If one has stopped, "
          "an upgrade with the same data version continues it.",
      .args = {CONTRACT, CODE, INPUT("the arguments of `migrate`")},
-     .options = {SENDING, RUNNING, BYTECODE,
+     .options = {SENDING, RUNNING,
                  FLAG("run_migrate", "run `migrate` although the deployed "
                                      "code has one too")},
      .example = "vtchain contract upgrade " EXAMPLE_CONTRACT
                 " counter --chain gold --key alice",
-     .run = vt_cmd_contract_upgrade,
+     .run = vt_cmd_package_upgrade,
      .flags = TAKES_INPUT},
     {0}};

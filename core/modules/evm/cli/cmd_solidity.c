@@ -61,7 +61,7 @@ static int test(struct vt_cli *cli)
 static int deploy(struct vt_cli *cli)
 {
     return vt_cli_require_evm(cli) != 0 ? cli->exit_code
-                                        : vt_cmd_contract_publish(cli);
+                                        : vt_cmd_package_deploy(cli);
 }
 
 static int refuse_upgrade(struct vt_cli *cli)
