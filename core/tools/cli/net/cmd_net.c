@@ -300,7 +300,8 @@ static int init(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
         return cli->exit_code;
     }
     founding.password = vt_cli_password_view(ca.password);
-    net->inventory.is_listed = !vt_cli_flag(cli, "open");
+    net->inventory.is_listed =
+        vt_cli_flag(cli, "listed") || !vt_cli_flag(cli, "open");
     if (vt_net_create(net, VT_NET_ADMIN, &err) != VT_OK ||
         vt_net_write_keys(net, &err) != VT_OK ||
         vt_net_write_admin(net, &founding, &err) != VT_OK ||
@@ -490,6 +491,7 @@ const struct vt_cli_command vt_cli_net_commands[] = {
          {NET_HOSTS, NET_OUT("where to create the folders"),
           TEXT("consensus", "universal", "PLUGIN", VT_COMPLETE_STEM,
                "consensus plugin"),
+          FLAG("listed", "show the chain only to those admitted; the default"),
           FLAG("open", "let clients without a token read the chain"),
           STRING("governors", "LIST", "addresses of further governors"),
           TEXT("name", "network", "NAME", VT_COMPLETE_NONE, "name of the CA"),
