@@ -160,4 +160,5 @@ expect 0 admin 1 chain join plain --genesis plain.ini
 expect 0 admin 1 chain status plain
 same "$(json .rules)" "$(vtchain version --json | jq .rules)" "its rule version"
 expect 1 at 1 chain status plain
+expect 0 admin 1 chain create plain --private --genesis plain.ini --key governor --dry-run
 finish

@@ -326,14 +326,45 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
     return code;
 }
 
-/* Nodes may run a chain from their own files before it is registered. */
-static int is_running(struct vt_cli *cli)
+static int has_id(struct vt_cli *cli, const struct vt_buf *ini,
+                  const struct vt_json *entry, const char *key)
 {
-    SCOPED_JSON status = NULL;
+    struct vt_registry *registry = NULL;
+    struct vt_setup *setup = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_hash ids[3];
+    const int is_same =
+        vt_cli_registry(cli, &registry) == 0 &&
+        vt_cli_setup(registry, "", vt_buf_view(ini), &setup, &err) == VT_OK &&
+        vt_setup_id(setup, &ids[0], &ids[1], &err) == VT_OK &&
+        vt_json_get_hash(entry, key, &ids[2], &err) == VT_OK &&
+        vt_hash_eq(&ids[0], &ids[2]);
 
-    (void)vt_cli_chain_status(cli, vt_cli_arg(cli, 0), &status);
+    vt_setup_free(setup);
+    vt_registry_free(registry);
+    return is_same;
+}
+
+/* Nodes may run a chain from their own files before it is registered. One that
+ * runs because this command is repeated still counts as new. */
+static int make_genesis(struct vt_cli *cli, struct vt_buf *ini, int *is_new)
+{
+    const char *validators = vt_cli_text(cli, "validators");
+    const char *readers =
+        vt_cli_flag(cli, "private") ? vt_cli_text(cli, "non_validators") : NULL;
+    SCOPED_JSON running = NULL;
+
+    (void)vt_cli_chain_status(cli, vt_cli_arg(cli, 0), &running);
     vt_cli_forget_error(cli);
-    return status != NULL;
+    if (make_ini(cli, validators, readers, 1, ini) != 0) {
+        return cli->exit_code;
+    }
+    *is_new = running == NULL || has_id(cli, ini, running, "chain_id");
+    if (*is_new) {
+        return 0;
+    }
+    vt_buf_clear(ini);
+    return make_ini(cli, validators, readers, 0, ini);
 }
 
 static int check_genesis(struct vt_cli *cli,
@@ -363,12 +394,9 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     struct vt_registry *registry = NULL;
     struct vt_setup *setup = NULL;
     struct vt_err err = VT_ERR_INIT;
-    const char *readers =
-        vt_cli_flag(cli, "private") ? vt_cli_text(cli, "non_validators") : NULL;
-    const int is_new = !is_running(cli);
+    int is_new = 1;
     int code = strcmp(vt_cli_arg(cli, 0), vt_cli_chain(cli)) != 0
-                   ? make_ini(cli, vt_cli_text(cli, "validators"), readers,
-                              is_new, &ini)
+                   ? make_genesis(cli, &ini, &is_new)
                    : vt_cli_bad_input(cli,
                                       "no node can run a subchain that has the "
                                       "name of its parent, %s; choose another "
@@ -454,25 +482,6 @@ static void put_names(const struct vt_json *names, char separator,
     }
 }
 
-static int has_id(struct vt_cli *cli, const struct vt_buf *ini,
-                  const struct vt_json *entry)
-{
-    struct vt_registry *registry = NULL;
-    struct vt_setup *setup = NULL;
-    struct vt_err err = VT_ERR_INIT;
-    struct vt_hash ids[3];
-    const int is_same =
-        vt_cli_registry(cli, &registry) == 0 &&
-        vt_cli_setup(registry, "", vt_buf_view(ini), &setup, &err) == VT_OK &&
-        vt_setup_id(setup, &ids[0], &ids[1], &err) == VT_OK &&
-        vt_json_get_hash(entry, "id", &ids[2], &err) == VT_OK &&
-        vt_hash_eq(&ids[0], &ids[2]);
-
-    vt_setup_free(setup);
-    vt_registry_free(registry);
-    return is_same;
-}
-
 /* Adds to the owner's original file what `chain create --private` added, if
  * that gives the registered chain. Otherwise the node judges the file. */
 static void complete_file(struct vt_cli *cli, struct vt_buf *ini)
@@ -490,7 +499,7 @@ static void complete_file(struct vt_cli *cli, struct vt_buf *ini)
     if (entry != NULL &&
         make_ini(cli, vt_buf_text(&members), vt_buf_text(&guests), 1, &made) ==
             0 &&
-        has_id(cli, &made, entry)) {
+        has_id(cli, &made, entry, "id")) {
         vt_buf_clear(ini);
         (void)vt_buf_put(ini, made.data, made.len);
     }
