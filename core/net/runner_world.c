@@ -6,6 +6,7 @@
 #include "net/links.h"
 
 #include "base/alloc.h"
+#include "ledger/ledger.h"
 #include "net/loop.h"
 #include "net/runner_int.h"
 
@@ -79,7 +80,7 @@ static uint32_t rules_of(struct vt_world *world, const char *name)
     struct vt_runner *runner = runner_of(world);
 
     return runner->links == NULL
-               ? 0
+               ? VT_RULES_NEWEST
                : vt_route_rules(runner->links, vt_chain_id(runner->chain),
                                 name);
 }

@@ -62,4 +62,15 @@ on_node 1 chain upgrade main --rules 3 --key alice >/dev/null
 eventually 120 chain_is 1 ".rules == $newest and (.rules_pinned | not)"
 expect 1 on_node 1 chain upgrade main --rules 3 --key alice
 has "$err" "cannot be lowered"
+stop_all TERM
+
+echo "== a validator without networking"
+rm -r "$net"
+make_chain raft 1
+set_option "$net/main.ini" chain rules 2
+sed -i '/^.network.$/,$d' "$net/node1/node.ini"
+start_node 1
+ready 1
+require pay_bob 1 10
+expect 0 chain_is 1 ".rules == $newest"
 finish

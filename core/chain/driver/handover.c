@@ -64,7 +64,10 @@ void vt_handover_follow(struct vt_chain *chain)
     if (vt_switch_get(chain->ctx.tip.state, &sw) == VT_OK) {
         chain->is_switch_scheduled = sw.phase != VT_SWITCH_PROPOSED;
         chain->ctx.wants_blocks = chain->is_switch_scheduled;
-        if (sw.phase == VT_SWITCH_SCHEDULED) {
+        if (sw.phase == VT_SWITCH_PROPOSED) {
+            chain->ctx.wants_blocks =
+                vt_upgrade_follow(&chain->duties, sw.phase);
+        } else if (sw.phase == VT_SWITCH_SCHEDULED) {
             vt_readiness_report(&chain->duties, &sw);
             chain->ctx.wants_blocks =
                 !vt_readiness_in_grace(&chain->duties, &sw);
@@ -81,7 +84,7 @@ void vt_handover_follow(struct vt_chain *chain)
         if (was_scheduled) {
             tell_outcome(chain);
         }
-        chain->ctx.wants_blocks = vt_upgrade_follow(&chain->duties);
+        chain->ctx.wants_blocks = vt_upgrade_follow(&chain->duties, 0);
     }
     if (chain->ctx.wants_blocks != wanted) {
         vt_ctx_dirty(&chain->ctx);

@@ -135,9 +135,10 @@ void vt_readiness_end(struct vt_duties *duties, uint64_t at);
 void vt_readiness_reset(struct vt_duties *duties);
 
 /* ---- upgrade.c ----------------------------------------------------------- */
-/* Votes for the newest rule version that all validators can run. Call it while
- * no switch is pending. Returns 1 if the vote waits for the first block. */
-int vt_upgrade_follow(struct vt_duties *duties);
+/* Votes for the newest rule version that all validators can run. `phase` is
+ * 0, or that of a switch that is only proposed. Returns 1 if the vote waits for
+ * the first block. */
+int vt_upgrade_follow(struct vt_duties *duties, enum vt_switch_phase phase);
 
 /* ---- offence.c ----------------------------------------------------------- */
 /* The state moved, or there is new evidence: says what the ledger does not know

@@ -2,9 +2,9 @@
  *
  * upgrade.c - moves a chain to the newest rules that all its validators run.
  *
- * Each validator names its newest rule version in its greeting. The ledger
- * needs only two thirds of the votes, but a node votes only when no validator
- * would be left behind.
+ * Each validator names its newest rule version in its greeting. A node votes
+ * only when all have a later one, because a release before 0.4.0 stops at the
+ * block with the first vote.
  */
 #include "base/bytes.h"
 #include "base/log.h"
@@ -18,14 +18,20 @@
 
 #define RETRY_NS (600000 * VT_MS)
 
-/* Returns the newest version of all validators, or 0 with the obstacle if that
- * is no later than the chain's. */
-static uint32_t common_version(struct vt_duties *duties)
+/* Returns the newest version of all validators, or 0 with the obstacle. */
+static uint32_t common_version(struct vt_duties *duties,
+                               enum vt_switch_phase phase)
 {
     const struct vt_epoch *epoch = duties->epochs->current;
     struct vt_world *world = duties->ctx->args.world;
     uint32_t common = VT_RULES_NEWEST;
 
+    if (vt_upgrade_must_wait(epoch->rules, phase)) {
+        (void)vt_err_set(&duties->upgrade.obstacle, VT_E_STATE,
+                         "the governors have not decided a proposed change; "
+                         "see `vtchain proposal list`");
+        return 0;
+    }
     for (uint32_t i = 0; i < epoch->cs.members.count; i++) {
         const uint32_t version = world->ops->rules_of(world, epoch->names[i]);
 
@@ -83,7 +89,7 @@ static vt_status vote(struct vt_duties *duties, uint32_t version,
                             vt_tx_code_text(code));
 }
 
-int vt_upgrade_follow(struct vt_duties *duties)
+int vt_upgrade_follow(struct vt_duties *duties, enum vt_switch_phase phase)
 {
     const struct vt_epoch *epoch = duties->epochs->current;
     struct vt_upgrade *upgrade = &duties->upgrade;
@@ -100,7 +106,7 @@ int vt_upgrade_follow(struct vt_duties *duties)
         return 0;
     }
     upgrade->obstacle = (struct vt_err)VT_ERR_INIT;
-    version = common_version(duties);
+    version = common_version(duties, phase);
     if (version != 0 &&
         ((version != upgrade->version &&
           try_epoch(duties, version, &upgrade->obstacle) != VT_OK) ||

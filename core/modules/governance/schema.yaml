@@ -71,7 +71,7 @@ transactions:
       proposal: {type: u64, min: 1, help: The id of the proposal.}
       choice: {type: u8, enum: vote_choice, values: {approve: 1, against: 2, withdraw: 3}, help: The vote; it replaces the sender's earlier one.}
   upgrade:
-    help: Vote, as a validator, for a later rule version. With more than two thirds of the weight, the epoch ends switch_freeze
+    help: Vote, as a validator, for a later rule version. When all have voted, the epoch ends switch_freeze
       blocks later. It is free once in an epoch. Older rules accept it if it is valid until block 1, so that the releases which
       lack it find it expired.
     since: 4

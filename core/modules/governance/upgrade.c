@@ -10,7 +10,6 @@
 
 #include "modules/governance/amendment.h"
 #include "modules/governance/internal.h"
-#include "modules/governance/switch_rules.h"
 
 #include <string.h>
 
@@ -37,21 +36,16 @@ vt_status vt_upgrade_spec(uint32_t version, uint64_t at, struct vt_buf *out)
     return status;
 }
 
-static int are_enough(const struct vt_upgrade_votes *votes,
-                      const struct vt_electorate *now)
+/* A proposal may be a pin. But before VT_RULES_PROPOSALS it ends only with a
+ * height, which a chain that takes no payments would never reach. */
+int vt_upgrade_must_wait(const struct vt_rules *rules,
+                         enum vt_switch_phase phase)
 {
-    uint64_t voted = 0;
-    uint64_t total = 0;
-
-    for (uint32_t i = 0; i < now->count; i++) {
-        total += now->weights[i];
-        voted += vt_switch_bit(votes->voters, i) ? now->weights[i] : 0;
-    }
-    return vt_switch_rule_is_ready(voted, total);
+    return phase >= (rules->version < VT_RULES_PROPOSALS ? VT_SWITCH_SCHEDULED
+                                                         : VT_SWITCH_PROPOSED);
 }
 
-/* Votes wait behind the governors' pending switch, which may be a pin. If that
- * comes to nothing, a validator may repeat its vote to end the wait. */
+/* If the governors' switch comes to nothing, a validator repeats its vote. */
 static uint32_t count(struct vt_exec *x, const struct vt_tx *tx,
                       uint32_t version, struct tally *out)
 {
@@ -77,8 +71,9 @@ static uint32_t count(struct vt_exec *x, const struct vt_tx *tx,
     }
     is_repeated = vt_switch_bit(out->votes.voters, voter);
     vt_switch_set_bit(out->votes.voters, voter);
-    out->passes =
-        !vt_switch_load(x->store, &sw) && are_enough(&out->votes, now);
+    vt_switch_load(x->store, &sw);
+    out->passes = !vt_upgrade_must_wait(x->rules, sw.phase) &&
+                  vt_switch_count_bits(out->votes.voters) == now->count;
     return is_repeated && !out->passes ? VT_TX_NO_UPGRADE : VT_TX_DONE;
 }
 

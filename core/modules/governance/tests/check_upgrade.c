@@ -46,7 +46,7 @@ static uint32_t phase(void)
     return vt_switch_get(box.state, &sw) == VT_OK ? sw.phase : 0;
 }
 
-START_TEST(three_of_four_validators_end_the_epoch_for_free)
+START_TEST(all_validators_end_the_epoch_for_free)
 {
     for (uint32_t version = 1; version <= 3; version++) {
         struct vt_epoch_entry next;
@@ -58,12 +58,12 @@ START_TEST(three_of_four_validators_end_the_epoch_for_free)
         EXPECT("done", vote(FIRST, 4));
         EXPECT("fee_too_low", vote(FIRST, 4));
         EXPECT("done", vote(SECOND, 4));
-        EXPECT("done", vote(THIRD, 5));
-        ck_assert_uint_eq(phase(), 0);
         EXPECT("done", vote(THIRD, 4));
-        ck_assert_uint_eq(phase(), VT_SWITCH_SEALING);
+        EXPECT("done", vote(FOURTH, 5));
+        ck_assert_uint_eq(phase(), 0);
         EXPECT("done", vote(FOURTH, 4));
-        skip_blocks(box.rules->freeze - 1);
+        ck_assert_uint_eq(phase(), VT_SWITCH_SEALING);
+        skip_blocks(box.rules->freeze);
         ck_assert_int_eq(vt_epoch_entry_get(box.state, 1, &next), VT_OK);
         ck_assert_int_eq(vt_tx_switch_decode(next.spec, &spec), VT_OK);
         ck_assert_uint_eq(vt_amendment_version(&spec), 4);
@@ -116,6 +116,7 @@ START_TEST(votes_end_with_their_epoch)
     EXPECT("done", vote(SECOND, 4));
     box.now.epoch++;
     EXPECT("done", vote(THIRD, 4));
+    EXPECT("done", vote(FOURTH, 4));
     EXPECT("done", vote(FIRST, 4));
     ck_assert_uint_eq(phase(), 0);
     vt_box_end(&box);
@@ -145,6 +146,23 @@ START_TEST(votes_wait_behind_a_switch_of_the_governors)
 }
 END_TEST
 
+START_TEST(an_undecided_proposal_delays_only_a_chain_that_can_end_it)
+{
+    for (uint32_t version = 2; version <= 3; version++) {
+        begin(version);
+        box.rules->approvals = 2;
+        decide(
+            &(struct vt_tx_switch){.at = 500, .engine = vt_view_str("raft")});
+        for (uint32_t who = FIRST; who <= FOURTH; who++) {
+            EXPECT("done", vote(who, 4));
+        }
+        ck_assert_uint_eq(phase(), version == 2 ? VT_SWITCH_SEALING
+                                                : VT_SWITCH_PROPOSED);
+        vt_box_end(&box);
+    }
+}
+END_TEST
+
 START_TEST(a_pin_outlasts_changes_of_parameters)
 {
     static const struct {
@@ -166,11 +184,12 @@ END_TEST
 int main(void)
 {
     const TTest *const tests[] = {
-        three_of_four_validators_end_the_epoch_for_free,
+        all_validators_end_the_epoch_for_free,
         what_an_earlier_release_could_store_keeps_its_result,
         only_a_near_later_version_of_an_unpinned_chain_gets_votes,
         votes_end_with_their_epoch,
         votes_wait_behind_a_switch_of_the_governors,
+        an_undecided_proposal_delays_only_a_chain_that_can_end_it,
         a_pin_outlasts_changes_of_parameters};
     Suite *suite = suite_create("upgrade");
 
