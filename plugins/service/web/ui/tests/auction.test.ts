@@ -185,6 +185,13 @@ test('auction: operator, seller and bidders take a car from registration to titl
   await dave.sees(/My cars.*Stork.*My auctions.*777 YUAN.*You have won this car/s);
   await dave.look('mine');
 
+  // The revocation ends the sign-in of carol's wallet, which learns of that by a refusal.
+  assert.deepEqual(s.errors, []);
+  s.allowErrors(/status of 401/);
+  const refused = new Set<string | undefined>();
+  carol.page.context().on('response', (response) => {
+    if (response.status() === 401) refused.add(response.request().headers().authorization);
+  });
   await network.cli('tx', 'revoke', `${workFolder(network)}/issued/carol/node.crt`,
     ...AS_REGISTRAR);
   await carol.openTab('Open');
@@ -200,6 +207,7 @@ test('auction: operator, seller and bidders take a car from registration to titl
   await dave.sees(/Heron.*Your bid was refunded/s);
   const house = await openHouse(network);
   assert.equal(await house.client.balance(house.address), '0');
+  assert.equal(refused.size, 1, 'the node accepts the token that replaces the ended one');
 });
 
 test('auction: the SDK encodes storage keys as the node does', async ({ network }) => {

@@ -29,7 +29,7 @@ interface Terms {
   accepted: string[];
   /** The longest time for which a token is valid. */
   maxMs: number;
-  /** How far the node's clock is ahead of this machine's. */
+  /** How far the node's clock is ahead of this machine's, at most. */
   skewMs: number;
 }
 
@@ -45,8 +45,10 @@ let terms: Promise<Terms> | undefined;
 async function askTerms(): Promise<Terms> {
   let skewMs = 0;
   const fetch = async (url: string, init: RequestInit) => {
+    const askedMs = Date.now();
     const response = await fetchWith('', url, init);
-    skewMs = Date.parse(response.headers.get('Date') ?? '') - Date.now() || 0;
+    // The header is rounded down, and a token dated before a revocation would be void.
+    skewMs = Date.parse(response.headers.get('Date') ?? '') + 1000 - askedMs || 0;
     return response;
   };
   const anonymous = new Client({ ...connectOptions('main'), fetch, timeoutMs: 0 });
