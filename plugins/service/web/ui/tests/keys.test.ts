@@ -15,7 +15,7 @@ test('keys: a new key takes over, names a guardian and objects to a recovery', a
   const key = await fundedKey(network, 'successor', '1');
   const guardian = await fundedKey(network, 'notary', '1');
   const keys = () => network.client().call('account.keys', { address: account });
-  await network.cli('account', 'rotate', '--to', key, '--key', network.keyFile('retired'));
+  await network.pending('account', 'rotate', '--to', key, '--key', network.keyFile('retired'));
   await openWallet(session, 'successor');
   await useKeyFor(page, 'successor', account, 'Savings');
   await go(page, 'Keys');
@@ -162,7 +162,7 @@ test('keys: nothing moves to a chain where a replaced key rules', async (session
   const mover = await fundedKey(network, 'mover', '100');
   const key = await fundedKey(network, 'second', '100');
   const rotate = async (...chain: string[]) => {
-    await network.cli('account', 'rotate', '--to', key, '--key', network.keyFile('mover'),
+    await network.pending('account', 'rotate', '--to', key, '--key', network.keyFile('mover'),
       ...chain);
     await network.cli('account', 'accept', '--account', mover, '--key', network.keyFile('second'),
       ...chain);
@@ -227,7 +227,7 @@ test('keys: nothing moves to a chain where a replaced key rules', async (session
 
   // This recipient is back on its original key on the source, but not on the destination.
   await network.cli('key', 'new', 'returners-next', '--no-password');
-  await network.cli('account', 'rotate', '--to', 'returners-next', '--chain', 'annex',
+  await network.pending('account', 'rotate', '--to', 'returners-next', '--chain', 'annex',
     '--key', network.keyFile('returner'));
   const restore =
     await editAnswers<object>(page, 'moves.key', (got) => ({ ...got, value: { key: returner } }));

@@ -172,7 +172,7 @@ async function repay(network: Network, maria: User): Promise<void> {
   await maria.submit(loan, 'Pay', { Amount: '2060' });
   await maria.sees(loan, /this month0\.00 DCNYTo pay it off4,000\.00 DCNY/);
   const { id: yuan } = await holding(network, 'lina', 'DCNY');
-  const help = () => invoke(network, 'ask', 'market', 'repay', '5', '100', '--value', '1',
+  const help = () => invoke(network, 'query', 'market', 'repay', '5', '100', '--value', '1',
     '--asset', yuan, '--key', 'lina');
   await assert.rejects(help(), /have access/);
   await maria.submit(loan, 'Let somebody else pay', { Account: await addressOf(network, 'lina') });
@@ -223,9 +223,8 @@ async function audit(auditor: User): Promise<void> {
 /** serve.sh runs the provider's program. */
 async function changeAndErase(network: Network, maria: User): Promise<void> {
   const record = maria.card('Your credit record');
-  const fileOf = async () =>
-    (await invoke<{ file: string | null }>(network, 'ask', 'records', 'status', 'bureau', 'maria'))
-      .file;
+  const fileOf = async () => (await invoke<{ file: string | null }>(
+    network, 'query', 'records', 'status', 'bureau', 'maria')).file;
   const isErased = async (file: string) =>
     (await network.cli('file', 'show', file, ...CHAIN)).copies === 0;
   const first = (await fileOf())!;
@@ -255,6 +254,9 @@ test('lending: a borrower, a lender and an auditor, from consent to erasure', as
   await share(maria, pine);
   await borrow(network, maria, pine);
   await repay(network, maria);
+  // The revocation ends the sign-in of pine's wallet, which learns of that by a refusal.
+  assert.deepEqual(session.errors, []);
+  session.allowErrors(/status of 401/);
   await revoke(network, pine);
   await pine.page.context().close();
   await audit(await User.open(session, 'auditor'));
@@ -289,7 +291,7 @@ test('lending: the operator lists a provider, whose staff attests and erases', a
   await bob.reads(record, /Bob Example.*SAMPLE-0009/);
   await dave.look('provider');
   const { file } =
-    await invoke<{ file: string }>(network, 'ask', 'records', 'status', 'dave', 'bob');
+    await invoke<{ file: string }>(network, 'query', 'records', 'status', 'dave', 'bob');
   await bob.sign(record, 'Withdraw consent');
   await dave.sign(dave.frame, 'Erase the record');
   await approve(dave.page.context());

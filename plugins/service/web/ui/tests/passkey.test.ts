@@ -87,7 +87,7 @@ if (PAYMENTS === 0) {
     await addAccount(page, 'oldPasskey', 'Found', nothing);
     assert.equal(await shownAddress(page), phone);
 
-    await network.cli('account', 'rotate', '--to', phone, '--key', network.keyFile('shop'));
+    await network.pending('account', 'rotate', '--to', phone, '--key', network.keyFile('shop'));
     await useKeyFor(page, 'Found', shop, 'Shop');
     await go(page, 'Keys');
     await press(page, 'Take over the account');

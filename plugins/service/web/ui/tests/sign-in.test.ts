@@ -205,7 +205,7 @@ test('a new key takes an account over, and the old one is out', async (session, 
   const token = await signIn(old, bank.site);
   const client = new Client({ nodes: [bank.node], token });
   await assert.rejects(client.balance(key), AccessError);
-  await network.cli('account', 'rotate', '--to', key, '--key', network.keyFile('retired'));
+  await network.pending('account', 'rotate', '--to', key, '--key', network.keyFile('retired'));
   assert.equal((await verifySignIn(token, bank.site, { nodes: [bank.node] })).address, account);
   await openWallet(session, 'successor');
   await useKeyFor(page, 'successor', account, 'Savings');

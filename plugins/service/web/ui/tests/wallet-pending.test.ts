@@ -181,8 +181,9 @@ test('wallet: a pending payment survives reloads and outages, in every tab', asy
   await network.kill('node3', 'node4');
   await until('the pages are served', async () => (await fetch(network.urls.wallet)).ok);
   wire.dropped = /^$/;
+  const stalled = network.client('main', { allowStale: true });
   await until('the node has the payment', async () =>
-    (await network.client().call('tx.get', { id: decodeTransaction(raw).id })).where === 'waiting');
+    (await stalled.call('tx.get', { id: decodeTransaction(raw).id })).where === 'waiting');
   await go(page, 'Overview');
   await page.locator('.hero').getByText('1,999.98').waitFor();
   await page.getByText(/^Balances on main.* may be out of date/).waitFor();

@@ -133,7 +133,9 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   await until('the subchain runs', status);
   const asBob = ['--at', '100000', '--key', 'bob'];
   const change = ['chain', 'switch', 'council', '--to', 'pbft', '--options', 'window = 8'];
-  await assert.rejects(network.cli(...change, ...asBob), /1 of 2 votes/);
+  const propose = async (...words: string[]) =>
+    assert.match((await network.pending<{ decision: string }>(...words)).decision, /1 of 2 votes/);
+  await propose(...change, ...asBob);
 
   await openWallet(session);
   await go(page, 'Governance');
@@ -162,8 +164,7 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   await network.cli('chain', 'set', 'council', 'economy.burn_rate=50', at, '--key', 'bob');
   assert.equal((await status()).switch?.phase, 'scheduled');
 
-  const registrars = network.cli('registrars', 'set', 'council', bob!, '--key', 'bob');
-  await assert.rejects(registrars, /1 of 2 votes/);
+  await propose('registrars', 'set', 'council', bob!, '--key', 'bob');
   await page.getByText('Proposal 4').waitFor();
   await press(page, 'Vote against');
   await confirm(page, 'Vote against proposal 4.');

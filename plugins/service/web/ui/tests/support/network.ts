@@ -9,6 +9,7 @@ import { Client } from '@vtchain/client';
 
 /** Long enough for a loaded machine; only a failing test waits that long. */
 export const PATIENCE_MS = Number(process.env.VT_PATIENCE_MS ?? 60_000);
+const EXIT_PENDING = 5;
 
 /** The first of 240 ports that no other test uses while this process lives. */
 export function reservePorts(): number {
@@ -98,8 +99,9 @@ export class Network {
   }
 
   /** A client that bypasses the web service. */
-  client(chain = 'main'): Client {
-    return new Client({ nodes: this.nodes.map(({ api }) => api), chain, timeoutMs: PATIENCE_MS });
+  client(chain = 'main', options: { allowStale?: boolean } = {}): Client {
+    const nodes = this.nodes.map(({ api }) => api);
+    return new Client({ nodes, chain, timeoutMs: PATIENCE_MS, ...options });
   }
 
   /** Runs `vtchain WORDS --json` against node1, where `--key alice` works. */
@@ -107,7 +109,18 @@ export class Network {
     return JSON.parse(await this.output(...words, '--json')) as T;
   }
 
-  /** The same without `--json`. Returns what the command prints. */
+  /** As `cli`, for a command that must leave its outcome pending. */
+  async pending<T = Record<string, unknown>>(...words: string[]): Promise<T> {
+    const { code = 0, stdout }: { code?: number; stdout: string } =
+      await promisify(execFile)('vtchain', [...words, '--json'])
+        .catch((error: { code: number; stdout: string }) => error);
+    if (code !== EXIT_PENDING) {
+      throw new Error(`vtchain ${words.join(' ')} exits with ${code}, not as pending: ${stdout}`);
+    }
+    return JSON.parse(stdout) as T;
+  }
+
+  /** As `cli` without `--json`. Returns what the command prints. */
   async output(...words: string[]): Promise<string> {
     const options = { maxBuffer: 64 << 20 };
     const { stdout } = await promisify(execFile)('vtchain', words, options)
