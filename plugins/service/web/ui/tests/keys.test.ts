@@ -227,7 +227,7 @@ test('keys: nothing moves to a chain where a replaced key rules', async (session
 
   // This recipient is back on its original key on the source, but not on the destination.
   await network.cli('key', 'new', 'returners-next', '--no-password');
-  await network.pending('account', 'rotate', '--to', 'returners-next', '--chain', 'annex',
+  await network.cli('account', 'rotate', '--to', 'returners-next', '--chain', 'annex',
     '--key', network.keyFile('returner'));
   const restore =
     await editAnswers<object>(page, 'moves.key', (got) => ({ ...got, value: { key: returner } }));

@@ -48,7 +48,7 @@ test('wallet: a transfer brings the present controls of its asset along', async 
 
   const officer = await fundedKey(network, 'bond-officer', '1');
   await network.cli('key', 'new', 'bond-officers-next', '--no-password');
-  await network.pending('account', 'rotate', '--to', 'bond-officers-next', '--key', 'bond-officer');
+  await network.cli('account', 'rotate', '--to', 'bond-officers-next', '--key', 'bond-officer');
   // A change that cannot be proven stops the next transfer, but not one that is under way.
   await review();
   await page.getByText('Move 10 BOND').waitFor();

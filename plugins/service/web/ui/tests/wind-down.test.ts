@@ -85,7 +85,7 @@ test('wallet: checks, a free send and claims when subchains close', async (sessi
   await abandon(network, 'holder', 'main', 'gone', holder, 7n);
   const heir = await fundedKey(network, 'claimant', '1');
   await network.cli('key', 'new', 'heirs-next', '--no-password');
-  await network.pending('account', 'rotate', '--to', 'heirs-next', '--key', 'claimant',
+  await network.cli('account', 'rotate', '--to', 'heirs-next', '--key', 'claimant',
     '--chain', 'gone');
   await abandon(network, 'alice', 'gone', 'main', heir, 4n);
   const { height } = await abandon(network, 'alice', 'gone', 'main', holder, 2n);
