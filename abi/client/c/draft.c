@@ -304,7 +304,7 @@ static uint64_t choose_expiry(struct sdk_connection *c,
     const uint64_t given = d->options->request_expiry_ms;
     uint64_t limit;
 
-    if (given == 0 && !d->is_proposal) {
+    if (given == 0 && (!d->is_proposal || d->options->request_id != NULL)) {
         return SDK_REQUEST_EXPIRY_MS;
     }
     if (given != 0 && given <= EXPIRY_ALWAYS_MS) {

@@ -325,7 +325,9 @@ vtc_key *vtc_multisig_key(const vtc_value *account,
                           vtc_error *error);
 
 /* Returns the proposal of what vtc_tx_send would sign. Signatures take time to
- * collect, so by default it expires after about a day. */
+ * collect, so by default it expires after about a day. With your own request_id
+ * the default is 5 minutes, because a retry must expire before the ledger
+ * forgets the first attempt. */
 vtc_value *vtc_tx_propose(vtc_tx *tx, const vtc_value *account,
                           const vtc_send_options *options, vtc_error *error);
 /* The same without a node; `format` is that of vtc_sign_transaction. */

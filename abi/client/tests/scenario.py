@@ -1151,11 +1151,15 @@ class Scenario:
         # Two equal proposals differ, and each leaves a day to collect the signatures.
         self.sdk.ok("multisig_propose", account=account, to=self.carol, amount="1",
                     out="equal.tx")
-        (*_, first, _, expiry), (*_, second, _, _) = (self.sdk.ok(
+        # The retry of a key must expire before the ledger forgets the first attempt.
+        self.sdk.ok("multisig_propose", account=account, to=self.carol, amount="1",
+                    out="keyed.tx", request_id="order-1")
+        (*_, first, _, expiry), (*_, second, _, _), (*_, keyed_expiry) = (self.sdk.ok(
             "decode", raw=json.loads(Path(file).read_text())["unsigned"] + "00" * 4)
-            for file in ("sdk.tx", "equal.tx"))
+            for file in ("sdk.tx", "equal.tx", "keyed.tx"))
         assert first != second, first
         assert 86_000 < int(expiry.removesuffix("n")) / 1000 - time.time() < 86_400
+        assert 0 < int(keyed_expiry.removesuffix("n")) / 1000 - time.time() < 310
         self.sdk.ok("multisig_sign", file="sdk.tx", key=carol, out="sdk-carol.part")
         vtchain("tx", "sign", "sdk.tx", "--key", ALICE, "--out", "sdk-alice.part")
         combined = vtchain("tx", "combine", "sdk.tx", "sdk-carol.part",

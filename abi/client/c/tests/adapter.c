@@ -452,9 +452,10 @@ static json_t *op_multisig_propose(json_t *r, vtc_error *e)
     VTC_AUTO(vtc_value) account = load_account(r, e);
     VTC_AUTO(vtc_tx) tx = vtc_tx_new(client, e);
     VTC_AUTO(vtc_value) proposal = NULL;
+    const vtc_send_options options = {.request_id = text(r, "request_id")};
 
     vtc_tx_transfer(tx, text(r, "to"), text(r, "amount"), NULL, NULL, e);
-    proposal = vtc_tx_propose(tx, account, NULL, e);
+    proposal = vtc_tx_propose(tx, account, &options, e);
     vtc_multisig_save(proposal, text(r, "out"), e);
     return NULL;
 }

@@ -83,18 +83,19 @@ public sealed partial class ChainClient
 
     /// <summary>
     /// Prepares a transaction for the members of an account to sign. Signatures take time to collect, so
-    /// by default it expires after about a day.
+    /// by default it expires after about a day. With your own request id the default is 5 minutes, because
+    /// a retry must expire before the ledger forgets the first attempt.
     /// </summary>
     public async Task<Proposal> ProposeAsync(MultisigAccount account, Payload payload,
         SendOptions? options = null, CancellationToken cancellationToken = default)
     {
         options ??= new();
-        if (!options.WantsNonce)
+        if (!options.WantsNonce && options.RequestId is null)
         {
             options = options with
             {
                 // Only a key may outlast ten minutes, so the random id is given as one.
-                RequestId = options.RequestId ?? RandomNumberGenerator.GetHexString(32),
+                RequestId = RandomNumberGenerator.GetHexString(32),
                 RequestExpiry = options.RequestExpiry ?? TimeSpan.FromMilliseconds(
                     Math.Min(await RequestMemoryMsAsync(cancellationToken).ConfigureAwait(false), ProposalMsMax) -
                     ClockMarginMs),

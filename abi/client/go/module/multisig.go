@@ -211,7 +211,8 @@ func decodeProposal(account *MultisigAccount, unsigned []byte) (*Proposal, error
 }
 
 // Propose prepares what [Client.Send] would sign. Signatures take time to collect, so by
-// default it expires after about a day.
+// default it expires after about a day. With [WithRequestID] the default is 5 minutes, because
+// a retry must expire before the ledger forgets the first attempt.
 func (c *Client) Propose(ctx context.Context, account *MultisigAccount, payload records.Payload, options ...SendOption) (_ *Proposal, err error) {
 	if sponsor := collect(options).sponsor; sponsor != (Address{}) {
 		if payload, err = records.Compound(sponsor, payload); err != nil {
@@ -222,11 +223,12 @@ func (c *Client) Propose(ctx context.Context, account *MultisigAccount, payload 
 	if err != nil {
 		return nil, err
 	}
-	if d.keyed == nil && !d.needsNonce() {
+	drawsID := d.keyed == nil && !d.needsNonce()
+	if drawsID {
 		// Only a key may outlast ten minutes, so the random id is given as one.
 		d.keyed = &RequestID{ID: Hash(randomBytes(len(Hash{}))), Keyed: true}
 	}
-	if d.keyed != nil && d.requestExpiry == 0 {
+	if drawsID && d.requestExpiry == 0 {
 		err = c.failover.run(ctx, c.timeout, func(n *node) error {
 			limit, err := n.requestMemory(ctx)
 			d.requestExpiry = min(limit, proposalExpiryMax) - clockMargin

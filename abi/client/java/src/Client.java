@@ -96,7 +96,8 @@ public final class Client implements AutoCloseable {
 
     /**
      * Prepares a transaction for the members of an account to sign. Signatures take time to
-     * collect, so by default it expires after about a day.
+     * collect, so by default it expires after about a day. With your own request id the default
+     * is 5 minutes, because a retry must expire before the ledger forgets the first attempt.
      */
     public Proposal propose(MultisigAccount account, Payload payload, SendOptions options) {
         return sender.propose(account, payload, options);

@@ -87,7 +87,8 @@ final class Sender {
     }
 
     Proposal propose(MultisigAccount account, Payload action, SendOptions given) {
-        SendOptions options = given.wantsNonce() ? given : lasting(given);
+        SendOptions options = given.wantsNonce() || given.requestId != null
+                ? given : lasting(given);
         Draft draft = draft(account.address(), account.threshold(), action, options);
         if (options.requestId != null) {
             checkExpiry(options);
@@ -100,8 +101,7 @@ final class Sender {
 
     /** Only a key may outlast ten minutes, so a proposal's random id is given as one. */
     private SendOptions lasting(SendOptions given) {
-        SendOptions options = given.requestId != null
-                ? given : given.withRequestId(KeyFile.random(Hashes.SIZE).toString());
+        SendOptions options = given.withRequestId(KeyFile.random(Hashes.SIZE).toString());
         return options.requestExpiry != null ? options : options.withRequestExpiry(Duration
                 .ofMillis(Math.min(requestMemoryMs(options), PROPOSAL_MS_MAX) - CLOCK_MARGIN_MS));
     }

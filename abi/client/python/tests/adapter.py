@@ -180,9 +180,9 @@ class Operations:
     def multisig_address(self, account):
         return account_of(account).address
 
-    def multisig_propose(self, account, to, amount, out):
-        self.client.propose(account_of(account),
-                            self.client.payment(to, amount)).save(out)
+    def multisig_propose(self, account, to, amount, out, **options):
+        self.client.propose(account_of(account), self.client.payment(to, amount),
+                            self.options(**options)).save(out)
 
     def multisig_sign(self, file, key, out):
         vt.Proposal.load(file).sign(signer_of(key)).save(out)

@@ -210,11 +210,12 @@ class Client:
         """Prepares what `send` would sign, for the members of the account to sign.
 
         Signatures take time to collect, so by default it expires after about a day.
+        With your own `request_id` the default is 5 minutes, because a retry must
+        expire before the ledger forgets the first attempt.
         """
-        if not options.uses_nonce:
+        if not options.uses_nonce and options.request_id is None:
             # Only a key may outlast ten minutes, so the random id is given as one.
-            options = replace(options,
-                              request_id=options.request_id or secrets.token_hex(16))
+            options = replace(options, request_id=secrets.token_hex(16))
             if options.request_expiry is None:
                 limit_ms = min(self._transport.run(_request_memory_ms), PROPOSAL_MS_MAX)
                 options = replace(options,

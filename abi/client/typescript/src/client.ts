@@ -172,19 +172,24 @@ export class Client {
       ? this.#sendWithNonce(signer, action, plan) : this.#sendWithRequestId(signer, action, plan);
   }
 
-  /** Returns a transaction for the members to sign. By default it expires after about a day. */
+  /**
+   * Returns a transaction for the members to sign. By default it expires after about a day. With
+   * your own `requestId` the default is 5 minutes, because a retry must expire before the ledger
+   * forgets the first attempt.
+   */
   async propose(
     account: MultisigAccount,
     what: Action | readonly Action[],
     options: Omit<SendOptions, 'wait' | 'onSigned'> = {},
   ): Promise<Proposal> {
     const { action, plan } = await this.#plan(account.sender, what, options);
+    const isKeyed = plan.requestId !== undefined;
     const envelope = usesNonce(plan)
       ? await this.#envelopes.withNonce(account.sender, action, plan)
-      : await this.#envelopes.withRequestId(account.sender, action, {
+      : await this.#envelopes.withRequestId(account.sender, action, isKeyed ? plan : {
         ...plan,
         // Only a key may outlast ten minutes, so the random id is given as one.
-        requestId: plan.requestId ?? randomKey(),
+        requestId: randomKey(),
         requestExpiry: plan.requestExpiry ?? await this.#transport.run(proposalExpiry, plan),
       });
     return Proposal.create(account, action, envelope);

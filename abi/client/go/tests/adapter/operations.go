@@ -170,7 +170,7 @@ var operations = map[string]func(request) any{
 	"multisig_address": func(r request) any { return r.account().Address() },
 	"multisig_propose": func(r request) any {
 		payment := client.Must(chain.Payment(ctx, client.Payment{To: r.To, Amount: r.Amount}))
-		check(client.SaveMultisig(r.Out, client.Must(chain.Propose(ctx, r.account(), payment))))
+		check(client.SaveMultisig(r.Out, client.Must(chain.Propose(ctx, r.account(), payment, r.options()...))))
 		return nil
 	},
 	"multisig_sign": func(r request) any {
