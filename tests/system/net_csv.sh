@@ -266,6 +266,18 @@ sed 3s/2,TGAS/4,TGAS/ half.csv >edited.csv
 refused 4 "the former line 3 is changed or gone" import edited.csv --batch half
 expect 0 import half.csv
 same "$(held "$ann")" 3.000006 "a batch that an earlier release began"
+# Without the journal, nothing shows that the row with a random id was paid,
+# whether or not that row is the one that claims the batch.
+payments "$(address carol)" 3 >mixed.csv
+old_attempt mixed "$(address carol)" 1 --request-expiry 5m
+expect 0 import mixed.csv --batch mixed
+before=$(sent)
+for batch in half mixed; do
+    rm "$(journal $batch)"
+    expect 1 import $batch.csv --batch $batch --json
+    same "$(json .error.code)" outcome_unknown "the error without the journal of $batch"
+done
+same "$(sent)" "$before" "transactions without the journals"
 
 sed -i '1s/"raw":"../"raw":"/' "$(journal late)"
 refused 1 "line 1 is damaged" import late.csv

@@ -351,6 +351,18 @@ echo forget >relay.mode
 expect 0 import killed.csv --node "$(cat relay)"
 same "$(jq -r '.state // "signed"' "$(journal killed)" | xargs)" "signed done" "the journal"
 
+echo "== a batch whose first row the ledger has forgotten needs its journal"
+payments "$(address bob)" 3 >aged.csv
+expect 0 import aged.csv --batch aged
+before=$(held "$(address bob)")
+expect 0 trade tx show "$(jq -rs '.[0].id' "$(journal aged)")" --json
+json .tx.request_id >relay.oldest
+echo oldest >relay.mode
+expect 1 elsewhere bare aged.csv --batch aged --node "$(cat relay)" --json
+same "$(json .error.code)" outcome_unknown "the error without the journal"
+expect 0 import aged.csv --batch aged --node "$(cat relay)"
+same "$(held "$(address bob)")" "$before" "the balance after both repeats"
+
 echo "== the expiry counts from the node's time"
 echo ahead >relay.mode
 payments "$ann" 1 >ahead.csv

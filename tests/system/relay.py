@@ -18,6 +18,7 @@ changes what comes back.
                         honest) or stall (tx.submit gets no further than `sent`)
                         or busy (tx.submit is busy unless it waits for `received`)
                         or behind (the same, but it refuses the nonce)
+                        or oldest (the request id in FILE.oldest is forgotten)
 """
 import http.server
 import json
@@ -70,6 +71,9 @@ def invent(how, call):
             f.write('honest')
     if how in ('forget', 'race') and method == 'ledger.request':
         return {'result': {'value': None}}
+    if how == 'oldest' and method == 'ledger.request':
+        if call['params']['id'] == open(file + '.oldest').read().strip():
+            return {'result': {'value': None}}
     if how == 'behind' and method == 'tx.submit' and call['params']['wait'] != 'received':
         return {'error': {'code': -32000, 'message': 'nonce is ahead of the account',
                           'data': {'code': 'nonce_gap'}}}

@@ -143,6 +143,7 @@ struct vt_import {
     struct vt_map *by_request;       /* the row of each id */
     uint64_t known_height, known_ms; /* the journal has what ran up to here */
     uint64_t fingerprint;            /* of all rows */
+    uint64_t mixed_fingerprint;      /* replaces it if a row had another id */
     /* The first payment, until it has shown that the key is this file's. */
     const struct vt_import_row *claim;
 };

@@ -12,6 +12,10 @@
  * in its unused gas limit. The first payment claims the key: it is sent alone,
  * and only the file whose fingerprint it ran with goes on. The calls before it
  * need no claim, because each of them is sent alone too.
+ *
+ * Earlier releases sent rows with nonces or random ids, which only the journal
+ * knows. Such a mixed batch has another fingerprint, so that no machine goes on
+ * with it without that journal.
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -42,6 +46,18 @@ static int by_payload(const void *first, const void *second)
     return order != 0 ? order : (a->copy > b->copy) - (a->copy < b->copy);
 }
 
+static int is_mixed(const struct vt_import_journal *journal)
+{
+    const struct vt_attempt *a;
+
+    for (size_t at = 0; (a = vt_import_journal_next(journal, &at));) {
+        if (a->tx.guard != VT_GUARD_REQUEST_KEY) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 static void prepare_claim(struct vt_import *im)
 {
     struct vt_hash digest = {{0}};
@@ -57,7 +73,10 @@ static void prepare_claim(struct vt_import *im)
             im->claim = row;
         }
     }
-    im->fingerprint = vt_salt_from_bits(vt_get_u64(digest.b));
+    im->mixed_fingerprint = vt_salt_from_bits(vt_get_u64(digest.b + 8));
+    im->fingerprint = is_mixed(&im->journal)
+                          ? im->mixed_fingerprint
+                          : vt_salt_from_bits(vt_get_u64(digest.b));
 }
 
 int vt_import_assign_ids(struct vt_import *im)
@@ -122,10 +141,24 @@ int vt_import_conflict(struct vt_import *im, const struct vt_import_row *row,
     return conflict(im, what, first);
 }
 
+static int needs_journal(struct vt_import *im)
+{
+    return vt_cli_fail(im->cli, VT_EXIT_FAILED, "outcome_unknown",
+                       "%s: batch '%s' has sent rows, but the ledger cannot "
+                       "tell all of them, because it has forgotten some or an "
+                       "earlier release sent them; continue on the machine "
+                       "that has the batch's journal, or see `vtchain tx "
+                       "export %s` and pay the unpaid rows as a new batch",
+                       im->path, im->batch, im->sender);
+}
+
 static int check_fingerprint(struct vt_import *im, const struct vt_tx *tx)
 {
-    return tx->kind != VT_TX_TRANSFER || tx->gas_limit == im->fingerprint
-               ? 0
+    if (tx->kind != VT_TX_TRANSFER || tx->gas_limit == im->fingerprint) {
+        return 0;
+    }
+    return tx->gas_limit == im->mixed_fingerprint
+               ? needs_journal(im)
                : conflict(im, "a payment of a file with other rows", &tx->id);
 }
 
@@ -189,6 +222,52 @@ static int take_place(void *ctx, size_t index, const struct vt_json *answer)
                : im->cli->exit_code;
 }
 
+/* The rows up to the claim are sent alone. Returns one of them of which nothing
+ * is known although another machine has run a later place, or NULL. */
+static const struct vt_import_row *find_skipped(const struct vt_import *im)
+{
+    const struct vt_import_row *unknown = NULL;
+
+    for (size_t i = 0; i < im->row_count; i++) {
+        const struct vt_import_row *row = im->places[i];
+        const struct vt_attempt *a =
+            vt_import_journal_find(&im->journal, &row->id);
+
+        if (unknown != NULL) {
+            if (a != NULL && !vt_hash_eq(&a->ran, &a->tx.id)) {
+                return unknown;
+            }
+        } else if (vt_map_get(im->journal.by_row, row->id.b) == NULL) {
+            unknown = row;
+        } else if (row == im->claim) {
+            break;
+        }
+    }
+    return NULL;
+}
+
+/* A skipped row is looked up again, because another machine may have begun the
+ * batch between the answers. If it still has no entry, that was forgotten. */
+static int check_skipped(struct vt_import *im)
+{
+    const struct vt_import_row *row;
+
+    while ((row = find_skipped(im)) != NULL) {
+        SCOPED_JSON answer = NULL;
+
+        if (vt_cli_query(im->cli, "ledger.request", &answer,
+                         AS_TEXT("sender", im->sender),
+                         AS_HASH("id", &row->request_id)) != 0 ||
+            vt_import_take_entry(im, &row->request_id, answer) != 0) {
+            return im->cli->exit_code;
+        }
+        if (find_skipped(im) == row) {
+            return needs_journal(im);
+        }
+    }
+    return 0;
+}
+
 /* A longer file may have paid one of these rows in a later place. Places are
  * sent in order, so then it has also used one within a window of the end. */
 int vt_import_look_up_rows(struct vt_import *im)
@@ -215,6 +294,7 @@ int vt_import_look_up_rows(struct vt_import *im)
             return im->cli->exit_code;
         }
     }
-    return vt_bulk_call(im->cli, &places) != 0 ? im->cli->exit_code
-                                               : vt_import_check_claim(im);
+    return vt_bulk_call(im->cli, &places) != 0 || check_skipped(im) != 0
+               ? im->cli->exit_code
+               : vt_import_check_claim(im);
 }
