@@ -249,7 +249,7 @@ elsewhere()
 }
 payments "$dan" 200 >one.csv
 sort -r -t, -k2 one.csv >other.csv
-elsewhere first one.csv --result first.csv >first.log 2>&1 &
+elsewhere first one.csv --batch one --result first.csv >first.log 2>&1 &
 first=$!
 trade tx send "$ann" 1 --key alice --keys "$net/keys" >/dev/null &
 payer=$!
@@ -262,7 +262,10 @@ expect 0 trade tx show "$(sed -n 2p second.csv | cut -d, -f8)" --json
 same "$(json .tx.amount)" 0.0002 "a reported transaction"
 
 echo "== without the journal, nothing is paid again and another file conflicts"
-expect 0 elsewhere third one.csv --json
+# The file's name does not tell a repeat from another period's equal rows.
+refused 4 "--batch with a new name pays all rows" elsewhere third one.csv
+has "$err" --same-batch
+expect 0 elsewhere third one.csv --same-batch --json
 same "$(json .done_before)" 200 "rows that the ledger remembers"
 for edit in 's/0.000200/0.0003/' "2s/$dan/$eve/" 2d 201d "\$a$dan,0.0000001,TGAS" \
     "\$a$dan,0.00065535,TGAS"; do
@@ -404,5 +407,12 @@ done
 race 2 4
 expect 0 elsewhere loser2 race.csv --request-id race --json
 same "$(json .done_before) $(held "$ben")" "2 0.00000006" "the winner's rows, paid once"
+
+echo "== a file's name does not join a batch that begins elsewhere meanwhile"
+echo race >relay.mode
+refused 4 "no journal here tells" elsewhere west race.csv --node "$(cat relay)"
+refused 4 "no journal here tells" elsewhere west race.csv
+expect 0 elsewhere west race.csv --batch west
+same "$(held "$ben")" 0.00000012 "the balance after a batch of its own"
 
 finish

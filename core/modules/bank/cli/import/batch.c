@@ -300,8 +300,8 @@ int vt_import_compare(struct vt_import *im)
     int error = 0;
 
     vt_import_describe_source(im);
-    if (compare_own(im) == 0 && vt_import_compare_period(im) == 0 &&
-        may_repeat_other(im)) {
+    if (compare_own(im) == 0 && vt_import_check_origin(im) == 0 &&
+        vt_import_compare_period(im) == 0 && may_repeat_other(im)) {
         error = vt_dir_each(im->folder, SUFFIX, compare_other, im);
     }
     return error == 0 || error == ENOENT

@@ -238,7 +238,8 @@ static int send_rows(struct vt_import *im)
         (void)printf("rows: %zu done, %zu failed, %zu pending, %zu unsent\n",
                      counts.done, counts.failed, counts.pending, counts.unsent);
     }
-    if (code != 0 && strcmp(cli->code, "request_conflict") == 0) {
+    if (code != 0 && (strcmp(cli->code, "request_conflict") == 0 ||
+                      strcmp(cli->code, "other_period") == 0)) {
         return code;
     }
     if (code != 0) {
@@ -390,7 +391,7 @@ const struct vt_cli_command vt_cli_tx_import_commands[] = {
                 "file is checked before anything is sent, and it is refused "
                 "if it has two readings. After an "
                 "interruption, the same command continues and pays no row "
-                "twice, on this or another machine.",
+                "twice. Another machine also needs --batch or --same-batch.",
      .args = {FILE_ARG("FILE", "CSV or an .xlsx workbook")},
      .options =
          {CHAIN,

@@ -240,6 +240,8 @@ void vt_import_describe_source(struct vt_import *im);
 void vt_import_row_notes(const struct vt_import *im,
                          const struct vt_import_row *row,
                          char out[VT_IMPORT_NOTES_SIZE]);
+/* Refuses to join a batch of another machine on the file's name alone. */
+int vt_import_check_origin(struct vt_import *im);
 /* Refuses a file that may repeat the batch's rows for a new period. */
 int vt_import_compare_period(struct vt_import *im);
 

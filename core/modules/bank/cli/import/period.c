@@ -215,6 +215,30 @@ static void compare_files(const struct vt_import *im, struct history *h)
     }
 }
 
+/* The ledger keeps none of these signs, so only the user can tell whether a
+ * batch that began without this journal had the same file. */
+int vt_import_check_origin(struct vt_import *im)
+{
+    const struct vt_attempt *first;
+    size_t at = 0;
+
+    do {
+        first = vt_import_journal_next(&im->journal, &at);
+    } while (first != NULL && first->state == VT_ATTEMPT_VOID);
+    if (first == NULL || vt_hash_eq(&first->ran, &first->tx.id) ||
+        vt_import_is_named(im) || vt_cli_flag(im->cli, "same_batch")) {
+        return 0;
+    }
+    return vt_cli_fail(
+        im->cli, VT_EXIT_BAD_INPUT, "other_period",
+        "%s: a batch '%s' with these rows began in block %" PRIu64
+        ", and no journal here tells from which file, so "
+        "nothing was paid now; if these are new payments, "
+        "--batch with a new name pays all rows, and if they "
+        "are the same, --same-batch pays only the unpaid ones",
+        im->path, im->batch, first->height);
+}
+
 int vt_import_compare_period(struct vt_import *im)
 {
     struct history h = {0};

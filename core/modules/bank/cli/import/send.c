@@ -293,6 +293,9 @@ static int run_round(struct sender *s)
         code = vt_import_check_claim(im);
     }
     if (code == 0) {
+        code = vt_import_check_origin(im);
+    }
+    if (code == 0) {
         code = fill_window(s);
     }
     if (vt_import_journal_save(&im->journal, &err) != VT_OK) {
