@@ -279,6 +279,22 @@ for batch in half mixed; do
 done
 same "$(sent)" "$before" "transactions without the journals"
 
+# A payment waits for the pending call above it, also behind another nonce.
+cat >order.csv <<EOF
+to,amount,asset,method,arg1,arg2,arg3
+$vault,,,put,$eve,9,ordered
+$(address bob),0.000007,TGAS,,,,
+$(address bob),0.000008,TGAS,,,,
+EOF
+nonce=$(trade account show "$alice" --json | jq .nonce)
+trade contract call "$vault" put "$eve" 9 ordered --key alice --nonce "$nonce" --dry-run --json |
+    jq -c --argjson height "$height" '{id, raw, line: 2, signed_height: $height,
+        time_ms: (now | floor * 1000)}' >"$(dirname "$(journal lost)")/order.jsonl"
+old_attempt order "$(address bob)" 7 --nonce $((nonce + 1))
+expect 0 import order.csv
+same "$(jq -rs '[.[] | .state // "signed"] | .[:3] | join(" ")' "$(journal order)")" \
+    "signed signed done" "the call's outcome before the next signature"
+
 sed -i '1s/"raw":"../"raw":"/' "$(journal late)"
 refused 1 "line 1 is damaged" import late.csv
 

@@ -141,6 +141,7 @@ static int fill_window(struct sender *s)
 {
     struct vt_import *im = s->im;
     size_t open = 0;
+    int is_behind_call = 0;
     int code = 0;
 
     s->outgoing_count = 0;
@@ -153,6 +154,12 @@ static int fill_window(struct sender *s)
             (goes_alone(im, row) || goes_alone(im, s->jobs[i - 1]))) {
             break;
         }
+        /* A request id could overtake a pending call with a nonce. The rows
+         * further on that have nonces are still submitted. */
+        if (a == NULL && is_behind_call) {
+            open++;
+            continue;
+        }
         if (a == NULL) {
             code = attempt(im, row, new_guard(im, row));
         } else if (a->state != VT_ATTEMPT_PENDING) {
@@ -164,6 +171,7 @@ static int fill_window(struct sender *s)
             code = attempt(im, row, guard_of(&a->tx));
         }
         open++;
+        is_behind_call |= row->kind != VT_TX_TRANSFER;
         a = vt_import_journal_find(&im->journal, &row->id);
         if (code == 0 && !a->is_submitted && a->tx.nonce >= im->account.nonce) {
             s->outgoing[s->outgoing_count++] = a;
