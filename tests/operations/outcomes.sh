@@ -55,7 +55,15 @@ require vtchain tx send "$alice" 1 --key ops --node treasury --json
 same "$(sender_of "$(json .id)")" "$treasury" "the signer with --node"
 same "$(VTCHAIN_NODE=treasury vtchain key address ops)" "$treasury" "the key with VTCHAIN_NODE"
 expect 4 on_node 1 key address ops
-expect 0 on_node 3 key address ops
+fails_with 4 bad_input on_node 3 tx send "$alice" 1 --key ops
+has "$out" "names different keys" --keys
+same "$(on_node 3 key address ops --keys treasury)" "$treasury" "the key with --keys"
+# Copies of one key are no rivals, but the user's own key of that name is one.
+cp -p treasury/ops.key clients
+same "$(on_node 3 key address ops)" "$treasury" "a key that two contexts have"
+require vtchain key new alice --keys clients --no-password
+fails_with 4 bad_input on_node 3 tx send "$bob" 1 --key alice
+rm clients/alice.key
 require vtchain context remove clients --json
 same "$(json 'any(.current)')" false "a current context after the removal"
 

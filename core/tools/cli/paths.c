@@ -5,8 +5,10 @@
 #include "cli/paths.h"
 
 #include "api/endpoint.h"
+#include "base/file.h"
 #include "cli/contexts.h"
 #include "cli/node.h"
+#include "identity/keyfile.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -15,6 +17,7 @@
 #include <unistd.h>
 
 #define KEY_NAME_MAX 64u
+#define ACCOUNT_FILE_MAX 65536u
 
 static vt_status too_long(struct vt_err *err)
 {
@@ -139,6 +142,87 @@ static int has_name(const char *dir, const char *name)
     return 0;
 }
 
+/* Tells the keys and accounts of one name apart. A file that cannot be read
+ * equals no other. */
+static void identify(const char *dir, const char *name, struct vt_hash *out)
+{
+    SCOPED_BUF account = VT_BUF_INIT(ACCOUNT_FILE_MAX);
+    char path[PATH_MAX + KEY_NAME_MAX + 16];
+    struct vt_keyfile *file = NULL;
+
+    (void)snprintf(path, sizeof path, "%s/%s.account", dir, name);
+    if (vt_file_read(path, &account) == 0) {
+        vt_hash_plain(account.data, account.len, out);
+        return;
+    }
+    (void)snprintf(path, sizeof path, "%s/%s.key", dir, name);
+    if (vt_keyfile_read(path, &file, NULL) == VT_OK) {
+        vt_hash_plain(&file->address, sizeof file->address, out);
+    } else {
+        vt_hash_plain(path, strlen(path), out);
+    }
+    vt_keyfile_free(file);
+}
+
+/* The folders that have a name for different keys. */
+struct rivals {
+    const char *name;
+    char first[PATH_MAX], second[PATH_MAX];
+    struct vt_hash identity; /* of the key in the first */
+};
+
+static void note_folder(struct rivals *found, const char *dir)
+{
+    struct vt_hash identity;
+
+    if (dir[0] == '\0' || !has_name(dir, found->name)) {
+        return;
+    }
+    identify(dir, found->name, &identity);
+    if (found->first[0] == '\0') {
+        (void)snprintf(found->first, PATH_MAX, "%s", dir);
+        found->identity = identity;
+    } else if (!vt_hash_eq(&identity, &found->identity)) {
+        (void)snprintf(found->second, PATH_MAX, "%s", dir);
+    }
+}
+
+static void note_context(void *ctx, const struct vt_context *context,
+                         int is_current)
+{
+    (void)is_current;
+    note_folder(ctx, context->keys);
+}
+
+/* An address that no context lists may belong to any network, so a name must
+ * mean the same key in every known folder. */
+static vt_status check_unambiguous(const struct vt_cli *cli, const char *name,
+                                   const char *own_dir, struct vt_err *err)
+{
+    struct listings listed = {.node = vt_cli_named_node(cli)};
+    struct rivals found = {.name = name};
+
+    if (vt_cli_text(cli, "keys")[0] != '\0' ||
+        strchr(listed.node, ':') == NULL) {
+        return VT_OK;
+    }
+    (void)vt_contexts_each(note_listing, &listed, NULL);
+    if (listed.by_current || listed.by_other) {
+        return VT_OK;
+    }
+    (void)vt_contexts_each(note_context, &found, NULL);
+    if (found.first[0] != '\0') {
+        note_folder(&found, own_dir);
+    }
+    return found.second[0] == '\0'
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID,
+                            "no context lists this node, so give --keys or "
+                            "--node CONTEXT: '%s' names different keys in %s "
+                            "and %s",
+                            name, found.first, found.second);
+}
+
 vt_status vt_path_key(const struct vt_cli *cli, const char *name,
                       char out[PATH_MAX], struct vt_err *err)
 {
@@ -167,6 +251,9 @@ vt_status vt_path_key(const struct vt_cli *cli, const char *name,
     count = vt_path_key_dirs(cli, dirs, err);
     if (count == 0) {
         return VT_E_NOTFOUND;
+    }
+    if (check_unambiguous(cli, name, dirs[count - 1], err) != VT_OK) {
+        return VT_E_INVALID;
     }
     while (at + 1 < count && !has_name(dirs[at], name)) {
         at++;

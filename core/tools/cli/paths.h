@@ -30,7 +30,9 @@ vt_status vt_path_keys(const struct vt_cli *cli, char out[PATH_MAX],
                        struct vt_err *err);
 /* A key's file: NAME -> <folder of keys>/NAME.key, in the first folder that has
  * a key or an account of several keys of that name, else in the last; with a
- * slash it is a path already. VT_E_INVALID for a name that cannot be one. */
+ * slash it is a path already. VT_E_INVALID for a name that cannot be one,
+ * or that means several keys while --node is an address that no context lists.
+ */
 vt_status vt_path_key(const struct vt_cli *cli, const char *name,
                       char out[PATH_MAX], struct vt_err *err);
 
