@@ -71,7 +71,7 @@ stop_all TERM
 rm -r "$net"/node*/data
 start_all
 for n in 1 2 3; do
-    eventually 60 chain_is "$n" '.caught_up and (.voting_paused | test("has lost final block"))'
+    eventually 60 chain_is "$n" '.peers_up == 2 and (.voting_paused | test("has lost final block"))'
 done
 expect 1 on_node 1 chain resume-voting main
 has "$err" --discard-record
@@ -116,7 +116,8 @@ rm -r "$net/node1/data"
 mv "$data" kept
 start_node 1
 eventually 60 chain_is 1 '.voting_paused | test("has lost final block")'
-expect 5 on_node 1 tx send "$alice" 1 --key carol --timeout 4s
+expect 1 on_node 1 tx send "$alice" 1 --key carol --timeout 4s
+has "$err" "not caught up"
 start_node 2
 eventually 60 chain_is 2 '.voting_paused | test("empty folder or prefix on this node")'
 eventually 60 logged 2 'validators wait for block'

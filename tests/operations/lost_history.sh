@@ -96,6 +96,10 @@ for engine in raft pow; do
     eventually 60 chain_is 1 '.voting_paused | test("has lost final block")'
     sleep 4 # longer than an ordinary pause
     expect 0 chain_is 1 '.final_height == 0 and .voting_paused != null'
+    expect 0 chain_is 1 '.caught_up == false'
+    lookups_fail 1 "may be behind"
+    expect 0 on_node 1 rpc account.get "{\"chain\": \"main\", \"address\": \"$bob\"}" --json
+    same "$(json .caught_up)" false "caught_up of an account"
     stop_node TERM 1
     set_option "$ini" node data data
     start_node 1

@@ -93,6 +93,7 @@ static void on_final(struct vt_chain *chain, struct vt_block *block)
     vt_kept_states_note(&chain->duties.moves.kept, block, chain->ctx.tip.state);
     vt_checkpoints_note(&chain->duties, block);
     vt_snapshot_note(&chain->sync);
+    vt_rejoin_publish(chain);
 }
 
 static void find_timer(struct vt_chain *chain)

@@ -21,6 +21,7 @@ struct vt_rejoin {
     int has_warned;          /* of the pause, so its end is logged, too */
     uint64_t checked_height; /* against the block that a restore awaits */
     int expects_archive;     /* which has not told its newest block yet */
+    _Atomic int lacks_block; /* that it awaits; for other threads */
     vt_peer_namer *namer;    /* may be NULL */
     void *namer_ctx;
 };
@@ -118,6 +119,8 @@ void vt_landing_try(struct vt_chain *chain);
 void vt_rejoin_start(struct vt_chain *chain);
 /* Resumes voting if that is safe now. Call it after vt_quorum_update(). */
 void vt_rejoin_update(struct vt_chain *chain);
+/* Updates lacks_block after the tip or an awaited height has changed. */
+void vt_rejoin_publish(struct vt_chain *chain);
 /* Whether this signature could contradict a lost vote. It logs a refusal. */
 int vt_rejoin_forbids(struct vt_chain *chain,
                       const struct vt_guard_position *at,

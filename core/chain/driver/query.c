@@ -261,7 +261,8 @@ vt_status vt_chain_tx_stage(struct vt_chain *chain, const struct vt_hash *id,
 
 int vt_chain_may_lag(const struct vt_chain *chain)
 {
-    return chain->ctx.is_halted || !chain->sync.quorum.is_caught_up;
+    return chain->ctx.is_halted || !chain->sync.quorum.is_caught_up ||
+           chain->rejoin.lacks_block;
 }
 
 vt_status vt_chain_tx(struct vt_chain *chain, const struct vt_hash *id,

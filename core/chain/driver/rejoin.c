@@ -78,6 +78,17 @@ static int could_undo_blocks(struct vt_chain *chain)
             vt_power_is_quorum(&lost, chain->epochs.current));
 }
 
+/* Nobody has consented to undo that block. */
+static int awaits_block(const struct vt_chain *chain)
+{
+    return chain->ctx.tip.height < vt_disk_awaited_height(&chain->disk);
+}
+
+void vt_rejoin_publish(struct vt_chain *chain)
+{
+    chain->rejoin.lacks_block = awaits_block(chain);
+}
+
 /* The peers are told of these heights, so that validators which know nothing
  * themselves wait, too. */
 static void update_awaited(struct vt_chain *chain)
@@ -90,6 +101,7 @@ static void update_awaited(struct vt_chain *chain)
         chain->rejoin.expects_archive && may_have_lost_data(chain)
             ? chain->pipe.decided_height + 1
             : 0;
+    vt_rejoin_publish(chain);
 }
 
 void vt_rejoin_start(struct vt_chain *chain)
@@ -120,12 +132,6 @@ static int risks_stake(const struct vt_chain *chain)
 static int takes_no_risk(const struct vt_chain *chain)
 {
     return loss_of(chain) == VT_LOSS_RESTORED || risks_stake(chain);
-}
-
-/* Nobody has consented to undo that block. */
-static int awaits_block(const struct vt_chain *chain)
-{
-    return chain->ctx.tip.height < vt_disk_awaited_height(&chain->disk);
 }
 
 /* The peer that awaits the highest such block that this node lacks, or NULL. */
@@ -426,6 +432,7 @@ vt_status vt_chain_resume_voting(struct vt_chain *chain, int discard)
     if (awaits_block(chain)) {
         return VT_E_DENIED;
     }
+    vt_rejoin_publish(chain);
     resume(chain, discard, "the operator has asked for it");
     vt_ctx_leave(&chain->ctx);
     return VT_OK;

@@ -94,6 +94,13 @@ static int is_caught_up(const struct vt_sync *sync, uint32_t level_peers)
            vt_power_is_quorum(&heard, sync->epochs->current);
 }
 
+/* The peers may be level with a node because they have lost blocks, too. */
+static int is_up_to_date(const struct vt_sync *sync)
+{
+    return sync->quorum.is_caught_up &&
+           sync->ctx->tip.height >= vt_disk_awaited_height(sync->pipe->disk);
+}
+
 static int must_poll(const struct vt_sync *sync)
 {
     return !sync->quorum.is_caught_up || sync->engine->is_paused;
@@ -153,7 +160,7 @@ void vt_quorum_release_waiters(struct vt_sync *sync)
             VT_CONTAINER(item, struct vt_catch_up_waiter, list);
 
         vt_list_remove(item);
-        waiter->done(waiter, sync->quorum.is_caught_up);
+        waiter->done(waiter, is_up_to_date(sync));
     }
 }
 
@@ -199,6 +206,6 @@ void vt_quorum_status(const struct vt_sync *sync, struct vt_chain_status *out)
         reached = sum(reached, sync->quorum.indirect);
     }
     out->lacks_quorum = !vt_power_is_quorum(&reached, sync->epochs->current);
-    out->may_be_behind = !sync->quorum.is_caught_up;
+    out->may_be_behind = !is_up_to_date(sync);
     name_unreachable(sync->epochs->current, is_up, out);
 }
