@@ -17,6 +17,7 @@
 
 #define FILE_NAME "/admin.token"
 #define PREFIX "vta_"
+#define LOCALHOST "localhost:"
 #define PLACE_BYTES 8U
 #define SECRET_BYTES 32U
 #define HEAD_LEN (sizeof PREFIX - 1 + 2 * (size_t)PLACE_BYTES + 1)
@@ -25,11 +26,11 @@
 _Static_assert(HEAD_LEN + 2 * (size_t)SECRET_BYTES == TOKEN_LEN,
                "the size of the token");
 
-/* The host is left out, since loopback has several names. */
+/* The address counts, since any user can bind the same port on another one. */
 static void write_head(const struct vt_endpoint *node, char out[HEAD_LEN + 1])
 {
     const char *place =
-        node->socket[0] != '\0' ? node->socket : strrchr(node->url, ':');
+        node->socket[0] != '\0' ? node->socket : strchr(node->url, '/');
     char hex[2 * PLACE_BYTES + 1];
     struct vt_hash hash;
 
@@ -47,6 +48,11 @@ void vt_admin_token_write(struct vt_admin_token *token, const char *data_dir,
 
     if (data_dir == NULL || vt_endpoint_parse(endpoint, &node, NULL) != VT_OK) {
         return;
+    }
+    if (strncmp(endpoint, LOCALHOST, strlen(LOCALHOST)) == 0) {
+        /* That is the only address which listen.c binds for this name. */
+        (void)snprintf(node.url, sizeof node.url, "http://127.0.0.1:%s",
+                       endpoint + strlen(LOCALHOST));
     }
     (void)snprintf(token->path, sizeof token->path, "%.4000s" FILE_NAME,
                    data_dir);

@@ -11,6 +11,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 
 #define NODE_LEAD_MAX_MS 7200000u
@@ -19,6 +20,7 @@
 #define TOTAL_TIMEOUT_MS 10000u
 #define ANSWER_MAX (UINT32_C(64) << 20)
 #define REQUEST_MAX (UINT32_C(4) << 20)
+#define LOCALHOST "http://localhost"
 
 vt_status vt_client_make(const struct vt_client_args *args,
                          const struct vt_carrier *carrier,
@@ -298,6 +300,24 @@ void vt_client_forgo_admin_token(struct vt_client *c)
     c->forgoes_admin_token = 1;
 }
 
+/* The name localhost may also lead to another user's server at [::1], so a
+ * client that holds the token calls the address instead. */
+static int take_admin_token(struct vt_client *c)
+{
+    const char *path = vt_json_text_or(c->answer, "error.data.token_file", "");
+    struct vt_endpoint node = c->where;
+
+    if (strncmp(node.url, LOCALHOST ":", strlen(LOCALHOST ":")) == 0) {
+        (void)snprintf(node.url, sizeof node.url, "http://127.0.0.1%s",
+                       c->where.url + strlen(LOCALHOST));
+    }
+    if (!vt_admin_token_read(path, &node, c->token)) {
+        return 0;
+    }
+    c->where = node;
+    return 1;
+}
+
 vt_status vt_client_call(struct vt_client *c, const char *method,
                          const struct vt_json *params, uint32_t wait_ms,
                          struct vt_json **out, struct vt_err *err)
@@ -305,9 +325,7 @@ vt_status vt_client_call(struct vt_client *c, const char *method,
     vt_status status = vt_client_ask(c, method, params, wait_ms, out, err);
 
     if (status == VT_E_DENIED && !c->forgoes_admin_token &&
-        vt_admin_token_read(
-            vt_json_text_or(c->answer, "error.data.token_file", ""), &c->where,
-            c->token)) {
+        take_admin_token(c)) {
         status = vt_client_ask(c, method, params, wait_ms, out, err);
     }
     return status == VT_E_DENIED ? vt_client_follow(c, method, params, out, err)

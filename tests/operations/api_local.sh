@@ -34,10 +34,11 @@ has "$(rpc backup.begin "$main" -H "$(bearer operator)")" '"session"'
 has "$(rpc events.seek '{"chain":"main","cursor":"service.shop","height":1}')" -32005
 same "$(stat -c %a "$admin_token")" 600 "the mode of the token"
 expect 0 on_node 1 backup create direct
+expect 0 vtchain backup create named --node "localhost:${url##*:}"
 
-echo "== the command sends that token to no other port, such as a tunnel's"
-tunnel=$((first_port + 90))
-python3 -c 'import asyncio, sys
+echo "== the command sends that token to no other port or address, such as a tunnel's"
+for tunnel in "127.0.0.1:$((first_port + 90))" "127.0.0.2:${url##*:}"; do
+    python3 -c 'import asyncio, sys
 async def copy(source, target):
     while data := await source.read(65536):
         target.write(data)
@@ -46,14 +47,15 @@ async def serve(reader, writer):
     answer, node = await asyncio.open_connection("127.0.0.1", sys.argv[2])
     await asyncio.gather(copy(reader, node), copy(answer, writer))
 async def main():
-    await (await asyncio.start_server(serve, "127.0.0.1", sys.argv[1])).serve_forever()
+    await (await asyncio.start_server(serve, *sys.argv[1].split(":"))).serve_forever()
 asyncio.run(main())' "$tunnel" "${url##*:}" 2>tunnel.log &
-relay=$!
-eventually 30 vtchain chain status main --node "127.0.0.1:$tunnel"
-expect 1 vtchain backup create tunnelled --node "127.0.0.1:$tunnel"
-has "$err" "--token-file $admin_token"
-expect 0 vtchain backup create tunnelled --node "127.0.0.1:$tunnel" --token-file "$admin_token"
-kill "$relay"
+    relay=$!
+    eventually 30 vtchain chain status main --node "$tunnel"
+    expect 1 vtchain backup create tunnelled --node "$tunnel"
+    has "$err" "--token-file $admin_token"
+    expect 0 vtchain backup create tunnelled --node "$tunnel" --token-file "$admin_token"
+    kill "$relay"
+done
 
 echo "== the token ends with the node"
 cp "$admin_token" old.token
