@@ -26,6 +26,7 @@
 #define SIGN_OUT "\"access.sign_out\""
 #define SIGN_OUT_BYTES_MAX 100U /* too few for a second call */
 #define SIGN_OUT_TIMEOUT_S 5L
+#define UNAUTHORIZED 401
 
 struct web_fetch {
     LIST_ENTRY(web_fetch) link;
@@ -44,6 +45,7 @@ struct web_fetch {
     int awaits_rights;
     size_t hops;           /* archives asked so far */
     struct evbuffer *best; /* the error to give if none has the answer */
+    int best_status;       /* of that answer, in a sign-out */
     char target[];
 };
 
@@ -380,24 +382,35 @@ static int has_error(const struct web_fetch *f)
 }
 
 /* Each node keeps its own record of sign-outs, so all get the call. The answer
- * is the last error, or else the first result. Returns as follow. */
+ * is the last error, or else the first result. A node that refuses the token
+ * has nothing to end, but one that took the call and is silent may still accept
+ * it. Returns as follow. */
 static int spread_sign_out(struct web_fetch *f)
 {
-    if (f->status == WEB_OK && (f->best == NULL || has_error(f))) {
+    const int was_reached = f->status != 0 || f->unanswered > 0;
+
+    if (was_reached && f->status != UNAUTHORIZED &&
+        (f->best == NULL || f->status != WEB_OK || has_error(f))) {
         f->best = f->best == NULL ? evbuffer_new() : f->best;
         if (f->best == NULL) {
             return 0;
         }
         (void)evbuffer_drain(f->best, ANSWER_MAX);
         (void)evbuffer_add_buffer(f->best, f->body);
+        f->best_status = f->status;
     }
     if (f->node + 1 < f->upstream->node_count) {
         (void)curl_multi_remove_handle(f->upstream->multi, f->curl);
         f->node++;
         f->status = 0;
+        f->unanswered = 0;
         return ask_node(f);
     }
-    return f->best != NULL && give_up(f);
+    if (f->best != NULL) {
+        (void)give_up(f);
+        f->status = f->best_status;
+    }
+    return 0;
 }
 
 /* Repeating a call at another node is safe: a transaction executes once. But

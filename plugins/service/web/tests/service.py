@@ -367,8 +367,9 @@ class MockNode(http.server.BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         """Node a may lose its answer. The others are the error that is asked for."""
         call = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        if not call["lose"] or self.connection.getsockname() != "a":
-            self.send_response(call["status"])
+        name = self.connection.getsockname()
+        if not call["lose"] or name != "a":
+            self.send_response(call.get(name) or call["status"])
             self.end_headers()
             self.wfile.write(b'{"id":1,"error":{"code":%d}}' % call["code"])
 
@@ -409,6 +410,18 @@ class Proxy(Case):
                 with self.subTest(call):
                     answer = site.ask("/rpc", body=json.dumps(call).encode())
                     self.assertEqual(answer.status, expected)
+
+    def test_a_sign_out_fails_unless_each_reached_node_ends_it(self) -> None:
+        self.start_mocks()
+        site = self.site(PORT + 4)
+        for a, b, expected in ((200, 200, 200), (401, 200, 200), (200, 401, 200),
+                               (401, 401, 401), (429, 200, 429), (200, 503, 503),
+                               (503, 401, 503), (0, 200, 502), (0, 401, 502)):
+            call = {"method": "access.sign_out", "lose": not a, "code": 0,
+                    "a": a, "b": b}
+            with self.subTest(call):
+                answer = site.ask("/rpc", body=json.dumps(call).encode())
+                self.assertEqual(answer.status, expected)
 
     def test_without_a_node_it_says_so(self) -> None:
         site = self.site(PORT + 4)
