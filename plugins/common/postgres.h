@@ -39,7 +39,10 @@ struct pg_connection {
     PGconn *handle; /* NULL while it is closed */
     PGresult *rows; /* the result of the last statement, or NULL */
     size_t host;    /* the place in the URL of the last one that answered */
-    int has_several_hosts; /* in the URL, or behind the name of its host */
+    /* In the URL, or behind the name of its host. It stays set, because a name
+     * may have only one address during a failover. */
+    int has_several_hosts;
+    char addresses[100]; /* two of such a name's, or "" */
     /* Unless the target needs a session, each transaction may then get another
      * one, so the caller must leave no setting or prepared statement in it. */
     int is_pooled;

@@ -9,6 +9,7 @@
 #include "postgres.h"
 
 #include <netdb.h>
+#include <netinet/in.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -320,17 +321,27 @@ static int try_address(struct pg_connection *c, struct attempt *a)
 }
 
 /* One server often has an address of each family, as localhost does. */
-static int has_several_servers(const struct addrinfo *list)
+static void note_several_servers(struct pg_connection *c,
+                                 const struct addrinfo *list)
 {
     for (; list != NULL; list = list->ai_next) {
         for (const struct addrinfo *at = list; at != NULL; at = at->ai_next) {
             if (at->ai_family == list->ai_family &&
                 memcmp(at->ai_addr, list->ai_addr, at->ai_addrlen) != 0) {
-                return 1;
+                char first[INET6_ADDRSTRLEN] = "";
+                char second[INET6_ADDRSTRLEN] = "";
+
+                (void)getnameinfo(list->ai_addr, list->ai_addrlen, first,
+                                  sizeof first, NULL, 0, NI_NUMERICHOST);
+                (void)getnameinfo(at->ai_addr, at->ai_addrlen, second,
+                                  sizeof second, NULL, 0, NI_NUMERICHOST);
+                (void)snprintf(c->addresses, sizeof c->addresses, "%s, %s",
+                               first, second);
+                c->has_several_hosts = 1;
+                return;
             }
         }
     }
-    return 0;
 }
 
 static int try_name(struct pg_connection *c, struct attempt *a)
@@ -343,7 +354,7 @@ static int try_name(struct pg_connection *c, struct attempt *a)
     if (error != 0) {
         return note_failure(a, gai_strerror(error));
     }
-    c->has_several_hosts |= has_several_servers(found);
+    note_several_servers(c, found);
     for (const struct addrinfo *at = found; at != NULL && !is_open;
          at = at->ai_next) {
         is_open =
@@ -377,7 +388,7 @@ static int try_hosts(struct pg_connection *c, struct attempt *a)
     const size_t first = c->host;
 
     a->causes[0] = '\0';
-    c->has_several_hosts = count > 1;
+    c->has_several_hosts |= count > 1;
     for (size_t i = 0; i < count; i++) {
         c->host = (first + i) % count;
         if (try_host(c, a, c->host)) {

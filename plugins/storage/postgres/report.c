@@ -54,6 +54,8 @@ static const char *cure_of(const struct pg_connection *c)
         {"", "out of date",
          "make the newest primary answer; only if it is lost, truncate the "
          "marker"},
+        {"", "several hosts at",
+         "set synchronous_standby_names, or hostaddr if they are one server"},
         {"", "synchronous replication",
          "set synchronous_standby_names, or Patroni's synchronous_mode_strict"},
         {"", "standby", "check the server's standbys"}};

@@ -26,14 +26,22 @@
  * question follows each commit. */
 static int finish_synchronous(struct pg_connection *c)
 {
+    char cause[sizeof c->addresses + 64];
+
     if (!c->has_several_hosts) {
         return pg_finish(c);
     }
     pg_send(c, PG_IS_SYNCHRONOUS, 0, NULL);
-    return pg_finish(c) &&
-           (pg_number(c->rows, 0) != 0 ||
-            pg_drop(c, "url has several hosts, which needs synchronous "
-                       "replication"));
+    if (!pg_finish(c)) {
+        return 0;
+    }
+    if (pg_number(c->rows, 0) != 0) {
+        return 1;
+    }
+    (void)snprintf(cause, sizeof cause,
+                   "several hosts %s%s need synchronous replication",
+                   c->addresses[0] == '\0' ? "in url" : "at ", c->addresses);
+    return pg_drop(c, cause);
 }
 
 /* ---- a dry run ----------------------------------------------------------- */

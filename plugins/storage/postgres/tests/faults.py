@@ -562,7 +562,9 @@ class Asynchronous(Case):
         sanitizer = os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"
         resolver = os.environ["PAIR_RESOLVER"]
         with mock.patch.dict(os.environ, LD_PRELOAD=resolver, ASAN_OPTIONS=sanitizer):
-            self.assertIn("several hosts", self.open(url=url).opened)
+            refusal = self.open(url=url).opened
+            self.assertRegex(refusal, "hosts at 127.0.0.1, 127.0.0.2 .* or hostaddr")
+            self.started(url=url + "&hostaddr=127.0.0.1")
 
     def test_a_commit_that_loses_its_standby_waits_for_the_next(self) -> None:
         store = self.started(url=url_of(self.relay.port, PORT))
