@@ -66,7 +66,8 @@ class House:
         opened = self.call("bob", "open", VIN, json.dumps(TERMS))
         self.auction = str(opened["run"]["result"])
         self.price = 1
-        first = self.call("dave", "bid", self.auction, "--value", "1")
+        first = self.call("dave", "bid", self.auction, "--value", "1",
+                          "--nonce", "next")
         self.nonce = int(self.get(first["id"])["tx"]["nonce"])
         self.gas = 0
         stream = stack.enter_context(contextlib.closing(

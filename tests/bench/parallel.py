@@ -132,7 +132,8 @@ def prepare(node: Node, args: argparse.Namespace) -> list[Any]:
     file.write_bytes(package())
     deployed = node.as_alice("contract", "deploy", str(file))
     contract = deployed["contract"]
-    nonce = call(node.api, "tx.get", chain="main", id=deployed["id"])["tx"]["nonce"] + 1
+    sender = call(node.api, "tx.get", chain="main", id=deployed["id"])["tx"]["sender"]
+    nonce = call(node.api, "account.get", chain="main", address=sender)["nonce"]
     # No two calls take as many steps, so each one changes the stored value.
     with ThreadPoolExecutor(4) as signers:
         txs = list(signers.map(

@@ -203,7 +203,8 @@ interrupt()
         -o kill_at.so "$VT_TEST_SRC_DIR/tests/operations/kill_at.c"
     kills=0
     for point in 1 2 3 5 8 13; do
-        run timeout -s KILL 3 env KILL_AT=$point \
+        # Without --foreground, timeout kills itself too, before the locks are free.
+        run timeout --foreground -s KILL 3 env KILL_AT=$point \
             LD_PRELOAD="${LD_PRELOAD:+$LD_PRELOAD }$work/kill_at.so" \
             ASAN_OPTIONS="${ASAN_OPTIONS:-}:verify_asan_link_order=0" \
             "$current/vtchain" "$@"

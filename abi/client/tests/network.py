@@ -20,10 +20,10 @@ from pathlib import Path
 BUILD = Path(os.environ["VT_TEST_BUILD_DIR"])
 
 
-def vtchain(*args):
+def vtchain(*args, status=0):
     done = subprocess.run([BUILD / "vtchain", *map(str, args), "--json"], text=True,
                           capture_output=True, stdin=subprocess.DEVNULL)
-    assert done.returncode == 0, f"vtchain {args}: {done.stdout} {done.stderr}"
+    assert done.returncode == status, f"vtchain {args}: {done.stdout} {done.stderr}"
     return json.loads(done.stdout)
 
 

@@ -131,9 +131,9 @@ class Scenario:
     def last_raw(self):
         return self.sdk.ok("last_signed")["raw"]
 
-    def cli(self, *args, key=ALICE):
+    def cli(self, *args, key=ALICE, status=0):
         return vtchain(*args, "--key", key, "--chain", "trade",
-                       "--node", self.nodes[WITNESS])
+                       "--node", self.nodes[WITNESS], status=status)
 
     def dry_run(self, *args, key=ALICE):
         return vtchain(*args, "--key", key, "--chain", "trade", "--dry-run",
@@ -1711,7 +1711,8 @@ class Scenario:
             self.sdk.ok("multisig_sign", file=proposal, key=key, out=f"{proposal}.part")
             self.sdk.ok("multisig_send", files=[proposal, f"{proposal}.part"])
 
-        self.cli("account", "rotate", "--to", own, key="./founder.key")
+        # The rotation is pending until the members accept it.
+        self.cli("account", "rotate", "--to", own, key="./founder.key", status=5)
         self.cli("account", "accept", "--account", account, "--unsigned", "accept.tx",
                  key=file)
         sign_and_send("accept.tx")
