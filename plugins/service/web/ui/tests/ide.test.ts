@@ -227,7 +227,8 @@ ideTest('the factory makes described records on a new subchain', async (session,
   await app.locator('article').getByText('Acme').waitFor();
   await screenshots(page, 'ide-preview');
   const contract = `${dir}/registry/contracts/registry`;
-  const asked = await network.cli('contract', 'query', contract, 'countInvoice', '--chain=registry');
+  const asked =
+    await network.cli('contract', 'query', contract, 'countInvoice', '--chain=registry');
   assert.equal(asked.result, 1);
   const chains = await network.cli<{ name: string; engine: string }[]>('chain', 'list');
   assert.equal(chains.find(({ name }) => name === 'registry')?.engine, 'org.vtchain.raft');

@@ -44,16 +44,19 @@ test('outage: a review is dropped when its chains change', async (session) => {
   await fundedKey(network, 'hasty', '50');
   const payee = await fundedKey(network, 'patient', '1');
   await createSubchain(network, 'slow');
+  await network.cli('contract', 'new', 'tally');
+  const { contract } = await network.cli('contract', 'deploy', 'tally', '--key', 'alice');
   await openWallet(session, 'hasty');
 
-  for (const [field, chain] of [['To chain', 'main'], ['From chain', 'slow']] as const) {
-    await reviewMove(page, 'main', 'slow', TOKEN, payee);
+  // The form asks the node about a contract before it opens the review of a payment to it.
+  for (const field of ['To chain', 'From chain']) {
+    await reviewMove(page, 'main', 'main', TOKEN, contract as string);
     await dialog.getByRole('button', { name: 'Sign and send' }).waitFor();
     await press(dialog, 'Cancel');
     await whileSlow(page, async () => {
       await press(page, 'Review');
       await page.locator('button[aria-busy=true]').waitFor();
-      await page.getByLabel(field).selectOption(chain);
+      await page.getByLabel(field).selectOption('slow');
     });
     await page.locator('button[aria-busy=true]').waitFor({ state: 'detached' });
     assert.equal(await dialog.count(), 0, field);
