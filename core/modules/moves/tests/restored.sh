@@ -45,6 +45,7 @@ save()
 restore()
 {
     copy_data "$1.saved" "$net/node1/data/subchains/$1" "$1"
+    require vtchain chain resume-voting "$1" --discard-record
 }
 
 # outgrow NAME: makes blocks up to one above the attested height.
