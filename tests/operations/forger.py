@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """A proxy of a node's API that damages every seal in the pages of its log.
 
-usage: forger.py PORT NODE
+usage: forger.py PORT NODE TOKEN_FILE
 """
 import http.client
 import http.server
 import json
 import sys
+from pathlib import Path
 
 FINAL_SPACE = 2
 
@@ -25,7 +26,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         request = self.rfile.read(int(self.headers["Content-Length"]))
         node = http.client.HTTPConnection(sys.argv[2], timeout=60)
-        node.request("POST", "/rpc", request, {"Content-Type": "application/json"})
+        headers = {"Content-Type": "application/json",
+                   "Authorization": f"Bearer {Path(sys.argv[3]).read_text()}"}
+        node.request("POST", "/rpc", request, headers)
         answer = json.load(node.getresponse())
         node.close()
         if json.loads(request)["params"].get("space") == FINAL_SPACE:

@@ -192,7 +192,7 @@ fi
 echo "== a survivor's blocks are verified"
 forger=127.0.0.1:$((first_port + 90))
 python3 -B "$VT_TEST_SRC_DIR/tests/operations/forger.py" "${forger#*:}" \
-    "$(api_of 2)" 2>forger.log &
+    "$(api_of 2)" "$net/node2/data/admin.token" 2>forger.log &
 forger_pid=$!
 eventually 60 curl -s --noproxy '*' "http://$forger/"
 restores 1 --survivor "$forger"
