@@ -472,8 +472,9 @@ void vt_api_chain_trouble(struct vt_api_chain *chain, char out[320])
     find_trouble(chain, 0, out);
 }
 
-/* A joined subchain takes the node out of service only if it cannot run here,
- * and not for its validators' outage or for using up its quota. */
+/* A joined subchain takes the node out of service only if its storage has
+ * failed here. Its own validators can cause an outage, a fork or an alarm, or
+ * use up its quota, and would do so on every node that hosts it. */
 static int counts_for_node(const struct vt_node_config *config,
                            struct vt_api_chain *chain)
 {
@@ -483,7 +484,7 @@ static int counts_for_node(const struct vt_node_config *config,
         }
     }
     return vt_api_is_halted(chain) &&
-           !vt_problem_exists(VT_CAUSE_DISK_MAX, chain->name);
+           vt_problem_exists(VT_CAUSE_STORAGE, chain->name);
 }
 
 int vt_api_next_closed(struct vt_api_node *node, char name[33])

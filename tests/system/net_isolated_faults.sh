@@ -111,7 +111,10 @@ same "$node_code" 0 "exit code of the node"
 
 # inside of the node it ends all of it, and it says whose fault that was
 sed -i 's/^isolation .*= process/isolation = none/' "$net/chains/crash.ini"
-rm -r "$net/node1/data/crash"
+rm -r "$net/node1/data/crash" "$net"/node1/node.key.votes/crash-*
+for name in ${faults#crash}; do
+    sed -i "/^$name *=/d" "$net/node1/node.ini"
+done
 start_node 1
 ready 1
 for i in 1 2 3; do
@@ -122,4 +125,21 @@ same $? 139 "exit code of a node that crashed"
 eval "pid_1=" # stop_node's
 has "$(grep -a '^fatal' "$net/node1/node.log")" "SIGSEGV" "in the plugin crash" \
     vt-crash
+
+# A joined subchain that halts is a problem, but leaves the node ready.
+sed -i '/^crash *=/d' "$net/node1/node.ini"
+mkdir -p "$net/node1/data/subchains"
+sed 's/^isolation = none/isolation = process/' "$net/chains/crash.ini" \
+    >"$net/node1/data/subchains/crash.ini"
+rm "$net"/node1/node.key.votes/crash-*
+start_node 1
+until_true 60 vtchain chain status crash --node "$(api_of 1)" || fail "crash is not joined"
+for i in 1 2 3; do pay crash 3; done
+until_true 60 has_halted crash || fail "crash goes on"
+ready 1
+expect 0 vtchain status --node "$(api_of 1)"
+has "$out" "crash: halted: "
+expect 1 vtchain doctor --node "$(api_of 1)"
+has "$out$err" "halted: "
+stop_node TERM 1
 finish

@@ -22,12 +22,22 @@
 #define PEERS_MAX (2 * VT_PEERS_MAX)
 #define PLUGINS_MAX 64u
 
-static void put_problems(struct vt_json_maker *m, const char *chain)
+/* halted_why is listed too, unless it is NULL or a problem explains it. */
+static void put_problems(struct vt_json_maker *m, const char *chain,
+                         const char *halted_why)
 {
     struct vt_problem problems[VT_CAUSE_COUNT];
-    const size_t count = vt_problems_list(chain, problems);
+    size_t count = vt_problems_list(chain, problems);
     char message[VT_PROBLEM_MESSAGE_MAX];
 
+    if (halted_why != NULL && count < VT_CAUSE_COUNT &&
+        !vt_problem_closes(chain) && !vt_problem_exists(VT_CAUSE_FORK, chain)) {
+        struct vt_problem *halt = &problems[count++];
+
+        halt->cause = VT_CAUSE_NOT_RUNNING;
+        (void)snprintf(halt->message, sizeof halt->message, "halted: %s",
+                       halted_why);
+    }
     vt_json_open_array(m, "problems");
     for (size_t i = 0; i < count; i++) {
         vt_utf8_clean(vt_view_str(problems[i].message), message,
@@ -134,7 +144,11 @@ static void put_chain(struct vt_api_chain *chain, struct vt_json_maker *m)
     vt_json_put_u64(m, "members", snap.status.member_count);
     vt_json_put_text(m, "role",
                      snap.status.self == VT_PEER_NONE ? "observer" : "member");
-    put_problems(m, chain->name);
+    /* The node may be ready without a subchain, and then gives no reason. */
+    put_problems(m, chain->name,
+                 snap.status.halted && chain->config->parent[0] != '\0'
+                     ? snap.status.halted_why
+                     : NULL);
     put_compiler(m, chain->name);
     vt_json_close(m);
     vt_api_snap_fini(&snap);
@@ -185,7 +199,7 @@ static void put_unavailable(struct vt_api_node *node,
         if (vt_caller_sees(caller, name)) {
             vt_json_open_object(m, NULL);
             vt_json_put_text(m, "name", name);
-            put_problems(m, name);
+            put_problems(m, name, NULL);
             vt_json_close(m);
         }
     }
@@ -346,7 +360,7 @@ void vt_compute_node_status(struct vt_answer *a, const struct vt_args *args)
     vt_json_put_u64(m, "uptime_ms",
                     (vt_clock_mono_ns() - node->started_ns) / 1000000);
     if (vt_caller_reads_all(caller)) { /* they may name peers */
-        put_problems(m, VT_WHOLE_NODE);
+        put_problems(m, VT_WHOLE_NODE, NULL);
     }
     put_certificate(node, m);
     /* Before the list, so that a chain that opens meanwhile is not missed. */
