@@ -108,7 +108,7 @@ restore gold
 expect 1 vtchain chain appoint gold --key alice
 has "$err" 'this node is behind'
 outgrow gold
-expect 1 withdraw gold 1 --timeout 1s
+expect 5 withdraw gold 1 --timeout 1s
 same "$(attested_height gold)" "$limit" 'the attested height after a restore'
 expect 0 vtchain chain appoint gold --key alice
 eventually 60 exit_is gold ".root_height > $limit"
