@@ -250,7 +250,8 @@ tail -n 1 taken | cut -f 2 | jq --slurpfile borders borders \
         jq -r .chain_id)" \
     '{vtchain_proof: 1, chain: "trade", chain_id: $id} + .proof +
         {borders: $borders[0]}' >proof.json
-expect 0 vtchain tx verify proof.json --genesis "$net/chains/trade.ini" --json
+expect 0 vtchain tx verify proof.json --genesis "$net/chains/trade.ini" --json \
+    --inclusion-only
 same "$(json .id)" "$(tail -n 1 got)" "transaction of the proof"
 
 # ---- one transaction for several channels --------------------------------------

@@ -163,7 +163,7 @@ expect 0 vtchain chain set main chain.block_max=1536KiB economy.burn_max=1000.5 
 strict=$out
 expect 0 vtchain chain set main "Chain.Block_Max = 1.5 mib" \
     economy.burn_max=1,000.5 --at 1,000 --key alice --dry-run
-# The signature, which is 64 bytes at the end, is randomised.
-same "$(echo "$out" | sed 's/.\{128\}$//')" \
-    "$(echo "$strict" | sed 's/.\{128\}$//')" "the transaction"
+# Only the payload, which begins with the height, has nothing random.
+payload='s/.*\(e8030000000000000500.*\).\{128\}$/\1/'
+same "$(echo "$out" | sed "$payload")" "$(echo "$strict" | sed "$payload")" "the payload"
 finish

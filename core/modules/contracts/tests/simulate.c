@@ -102,6 +102,7 @@ static vt_status run_seed(struct vt_registry *registry, char **argv,
     (void)snprintf(s.options, sizeof s.options, "%s", argv[3]);
     (void)snprintf(s.switches, sizeof s.switches,
                    "rules chain.engines=wasm, same");
+    s.rules = 1; /* The calls wait for the switch that brings their VM. */
     s.seed = seed;
     s.txs = 48;
     s.accounts = 3;
