@@ -305,7 +305,7 @@ test('wallet: the outcome of a nonce is reported only when it is certain', async
   await review(page, payee, '40');
   await elsewhere('20');
   await signAndSend(page);
-  await page.getByText('not enough funds').first().waitFor();
+  await page.locator('.notice', { hasText: 'Rejected' }).getByText('not enough funds').waitFor();
   await reload(page);
   await listed(page, '40', 'Rejected').waitFor();
   await look(page, 'outcomes');
