@@ -60,7 +60,9 @@ expect 0 pay_on_shop 60s
 echo "file size, for a chain and its subchain"
 limit 1 --fsize=100:
 expect 5 pay_bob 1 1
-expect 5 pay_on_shop 60s
+# The subchain may halt at a write of its own before the payment reaches it.
+run pay_on_shop 60s
+[ "$code" = 5 ] || same "$code $(echo "$err" | grep -c 'has halted')" "1 1" "the payment"
 expect 0 on_node 1 status
 has "$out" "File too large"
 limit 1 --fsize=unlimited:

@@ -187,13 +187,12 @@ ready()
     done
 }
 
-# start_single_node RULES: a new chain with this rule version, for the tests of
+# start_single_node: a new chain with the newest rules, for the tests of
 # a module. Its node and keys become the defaults; its genesis file is main.ini.
 start_single_node()
 {
     nodes=1
     make_net
-    [ -z "${1:-}" ] || sed -i "s/^rules .*/rules = $1/" "$net/chains/main.ini"
     rm -rf "$net/node1/data"
     cp "$net/chains/main.ini" .
     mkdir -p "$XDG_DATA_HOME/vtchain"
