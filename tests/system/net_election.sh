@@ -93,9 +93,9 @@ pay trade "$node5" 10 TGAS
 pay prod "$node5" 3000 DPT
 of_node5 0 trade add 2000
 of_node5 0 prod add 2000
-of_node5 1 trade stand node1
+of_node5 1 trade register node1
 has "$out$err" name
-of_node5 0 trade stand node5
+of_node5 0 trade register node5
 in_step trade
 run vtchain stake candidates --chain trade --node "$(api_of 3)" --json
 same "$(json '.[0].name + " " + .[0].own')" "node5 2000" "candidate"
@@ -118,7 +118,7 @@ epoch_is_above()
 }
 epoch=$(vtchain chain status prod --node "$(api_of 1)" --json | jq -r .epoch)
 until_true 90 epoch_is_above "$epoch" || fail "prod stands still"
-of_node5 0 prod stand node5
+of_node5 0 prod register node5
 checks=$((checks + 1))
 until_true 90 sits prod node5 || fail "node5 has no seat: $(members prod)"
 same "$(members prod)" "node1 node2 node3 node5" "members of prod"

@@ -307,6 +307,7 @@ static void run_service(enum mood m, const char *rule)
 {
     static const struct vt_service own = {
         VT_UPTO(struct vt_service, put), 0, s_create, s_destroy, s_put, NULL};
+    static const struct vt_extension extension = {.size = sizeof extension};
     static const struct vt_sv_feed feed = {
         .size = VT_UPTO(struct vt_sv_feed, taken), .taken = on_taken};
     const struct vt_sv_event event = {.size = VT_UPTO(struct vt_sv_event, data),
@@ -318,6 +319,7 @@ static void run_service(enum mood m, const char *rule)
     struct vt_sv *sv = NULL;
 
     module.service = &own;
+    module.extension = &extension;
     wrap(VT_KIND_SERVICE, m);
     ck_assert_int_eq(module.service->create(host, NULL, &feed, &sv, &err),
                      VT_OK);
