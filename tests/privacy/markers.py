@@ -32,9 +32,9 @@ def vtchain(*arguments, token=None):
                           text=True, env=os.environ | way, check=False)
 
 
-def command(*arguments, token=None):
+def command(*arguments, token=None, status=0):
     result = vtchain(*arguments, token=token)
-    assert result.returncode == 0, (arguments, result.stdout, result.stderr)
+    assert result.returncode == status, (arguments, result.stdout, result.stderr)
     return json.loads(result.stdout)
 
 
@@ -394,7 +394,7 @@ def check_a_new_key_ends_the_sign_in():
 def check_an_offered_key_only_takes_over(document):
     """Bob's own markers must stay hidden from the key that he has only offered."""
     heir = command("key", "address", "heir")["address"]
-    command("account", "rotate", "--to", heir, "--key", "victim")
+    command("account", "rotate", "--to", heir, "--key", "victim", status=5)
     token = sign_in("heir", "--account", BOB)
     access = result(token, "access.get")
     assert (access["rights"], access["account"]) == ([], None), access

@@ -85,7 +85,9 @@ has "$out" "every row is done"
 cp wages.csv copy.csv
 refused 4 "batch 'wages' has sent 3 of these rows" import copy.csv
 sed 's/1\.5/1.6/' again.txt >wages.csv
-refused 1 "batch 'wages' has sent another row in place of line" import wages.csv
+# The addresses decide whether the changed row or the batch's claim is met first.
+refused 1 "batch 'wages' has sent a" import wages.csv
+has "$err" "a file of their own"
 same "$(sent)" $((before + 3)) "transactions after repeated imports"
 expect 0 import copy.csv --batch january
 same "$(held "$ann") $(held "$ben")" "3 8" "balances after deliberate repeats"

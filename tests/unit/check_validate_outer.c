@@ -9,6 +9,8 @@
 #include "base/status.h"
 #include "plugin/host.h"
 
+#include <vt/extension.h>
+
 #include <string.h>
 
 enum mood {

@@ -322,6 +322,7 @@ vtc_key *vtc_key_external(const char *scheme, const char *public_key,
     }
     if (sign == NULL) {
         sdk_fail(error, VTC_INPUT, "the function that signs is missing");
+        return sdk_key_complete(key, error);
     }
     if (sdk_parse_hex(public_key, "the public key", &bytes, error) &&
         bytes.len == key->scheme->pk_len) {
