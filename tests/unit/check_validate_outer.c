@@ -5,11 +5,11 @@
  */
 #include "unit/suite.h"
 
+#include <vt/extension.h>
+
 #include "base/log.h"
 #include "base/status.h"
 #include "plugin/host.h"
-
-#include <vt/extension.h>
 
 #include <string.h>
 
