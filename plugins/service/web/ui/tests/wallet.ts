@@ -44,12 +44,14 @@ export async function setUpWallet({ network, context }: Session, key = 'alice'):
 
 /** Waits for the window that a page has opened, unlocks it, and waits for a request in it. */
 export async function walletWindow(context: BrowserContext): Promise<Page> {
-  const wallet = await until('the wallet has a window', () =>
-    context.pages().findLast((page) => page.url().endsWith('/wallet/#/link')),
-  );
+  // The window of a page that was reloaded stays open, and gets no further request.
+  const wallet = await until('a window of the wallet has a request', async () => {
+    const last = context.pages().findLast((page) => page.url().endsWith('/wallet/#/link'));
+    const waiting = last?.locator('input[type=password], .decision').first();
+    return (await waiting?.isVisible().catch(() => false)) ? last : undefined;
+  });
   const password = wallet.locator('input[type=password]');
   const decision = wallet.locator('.decision');
-  await password.or(decision).waitFor();
   if (await password.isVisible()) {
     await password.fill(PASSWORD);
     await password.press('Enter');
