@@ -75,10 +75,16 @@ require on_node 2 backup create foreign
 require on_node 1 backup create parent --chain main
 require pay_many 1 40
 eventually 60 is_archived main "$moved" || finish
+# A segment may end by chance at the last payment, which the archive is to lack.
+kill -STOP "$(pid_of 1)"
+cp -a archive before
+kill -CONT "$(pid_of 1)"
 require on_node 1 tx send "$bob" 700 --key alice --wait executed --json
 payment=$(json .id)
 eventually 60 chain_is 2 ".executed_height >= $(height_of main)"
 stop_node KILL 1
+rm -r archive
+mv before archive
 mv "$net/node1/node.key.votes" votes
 
 echo "== the archive has the subchain up to the parent's last attestation"

@@ -66,7 +66,8 @@ def merge_and_take_all() -> None:
     assert Decimal(large["amount_max"]) + Decimal(large["amount_max_fee_limit"]) == 20
     to = node.call("getnewaddress")
     made = chain.run("settlement", "withdraw", "all", "COIN", to, key="bob")
-    assert made["amount"] == large["amount_max"] and chain.balance("bob", "COIN") == 0
+    assert made["amount"] == large["amount_max"], (made, large)
+    assert chain.balance("bob", "COIN") == 0
     watcher.reason("bob", "merging")
     subprocess.run([sys.executable, OPENRPC, "--custody", chain.api, "COIN"],
                    check=True)

@@ -20,7 +20,6 @@ restart_with()
         >"$net/node1/node.log" 2>&1 &
     # shellcheck disable=SC2034 # pid_of reads it.
     pid_1=$!
-    ready 1
 }
 
 # shellcheck disable=SC2317 # These are called through until_true.
@@ -46,6 +45,7 @@ is_open()
 start_single_node
 printf '[subchains]\nmax = %s\n' "$count" >>"$net/node1/node.ini"
 restart_with 256:2048
+ready 1
 threads=$(awk '/^Threads/ { print $2 }' "/proc/$(pid_of 1)/status")
 bob=$(vtchain key address bob)
 sed -e '/^storage /d' -e '/^log_storage /d' \
@@ -73,8 +73,10 @@ expect 0 until_true 60 is_open s1
 expect 0 vtchain tx send "$bob" 1 --chain s1 --key alice --timeout 60s
 expect 0 vtchain chain registry --json
 has "$(json '.[] | select(.name == "s9") | .why')" "raise it to 1716 (\`ulimit -n\`"
+expect 1 is_ready 1
 
 restart_with 1024:2048
+ready 1
 expect 0 until_true 60 runs "$count"
 expect 0 until_true 60 is_open "$last"
 expect 0 vtchain account show "$bob" --chain "$last"
