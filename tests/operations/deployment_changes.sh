@@ -161,4 +161,11 @@ expect 0 admin 1 chain status plain
 same "$(json .rules)" "$(vtchain version --json | jq .rules)" "its rule version"
 expect 1 at 1 chain status plain
 expect 0 admin 1 chain create plain --private --genesis plain.ini --key governor --dry-run
+
+# The subchain of a listed chain is listed without being asked.
+require admin 1 read-policy set main --access listed --key governor
+expect 0 admin 1 chain create heir --genesis plain.ini --key governor
+expect 0 admin 1 chain join heir
+expect 0 admin 1 chain status heir
+expect 1 at 1 chain status heir
 finish

@@ -79,7 +79,7 @@ static void close_to_others(const char *readers, struct vt_buf *ini)
 }
 
 /* The INI under its new name, below the chain it is registered on, perhaps with
- * other members. `readers` is NULL unless the chain is private. A chain that
+ * other members. `readers` is NULL for an open chain. A chain that
  * exists already must be registered with the rules and readers that it has. */
 static int make_ini(struct vt_cli *cli, const char *members,
                     const char *readers, int is_new, struct vt_buf *out)
@@ -345,15 +345,26 @@ static int has_id(struct vt_cli *cli, const struct vt_buf *ini,
     return is_same;
 }
 
+static int has_open_parent(struct vt_cli *cli)
+{
+    SCOPED_JSON policy = vt_cli_ask_chain(cli, "chain.channel");
+
+    return vt_json_text_is(policy, "access", "open");
+}
+
 /* Nodes may run a chain from their own files before it is registered. One that
  * runs because this command is repeated still counts as new. */
 static int make_genesis(struct vt_cli *cli, struct vt_buf *ini, int *is_new)
 {
     const char *validators = vt_cli_text(cli, "validators");
-    const char *readers =
-        vt_cli_flag(cli, "private") ? vt_cli_text(cli, "non_validators") : NULL;
+    const char *readers = vt_cli_flag(cli, "private") || !has_open_parent(cli)
+                              ? vt_cli_text(cli, "non_validators")
+                              : NULL;
     SCOPED_JSON running = NULL;
 
+    if (cli->exit_code != 0) {
+        return cli->exit_code;
+    }
     (void)vt_cli_chain_status(cli, vt_cli_arg(cli, 0), &running);
     vt_cli_forget_error(cli);
     if (make_ini(cli, validators, readers, 1, ini) != 0) {
