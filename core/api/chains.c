@@ -472,6 +472,16 @@ void vt_api_chain_trouble(struct vt_api_chain *chain, char out[320])
     find_trouble(chain, 0, out);
 }
 
+static int has_lost_blocks(struct vt_api_chain *chain)
+{
+    int has_lost;
+
+    (void)pthread_mutex_lock(&chain->lock);
+    has_lost = chain->snap.status.has_lost_blocks;
+    (void)pthread_mutex_unlock(&chain->lock);
+    return has_lost;
+}
+
 /* A joined subchain takes the node out of service only if its storage has
  * failed here. Its own validators can cause an outage, a fork or an alarm, or
  * use up its quota, and would do so on every node that hosts it. */
@@ -483,8 +493,9 @@ static int counts_for_node(const struct vt_node_config *config,
             return 1;
         }
     }
-    return vt_api_is_halted(chain) &&
-           vt_problem_exists(VT_CAUSE_STORAGE, chain->name);
+    return has_lost_blocks(chain) ||
+           (vt_api_is_halted(chain) &&
+            vt_problem_exists(VT_CAUSE_STORAGE, chain->name));
 }
 
 int vt_api_next_closed(struct vt_api_node *node, char name[33])

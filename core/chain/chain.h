@@ -234,6 +234,7 @@ struct vt_chain_status {
     uint32_t peers_up;
     int lacks_quorum;      /* too few validators are in reach */
     int may_be_behind;     /* too few peers have confirmed this node's height */
+    int has_lost_blocks;   /* that were final */
     char unreachable[256]; /* validators without a connection, as many as fit */
     char voting_paused[VT_PAUSE_TEXT]; /* why; "": it is not */
     char switch_obstacle[256]; /* why it was not ready for the last switch */

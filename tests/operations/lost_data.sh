@@ -141,6 +141,8 @@ stop_node TERM 1
 require rm -r "$net/node1/data/subchains/gold"
 start_node 1
 eventually 60 logged 1 'gold: .*has lost final block'
+expect 0 on_node 1 status --json
+has "$(json .reason)" "chain gold" "has lost final block"
 require on_node 1 chain resume-voting gold --discard-record
 expect 0 logged 1 'gold: the chain is rolled back'
 

@@ -100,6 +100,8 @@ for engine in raft pow; do
     lookups_fail 1 "may be behind"
     expect 0 on_node 1 rpc account.get "{\"chain\": \"main\", \"address\": \"$bob\"}" --json
     same "$(json .caught_up)" false "caught_up of an account"
+    expect 1 on_node 1 backup create "empty-$engine"
+    has "$err" "has lost final blocks"
     stop_node TERM 1
     set_option "$ini" node data data
     start_node 1

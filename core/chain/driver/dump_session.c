@@ -60,6 +60,13 @@ vt_status vt_chain_dump_begin(struct vt_chain *chain, uint64_t *out_session,
     if (is_busy(chain)) {
         return refuse_busy(err);
     }
+    /* Its restore elsewhere would begin the history again. */
+    if (vt_disk_has_lost_blocks(&chain->disk)) {
+        return vt_err_set(err, VT_E_CORRUPT,
+                          "this node has lost final blocks of the chain, so a "
+                          "backup would lack them; see `vtchain doctor`, or "
+                          "back up another node");
+    }
     vt_dump_session_fini(s);
     vt_buf_init(&s->page, VT_DUMP_PAGE_MAX);
     /* A checkpoint's pages and blocks stay until the next one is written. */

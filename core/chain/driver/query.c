@@ -135,6 +135,7 @@ void vt_chain_get_status(const struct vt_chain *chain,
     out->self = chain->engine.self;
     vt_quorum_status(&chain->sync, out);
     describe_pause(chain, out->voting_paused);
+    out->has_lost_blocks = vt_disk_has_lost_blocks(&chain->disk);
     (void)snprintf(out->switch_obstacle, sizeof out->switch_obstacle, "%s",
                    chain->duties.readiness.obstacle.text);
     out->is_upgrading = chain->duties.upgrade.version != 0;

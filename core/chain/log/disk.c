@@ -154,6 +154,14 @@ vt_status vt_disk_open(struct vt_disk *disk, struct vt_base *base,
     return status;
 }
 
+int vt_disk_has_lost_blocks(const struct vt_disk *disk)
+{
+    const uint64_t tip = disk->ctx->tip.height;
+
+    return tip < disk->mark.awaited_height || tip < disk->archived_height ||
+           tip < disk->recorded_height;
+}
+
 uint64_t vt_disk_awaited_height(const struct vt_disk *disk)
 {
     const uint64_t heights[] = {disk->mark.awaited_height,

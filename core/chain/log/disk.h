@@ -43,6 +43,10 @@ struct vt_disk {
     struct vt_holds *holds;
 };
 
+/* Whether the log ends before a block that this node knows to have been final.
+ */
+int vt_disk_has_lost_blocks(const struct vt_disk *disk);
+
 /* The final block without which no validator that has lost data may vote. */
 uint64_t vt_disk_awaited_height(const struct vt_disk *disk);
 
