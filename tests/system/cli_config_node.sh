@@ -72,7 +72,7 @@ refused()
     run timeout 60 "$vtchain" node node.ini
     case $code in 0 | 124) fail "the node runs with $2" ;; esac
     has "$err" "$3"
-    rm -rf store
+    rm -rf store node.key.votes
 }
 
 # warned FILE SCRIPT WORDS...
@@ -85,7 +85,7 @@ warned()
     start
     stop
     has "$(cat node.log)" "$@"
-    rm -rf store
+    rm -rf store node.key.votes
 }
 
 refused node '2a log = loud' "not a log level"
