@@ -169,7 +169,8 @@ static vt_status check_governors(const struct vt_rules *before,
                : vt_err_set(err, VT_E_INVALID,
                             "later changes would need %u governors, but only "
                             "%u are known to hold their keys; send any "
-                            "transaction from each new governor first",
+                            "transaction with --nonce next from each new "
+                            "governor first",
                             needed, proven);
 }
 
