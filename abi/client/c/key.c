@@ -434,7 +434,7 @@ void sdk_sign_digest(const vtc_key *key, const struct vt_hash *digest,
     if (!sdk_ok(error)) {
         return;
     }
-    if (key->secret != NULL) {
+    if (key->sign == NULL) {
         (void)sdk_check(
             key->scheme->sign(key->secret->bytes, digest->b, out, &len),
             VTC_SYSTEM, NULL, error);
