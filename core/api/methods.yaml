@@ -360,6 +360,7 @@ methods:
       quorum_reachable: bool Whether enough validators are connected.
       validators_unreachable: string[] The others, up to 255 bytes of names.
       voting_paused switch_obstacle: text|null Why this node does not vote, and why it was not ready for the last switch.
+      awaits_decisions?: bool Whether transactions wait until this subchain has applied what its parent has decided.
       upgrade_obstacle: text|null Why this validator does not vote for the newest rule version, if the chain has an older one.
       rules_pinned: bool Whether the governors have pinned the rule version.
       awaits_epoch?: bool True while this validator does not vote until the next epoch, and otherwise absent.

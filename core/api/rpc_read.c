@@ -185,7 +185,73 @@ static void run_method(struct vt_call *call, struct vt_args *args)
 
 static void run_with_params(struct vt_call *call,
                             const struct vt_method *method,
-                            const struct vt_json *params)
+                            const struct vt_json *params, int may_wait);
+
+/* A call that waits until its subchain has applied the parent's decisions. */
+struct postponed {
+    struct vt_hop hop;
+    const struct vt_method *method;
+    struct vt_json *params;
+    struct vt_catch_up_waiter waiter;
+};
+
+static void end_wait(struct vt_catch_up_waiter *waiter, int is_caught_up)
+{
+    (void)is_caught_up;
+    vt_hop_return(&VT_CONTAINER(waiter, struct postponed, waiter)->hop);
+}
+
+static int begin_wait(struct vt_hop *hop)
+{
+    struct postponed *p = (struct postponed *)hop;
+
+    p->waiter.done = end_wait;
+    vt_chain_await_decisions(hop->chain->chain, &p->waiter);
+    return 0;
+}
+
+static void resume(struct vt_hop *hop)
+{
+    const struct postponed *p = (struct postponed *)hop;
+
+    vt_heap_remove(&hop->call->batch->rpc->deadlines, &hop->call->deadline);
+    run_with_params(hop->call, p->method, p->params, 0);
+}
+
+static void release_params(struct vt_hop *hop)
+{
+    vt_json_free(((struct postponed *)hop)->params);
+}
+
+/* It comes before the rights, because a sign-in depends on the account's key.
+ * A look at the status wakes no idle subchain. Returns 1 if it took the call.
+ */
+static int postpone(struct vt_call *call, const struct vt_args *args,
+                    const struct vt_json *params)
+{
+    struct vt_api_chain *chain =
+        args->chain_name == NULL || is_served_at_a_fork(args->method)
+            ? NULL
+            : vt_api_chain_find(call->node, args->chain_name);
+    struct postponed job = {
+        .hop = {.ask = begin_wait, .tell = resume, .release = release_params},
+        .method = args->method};
+
+    if (chain == NULL || chain->far != NULL ||
+        !vt_chain_may_lack_decisions(chain->chain) ||
+        (vt_caller_rights(&call->batch->caller, chain->name) == 0 &&
+         !(call->batch->caller.is_signed_in &&
+           vt_api_offers_own(call->node, chain->name)))) {
+        return 0;
+    }
+    job.params = vt_json_hold(params);
+    vt_call_send(call, chain, &job.hop, sizeof job);
+    return 1;
+}
+
+static void run_with_params(struct vt_call *call,
+                            const struct vt_method *method,
+                            const struct vt_json *params, int may_wait)
 {
     struct vt_args args = {.method = method};
     struct vt_json *named = NULL;
@@ -204,7 +270,8 @@ static void run_with_params(struct vt_call *call,
         vt_call_fail_param(call, error.name, error.allowed, error.message);
     } else if (status != VT_OK) {
         vt_call_fail(call, VT_RPC_INTERNAL, "no memory for the parameters");
-    } else if (authorize(call, &args)) {
+    } else if (!(may_wait && postpone(call, &args, params)) &&
+               authorize(call, &args)) {
         run_method(call, &args);
     }
     vt_args_fini(&args);
@@ -232,7 +299,7 @@ static void run_call(struct vt_call *call, const char *name,
         return;
     }
     vt_metric_add(call->batch->rpc->metric_calls[index], 1);
-    run_with_params(call, method, params);
+    run_with_params(call, method, params, 1);
 }
 
 /* A broken request is answered with id null, as nobody knows its own. */

@@ -28,6 +28,7 @@
 #include "plugin/signer.h"
 
 struct vt_chain;
+struct vt_main_chains;
 
 /* A store opened by the owner: table and handle; closed by the owner after
  * vt_chain_free. */
@@ -70,6 +71,8 @@ struct vt_chain_args {
      * store. */
     struct vt_store ledger[VT_LEDGER_COUNT];
     const struct vt_recovery *recoveries; /* installed ones, of any chain */
+    /* Shared by the chains of a node. NULL: no decisions cross between them. */
+    struct vt_main_chains *main_chains;
     uint64_t free_bytes;      /* on their disk, for a migration; 0: not known */
     int keeps_history;        /* for vt_chain_history */
     int keeps_postings;       /* statement.h; the other two imply it */
@@ -154,6 +157,9 @@ void vt_chain_post_anchor(struct vt_chain *chain,
  * kept until this chain's ledger has it, or needs none of this node. */
 void vt_chain_vouch(struct vt_chain *chain, struct vt_view payload);
 
+/* The payload of a subchain's event VT_CHAIN_DECIDED, for its parent. */
+void vt_chain_relay(struct vt_chain *chain, struct vt_view payload);
+
 /* ---- outputs ------------------------------------------------------------- */
 
 enum vt_chain_event_type {
@@ -161,13 +167,14 @@ enum vt_chain_event_type {
     VT_CHAIN_HALTED = 2,
     VT_CHAIN_TRACE = 3, /* engine's TRACE line, when someone asked for it */
     VT_CHAIN_EVIDENCE = 4,
-    VT_CHAIN_EPOCH = 5,   /* another engine or other members from here on */
-    VT_CHAIN_ANCHOR = 6,  /* a block is due to be fixed on the parent */
-    VT_CHAIN_ALARM = 7,   /* members come to another state than this node */
-    VT_CHAIN_STAGE = 8,   /* block, perhaps a batch, came to `stage` */
-    VT_CHAIN_LANDED = 9,  /* it goes on from a later block, whose state it took
-                             over; those between were never FINAL here */
-    VT_CHAIN_DROPPED = 10 /* `tx` leaves the mempool, but others may have it */
+    VT_CHAIN_EPOCH = 5,    /* another engine or other members from here on */
+    VT_CHAIN_ANCHOR = 6,   /* a block is due to be fixed on the parent */
+    VT_CHAIN_ALARM = 7,    /* members come to another state than this node */
+    VT_CHAIN_STAGE = 8,    /* block, perhaps a batch, came to `stage` */
+    VT_CHAIN_LANDED = 9,   /* it goes on from a later block, whose state it took
+                              over; those between were never FINAL here */
+    VT_CHAIN_DROPPED = 10, /* `tx` leaves the mempool, but others may have it */
+    VT_CHAIN_DECIDED = 11  /* the parent lacks the decisions in `payload` */
 };
 
 struct vt_chain_event {
@@ -187,6 +194,7 @@ struct vt_chain_event {
     struct vt_tx_anchor anchor; /* ANCHOR */
     const struct vt_tx *tx;     /* DROPPED */
     uint32_t code;              /* DROPPED: why no block could take it */
+    struct vt_view payload;     /* DECIDED */
 };
 
 /* TRACE events are published only while on. */
@@ -203,6 +211,12 @@ struct vt_catch_up_waiter {
 };
 void vt_chain_await_catch_up(struct vt_chain *chain,
                              struct vt_catch_up_waiter *waiter);
+/* The same until a subchain has applied what its parent has decided so far, or
+ * for five seconds after it has begun to. It wakes an idle subchain. */
+void vt_chain_await_decisions(struct vt_chain *chain,
+                              struct vt_catch_up_waiter *waiter);
+/* Returns 0 if that would not wait. Thread: any. */
+int vt_chain_may_lack_decisions(const struct vt_chain *chain);
 
 #define VT_PAUSE_TEXT 256u
 struct vt_chain_status {
@@ -238,6 +252,7 @@ struct vt_chain_status {
     char unreachable[256]; /* validators without a connection, as many as fit */
     char voting_paused[VT_PAUSE_TEXT]; /* why; "": it is not */
     char switch_obstacle[256]; /* why it was not ready for the last switch */
+    int awaits_decisions;      /* of its parent, before it takes transactions */
     int is_upgrading;          /* it has voted for newer rules */
     char upgrade_obstacle[256]; /* why it has not */
     int has_volatile_log;      /* its storage has VT_SF_VOLATILE */

@@ -69,6 +69,7 @@ struct vt_ctx {
     vt_status halted_status;
     struct vt_fork_evidence conflict; /* at which it has halted */
     struct vt_sign_queue signing;
+    struct vt_main_chain *main_chain; /* itself or its parent; may be NULL */
 };
 
 /* The tip is the genesis block. Returns as vt_genesis_make(). */

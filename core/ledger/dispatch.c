@@ -280,6 +280,8 @@ static uint32_t run_hook(struct vt_exec *x, const struct vt_dispatch *d,
 
 static uint32_t execute(struct vt_exec *x, const struct vt_dispatch *d)
 {
+    uint32_t code;
+
     if (d->type == NULL) {
         return vt_exec_lacks(x, vt_missing_kind(d->tx->kind))
                    ? VT_TX_NODE_FAILURE
@@ -290,7 +292,13 @@ static uint32_t execute(struct vt_exec *x, const struct vt_dispatch *d)
         x->listed =
             vt_amount_add_or_max(x->listed, d->type->charge(x->rules, d->tx));
     }
-    return run_hook(x, d, d->type->execute);
+    code = run_hook(x, d, d->type->execute);
+    for (size_t i = 0; i < vt_ledger_module_count && code == VT_TX_DONE; i++) {
+        if (vt_ledger_modules[i].on_done != NULL) {
+            code = vt_ledger_modules[i].on_done(x, d->tx, &d->payload);
+        }
+    }
+    return code;
 }
 
 uint32_t vt_dispatch_execute(struct vt_exec *x, const struct vt_dispatch *d)

@@ -190,6 +190,10 @@ typedef const struct vt_refusal *vt_guard_call_hook(
 /* Runs just before a transaction's fee is taken. Its writes stay. */
 typedef void vt_on_signed_hook(struct vt_exec *x, const struct vt_tx *tx);
 
+/* Runs after a transaction or one of its actions has succeeded. An error undoes
+ * it. */
+typedef vt_payload_hook vt_on_done_hook;
+
 struct vt_xctx;
 struct vt_run_message;
 /* Runs a call to code that the module keeps, after its amount has been paid;
@@ -211,6 +215,7 @@ struct vt_ledger_module {
     vt_spend_hook *spend;
     vt_screen_hook *screen;
     vt_on_signed_hook *on_signed;
+    vt_on_done_hook *on_done;
     vt_run_code_hook *run_code;
     vt_guard_call_hook *guard_call;
     vt_label_asset_hook *label_asset;

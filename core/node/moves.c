@@ -256,11 +256,27 @@ static void on_epoch(struct vt_unit *const *units, size_t count,
     }
 }
 
+static void relay_decisions(struct vt_unit *const *units, size_t count,
+                            const struct vt_chain_event *event)
+{
+    struct vt_buf vote = VT_BUF_INIT(VT_TX_MAX);
+
+    (void)vt_buf_put(&vote, event->payload.ptr, event->payload.len);
+    for (size_t i = 0; i < count; i++) {
+        if (is_parent_of(units[i], event->chain)) {
+            post(units[i], vt_chain_relay, &vote);
+        }
+    }
+    vt_buf_fini(&vote);
+}
+
 void vt_moves_event(struct vt_units *units, const struct vt_chain_event *event)
 {
     if (event->type == VT_CHAIN_FINAL) {
         pass_demands(units, event);
         on_final(units->list, units->count, event);
+    } else if (event->type == VT_CHAIN_DECIDED) {
+        relay_decisions(units->list, units->count, event);
     } else if (event->type == VT_CHAIN_EPOCH) {
         on_epoch(units->list, units->count, event->chain);
     } else if (event->type == VT_CHAIN_LANDED &&

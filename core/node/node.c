@@ -473,8 +473,11 @@ static vt_status make_units(struct node *n, struct vt_err *err)
     args.unit.is_dry_run = n->run.check_only;
     args.unit.pool = n->pool;
     args.unit.low_pool = n->low_pool;
+    args.unit.main_chains = vt_main_chains_new();
     vt_units_init(&n->units, &args);
-    return make_all(n, err);
+    return args.unit.main_chains == NULL
+               ? vt_err_set(err, VT_E_NOMEM, "no memory for the chains")
+               : make_all(n, err);
 }
 
 static vt_status make_hosting(struct node *n, struct vt_err *err)
@@ -699,6 +702,7 @@ static void unmake(struct node *n)
     vt_pool_free(n->pool);
     vt_pool_free(n->low_pool);
     vt_units_free(&n->units);
+    vt_main_chains_free(n->units.args.unit.main_chains);
     vt_hosting_free(n->hosting);
     for (size_t i = 0; vt_module_services[i] != NULL; i++) {
         vt_module_services[i]->destroy(n->modules[i]);

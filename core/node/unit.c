@@ -293,6 +293,7 @@ static vt_status open_chain(struct vt_unit *unit, struct vt_err *err)
         args.free_bytes = space.free_bytes > 0 ? space.free_bytes : 1;
     }
     args.signer = choose_signer(unit);
+    args.main_chains = unit->args.main_chains;
     args.keeps_history = unit->args.keeps_history;
     args.keeps_postings = unit->args.keeps_postings;
     args.keeps_balances =

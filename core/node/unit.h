@@ -46,6 +46,7 @@ struct vt_unit_args {
     const struct vt_monitor_config *monitor;
     const struct vt_node_config *node; /* for its archive; may be NULL */
     struct vt_links *links;            /* may be NULL */
+    struct vt_main_chains *main_chains; /* may be NULL */
     void (*on_event)(void *ctx, const struct vt_chain_event *event);
     void (*on_replay)(void *ctx, uint64_t done, uint64_t total); /* or NULL */
     void *ctx;

@@ -9,6 +9,7 @@
 #define VT_NODE_UNITS_H
 
 #include "api/api.h"
+#include "chain/main_chains.h"
 #include "node/unit.h"
 
 #include <pthread.h>

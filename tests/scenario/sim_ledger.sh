@@ -93,12 +93,13 @@ seeds 2 --workload +upload --consensus raft --txs 20
 seeds 2 --workload +set-read-policy --consensus raft --txs 30
 seeds 2 --workload +move-in,+appoint-known,+appoint-stale,+forge-succession --consensus raft --txs 20
 seeds 2 --workload +register-controlled,+move-controlled --consensus raft --txs 20
+seeds 2 --workload +decisions,+rotate-key,+control-asset,+move-controlled --txs 30
 seeds 2 --workload +rotate-key,+move-in,+move-out,close-subchain --consensus raft --txs 30
 
 # Without the EVM's plugins, its kinds can only fail.
-never_done='"evidence", "upgrade"'
+never_done='"evidence", "upgrade", "controls_sync"'
 if [ ! -f "$VT_TEST_PLUGIN_DIR/evm.so" ] || [ ! -f "$VT_TEST_PLUGIN_DIR/secp256k1.so" ]; then
-    never_done='"evidence", "upgrade", "ethereum", "evm_token", "evm_deploy"'
+    never_done=$never_done', "ethereum", "evm_token", "evm_deploy"'
 fi
 if grep -qx pay-coin generators; then
     seeds 2 --workload +evm,+register-controlled --consensus raft --txs 80
@@ -113,6 +114,7 @@ kinds_without()
 }
 # Only validators send valid evidence, and only if one of them equivocates.
 # These chains have the newest rules; sim_rules.sh has the valid votes for an upgrade.
+# Under them, validators relay an asset's controls before any proof of them can run.
 same "$(kinds_without 'done' "[$never_done]")" '[]' 'kinds that never succeeded'
 # Only the ledger sends a migration's step, and a converter's error stops the migration instead.
 same "$(kinds_without failed '["migration_step"]')" '[]' 'kinds that never failed'

@@ -136,6 +136,7 @@ static void begin(void)
     node.world.ops = &ops;
     node.ctx = (struct vt_ctx){.hooks = &hooks,
                                .args = {.config = node.box.config,
+                                        .rules = node.box.rules,
                                         .world = &node.world,
                                         .schemes = &schemes},
                                .tip.state = node.box.state,

@@ -152,6 +152,7 @@ static void put_health(struct vt_json_maker *m, const struct vt_chain_status *s)
     put_sentence(m, "voting_paused", "voting_paused_hex", s->voting_paused);
     put_sentence(m, "switch_obstacle", "switch_obstacle_hex",
                  s->switch_obstacle);
+    vt_json_put_bool(m, "awaits_decisions", s->awaits_decisions);
     put_sentence(m, "upgrade_obstacle", "upgrade_obstacle_hex",
                  s->upgrade_obstacle);
     vt_json_put_bool(m, "rules_pinned", s->rules->is_pinned);

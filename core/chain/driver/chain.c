@@ -49,6 +49,7 @@ static void halt(struct vt_chain *chain)
     char where[256];
 
     vt_quorum_release_waiters(&chain->sync);
+    vt_gate_release(&chain->intake);
     save_recorder(chain, where);
     vt_log("chain", VT_LOG_ERROR, "%s is halted at height %" PRIu64 ": %s%s%s",
            chain->ctx.args.config->name, chain->ctx.tip.height,
@@ -90,6 +91,7 @@ static void on_arrived(struct vt_chain *chain, const struct vt_candidate *c)
 
 static void on_final(struct vt_chain *chain, struct vt_block *block)
 {
+    vt_decisions_show(&chain->duties);
     vt_kept_states_note(&chain->duties.moves.kept, block, chain->ctx.tip.state);
     vt_checkpoints_note(&chain->duties, block);
     vt_snapshot_note(&chain->sync);
@@ -122,6 +124,7 @@ static uint64_t timer_deadline(const struct vt_ctx *ctx)
 static void follow_duties(struct vt_chain *chain)
 {
     vt_handover_follow(chain);
+    vt_decisions_follow(&chain->duties);
     vt_offences_follow(&chain->duties);
     vt_successions_follow(&chain->duties);
     vt_moves_follow(&chain->duties);
@@ -133,6 +136,7 @@ static void on_published(struct vt_chain *chain)
     find_timer(chain);
     vt_intake_drop_if_closed(&chain->intake);
     vt_unpayable_sweep(&chain->intake);
+    vt_gate_update(&chain->intake);
     follow_duties(chain);
     vt_anchors_follow(&chain->duties);
 }
@@ -168,6 +172,8 @@ static vt_status make_parts(struct vt_chain *chain, struct vt_err *err)
                                        .intake = &chain->intake,
                                        .pipe = &chain->pipe};
     vt_list_init(&chain->questions);
+    failed |=
+        vt_main_chain_join(&chain->ctx.args, &chain->ctx.main_chain) != VT_OK;
     return failed ? vt_err_set(err, VT_E_NOMEM, "no memory for a chain")
                   : VT_OK;
 }
@@ -205,6 +211,9 @@ void vt_chain_free(struct vt_chain *chain)
         return;
     }
     chain->ctx.is_halted = 1; /* nothing below may start anything */
+    if (!chain->ctx.args.rules->is_subchain) {
+        vt_main_chain_withdraw(chain->ctx.main_chain);
+    }
     vt_dump_session_fini(&chain->dump);
     vt_engine_fini(&chain->engine);
     vt_taking_free(&chain->sync);
@@ -231,6 +240,7 @@ static void review_peers(struct vt_chain *chain)
     vt_rejoin_update(chain);
     if (chain->sync.quorum.is_caught_up && !chain->duties.moves.has_caught_up) {
         chain->duties.moves.has_caught_up = 1;
+        vt_decisions_show(&chain->duties);
         vt_say_soon(&chain->intake);
     }
 }
@@ -241,6 +251,7 @@ vt_status vt_chain_start(struct vt_chain *chain, struct vt_err *err)
         return vt_err_set(err, VT_E_STATE, "the chain is not open");
     }
     chain->ctx.is_running = 1;
+    vt_decisions_show(&chain->duties);
     if (vt_ctx_is_forked(&chain->ctx)) {
         const struct vt_fork_evidence recalled = chain->ctx.conflict;
 
@@ -282,6 +293,7 @@ void vt_chain_stop(struct vt_chain *chain, void (*on_stopped)(void *ctx),
     vt_behind_flush(chain->disk.behind); /* and on, until nothing waits */
     vt_submit_drop_all(&chain->intake);
     vt_quorum_release_waiters(&chain->sync);
+    vt_gate_release(&chain->intake);
     tell_stopped(chain);
 }
 
@@ -359,6 +371,11 @@ static void tell_txs(struct vt_chain *chain)
 
     if (count == 0 && (chain->ctx.wants_blocks || chain->ctx.is_timer_due)) {
         count = 1;
+    }
+    /* A plugin that found nothing to take asks again after the next event. */
+    if (chain->intake.gate.has_opened) {
+        chain->intake.gate.has_opened = 0;
+        chain->engine.told_bytes = UINT64_MAX;
     }
     vt_engine_txs(&chain->engine, count,
                   vt_mempool_ready_bytes(chain->intake.pool));
@@ -521,6 +538,27 @@ void vt_chain_await_catch_up(struct vt_chain *chain,
                              struct vt_catch_up_waiter *waiter)
 {
     vt_quorum_await(&chain->sync, waiter);
+}
+
+void vt_chain_await_decisions(struct vt_chain *chain,
+                              struct vt_catch_up_waiter *waiter)
+{
+    vt_gate_await(&chain->intake, waiter);
+    vt_ctx_leave(&chain->ctx);
+}
+
+int vt_chain_may_lack_decisions(const struct vt_chain *chain)
+{
+    return chain->ctx.main_chain != NULL &&
+           chain->ctx.args.rules->is_subchain &&
+           vt_main_chain_last_decision(chain->ctx.main_chain) !=
+               chain->intake.gate.known;
+}
+
+void vt_chain_relay(struct vt_chain *chain, struct vt_view payload)
+{
+    vt_decisions_vote(&chain->duties, payload);
+    vt_ctx_leave(&chain->ctx);
 }
 
 void vt_chain_vouch(struct vt_chain *chain, struct vt_view payload)

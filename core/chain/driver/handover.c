@@ -140,6 +140,9 @@ static void announce(struct vt_chain *chain)
     char text[256];
     struct vt_chain_event event = {.type = VT_CHAIN_EPOCH, .text = text};
 
+    /* The rule version may be new. */
+    vt_decisions_show(&chain->duties);
+    vt_gate_update(&chain->intake);
     (void)snprintf(text, sizeof text,
                    "epoch %" PRIu64 " begins at height %" PRIu64
                    ": %.80s, %" PRIu32 " members, rule version %" PRIu32,

@@ -84,6 +84,11 @@ struct vt_checkpoints {
     struct vt_shown attested; /* the newest that the parent has accepted */
 };
 
+struct vt_relaying {
+    uint64_t wake_peers_ns; /* when this node next asks the others to vote */
+    uint64_t known_above;   /* the last own decision, once the parent has it */
+};
+
 #define VT_EVIDENCE_MAX 256u /* records; the oldest goes */
 /* Bytes of one of the two items, and of both: they fit a transaction. */
 #define VT_EVIDENCE_ITEM_MAX VT_CS_FLAW_MAX
@@ -121,6 +126,7 @@ struct vt_duties {
     struct vt_successions *successions;
     size_t succession_count, succession_cap;
     struct vt_checkpoints checkpoints;
+    struct vt_relaying relaying;
 };
 
 /* ---- readiness.c --------------------------------------------------------- */
@@ -155,6 +161,14 @@ void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload);
 void vt_moves_confirm(struct vt_duties *duties, struct vt_view confirmation);
 /* As vt_chain_post_facts(). */
 void vt_moves_learn(struct vt_duties *duties, struct vt_view list);
+
+/* ---- decisions.c --------------------------------------------------------- */
+/* On a subchain, relays decisions from and to its parent. */
+void vt_decisions_follow(struct vt_duties *duties);
+/* On a main chain, shows its tip to its subchains. */
+void vt_decisions_show(const struct vt_duties *duties);
+/* As vt_chain_relay(). */
+void vt_decisions_vote(struct vt_duties *duties, struct vt_view payload);
 
 /* ---- successions.c ------------------------------------------------------- */
 /* Votes for the epochs of subchains that the ledger has not heard of. */

@@ -9,6 +9,7 @@
 
 #include "chain/blocks.h"
 #include "chain/consensus/consensus.h"
+#include "chain/main_chains.h"
 #include "chain/mempool/lanes.h"
 
 /* Ready transactions that wait for this node's own lane, at most. */
@@ -21,6 +22,19 @@ struct vt_own_txs {
     uint32_t code;         /* of the last submission */
     struct vt_hash intent; /* of the last one that went to an external signer */
     uint64_t due_ns; /* when the duties look again; UINT64_MAX: at no time */
+};
+
+/* On a subchain; see gate.c. */
+struct vt_gate {
+    /* The parent's last decision when the chain last had all. Any thread. */
+    _Atomic uint64_t known;
+    uint32_t known_rules;
+    int is_closed;
+    int has_opened;         /* since the engine last heard of transactions */
+    uint64_t round_last;    /* the last decision of the present round */
+    uint64_t round_from_ns; /* when that round began */
+    uint64_t cleared_ns;    /* what was received before this time may pass */
+    struct vt_list waiters, next_waiters; /* for this round, and the next */
 };
 
 struct vt_intake {
@@ -43,6 +57,7 @@ struct vt_intake {
     size_t sweep_at;      /* the position of the next vt_unpayable_sweep() */
     int is_anew;          /* an epoch began: others make the blocks now */
     struct vt_own_txs own;
+    struct vt_gate gate;
 };
 
 /* ---- submit.c ------------------------------------------------------------ */
@@ -72,6 +87,8 @@ uint64_t vt_submit_next_nonce(const struct vt_intake *in,
                               const struct vt_address *sender);
 /* The next block, as far as admission can foresee it. */
 struct vt_exec_block vt_intake_next_block(const struct vt_intake *in);
+/* Whether this subchain has closed, and admits nothing any more. */
+int vt_intake_is_closed(const struct vt_intake *in);
 uint64_t vt_submit_deadline(const struct vt_intake *in);
 /* Returns VT_OK, VT_E_NOMEM. vt_intake_fini() follows a failure, too. */
 vt_status vt_intake_init(struct vt_intake *in, struct vt_engine *engine,
@@ -84,6 +101,20 @@ uint32_t vt_admission_check(struct vt_intake *in, const struct vt_tx *tx);
 /* The `back` of its struct vt_mempool_arrival. */
 struct vt_amount vt_admission_back(const struct vt_intake *in,
                                    const struct vt_tx *tx);
+
+/* ---- gate.c -------------------------------------------------------------- */
+/* Somebody uses the chain: compares it with its parent's decisions. */
+void vt_gate_update(struct vt_intake *in);
+/* Whether a block or a batch may take this transaction now. */
+int vt_gate_passes(const struct vt_intake *in, const struct vt_pooled *p);
+/* Returns VT_TX_DONE, or a refusal that follows from the parent's state. */
+uint32_t vt_gate_admit(const struct vt_intake *in, const struct vt_tx *tx);
+/* As vt_chain_await_decisions(). */
+void vt_gate_await(struct vt_intake *in, struct vt_catch_up_waiter *waiter);
+/* Tells all waiters that the chain has not caught up. */
+void vt_gate_release(struct vt_intake *in);
+/* This chain as vt_decisions_pending() sees it; it borrows the tip's state. */
+struct vt_decision_party vt_intake_party(const struct vt_intake *in);
 
 /* ---- custody_pause.c ----------------------------------------------------- */
 /* Returns VT_TX_DONE, or the code and text of a refusal. */

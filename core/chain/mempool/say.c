@@ -233,8 +233,7 @@ uint32_t vt_say_rehearse(const struct vt_intake *in, uint16_t kind,
                              .sender = vt_say_address(in),
                              .kind = kind,
                              .payload = payload};
-    const struct vt_exec_block next = {.chain_id = tx.chain_id,
-                                       .now = in->epochs->current->electorate};
+    const struct vt_exec_block next = vt_intake_next_block(in);
 
     return vt_ledger_waives_fee(vt_epochs_rules(in->epochs), in->ctx->tip.state,
                                 &next, &tx);

@@ -8,6 +8,7 @@
 #include "base/status.h"
 #include "chain/mempool/intake.h"
 #include "ledger/request.h"
+#include "modules/accounts/schema.h"
 #include "modules/bank/bank.h"
 #include "modules/governance/governance.h"
 #include "modules/moves/schema.h"
@@ -223,8 +224,9 @@ struct vt_exec_block vt_intake_next_block(const struct vt_intake *in)
 
 /* The exit root would not contain a later payment, so the parent would undo it.
  */
-static int is_closed(const struct vt_ctx *ctx)
+int vt_intake_is_closed(const struct vt_intake *in)
 {
+    const struct vt_ctx *ctx = in->ctx;
     struct vt_world *world = ctx->args.world;
 
     return ctx->closes_ms != 0 &&
@@ -242,7 +244,7 @@ static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx,
     const struct vt_rules *rules = vt_epochs_rules(in->epochs);
     const struct vt_exec_block next = vt_intake_next_block(in);
     uint32_t code =
-        is_closed(in->ctx) ? VT_TX_CHAIN_CLOSING : admit_request(in, tx);
+        vt_intake_is_closed(in) ? VT_TX_CHAIN_CLOSING : admit_request(in, tx);
 
     if (code != VT_TX_DONE) {
         return code;
@@ -407,6 +409,9 @@ static void settle(const struct batch *b, struct arrival *a, uint8_t verdict)
     }
     if (verdict == VT_GOOD) {
         code = admit(in, &a->tx, a->peer == VT_PEER_NONE);
+    }
+    if (code == VT_TX_DONE) {
+        code = vt_gate_admit(in, &a->tx);
     }
     if (code == VT_TX_DONE && a->peer == VT_PEER_NONE && b->large != NULL) {
         code = check_funds(in, &a->tx, text);
@@ -595,6 +600,26 @@ static void arrive(struct vt_intake *in, const struct vt_tx *tx, uint32_t peer,
     vt_ctx_dirty(in->ctx);
 }
 
+/* A decision that the chain has yet to apply may undo a refusal. */
+static uint32_t review_refusal(struct vt_intake *in, const struct vt_tx *tx,
+                               uint32_t code, char text[200])
+{
+    if (code == VT_TX_POOL_KNOWN || code == VT_TX_REPLAY ||
+        code == VT_TX_REQUEST_REPEATED) {
+        return code;
+    }
+    if (in->gate.is_closed && in->gate.cleared_ns == 0) {
+        (void)snprintf(text, 200,
+                       "the chain has yet to apply the decisions of its "
+                       "parent; try again");
+        return VT_TX_POOL_FULL;
+    }
+    return code == VT_TX_NOT_SIGNER &&
+                   vt_gate_admit(in, tx) == VT_TX_KEY_NOT_PUBLISHED
+               ? explain(in, tx, VT_TX_KEY_NOT_PUBLISHED, text)
+               : code;
+}
+
 void vt_submit(struct vt_intake *in, struct vt_view raw, int is_own,
                vt_submit_fn done, void *ctx)
 {
@@ -620,9 +645,13 @@ void vt_submit(struct vt_intake *in, struct vt_view raw, int is_own,
              "`vtchain chain upgrade`");
         return;
     }
+    if (!is_own) {
+        vt_gate_update(in);
+    }
     code = first_look(in, &tx, 1, text);
-    if (code == VT_TX_DONE && !is_own) {
-        code = vt_admission_check(in, &tx);
+    if (!is_own) {
+        code = code == VT_TX_DONE ? vt_admission_check(in, &tx)
+                                  : review_refusal(in, &tx, code, text);
     }
     if (code != VT_TX_DONE) {
         done(ctx, &tx.id, code, text[0] != '\0' ? text : vt_tx_code_text(code));
@@ -655,6 +684,7 @@ void vt_submit_frame(struct vt_intake *in, uint32_t peer,
         vt_ctx_penalize(in->ctx, peer, "too many transactions in a frame");
         return;
     }
+    vt_gate_update(in); /* A frame without transactions asks only for this. */
     vt_rd_init(&rd, payload);
     count = vt_rd_u32(&rd);
     for (uint32_t i = 0; i < count && !rd.failed; i++) {
@@ -737,6 +767,8 @@ vt_status vt_intake_init(struct vt_intake *in, struct vt_engine *engine,
     in->blocks = blocks;
     in->adopt_at_ns = in->own.due_ns = UINT64_MAX;
     vt_list_init(&in->waiting);
+    vt_list_init(&in->gate.waiters);
+    vt_list_init(&in->gate.next_waiters);
     vt_buf_init(&in->all.frame, VT_FRAME_MAX);
     in->pool = vt_mempool_new(&limits, in->ctx->args.seed);
     in->unverified = vt_map_new(VT_SHORT_ID_LEN, WAITING_MAX + JOBS_MAX * BATCH,

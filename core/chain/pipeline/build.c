@@ -249,12 +249,35 @@ size_t vt_build_room(const struct vt_pipeline *pipe, uint64_t max_bytes,
     return max > used ? (size_t)(max - used) : 0;
 }
 
+struct gated_wish {
+    const struct vt_intake *intake;
+    struct vt_mempool_wish wish;
+};
+
+static int passes_gate(const void *ctx, struct vt_pooled *p)
+{
+    const struct gated_wish *g = ctx;
+
+    return vt_gate_passes(g->intake, p) &&
+           (g->wish.takes == NULL || g->wish.takes(g->wish.ctx, p));
+}
+
 vt_status vt_build_pick(struct vt_pipeline *pipe, struct vt_mempool_wish wish,
                         struct vt_tx **out, size_t *count)
 {
+    const struct gated_wish gated = {pipe->intake, wish};
     struct vt_pooled **picked;
     size_t total = 0;
 
+    /* An empty block is no work: it would keep the chain awake for as long as
+     * the parent decides. */
+    if (wish.count_max > 0 && vt_mempool_count(pipe->intake->pool) > 0) {
+        vt_gate_update(pipe->intake);
+    }
+    if (pipe->intake->gate.is_closed) {
+        wish.takes = passes_gate;
+        wish.ctx = &gated;
+    }
     wish.gas_max = vt_rules_block_gas(vt_epochs_rules(pipe->epochs));
     if (wish.count_max > VT_BLOCK_TXS_MAX) {
         wish.count_max = VT_BLOCK_TXS_MAX;

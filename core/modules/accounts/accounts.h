@@ -28,6 +28,13 @@ static inline int vt_guardian_approves(const struct vt_guardian *guardian,
 uint32_t vt_key_accept_check(struct vt_exec *x, const struct vt_tx *tx,
                              const struct vt_address *key);
 
+/* These carry out what the main chain has decided. The second returns 0 if the
+ * account has no such limited key. */
+void vt_key_inherit(struct vt_exec *x, const struct vt_address *account,
+                    const struct vt_address *key);
+int vt_key_end_limited(struct vt_exec *x, const struct vt_address *account,
+                       const struct vt_address *key);
+
 /* Works as vt_account_keys_load, but an account without an entry gets the key
  * of its address. */
 void vt_keys_of(struct vt_ledger_store *store, const struct vt_address *account,

@@ -8,6 +8,7 @@
 #include "modules/governance/governance.h"
 #include "modules/moves/moves.h"
 #include "modules/staking/schema.h"
+#include "modules/subchains/schema.h"
 
 static const struct vt_address none;
 
@@ -97,17 +98,34 @@ uint32_t vt_key_limit_execute(struct vt_exec *x, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
-uint32_t vt_key_revoke_execute(struct vt_exec *x, const struct vt_tx *tx,
-                               const struct vt_address *p)
+int vt_key_end_limited(struct vt_exec *x, const struct vt_address *account,
+                       const struct vt_address *key)
 {
     struct vt_account_keys keys;
 
-    vt_keys_of(x->store, &tx->sender, &keys);
-    if (!end_limited(x, &tx->sender, &keys, *p)) {
-        return VT_TX_NO_LIMITED_KEY;
+    vt_keys_of(x->store, account, &keys);
+    if (!end_limited(x, account, &keys, *key)) {
+        return 0;
     }
-    vt_account_keys_save(x->store, &tx->sender, &keys);
-    return VT_TX_DONE;
+    vt_account_keys_save(x->store, account, &keys);
+    return 1;
+}
+
+/* A main chain cannot know which limited keys its subchains have. */
+static int revokes_elsewhere(struct vt_exec *x)
+{
+    uint64_t subchains;
+
+    vt_subchain_count_load(x->store, &subchains);
+    return x->rules->version >= VT_RULES_DECISIONS && subchains > 0;
+}
+
+uint32_t vt_key_revoke_execute(struct vt_exec *x, const struct vt_tx *tx,
+                               const struct vt_address *p)
+{
+    return vt_key_end_limited(x, &tx->sender, p) || revokes_elsewhere(x)
+               ? VT_TX_DONE
+               : VT_TX_NO_LIMITED_KEY;
 }
 
 /* ---- guardians ----------------------------------------------------------- */
@@ -293,27 +311,47 @@ uint32_t vt_key_accept_check(struct vt_exec *x, const struct vt_tx *tx,
                : VT_TX_DONE;
 }
 
+static void take_over(struct vt_exec *x, const struct vt_address *account,
+                      struct vt_account_keys *keys,
+                      const struct vt_address *key)
+{
+    const int ends_all =
+        x->rules->version >= VT_RULES_DECISIONS || is_recovery_by(x, keys, key);
+
+    end_limited(x, account, keys, *key);
+    while (ends_all && keys->limited_count > 0) {
+        end_limited(x, account, keys, keys->limited[0]);
+    }
+    clear_approvals(x, keys, &none);
+    keys->key = *key;
+    keys->offered = none;
+    vt_account_keys_save(x->store, account, keys);
+    vt_exec_mark_rotated(x, account, !vt_address_eq(key, account));
+    vt_moves_note_key(x, account, key);
+}
+
 uint32_t vt_key_accept_execute(struct vt_exec *x, const struct vt_tx *tx,
                                const struct vt_address *p)
 {
     const uint32_t code = vt_key_accept_check(x, tx, p);
     struct vt_account_keys keys;
-    int is_recovery;
 
-    if (code != VT_TX_DONE) {
-        return code;
+    if (code == VT_TX_DONE) {
+        vt_keys_of(x->store, &tx->sender, &keys);
+        take_over(x, &tx->sender, &keys, p);
     }
-    vt_keys_of(x->store, &tx->sender, &keys);
-    is_recovery = is_recovery_by(x, &keys, p);
-    end_limited(x, &tx->sender, &keys, *p);
-    while (is_recovery && keys.limited_count > 0) {
-        end_limited(x, &tx->sender, &keys, keys.limited[0]);
-    }
-    clear_approvals(x, &keys, &none);
-    keys.key = *p;
-    keys.offered = none;
-    vt_account_keys_save(x->store, &tx->sender, &keys);
-    vt_exec_mark_rotated(x, &tx->sender, !vt_address_eq(p, &tx->sender));
-    vt_moves_note_key(x, &tx->sender, p);
-    return VT_TX_DONE;
+    return code;
+}
+
+/* The old key may have named the guardians on this chain. */
+void vt_key_inherit(struct vt_exec *x, const struct vt_address *account,
+                    const struct vt_address *key)
+{
+    struct vt_account_keys keys;
+
+    vt_keys_of(x->store, account, &keys);
+    keys.guardian_count = keys.threshold = 0;
+    keys.delay_ms = 0;
+    keys.recovery_key = none;
+    take_over(x, account, &keys, key);
 }

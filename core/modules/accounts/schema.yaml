@@ -3,7 +3,7 @@ help: >-
   An account keeps its address when its keys change. Its owner can replace the key, name guardians who recover the
   account after a delay, and add limited keys with a budget and an expiry. A key is given as its own address.
 since: 3
-uses: [bank, governance, staking, compound, moves, permissions]
+uses: [bank, governance, staking, compound, subchains, moves, permissions]
 hooks: [authorize, spend]
 limits: {VT_GUARDIANS_MAX: 16, VT_LIMITED_KEYS_MAX: 16, VT_BUDGETS_MAX: 8, VT_RECOVERY_DELAY_MIN_MS: 1000,
   VT_RECOVERY_DELAY_MAX_MS: 31536000000}

@@ -6,6 +6,8 @@
 #include "modules/accounts/internal.h"
 
 #include "modules/compound/compound.h"
+#include "modules/governance/governance.h"
+#include "modules/moves/moves.h"
 
 void vt_keys_of(struct vt_ledger_store *store, const struct vt_address *account,
                 struct vt_account_keys *out)
@@ -90,6 +92,21 @@ static uint32_t authorize_limited(struct vt_exec *x, const struct vt_tx *tx)
                : VT_TX_FEE_OVER_BUDGET;
 }
 
+/* A subchain's validator may have replaced its account's key on the main chain.
+ * Its node must still send its votes, which are free and spend nothing. */
+static int is_validators_duty(struct vt_exec *x, const struct vt_tx *tx)
+{
+    const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
+    union vt_any_record payload;
+
+    return x->rules->version >= VT_RULES_DECISIONS && x->rules->is_subchain &&
+           tx->form == VT_FORM_KEY && vt_amount_is_zero(tx->fee) &&
+           vt_is_validator(&x->block.now, &tx->sender) && type != NULL &&
+           type->waive_fee != NULL &&
+           vt_record_decode(type->record, tx->payload, &payload) == VT_OK &&
+           type->waive_fee(x, tx, &payload) == VT_TX_DONE;
+}
+
 uint32_t vt_accounts_authorize(struct vt_exec *x, const struct vt_tx *tx)
 {
     /* Anything else could fail, and would cost the account a fee each time. */
@@ -108,7 +125,7 @@ uint32_t vt_accounts_authorize(struct vt_exec *x, const struct vt_tx *tx)
                    ? VT_TX_RECOVERY_DELAY
                    : VT_TX_DONE;
     }
-    return authorize_limited(x, tx);
+    return is_validators_duty(x, tx) ? VT_TX_DONE : authorize_limited(x, tx);
 }
 
 /* The postings show every way in which funds leave, so no module can forget to

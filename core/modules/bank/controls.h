@@ -35,6 +35,8 @@ struct vt_address vt_controls_role(const struct vt_asset_controls *controls,
                                    uint32_t control);
 /* Whether an account has registered the asset on this chain. */
 int vt_asset_is_home(const struct vt_hash *id, const struct vt_asset *asset);
+/* Whether validators relay the decisions about this copy. */
+int vt_controls_are_relayed(struct vt_exec *x, const struct vt_hash *asset);
 /* Whether the account may issue the asset now. No user may issue a copy. */
 int vt_asset_is_issuer(struct vt_exec *x, const struct vt_hash *id,
                        const struct vt_asset *asset,
@@ -73,6 +75,12 @@ uint32_t vt_controls_authorise(struct vt_exec *x, const struct vt_hash *asset,
  * later call replaces them, but ignores controls that the asset lacks. */
 void vt_controls_register(struct vt_exec *x, const struct vt_hash *asset,
                           const struct vt_asset_controls *controls);
+/* Carries out a freeze, a change of the allowlist or a pause. It does so even
+ * if it returns an error, with which a transaction must fail. */
+uint32_t vt_controls_decide(struct vt_exec *x,
+                            const struct vt_tx_asset_control *p);
+/* From now on, only the chain from which this copy comes decides those. */
+void vt_controls_mark_relayed(struct vt_exec *x, const struct vt_hash *asset);
 /* Moves funds whatever the controls say, or destroys them if `to` is NULL. If
  * the asset has a control other than pause, it first ends as many of the
  * holder's open orders as it needs. */

@@ -114,7 +114,7 @@ static void set_reason(char out[VT_CONTROL_REASON_MAX + 1], struct vt_view text)
 
 /* Anybody can make up an address with the bytes of a stopped account, but only
  * its owner can have signed for one. Stops under two forms leave the Ethereum
- * form as the one that frees. Returns 0 if the decision must fail. */
+ * form as the one that frees. Returns 0 if the transaction must fail. */
 static int name_holder(struct vt_exec *x, struct vt_asset_holder *holder,
                        const struct vt_address *address, int stops)
 {
@@ -138,11 +138,10 @@ static uint32_t change_holder(struct vt_exec *x,
         p->act == VT_DECISION_FREEZE || p->act == VT_DECISION_DISALLOW;
     struct vt_asset_holder holder;
     struct vt_address form = p->address;
+    int is_named;
 
     vt_asset_holder_load(x->store, &p->asset, &p->address, &holder);
-    if (!name_holder(x, &holder, &p->address, stops)) {
-        return VT_TX_STOPPED_AS_OTHER;
-    }
+    is_named = name_holder(x, &holder, &p->address, stops);
     if (control_of(p->act) == VT_CONTROL_FREEZE) {
         holder.is_frozen = p->act == VT_DECISION_FREEZE;
         set_reason(holder.freeze_reason, p->reason);
@@ -161,33 +160,55 @@ static uint32_t change_holder(struct vt_exec *x,
          form.b[0]++) {
         vt_controls_end_holds(x, &form, &p->asset, NULL);
     }
+    return is_named ? VT_TX_DONE : VT_TX_STOPPED_AS_OTHER;
+}
+
+uint32_t vt_controls_decide(struct vt_exec *x,
+                            const struct vt_tx_asset_control *p)
+{
+    struct vt_asset_controls c;
+
+    if (control_of(p->act) != VT_CONTROL_PAUSE) {
+        return change_holder(x, p);
+    }
+    if (vt_controls_load(x, &p->asset, &c)) {
+        c.is_paused = p->act == VT_DECISION_PAUSE;
+        set_reason(c.pause_reason, p->reason);
+        vt_asset_controls_save(x->store, &p->asset, &c);
+    }
     return VT_TX_DONE;
+}
+
+int vt_controls_are_relayed(struct vt_exec *x, const struct vt_hash *asset)
+{
+    uint64_t since;
+
+    return vt_relayed_asset_load(x->store, asset, &since);
+}
+
+void vt_controls_mark_relayed(struct vt_exec *x, const struct vt_hash *asset)
+{
+    if (!vt_controls_are_relayed(x, asset)) {
+        vt_relayed_asset_save(x->store, asset, x->block.height);
+    }
 }
 
 /* Admission is free, so it must not cancel orders as a rehearsal would. */
 uint32_t vt_asset_control_admit(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_tx_asset_control *p)
 {
-    return vt_controls_authorise(x, &p->asset, control_of(p->act), &tx->sender);
+    return vt_controls_are_relayed(x, &p->asset)
+               ? VT_TX_NOT_ISSUING_CHAIN
+               : vt_controls_authorise(x, &p->asset, control_of(p->act),
+                                       &tx->sender);
 }
 
 uint32_t vt_asset_control_execute(struct vt_exec *x, const struct vt_tx *tx,
                                   const struct vt_tx_asset_control *p)
 {
     const uint32_t code = vt_asset_control_admit(x, tx, p);
-    struct vt_asset_controls c;
 
-    if (code != VT_TX_DONE) {
-        return code;
-    }
-    if (control_of(p->act) != VT_CONTROL_PAUSE) {
-        return change_holder(x, p);
-    }
-    vt_controls_load(x, &p->asset, &c);
-    c.is_paused = p->act == VT_DECISION_PAUSE;
-    set_reason(c.pause_reason, p->reason);
-    vt_asset_controls_save(x->store, &p->asset, &c);
-    return VT_TX_DONE;
+    return code != VT_TX_DONE ? code : vt_controls_decide(x, p);
 }
 
 static struct vt_undelivered payment_of(const struct vt_tx_asset_clawback *p)

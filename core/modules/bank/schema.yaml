@@ -192,6 +192,7 @@ state:
       pause_role: {type: address, format: optional_address, help: Who may pause; all zero for the issuer.}
       is_paused: {type: bool, json: paused, help: Whether nobody can send the asset.}
       pause_reason: {type: string, length: u8, max: VT_CONTROL_REASON_MAX, help: The reason for the last pause or resumption.}
+  relayed_asset: {help: The height from which a copy follows the decisions of the chain that it comes from., since: 4, tag: 215, domain: VTC/relayedasset/1, key: {asset: hash}, like: counter}
   asset_holder:
     help: What was last decided about an account or its Ethereum address. A decision has no effect once its control has been given up.
     since: 3
@@ -444,7 +445,7 @@ errors:
   not_controller: {code: 326, text: "the sender does not have the role of this control; see `vtchain asset show`"}
   not_asset_owner: {code: 327, text: "only the asset's issuer may do this; see `vtchain asset show`"}
   no_asset_offer: {code: 328, text: "the asset has not been offered to the sender; its issuer must first run `vtchain asset transfer-ownership`"}
-  not_issuing_chain: {code: 344, text: "an asset's controls, roles and issuer change only on the chain that issues it; name that one with --chain"}
+  not_issuing_chain: {code: 344, text: "an asset's controls, roles and issuer are decided on the chain that issues it, and then hold everywhere; name that one with --chain"}
   not_burnable: {code: 329, text: "only an asset that an account has registered on this chain can be burned or redeemed here; move it to its own chain first"}
   stopped_as_other: {code: 332, text: "the account was stopped under another form of its address; name the one in `vtchain asset decisions`"}
   no_clawback_source: {code: 330, text: "a clawback cannot take from the issuer or from an escrow; name the holder's account or, for an undelivered payment, also the contract that paid"}

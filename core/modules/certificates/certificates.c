@@ -314,6 +314,22 @@ uint32_t vt_account_revocation_execute(struct vt_exec *x,
                      !vt_hash_eq(&enrolled, &revocation.id));
 }
 
+int vt_account_set_revoked(struct vt_exec *x, const struct vt_address *account,
+                           enum vt_revoked_by chain, int is_revoked)
+{
+    uint8_t before;
+    uint8_t after;
+
+    vt_revoked_account_load(x->store, account, &before);
+    after = (uint8_t)(is_revoked ? before | chain : before & ~(uint32_t)chain);
+    if (after != 0) {
+        vt_revoked_account_save(x->store, account, after);
+    } else if (before != 0) {
+        vt_revoked_account_delete(x->store, account);
+    }
+    return after != before;
+}
+
 int vt_roles_have_any(struct vt_view held, const char *list)
 {
     const char *item;

@@ -38,4 +38,11 @@ int vt_roles_are_good(struct vt_view roles);
 /* Whether the roles of an account include one from the list of an option. */
 int vt_roles_have_any(struct vt_view held, const char *list);
 
+#define VT_RULES_REVOKED_ACCOUNTS 4u
+/* The bits of the entry `revoked_account`. */
+enum vt_revoked_by { VT_REVOKED_HERE = 1, VT_REVOKED_ON_MAIN = 2 };
+/* Returns 1 if that changes the bit. */
+int vt_account_set_revoked(struct vt_exec *x, const struct vt_address *account,
+                           enum vt_revoked_by chain, int is_revoked);
+
 #endif

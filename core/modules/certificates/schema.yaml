@@ -92,6 +92,14 @@ state:
   registrar_set: {help: The registrars; without this entry the genesis file names them., tag: 27, domain: VTC/registrars/1, like: tx_registrars}
   registrars_next: {help: A motion to change the registrars., tag: 28, domain: VTC/registrarsnext/1, like: motion}
   participant: {help: The certificate and the roles of an account., since: 2, tag: 53, domain: VTC/participant/1, key: {account: address}, like: tx_participant}
+  revoked_account:
+    help: An account that may not transact until it is enrolled again.
+    since: 4
+    tag: 216
+    domain: VTC/revokedaccount/1
+    key: {account: address}
+    fields:
+      chains: {type: u8, min: 1, max: 3, help: "The sum of 1 if this chain has revoked it, and 2 if the main chain has."}
 
 queries:
   participant: {entry: participant, help: Look up the certificate and the roles of an account.}
@@ -151,7 +159,9 @@ commands:
   revoke:
     send: account_revocation
     help: permanently revoke the certificate of an account
-    details: Its roles end at once. If a node or another account uses the same certificate, they lose it too.
+    details: >-
+      Its roles end at once, and it cannot transact until it is enrolled again. On the main chain, that holds for every
+      subchain too. If a node or another account uses the same certificate, they lose it.
     args: {ACCOUNT: *account}
     example: bob --key alice
   grant:

@@ -51,6 +51,38 @@ static int next_attester(const struct vt_exec *x, struct attesters *a)
     return 1;
 }
 
+uint32_t vt_attester_set_find(struct vt_exec *x, const struct vt_hash *chain,
+                              struct vt_attester_set *out)
+{
+    const struct vt_tx_move vouch = {.act = VT_MOVE_VOUCH, .chain = *chain};
+    struct attesters a;
+    const uint32_t code = find_attesters(x, chain, &a);
+
+    out->quorum = a.known.quorum;
+    for (out->count = 0;
+         out->count < VT_SWITCH_MEMBERS_MAX && next_attester(x, &a);
+         out->count++) {
+        out->members[out->count] = a.address;
+        out->weights[out->count] = a.weight;
+    }
+    return code != VT_TX_DONE ? code
+           : !x->rules->is_subchain && vt_exit_refuses_move(x, &vouch)
+               ? VT_TX_CHAIN_CLOSING
+           : vt_attesters_have_diverged(x, chain) ? VT_TX_RECOVERY_TOO_LOW
+                                                  : VT_TX_DONE;
+}
+
+int vt_attester_set_agrees(const struct vt_attester_set *set,
+                           const uint8_t *agrees)
+{
+    struct vt_tally tally = {0};
+
+    for (uint32_t i = 0; i < set->count; i++) {
+        vt_tally_add(&tally, set->weights[i], agrees[i]);
+    }
+    return vt_tally_is_quorum(&tally, set->quorum);
+}
+
 /* After a change of validators, the attestations so far may be a quorum. */
 static int completes_quorum(struct vt_exec *x, const struct vt_tx_move *p,
                             const struct vt_hash *digest)

@@ -102,12 +102,12 @@ static struct verdict judge(struct vt_exec *x, const struct vt_hash *asset,
                      holder.listing != VT_LISTING_ALLOWED};
 }
 
-/* An account that is frozen here gets nothing on another chain either, where
- * the freeze may not be known. */
+/* An account that is stopped here gets nothing on another chain either. */
 uint32_t vt_copy_check_send(struct vt_exec *x, const struct vt_address *sender,
                             const struct vt_tx_move *p)
 {
     struct vt_asset_controls c;
+    struct verdict recipient;
     uint32_t code;
 
     if (!vt_controls_load(x, &p->asset, &c) || c.controls == 0) {
@@ -115,9 +115,13 @@ uint32_t vt_copy_check_send(struct vt_exec *x, const struct vt_address *sender,
     }
     code = vt_controls_may_send(x, sender, &p->asset);
     code = code != VT_TX_DONE ? code : check_way(x, p);
-    return code == VT_TX_DONE && judge(x, &p->asset, &c, &p->to).is_frozen
-               ? VT_TX_RECIPIENT_FROZEN
-               : code;
+    recipient = judge(x, &p->asset, &c, &p->to);
+    if (code != VT_TX_DONE || recipient.is_frozen) {
+        return code != VT_TX_DONE ? code : VT_TX_RECIPIENT_FROZEN;
+    }
+    return recipient.is_barred && x->rules->version >= VT_RULES_DECISIONS
+               ? VT_TX_RECIPIENT_NOT_ALLOWED
+               : VT_TX_DONE;
 }
 
 /* Funds may reach a frozen account, because a clawback could not take them
@@ -197,6 +201,57 @@ uint32_t vt_copy_check_exit(struct vt_exec *x, const struct vt_tx_exit *p,
 }
 
 /* ---- following the issuing chain ----------------------------------------- */
+
+int vt_copy_may_follow(struct vt_exec *x, const struct vt_hash *asset,
+                       const struct vt_hash *chain)
+{
+    const struct vt_tx_move send = {.asset = *asset, .chain = *chain};
+    struct vt_asset_origin origin;
+    struct vt_attesters known;
+
+    if (vt_asset_origin_load(x->store, asset, &origin) &&
+        vt_hash_eq(&origin.chain, chain)) {
+        return 0;
+    }
+    return (x->rules->is_subchain
+                ? vt_move_route_check_send(x, &send)
+                : vt_attesters_find(x, chain, &known)) == VT_TX_DONE;
+}
+
+/* A copy whose holders got it without controls never gets any. A pause and the
+ * issuer's place on the allowlist may have been decided before this. */
+void vt_copy_follow(struct vt_exec *x, const struct vt_asset_origin *origin,
+                    struct vt_view symbol, uint8_t decimals,
+                    struct vt_asset_controls controls)
+{
+    struct vt_tx_asset_control removal = {.act = VT_DECISION_DISALLOW,
+                                          .address = controls.issuer};
+    struct vt_asset_controls before;
+    struct vt_asset_holder issuer;
+    struct vt_asset existing;
+    struct vt_hash id;
+    int is_first;
+
+    vt_moved_asset(&origin->chain, &origin->asset, &id);
+    is_first = !vt_controls_load(x, &id, &before);
+    if (vt_asset_load(x->store, &id, &existing)) {
+        controls.controls &= before.controls;
+    }
+    if (before.is_paused) {
+        controls.is_paused = 1;
+        memcpy(controls.pause_reason, before.pause_reason,
+               sizeof before.pause_reason);
+    }
+    controls.offered_to = vt_address_black_hole;
+    vt_asset_holder_load(x->store, &id, &controls.issuer, &issuer);
+    vt_copy_register(x, origin, symbol, decimals, &removal.asset);
+    vt_controls_register(x, &id, &controls);
+    vt_controls_mark_relayed(x, &id);
+    if (is_first && issuer.listing == VT_LISTING_REMOVED) {
+        removal.reason = vt_view_str(issuer.listing_reason);
+        (void)vt_controls_decide(x, &removal);
+    }
+}
 
 struct update {
     struct vt_hash id; /* here */
@@ -333,8 +388,9 @@ static uint32_t prepare(struct vt_exec *x, const struct vt_tx_controls_sync *p,
         return VT_TX_CONTROLS_FROM_COPY;
     }
     vt_moved_asset(&p->chain, &p->asset, &out->id);
-    if (vt_controls_synced_load(x->store, &out->id, &synced_ms) &&
-        out->time_ms <= synced_ms) {
+    if (vt_controls_are_relayed(x, &out->id) ||
+        (vt_controls_synced_load(x->store, &out->id, &synced_ms) &&
+         out->time_ms <= synced_ms)) {
         return VT_TX_CONTROLS_OUTDATED;
     }
     merge(x, out);

@@ -3,9 +3,9 @@
  * copies.h - an issuer's controls on the other chains that have its asset.
  * Private to this module.
  *
- * Controls, roles and the issuer are decided on the issuing chain, and follow
- * by proof. Who is frozen or allowed, and a pause, are decided on each chain,
- * and so are the chains to which the asset may go from there.
+ * The issuing chain decides, and the module decisions brings that here. Under
+ * rule version 3, only the controls and roles follow, by proof. Each chain
+ * decides the chains to which the asset may go from there.
  * Before rule version 3 no asset has controls, so the checks allow everything.
  * Ownership, threads and errors are as in ledger/module.h.
  */

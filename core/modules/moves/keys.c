@@ -29,6 +29,15 @@ static int rules_here(struct vt_exec *x, const struct vt_address *account,
         key, vt_ruling_key_load(x->store, account, &here) ? &here : account);
 }
 
+int vt_key_has_ruled(struct vt_exec *x, const struct vt_address *account,
+                     const struct vt_address *key)
+{
+    uint64_t height;
+
+    return rules_here(x, account, key) ||
+           vt_accepted_key_load(x->store, account, key, &height);
+}
+
 /* ---- transfers ----------------------------------------------------------- */
 
 void vt_key_bind_move(struct vt_exec *x, const struct vt_tx_move *p,
@@ -113,6 +122,11 @@ uint32_t vt_key_check_arrival(struct vt_exec *x, const struct vt_hash *root,
     }
     if (!proves_keyed(root, &x->block.chain_id, claim, &keyed)) {
         return VT_TX_BAD_PROOF;
+    }
+    /* The next key may have come here before the transfer. */
+    if (x->rules->version >= VT_RULES_DECISIONS &&
+        vt_key_has_ruled(x, &moved->to, &keyed.key)) {
+        return VT_TX_DONE;
     }
     return rules_here(x, &moved->to, &keyed.key) ? VT_TX_DONE : VT_TX_OTHER_KEY;
 }
@@ -215,7 +229,6 @@ uint32_t vt_key_check_exit(struct vt_exec *x, const struct vt_hash *root,
 {
     enum finding finding;
     struct vt_address key;
-    uint64_t height;
 
     if (is_keyless(x, account)) {
         return VT_TX_EXIT_KEYLESS;
@@ -228,8 +241,7 @@ uint32_t vt_key_check_exit(struct vt_exec *x, const struct vt_hash *root,
         return VT_TX_EXIT_KEYLESS;
     }
     if (finding == NEVER_REPLACED || vt_address_eq(&key, account) ||
-        rules_here(x, account, &key) ||
-        vt_accepted_key_load(x->store, account, &key, &height)) {
+        vt_key_has_ruled(x, account, &key)) {
         return VT_TX_DONE;
     }
     return is_keyless(x, &key) ? VT_TX_EXIT_KEYLESS : VT_TX_EXIT_OTHER_KEY;

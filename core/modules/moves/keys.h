@@ -3,7 +3,7 @@
  * keys.h - keeps funds and roles from a key that an account has replaced on
  * another chain. Private to this module.
  *
- * Each chain has its own record of an account's keys. A proof of another
+ * An account may have a key of its own on a subchain. A proof of another
  * chain's record can only hold a payment or a role back. It changes no key,
  * because that would give one chain's validators the accounts of the other.
  * Ownership, threads and errors are as in ledger/module.h.

@@ -11,6 +11,8 @@
 #include "modules/moves/schema.h"
 
 #define VT_RULES_KEYED_MOVES 3u
+/* From this version on, every chain learns of a new key or a restriction. */
+#define VT_RULES_DECISIONS 4u
 
 /* Bits of vt_moved.flags. */
 #define VT_MOVED_RETURNED 1u
@@ -51,6 +53,10 @@ void vt_moved_claim_key(const struct vt_state *state,
 /* Call it whenever a key takes over an account. */
 void vt_moves_note_key(struct vt_exec *x, const struct vt_address *account,
                        const struct vt_address *key);
+/* Whether the key rules the account on this chain, or has once taken it over.
+ */
+int vt_key_has_ruled(struct vt_exec *x, const struct vt_address *account,
+                     const struct vt_address *key);
 /* These append the `key_proof` of an exit and the `key_proofs` of a
  * controls_sync. They return the errors of vt_state_prove. */
 vt_status vt_ruling_key_prove(const struct vt_state *state,
@@ -68,6 +74,30 @@ int vt_block_asks_vouch(const struct vt_block *block,
 /* Whether the account is a validator of a subchain that is not archived. */
 int vt_is_attester(struct vt_exec *x, const struct vt_hash *chain,
                    const struct vt_address *account);
+
+/* The validators whose word counts between this chain and another. */
+struct vt_attester_set {
+    uint32_t count;
+    uint8_t quorum;
+    struct vt_address members[VT_SWITCH_MEMBERS_MAX];
+    uint64_t weights[VT_SWITCH_MEMBERS_MAX];
+};
+/* Returns VT_TX_DONE, or why this chain takes no word of that one. */
+uint32_t vt_attester_set_find(struct vt_exec *x, const struct vt_hash *chain,
+                              struct vt_attester_set *out);
+/* Whether the members whose bytes in `agrees` are not 0 form a quorum. */
+int vt_attester_set_agrees(const struct vt_attester_set *set,
+                           const uint8_t *agrees);
+
+/* Whether that chain could get a copy of the asset from this one. */
+int vt_copy_may_follow(struct vt_exec *x, const struct vt_hash *asset,
+                       const struct vt_hash *chain);
+/* Registers or updates a copy with the controls that validators have relayed.
+ */
+void vt_copy_follow(struct vt_exec *x, const struct vt_asset_origin *origin,
+                    struct vt_view symbol, uint8_t decimals,
+                    struct vt_asset_controls controls);
+
 /* A `history` of the schema: a claim concerns the recipient and the asset,
  * whoever brings the proof. */
 void vt_concerns_arrival(const struct vt_concerns *d,

@@ -7,7 +7,7 @@ help: >-
   Those validators could steal at most what is locked for their own chain. The burn rate does not apply.
   An asset from another chain has the id H("VTC/movedasset/1", chain id, id there).
   From rule version 3, an asset with controls goes only to chains that its issuer has approved, and arrives once
-  `controls_sync` has proven them there.
+  they are known there: by the module decisions, or under rule version 3 by a `controls_sync`.
   From rule version 3, a transfer to an account that has replaced its key arrives only where the same key rules it.
   From rule version 3, a subchain that closes or dies has an exit on its main chain.
   From rule version 3 a subchain exchanges assets only with its parent, so an asset has one id on each chain.
@@ -60,7 +60,7 @@ transactions:
   controls_sync:
     help: >-
       Register or update the controls, roles and issuer of an asset that comes from another chain, by proofs against an
-      attested state of that chain. Anybody may send it, and one that changes something is free. It gives no role to an
+      attested state of that chain, unless validators relay them. Anybody may send it, and one that changes something is free. It gives no role to an
       account that has replaced its key there, unless the same key rules it here. The first one for an asset with controls
       must prove that the issuer has approved this chain, even if it has revoked that since.
     kind: 150
@@ -513,9 +513,9 @@ commands:
     example: '"$(vtchain key address alice)/DEP"'
 
 errors:
-  controls_missing: {code: 340, text: "the asset has controls that this chain does not know yet; `vtchain move finish` proves them"}
+  controls_missing: {code: 340, text: "the asset has controls that this chain does not know yet; its validators relay them once both chains have rule version 4"}
   controls_outdated: {code: 341, text: this chain has the asset's controls from that state or a later one}
-  controls_from_copy: {code: 342, text: "that chain has the asset from this one; run `vtchain asset sync`, which starts at the issuing chain"}
+  controls_from_copy: {code: 342, text: "that chain has the asset from this one, so it does not decide its controls"}
   exit_frozen: {code: 343, text: "the account was frozen on the subchain; the claim is paid once the issuer has also frozen it here with `vtchain asset freeze`"}
   other_key: {code: 347, text: "the recipient has replaced its key on the source chain, and another key rules it here; it can run `vtchain account rotate` here, or `vtchain move finish` refunds the transfer after its deadline"}
   officer_key: {code: 337, text: "the asset's issuer or an officer has replaced its key on the source chain, and another key rules it here; it can run `vtchain account rotate` here, or the issuer can give the role to another address"}

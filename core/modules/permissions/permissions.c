@@ -3,8 +3,8 @@
  * permissions.c - reads the policy, and applies it to transactions.
  *
  * The policy is a part of the rules, and not of the state. A chain can
- * therefore be closed from its first block on, and an open one reads nothing
- * for it.
+ * therefore be closed from its first block on, and an open one reads only
+ * whether the sender is revoked.
  */
 #include "modules/permissions/permissions.h"
 
@@ -124,6 +124,16 @@ const char *vt_permissions_exemption(struct vt_policy policy,
     return vt_is_registrar(store, policy.rules, account) ? "registrar" : NULL;
 }
 
+static int is_revoked(struct vt_policy policy, struct vt_ledger_store *store,
+                      const struct vt_address *account)
+{
+    uint8_t chains;
+
+    return policy.rules != NULL &&
+           policy.rules->version >= VT_RULES_REVOKED_ACCOUNTS &&
+           vt_revoked_account_load(store, account, &chains);
+}
+
 uint32_t vt_permissions_lacking(struct vt_policy policy,
                                 struct vt_ledger_store *store, int64_t time_ms,
                                 const struct vt_address *account,
@@ -133,16 +143,19 @@ uint32_t vt_permissions_lacking(struct vt_policy policy,
         policy.rules == NULL
             ? 0
             : wanted & (uint32_t)policy.rules->permissions.restricted;
-    struct vt_view held;
 
-    if (lacking == 0) {
-        return 0;
-    }
-    held = vt_participant_roles(store, account, time_ms);
-    for (uint32_t i = 0; i < VT_PERMISSION_COUNT; i++) {
-        if (vt_roles_have_any(held, vt_permission_roles(policy.rules, i))) {
-            lacking &= ~(1u << i);
+    if (lacking != 0) {
+        const struct vt_view held =
+            vt_participant_roles(store, account, time_ms);
+
+        for (uint32_t i = 0; i < VT_PERMISSION_COUNT; i++) {
+            if (vt_roles_have_any(held, vt_permission_roles(policy.rules, i))) {
+                lacking &= ~(1u << i);
+            }
         }
+    }
+    if ((wanted & VT_MAY_TRANSACT) != 0 && is_revoked(policy, store, account)) {
+        lacking |= VT_MAY_TRANSACT;
     }
     if ((lacking & VT_MAY_TRANSACT) != 0 &&
         vt_permissions_exemption(policy, store, account) != NULL) {
@@ -239,12 +252,25 @@ static int is_essential(struct vt_exec *x, const struct vt_tx *tx,
            type->waive_fee(x, tx, payload) == VT_TX_DONE;
 }
 
+/* Most admissions read nothing through their store, and so need no memory. */
+static int needs_no_check(struct vt_exec *x, const struct vt_address *sender)
+{
+    uint8_t chains;
+
+    if (x->rules->permissions.restricted != 0) {
+        return 0;
+    }
+    return x->is_admission ? vt_revoked_account_get(x->store->parent, sender,
+                                                    &chains) == VT_E_NOTFOUND
+                           : !is_revoked(vt_policy_of(x), x->store, sender);
+}
+
 uint32_t vt_permissions_screen(struct vt_exec *x, const struct vt_tx *tx,
                                const void *payload)
 {
     uint32_t lacking;
 
-    if (x->rules->permissions.restricted == 0) {
+    if (needs_no_check(x, &tx->sender)) {
         return VT_TX_DONE;
     }
     lacking = vt_permissions_lacking(
@@ -259,7 +285,7 @@ uint32_t vt_permissions_check(struct vt_exec *x, const struct vt_tx *action)
 {
     union vt_any_record payload;
 
-    return x->rules->permissions.restricted == 0
+    return needs_no_check(x, &action->sender)
                ? VT_TX_DONE
                : vt_permissions_screen(x, action, decode(x, action, &payload));
 }

@@ -31,8 +31,7 @@ struct vt_policy vt_policy_of(const struct vt_exec *x);
 const char *vt_permission_name(uint32_t index);
 const char *vt_permission_roles(const struct vt_rules *rules, uint32_t index);
 
-/* Returns those of the `wanted` permissions that the account lacks. It reads
- * nothing unless the policy restricts one of them. */
+/* Returns those of the `wanted` permissions that the account lacks. */
 uint32_t vt_permissions_lacking(struct vt_policy policy,
                                 struct vt_ledger_store *store, int64_t time_ms,
                                 const struct vt_address *account,
@@ -55,5 +54,7 @@ uint32_t vt_permissions_check(struct vt_exec *x, const struct vt_tx *action);
 int vt_return_order_find(struct vt_ledger_store *store, int64_t time_ms,
                          const struct vt_address *account,
                          struct vt_return_order *out);
+/* Ends that decision, so that a later revocation needs a new vote. */
+void vt_return_order_end(struct vt_exec *x, const struct vt_address *account);
 
 #endif

@@ -24,6 +24,11 @@ int vt_return_order_find(struct vt_ledger_store *store, int64_t time_ms,
            (uint64_t)time_ms < out->until_ms;
 }
 
+void vt_return_order_end(struct vt_exec *x, const struct vt_address *account)
+{
+    vt_return_order_delete(x->store, account);
+}
+
 uint32_t vt_funds_return_admit(struct vt_exec *x, const struct vt_tx *tx,
                                const struct vt_tx_funds_return *p)
 {

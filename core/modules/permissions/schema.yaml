@@ -124,7 +124,7 @@ commands:
     example: vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 5 BVC --key alice
 
 errors:
-  may_not_transact: {code: 300, void: true, text: "only accounts with a valid certificate and certain roles may transact on this chain; see `vtchain permissions show ACCOUNT`, and ask a registrar"}
+  may_not_transact: {code: 300, void: true, text: "this account is revoked, or lacks a valid certificate with a role that may transact on this chain; see `vtchain permissions show ACCOUNT`, and ask a registrar"}
   may_not_deploy: {code: 301, void: true, text: "the sender has no role that may deploy or upgrade contracts and applications; see `vtchain permissions show ACCOUNT`"}
   may_not_register: {code: 302, void: true, text: "the sender has no role that may register assets; see `vtchain permissions show ACCOUNT`"}
   may_not_create_chain: {code: 303, void: true, text: "the sender has no role that may create chains; see `vtchain permissions show ACCOUNT`"}

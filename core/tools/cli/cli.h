@@ -134,9 +134,6 @@ struct vt_cli {
 int vt_cli_is_for_each(const struct vt_cli *cli);
 /* Runs it for one after the other. Returns 0 when all took it. */
 int vt_cli_run_for_each(struct vt_cli *cli);
-/* The same with this list of names, and with `run` in place of the command. */
-int vt_cli_run_on_chains(struct vt_cli *cli, const char *list,
-                         int (*run)(struct vt_cli *cli, void *ctx), void *ctx);
 
 /* ---- parsing (parse.c) --------------------------------------------------- */
 

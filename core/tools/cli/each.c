@@ -14,34 +14,21 @@
 
 #define NAME_MAX_BYTES 33u
 
-static int finds_its_chains(const struct vt_cli *cli)
-{
-    return vt_cli_find_option(cli->command->options, "--this-chain") != NULL;
-}
-
 int vt_cli_is_for_each(const struct vt_cli *cli)
 {
-    return ((cli->command->flags & VT_CLI_FOR_EACH) != 0 ||
-            finds_its_chains(cli)) &&
+    return (cli->command->flags & VT_CLI_FOR_EACH) != 0 &&
            strchr(vt_cli_text(cli, "chain"), ',') != NULL;
 }
 
-struct work {
-    const char *list;
-    int (*run)(struct vt_cli *cli, void *ctx);
-    void *ctx;
-};
-
 /* What became of it on one chain, as a row. */
-static int run_on(struct vt_cli *cli, const struct work *work, const char *name,
-                  struct vt_json_maker *m)
+static int run_on(struct vt_cli *cli, const char *name, struct vt_json_maker *m)
 {
     struct vt_cli_each each = {.chain = name};
     int code;
 
     cli->each = &each;
     vt_cli_forget_error(cli);
-    code = work->run(cli, work->ctx);
+    code = vt_cli_run(cli);
     if (code == VT_EXIT_OK && each.answer != NULL) {
         vt_json_put(m, NULL, each.answer);
     } else {
@@ -63,17 +50,17 @@ struct tally {
 };
 
 /* One after the other: no chain waits for another one. */
-static void run_all(struct vt_cli *cli, const struct work *work,
-                    struct vt_json_maker *m, struct tally *tally)
+static void run_all(struct vt_cli *cli, struct vt_json_maker *m,
+                    struct tally *tally)
 {
-    const char *list = work->list;
+    const char *list = vt_cli_text(cli, "chain");
     int is_json = cli->json;
     char name[NAME_MAX_BYTES];
 
     cli->json = 1;
     vt_json_open_array(m, "chains");
     while (vt_item_copy(&list, name, sizeof name) > 0) {
-        const int code = run_on(cli, work, name, m);
+        const int code = run_on(cli, name, m);
 
         tally->refused += code != VT_EXIT_OK && code != VT_EXIT_PENDING;
         tally->pending += code == VT_EXIT_PENDING;
@@ -85,31 +72,24 @@ static void run_all(struct vt_cli *cli, const struct work *work,
 
 static void print_rows(const struct vt_json *rows)
 {
-    struct vt_column columns[6] = {{"CHAIN", "chain", 0},
-                                   {"STAGE", "stage", 0},
-                                   {"HEIGHT", "height", 1},
-                                   {"TRANSACTION", "id", 0}};
-    size_t count = 4;
+    static const struct vt_column columns[] = {{"CHAIN", "chain", 0},
+                                               {"STAGE", "stage", 0},
+                                               {"HEIGHT", "height", 1},
+                                               {"TRANSACTION", "id", 0},
+                                               {"REFUSED", "error.message", 0}};
 
-    VT_JSON_FOR (row, rows) {
-        if (vt_json_at(row, "amount") != NULL) {
-            columns[count++] = (struct vt_column){"AMOUNT", "amount", 1};
-            break;
-        }
-    }
-    columns[count++] = (struct vt_column){"REFUSED", "error.message", 0};
-    (void)vt_table_array(rows, columns, count, "", stdout);
+    (void)vt_table_array(rows, columns, sizeof columns / sizeof *columns, "",
+                         stdout);
 }
 
-int vt_cli_run_on_chains(struct vt_cli *cli, const char *list,
-                         int (*run)(struct vt_cli *cli, void *ctx), void *ctx)
+int vt_cli_run_for_each(struct vt_cli *cli)
 {
     struct vt_json_maker m;
     struct vt_json *made = NULL;
     struct tally tally = {0};
 
     vt_json_begin(&m);
-    run_all(cli, &(struct work){list, run, ctx}, &m, &tally);
+    run_all(cli, &m, &tally);
     if (vt_json_end(&m, &made) != VT_OK) {
         return vt_cli_no_memory(cli);
     }
@@ -135,21 +115,4 @@ int vt_cli_run_on_chains(struct vt_cli *cli, const char *list,
                        tally.refused, tally.count,
                        tally.refused == tally.count ? "none accepted it"
                                                     : "the others accepted it");
-}
-
-static int run_command(struct vt_cli *cli, void *ctx)
-{
-    (void)ctx;
-    return vt_cli_run(cli);
-}
-
-int vt_cli_run_for_each(struct vt_cli *cli)
-{
-    if (finds_its_chains(cli)) {
-        return vt_cli_usage(cli, "give one --chain, because this command goes "
-                                 "to all chains that have the asset; "
-                                 "--this-chain limits it to that one");
-    }
-    return vt_cli_run_on_chains(cli, vt_cli_text(cli, "chain"), run_command,
-                                NULL);
 }

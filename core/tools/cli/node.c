@@ -409,7 +409,7 @@ static int can_be_stale(const char *method, const struct vt_json *params)
            vt_json_at(params, "height") == NULL && !is_listed(timeless, method);
 }
 
-void vt_cli_skip_catch_up(struct vt_cli *cli, const char *chain)
+static void note_fresh(struct vt_cli *cli, const char *chain)
 {
     const size_t used = strlen(cli->fresh_chains);
 
@@ -457,7 +457,7 @@ static int await_catch_up(struct vt_cli *cli, const char *chain)
         }
         is_halted = vt_json_bool_or(status, "halted", 0);
         if (!is_halted && vt_json_bool_or(status, "caught_up", 1)) {
-            vt_cli_skip_catch_up(cli, chain);
+            note_fresh(cli, chain);
             return 0;
         }
     } while (!is_halted && keeps_waiting(cli));

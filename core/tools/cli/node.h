@@ -30,8 +30,6 @@ int vt_cli_choose_node(struct vt_cli *cli, struct vt_context *context);
 int vt_cli_has_node_list(struct vt_cli *cli);
 /* Whether the command or --allow-stale accepts answers that are out of date. */
 int vt_cli_allows_stale(const struct vt_cli *cli);
-/* The command's further reads of this chain take the node as it is. */
-void vt_cli_skip_catch_up(struct vt_cli *cli, const char *chain);
 
 /* Returns VT_OK, VT_E_STATE if the node is halted, cut off or behind on this
  * chain, or the failure of the request. */

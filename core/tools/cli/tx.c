@@ -467,7 +467,7 @@ static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
     }
     return !send->is_free && choose_fee(cli, status, fee, tx) != 0
                ? cli->exit_code
-               : vt_cli_warn_of_loss(cli, send->chain, status, tx);
+               : vt_cli_warn_of_loss(cli, send->chain, tx);
 }
 
 static int fill_by_options(struct vt_cli *cli, const struct vt_cli_send *send,

@@ -61,10 +61,8 @@ void vt_cli_key_advice(struct vt_cli *cli, const char *from, const char *to,
         (void)snprintf(out, VT_KEY_ADVICE_SIZE,
                        ". Its original key, which may be lost or stolen, still "
                        "rules on %.40s. To replace it, the owner runs "
-                       "`vtchain account rotate --chain %.40s --key ORIGINAL "
-                       "--to NEW`; the old key signs that, and the account "
-                       "needs that chain's gas for any fee",
-                       to, to);
+                       "`vtchain account rotate` on the main chain once more",
+                       to);
     } else if (vt_json_text_or(status, "parent", "")[0] == '\0') {
         /* A key on a subchain is no reason to doubt the one elsewhere. */
         (void)snprintf(out, VT_KEY_ADVICE_SIZE,
@@ -106,67 +104,6 @@ int vt_cli_unless_withheld(struct vt_cli *cli, int code)
         return 0;
     }
     return code;
-}
-
-int vt_cli_compare_keys(struct vt_cli *cli, const char *parent,
-                        const char *chain, const struct vt_address *account,
-                        int *differ, struct vt_address *there)
-{
-    struct vt_address key;
-    int is_replaced = 0;
-    int code = vt_cli_unless_withheld(
-        cli, vt_cli_ruling_key(cli, parent, account, &is_replaced, &key));
-
-    *differ = 0;
-    if (code == 0 && is_replaced) {
-        code = vt_cli_owner_key(cli, chain, account, there);
-        *differ = code == 0 && !vt_address_eq(&key, there);
-    }
-    return code;
-}
-
-/* A subchain's ledger cannot know that the parent has replaced a key. Only a
- * command that has --other-key refuses or fails, since the user could not
- * overrule any other. A repeat must get the outcome of the first attempt. */
-static int check_key(struct vt_cli *cli, const char *chain,
-                     const struct vt_json *status, const struct vt_address *to)
-{
-    const char *parent = vt_json_text_or(status, "parent", "");
-    const int may_stop = vt_options_index(cli->options, "other_key") >= 0;
-    char advice[VT_KEY_ADVICE_SIZE];
-    struct vt_address there;
-    int differ = 0;
-    int is_repeat = 0;
-
-    if (parent[0] == '\0' || to->b[0] == 0 ||
-        (may_stop && vt_cli_flag(cli, "other_key"))) {
-        return 0;
-    }
-    /* A parent that has stopped must not stop payments on its subchain. */
-    vt_cli_skip_catch_up(cli, parent);
-    if (vt_cli_compare_keys(cli, parent, chain, to, &differ, &there) != 0 ||
-        (differ && vt_cli_find_attempt(cli, chain, &is_repeat) != 0)) {
-        if (may_stop) {
-            return cli->exit_code;
-        }
-        (void)fprintf(stderr,
-                      "warning: the recipient's keys on %s and %s could not be "
-                      "compared: %s\n",
-                      chain, parent, cli->message);
-        vt_cli_forget_error(cli);
-        return 0;
-    }
-    if (!differ || is_repeat) {
-        return 0;
-    }
-    if (may_stop) {
-        return vt_cli_refuse_other_key(cli, parent, chain, to, &there);
-    }
-    vt_cli_key_advice(cli, parent, chain, to, &there, advice);
-    (void)fprintf(stderr,
-                  "warning: the recipient has another key on %s than on %s%s\n",
-                  chain, parent, advice);
-    return 0;
 }
 
 /* ---- recipients ---------------------------------------------------------- */
@@ -311,8 +248,7 @@ void vt_cli_warn_of_prefix(struct vt_cli *cli, const char *typed)
 /* Every kind that pays on its own chain calls the recipient `to`. A move has
  * the recipient of another chain, which its command checks. */
 static int check_payment(struct vt_cli *cli, const char *chain,
-                         const struct vt_json *status, const struct vt_tx *tx,
-                         int may_stop)
+                         const struct vt_tx *tx, int may_stop)
 {
     const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
     union vt_any_record payload;
@@ -329,9 +265,6 @@ static int check_payment(struct vt_cli *cli, const char *chain,
             continue;
         }
         memcpy(&to, payload.bytes + field->offset, sizeof to);
-        if (check_key(cli, chain, status, &to) != 0) {
-            return cli->exit_code;
-        }
         /* A payment within the sender's scheme needs no further request. */
         if (to.b[0] != tx->sender.b[0]) {
             return check_recipient(cli, chain, &to, may_stop);
@@ -464,18 +397,18 @@ static int runs_untried(const struct vt_cli *cli, const struct vt_tx *tx)
 }
 
 int vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
-                        const struct vt_json *status, const struct vt_tx *tx)
+                        const struct vt_tx *tx)
 {
     struct vt_tx_compound compound;
     struct vt_tx action;
 
-    if (check_payment(cli, chain, status, tx, runs_untried(cli, tx)) != 0) {
+    if (check_payment(cli, chain, tx, runs_untried(cli, tx)) != 0) {
         return cli->exit_code;
     }
     if (tx->kind == VT_TX_COMPOUND &&
         vt_tx_compound_decode(tx->payload, &compound) == VT_OK) {
         while (vt_compound_take(tx, &compound.actions, &action)) {
-            if (check_payment(cli, chain, status, &action, 0) != 0) {
+            if (check_payment(cli, chain, &action, 0) != 0) {
                 return cli->exit_code;
             }
         }

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * tx_warnings.h - warnings before a transaction that would lose or strand
- * funds. They go to stderr, also with --json or --quiet. Except for keys, what
- * the node cannot answer gives no warning. Arguments are borrowed. Thread:
- * main.
+ * funds. They go to stderr, also with --json or --quiet. What the node cannot
+ * answer gives no warning. Arguments are borrowed. Thread: main.
  */
 #ifndef VT_CLI_TX_WARNINGS_H
 #define VT_CLI_TX_WARNINGS_H
@@ -29,21 +28,9 @@ const char *vt_cli_recipient_text(enum vt_cli_recipient verdict);
 void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
                               const struct vt_address *to);
 
-/* With this option, a command refuses to pay an account that has replaced its
- * key on the parent chain and has another one here. Other commands warn. */
-#define OTHER_KEY                                                              \
-    FLAG("other_key", "send although the recipient has replaced its key only " \
-                      "on the parent chain")
-
 /* Takes the result of a request, and forgets the error if the node denies it or
  * does not run the chain. */
 int vt_cli_unless_withheld(struct vt_cli *cli, int code);
-/* Sets *differ if the account has replaced its key on the parent and has
- * another one, *there, on the subchain. A parent that the node withholds counts
- * as no. Returns 0 or the exit code of any other failure. */
-int vt_cli_compare_keys(struct vt_cli *cli, const char *parent,
-                        const char *chain, const struct vt_address *account,
-                        int *differ, struct vt_address *there);
 
 #define VT_KEY_ADVICE_SIZE 512u
 /* Continues a message that the account has another key on `to`, namely `there`,
@@ -69,11 +56,10 @@ void vt_cli_warn_of_prefix(struct vt_cli *cli, const char *typed);
 void vt_cli_warn_of_closed_origin(const struct vt_json *asset);
 
 /* Gives every warning for a transaction, which has its sender and payload.
- * `status` is the chain's answer to chain.status. Returns 0, or an exit code
- * for a payment that the chain would refuse and charge for, or that a replaced
- * key could take. */
+ * Returns 0, or an exit code for a payment that the chain would refuse and
+ * charge for. */
 int vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
-                        const struct vt_json *status, const struct vt_tx *tx);
+                        const struct vt_tx *tx);
 /* If the executed transaction has retired a contract, lists what that holds. */
 void vt_cli_warn_of_remains(struct vt_cli *cli, const char *chain,
                             struct vt_view raw);

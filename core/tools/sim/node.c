@@ -27,6 +27,9 @@ vt_status vt_sim_node_start(struct sim_node *node, struct vt_err *err)
         .signer = &node->signer,
         .log = {&vt_sim_disk_table, vt_sim_disk_db(node->log)},
         .votes = vt_sim_vote_store(node),
+        .main_chains = c->args->main_chains == NULL
+                           ? NULL
+                           : c->args->main_chains[node->index],
         .canonical = vt_buf_view(&c->canonical),
     };
     vt_status status;

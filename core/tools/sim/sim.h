@@ -90,6 +90,7 @@ struct vt_sim_args {
                          struct vt_buf *ini);
     void (*on_event)(void *ctx, struct sim_node *node,
                      const struct vt_chain_event *event);
+    struct vt_main_chains *const *main_chains; /* of each node; may be NULL */
     /* Called every few events with the counters so far; may be NULL. */
     void (*progress)(void *ctx, const struct vt_sim_result *so_far);
     void *progress_ctx;

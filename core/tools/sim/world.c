@@ -184,6 +184,7 @@ static void hear(struct sim_node *node, const struct vt_chain_event *event)
         (void)vt_sim_escapes(node);
         break;
     case VT_CHAIN_DROPPED:
+    case VT_CHAIN_DECIDED:
         break;
     case VT_CHAIN_ALARM:
         vt_sim_say(c, "%s ALARM %s", node->name, event->text);

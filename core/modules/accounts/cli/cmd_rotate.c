@@ -11,7 +11,8 @@
 
 #define CHAIN_LIST_MAX 16384u
 
-/* Runs the command again for each chain of the node. */
+/* Runs the command again for each chain of the node. A subchain that follows
+ * its parent has the new key by its turn. */
 static int run_on_all_chains(struct vt_cli *cli)
 {
     SCOPED_BUF names = VT_BUF_INIT(CHAIN_LIST_MAX);
@@ -74,7 +75,7 @@ static int accept_as(struct vt_cli *cli, const char *name,
     if (vt_cli_send_as(cli, send, key) != 0) {
         return cli->exit_code;
     }
-    if (!vt_cli_flag(cli, "dry_run")) {
+    if (!vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "unsigned")) {
         vt_cli_remember_account(cli, name, key, account);
     }
     return 0;
@@ -152,7 +153,6 @@ static int vt_cmd_account_rotate(struct vt_cli *cli)
     struct vt_address account;
     struct vt_address current;
     struct vt_address key;
-    int signs_both;
     int code;
 
     if (is_for_all_chains(cli)) {
@@ -168,21 +168,14 @@ static int vt_cmd_account_rotate(struct vt_cli *cli)
     if (vt_address_eq(&current, &key)) {
         return say_owned(cli, &account, &key);
     }
-    signs_both = can_sign_both(cli);
-    code = signs_both ? offer_and_accept(cli, &account, &key)
-                      : offer(cli, &account, &key);
+    code = can_sign_both(cli) ? offer_and_accept(cli, &account, &key)
+                              : offer(cli, &account, &key);
     if (code == 0) {
         vt_cli_note(cli,
                     "the old key still signs for multisig lists and other "
-                    "accounts that have listed it, and contracts still "
-                    "accept its signatures; ask their owners to remove it");
-    }
-    if (code == 0 && signs_both) {
-        vt_cli_note(cli,
-                    "the key has changed on %s only; --all-chains changes it "
-                    "on the others. Guardians and limited keys stay, so review "
-                    "them with `vtchain account keys`",
-                    vt_cli_chain(cli));
+                    "accounts that have listed it; ask their owners to remove "
+                    "it. Guardians stay, so review them with `vtchain account "
+                    "keys`");
     }
     return code;
 }
@@ -215,7 +208,10 @@ static int vt_cmd_account_accept(struct vt_cli *cli)
     return accept_as(cli, name, &key, NULL, &account);
 }
 
-#define ALL_CHAINS FLAG("all_chains", "do it on every chain of the node")
+#define ALL_CHAINS                                                             \
+    FLAG(                                                                      \
+        "all_chains",                                                          \
+        "also on the node's subchains where the account has a key of its own")
 
 const struct vt_cli_command vt_cli_rotate_commands[] = {
     {.path = "account rotate",
@@ -223,8 +219,8 @@ const struct vt_cli_command vt_cli_rotate_commands[] = {
      .details =
          "The account offers itself to the new key, which then accepts. If "
          "both keys are here, this command does both. Otherwise, and for a "
-         "multisig list, the new key runs `account accept`. Each chain has "
-         "its own record of an account's keys.",
+         "multisig list, the new key runs `account accept`. The new key "
+         "then rules on every subchain too, and limited keys end.",
      .options = {TX_OPTIONS, ALL_CHAINS,
                  OPTION("to", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL, "KEY",
                         VT_COMPLETE_KEY,

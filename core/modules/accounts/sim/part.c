@@ -4,8 +4,9 @@
  * or limited key of other accounts. Clients sign with an account's current key,
  * so the other parts go on using rotated accounts, and nothing needs a drain.
  */
-#include "modules/accounts/accounts.h"
+#include "modules/accounts/sim/part.h"
 
+#include "modules/accounts/accounts.h"
 #include "modules/moves/sim/part.h"
 #include "modules/permissions/sim/part.h"
 #include "sim/parts.h"
@@ -184,15 +185,15 @@ static void defend_while_excluded(struct vt_lsim_chain *c)
 const struct vt_lsim_generator vt_key_offer_generators[] = {
     {"offer-key", WHO, .run = offer_key, .rarity = 1}, {0}};
 const struct vt_lsim_generator vt_key_accept_generators[] = {
-    {"rotate-key", WHO, .run = rotate}, {0}};
+    {"rotate-key", WHO, rotate, VT_ON_PARENT, 0}, {0}};
 const struct vt_lsim_generator vt_guardians_set_generators[] = {
     {"set-guardians", "by:user", .run = set_guardians, .rarity = 1}, {0}};
 const struct vt_lsim_generator vt_recovery_approve_generators[] = {
-    {"recover-account", "by:dave key:user wait:yes|yes|no", .run = recover,
-     .rarity = 1},
+    {"recover-account", "by:dave key:user wait:yes|yes|no", recover,
+     VT_ON_PARENT, 1},
     {0}};
 const struct vt_lsim_generator vt_recovery_cancel_generators[] = {
-    {"object-to-recovery", "by:dave key:user", .run = object, .rarity = 1},
+    {"object-to-recovery", "by:dave key:user", object, VT_ON_PARENT, 1},
     {"defend-while-excluded", "", defend_while_excluded, VT_ON_PARENT, 6},
     {0}};
 const struct vt_lsim_generator vt_key_limit_generators[] = {
@@ -232,8 +233,8 @@ static void check_signer(struct vt_lsim_chain *c,
     }
 }
 
-static void take_over(struct vt_lsim_chain *c, struct owner *owner,
-                      const struct vt_address *key)
+static void check_offer(struct vt_lsim_chain *c, const struct owner *owner,
+                        const struct vt_address *key)
 {
     const int is_due =
         vt_address_eq(key, &owner->approved) && c->time_ms >= owner->due_ms;
@@ -241,12 +242,26 @@ static void take_over(struct vt_lsim_chain *c, struct owner *owner,
     if (!is_due && !vt_address_eq(key, &owner->offered)) {
         vt_lsim_violation(c, "unauthorised: an early recovery on %s", c->name);
     }
-    if (is_due) {
-        memset(owner->limited, 0, sizeof owner->limited);
-    }
-    owner->limited[actor_of(c, key)] = (struct allowance){0};
-    owner->key = *key;
-    owner->offered = owner->approved = vt_address_black_hole;
+}
+
+void vt_accounts_sim_replace_key(struct vt_lsim_chain *c,
+                                 const struct vt_address *account,
+                                 const struct vt_address *key)
+{
+    struct model *m = vt_lsim_data(c, &vt_accounts_sim);
+
+    m->owners[actor_of(c, account)] = (struct owner){.key = *key};
+    vt_moves_sim_note_key(c, account, key);
+}
+
+void vt_accounts_sim_end_key(struct vt_lsim_chain *c,
+                             const struct vt_address *account,
+                             const struct vt_address *key)
+{
+    struct model *m = vt_lsim_data(c, &vt_accounts_sim);
+
+    m->owners[actor_of(c, account)].limited[actor_of(c, key)] =
+        (struct allowance){0};
 }
 
 /* No account lists a key that another one has replaced. */
@@ -294,8 +309,8 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         check_listed(c, m, &o->tx->sender, key);
         owner->offered = *key;
     } else if (o->kind == VT_TX_KEY_ACCEPT) {
-        take_over(c, owner, key);
-        vt_moves_sim_note_key(c, o->tx);
+        check_offer(c, owner, key);
+        vt_accounts_sim_replace_key(c, &o->tx->sender, key);
     } else if (o->kind == VT_TX_RECOVERY_APPROVE) {
         predict_approval(c, m, o->payload);
     } else if (o->kind == VT_TX_GUARDIANS_SET ||
@@ -307,7 +322,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
             (struct allowance){limit->budgets[0].amount.lo,
                                limit->budgets[1].amount.lo, limit->expires_ms};
     } else if (o->kind == VT_TX_KEY_REVOKE) {
-        owner->limited[actor_of(c, key)] = (struct allowance){0};
+        vt_accounts_sim_end_key(c, &o->tx->sender, key);
     }
 }
 

@@ -99,7 +99,7 @@ example object
 same "$(keys_of alice .recovery_key)" null "the recovery after an objection"
 refused key_holds_office account rotate --to spare --key alice
 
-# A rotation drops what the old key has queued, and holds on one chain only.
+# A rotation drops what the old key has queued.
 expect 0 vtchain tx send "$bob" 1 --key carol --nonce 2 --wait received --json
 queued=$(json .id)
 example rotate
@@ -126,34 +126,9 @@ refused replaced_key account limit "$carol" BVC=1 --for 1d --key alice
 expect 0 vtchain tx send "$bob" 1 --key spare --request-id once
 expect 0 vtchain tx send "$bob" 1 --key spare --request-id once --json
 same "$(json .repeated)" true "a repeat under the new key"
-same "$(keys_of "$carol" .key trade)" "$(vtchain key address carol --subchain)" "the key on trade"
-refused other_key move send "$carol" 1 --to-chain trade --key spare
-expect 0 vtchain move send "$carol" 1 --to-chain trade --key spare --other-key --dry-run
-refused other_key move send "$carol" 1 --to-chain trade --key alice
-has "$out" "the recipient has another key on trade than on main" "the old key signs" gas
-expect 0 vtchain move send "$carol" 1 --to-chain trade --key alice --other-key --dry-run
-refused refused_by_some account rotate --to spare --key carol --all-chains
-has "$out" no_fee_funds
-refused other_key tx send "$carol" 1 TGAS --key alice --chain trade
-has "$out" "account rotate --chain trade --key ORIGINAL --to NEW" --other-key
-refused other_key tx send "$carol" 1 TGAS --key alice --chain trade --sponsor "$bob"
-printf 'to,amount,asset\n%s,1,TGAS\n%s,1,TGAS\n' "$bob" "$carol" >wages.csv
-expect 4 vtchain tx import wages.csv --key alice --chain trade --yes
-has "$out$err" "wages.csv:3" "another key rules here"
-expect 0 vtchain tx import wages.csv --key alice --chain trade --other-key --dry-run
-refused refused_by_some tx send "$carol" 1 --key alice --chain main,trade
-same "$(json '[.. | .chains? // empty | .[].error.code] | tostring')" '[null,"other_key"]' "the refusals"
-expect 0 vtchain tx send "$carol" 1 TGAS --key alice --chain trade --other-key --request-id gas
-expect 0 vtchain tx send "$carol" 1 TGAS --key alice --chain trade --request-id gas --json
-same "$(json .repeated)$err" true "a repeat without --other-key"
-refused other_key tx send "$carol" 1 TGAS --key alice --chain trade --request-id new
-has "$out" "this attempt was not sent" "keep the request id"
-expect 0 python3 "$VT_TEST_SRC_DIR/core/modules/accounts/tests/unread_keys.py" "$VTCHAIN_NODE" "$carol"
-# Rows that were paid keep their outcome.
-expect 0 vtchain tx import wages.csv --key alice --chain trade --other-key --yes
-expect 0 vtchain tx import wages.csv --key alice --chain trade --yes
-has "$out" "every row is done"
-expect 0 vtchain account rotate --to spare --key carol --all-chains
+# The subchains follow, so that nothing is left to do there.
+expect 0 vtchain account rotate --to spare --key carol --all-chains --json
+same "$(json '[.chains[].repeated] | all')" true "the rotation on all chains"
 same "$(keys_of "$carol" .key trade)" "$(vtchain key show spare --json | jq -r .subchain_address)" \
     "the key on all chains"
 expect 0 vtchain move send "$carol" 1 --to-chain trade --key spare --dry-run
@@ -178,7 +153,7 @@ END
     expect 0 vtchain chain create "$name" --genesis "$name.ini" --validators node1 --key alice
     until_true 60 vtchain move list --to-chain "$name"
 done
-# The sender's new key completes a transfer where it does not rule the account.
+refused decided_on_main account rotate --to second --key spare --chain gold
 expect 0 vtchain move send "$bob" 1 --to-chain silver --key spare
 
 # A recovery, to a key of another scheme.
@@ -219,37 +194,28 @@ done
 client=$(vtchain key address client)
 to_zinc=$(vtchain move send "$client" 1 --to-chain zinc --key alice --dry-run)
 to_silver=$(vtchain move send "$client" 1 --to-chain silver --key bob --dry-run)
+# The main chain has not seen this account, so its key can give it away on a subchain.
+expect 0 vtchain account rotate --to thief --key client --chain silver
 expect 0 vtchain account rotate --to fresh --key client
 expect 0 vtchain tx submit "$to_zinc"
-refused other_key move finish 0 --to-chain zinc --key alice
-has "$out" "account rotate --chain zinc" "refunds it after its deadline"
-expect 0 vtchain move list --to-chain zinc --json
-same "$(json '.[0] | .state + " " + .reason')" "pending other_key" "the transfer to the original key"
-refused other_key move send "$client" 1 --to-chain zinc --key alice
-has "$out" "account rotate --chain zinc"
+expect 0 vtchain move finish 0 --to-chain zinc --key alice
+has "$out" arrived
 
-# The old key gives the account away on a subchain, so no rotation is advised.
-expect 0 vtchain account rotate --to thief --key client --chain silver
+# Nothing crosses to the other key, and no rotation is advised.
 expect 0 vtchain tx submit "$to_silver"
 for command in "finish 3" "send $client 1"; do
     expect 1 sh -c "vtchain move $command --to-chain silver --key alice"
     has "$err" "somebody else's key rules there"
     same "$(echo "$err" | grep -c 'rotate\|completes')" 0 "the advice of move $command"
 done
-refused other_key tx send "$client" 1 BVC@main --chain silver --key bob --dry-run
-has "$out" "the recipient has another key on silver than on main"
 refused other_key move send "$client" 1 --asset BVC@main --chain silver --to-chain main --key bob
 has "$out" "another key on main than on silver. Pay another address"
 
-# A copy shows its issuer, and an issue looks at the keys as a payment does.
+# A copy shows its issuer.
 expect 0 vtchain asset register DEP --controls freeze --key alice
 expect 0 vtchain asset approve-chain gold "$alice/DEP" --key alice
-expect 0 vtchain asset sync "$alice/DEP" --to-chain gold --key alice
 expect 0 vtchain asset show "$alice/DEP" --chain gold
 same "$(echo "$out" | sed -n 's/^issuer  *//p')" "$(vtchain key address alice --subchain)" "the copy's issuer"
-expect 0 vtchain asset register PTS --chain gold --key alice
-refused other_key asset issue "$client" 1 "$alice/PTS" --chain gold --key alice
-expect 0 vtchain asset issue "$client" 1 "$alice/PTS" --chain gold --key alice --other-key
 
 # A multisig changes its members.
 expect 0 vtchain key multisig board bob till --threshold 2
@@ -258,7 +224,9 @@ board=$(vtchain key address board)
 expect 0 vtchain account rotate --to council --key board --unsigned offer
 sign_by offer bob till
 expect 0 vtchain account accept --account board --key council --unsigned acceptance
+same "$(vtchain key address council)" "$(own_address council)" "the list before it has signed"
 sign_by acceptance second third
+expect 0 vtchain account accept --account board --key council
 same "$(keys_of "$board" .key)" "$(own_address council)" "the list that rules"
 same "$(vtchain key address council)" "$board" "the address of the new list"
 

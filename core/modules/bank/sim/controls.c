@@ -328,12 +328,11 @@ static struct vt_bank_model_asset *as_role(struct vt_lsim_chain *c,
     return a;
 }
 
-static void predict_control(struct vt_lsim_chain *c,
-                            const struct vt_lsim_outcome *o)
+void vt_bank_sim_decide(struct vt_lsim_chain *c,
+                        const struct vt_tx_asset_control *p)
 {
-    const struct vt_tx_asset_control *p = o->payload;
     const uint32_t control = act_controls[p->act];
-    struct vt_bank_model_asset *a = as_role(c, o, &p->asset, control);
+    struct vt_bank_model_asset *a = vt_bank_sim_asset(c, &p->asset);
     const uint32_t user =
         vt_address_find(c->actors, VT_LSIM_USERS, &p->address);
 
@@ -344,6 +343,7 @@ static void predict_control(struct vt_lsim_chain *c,
     } else if (user != UINT32_MAX) {
         a->holders[user].is_allowed = p->act == VT_DECISION_ALLOW;
     }
+    lock_funds(c, 0);
 }
 
 static void predict_assign(struct vt_lsim_chain *c,
@@ -392,7 +392,10 @@ static void predict_issuer(struct vt_lsim_chain *c,
         a->controls = p->controls;
         a->holders[user_at(c, &a->issuer)].is_allowed = 1;
     } else if (o->kind == VT_TX_ASSET_CONTROL) {
-        predict_control(c, o);
+        const struct vt_tx_asset_control *p = o->payload;
+
+        (void)as_role(c, o, &p->asset, act_controls[p->act]);
+        vt_bank_sim_decide(c, p);
     } else if (o->kind == VT_TX_ASSET_CLAWBACK) {
         const struct vt_tx_asset_clawback *p = o->payload;
 

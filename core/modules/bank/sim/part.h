@@ -35,6 +35,10 @@ struct vt_bank_model_asset *vt_bank_sim_asset(struct vt_lsim_chain *c,
 enum vt_lsim_actor vt_bank_sim_issuer(struct vt_lsim_chain *c,
                                       const struct vt_hash *id);
 
+/* Applies a decision that has come from the asset's issuing chain. */
+void vt_bank_sim_decide(struct vt_lsim_chain *c,
+                        const struct vt_tx_asset_control *p);
+
 /* The share of controls.c in the hooks of the part. */
 void vt_bank_sim_predict_controls(struct vt_lsim_chain *c,
                                   const struct vt_lsim_outcome *o);

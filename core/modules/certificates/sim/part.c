@@ -92,6 +92,18 @@ uint32_t vt_lsim_revoke(struct vt_lsim_chain *c, enum vt_lsim_actor actor)
                         &c->actors[actor]);
 }
 
+/* The other parts expect every user to be able to transact. */
+void vt_lsim_reinstate(struct vt_lsim_chain *c, enum vt_lsim_actor actor)
+{
+    uint8_t chains;
+
+    vt_lsim_settle(c);
+    if (vt_revoked_account_load(c->store, &c->actors[actor], &chains) &&
+        (chains & VT_REVOKED_HERE) != 0) {
+        (void)vt_lsim_enroll(c, actor);
+    }
+}
+
 static void enroll(struct vt_lsim_chain *c)
 {
     const struct vt_tx_enrollment p =
@@ -109,6 +121,7 @@ static void revoke_account(struct vt_lsim_chain *c)
     }
     (void)vt_lsim_offer(c, model_of(c)->registrar, VT_TX_ACCOUNT_REVOCATION,
                         &account);
+    vt_lsim_reinstate(c, vt_lsim_user(c, "account"));
 }
 
 static struct vt_tx_registrars chosen_registrar(struct vt_lsim_chain *c)

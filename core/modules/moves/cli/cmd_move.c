@@ -14,7 +14,6 @@
 #include "cli/tx.h"
 #include "cli/tx_warnings.h"
 #include "modules/moves/cli/attested.h"
-#include "modules/moves/cli/copies.h"
 #include "modules/moves/cli/journey.h"
 #include "modules/moves/cli/legs.h"
 #include "modules/moves/moves.h"
@@ -412,8 +411,6 @@ static int vt_cmd_move_send(struct vt_cli *cli)
         (vt_cli_move_check_recipient(cli, j.to, &p.to) != 0 ||
          check_keys(cli, &legs, &p.to) != 0 ||
          vt_cli_move_check_open(cli, &legs) != 0 ||
-         vt_cli_move_check_controls(cli, &legs, has_sender ? &sender : NULL,
-                                    &p.to) != 0 ||
          vt_cli_move_check_attesters(cli, &legs.at[legs.count - 1]) != 0)) {
         return cli->exit_code;
     }

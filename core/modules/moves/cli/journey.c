@@ -12,7 +12,7 @@
 #include "cli/table.h"
 #include "cli/tx_warnings.h"
 #include "ledger/state.h"
-#include "modules/moves/cli/copies.h"
+#include "modules/moves/cli/legs.h"
 #include "modules/moves/moves.h"
 #include "net/loop.h"
 
@@ -200,17 +200,6 @@ static int show(struct vt_cli *cli, const struct vt_journey *j, int is_there)
     return say(cli, is_there ? j->to : j->from, &p);
 }
 
-int vt_journey_ask_attestation(struct vt_cli *cli, const struct vt_journey *j)
-{
-    return show(cli, j, 0);
-}
-
-int vt_journey_is_attested(struct vt_cli *cli, const struct vt_journey *j,
-                           uint64_t height, int *out)
-{
-    return ask_flag(cli, j, 1, height, "vouched", out);
-}
-
 /* The last step, with a proof of one chain's state on the other, once members
  * vouch for it there. */
 static int carry_proof(struct vt_cli *cli, struct vt_journey *j, int is_back)
@@ -280,17 +269,12 @@ static int look(struct vt_cli *cli, struct vt_journey *j, const char **out)
         code = vt_cli_bad_answer(cli, "move.list", &err);
     }
     *out = is_over ? "returned" : NULL;
-    if (vt_json_bool_or(row, "controlled", 0) && vt_hash_is_zero(&j->asset)) {
-        j->needs_controls =
-            vt_json_get_hash(row, "asset", &j->asset, NULL) == VT_OK;
-    }
     vt_json_free(rows);
     return code;
 }
 
 /* One step further. What another one did meanwhile is no failure, and neither
- * is a state that is older than the transfer or the approval of its
- * destination. */
+ * is a state that is older than the transfer or than its asset's controls. */
 static int step(struct vt_cli *cli, struct vt_journey *j)
 {
     int is_back = (uint64_t)vt_clock_wall_ms() > j->until_ms;
@@ -301,15 +285,7 @@ static int step(struct vt_cli *cli, struct vt_journey *j)
         *has_asked = 1;
         return show(cli, j, 1);
     }
-    if (j->needs_controls && !is_back) {
-        int is_done = 0;
-
-        code = vt_cli_controls_carry(cli, j, &is_done);
-        j->needs_controls = !is_done;
-    }
-    if (is_back || !j->needs_controls) {
-        code = carry_proof(cli, j, is_back);
-    }
+    code = carry_proof(cli, j, is_back);
     if (code != 0 && strcmp(cli->code, "not_found") == 0 && !*has_asked) {
         *has_asked = 1; /* the node was started since */
         return show(cli, j, is_back);
@@ -319,7 +295,7 @@ static int step(struct vt_cli *cli, struct vt_journey *j)
                    strcmp(cli->code, "move_early") == 0 ||
                    strcmp(cli->code, "bad_proof") == 0 ||
                    strcmp(cli->code, "not_vouched") == 0 ||
-                   strcmp(cli->code, "chain_not_approved") == 0 ||
+                   strcmp(cli->code, "controls_missing") == 0 ||
                    strcmp(cli->code, "not_found") == 0
                ? 0
                : code;

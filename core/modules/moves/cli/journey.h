@@ -27,9 +27,6 @@ struct vt_journey {
     const struct vt_cargo *cargo;     /* NULL in `move finish` */
     const struct vt_address *sender;  /* NULL if it is not known */
     int is_sent;                      /* The amount has left `from`. */
-    struct vt_hash asset;             /* its id on `from`, if it has controls */
-    int needs_controls;               /* They may differ on `to`. */
-    uint64_t controls_height;         /* No lower state may prove them. */
     int is_taken_over;  /* A third key rules the recipient on `to`. */
     const char *closed; /* `from` or `to`, if that is known to be closed */
     /* For a route of several legs: */
@@ -49,11 +46,6 @@ int vt_journey_open(struct vt_cli *cli, struct vt_journey *j);
  * has paid that number already, because the source was rolled back. */
 int vt_journey_is_number_used(struct vt_cli *cli, struct vt_journey *j,
                               int *out);
-/* Asks the validators to attest the state of `from` on `to`, and tells whether
- * they have done so for a height. */
-int vt_journey_ask_attestation(struct vt_cli *cli, const struct vt_journey *j);
-int vt_journey_is_attested(struct vt_cli *cli, const struct vt_journey *j,
-                           uint64_t height, int *out);
 /* Fails if the transfer names a key that keeps it from arriving. What the node
  * cannot tell is no failure. */
 int vt_journey_check_key(struct vt_cli *cli, struct vt_journey *j);

@@ -5,7 +5,9 @@
  */
 #include "modules/moves/cli/legs.h"
 
+#include "base/bytes.h"
 #include "cli/acting.h"
+#include "cli/hooks.h"
 #include "cli/node.h"
 #include "cli/scoped.h"
 #include "cli/tx.h"
@@ -221,4 +223,13 @@ int vt_cli_move_check_recipient(struct vt_cli *cli, const char *chain,
         vt_cli_warn_of_recipient(cli, chain, to);
     }
     return 0;
+}
+
+/* An id also names a chain that the node does not run. */
+int vt_cli_read_destination(struct vt_cli_form *form, const char *text,
+                            void *out)
+{
+    return vt_hex_decode(text, strlen(text), out, VT_HASH_LEN) == 0
+               ? 0
+               : vt_cli_chain_id(form->cli, text, out);
 }

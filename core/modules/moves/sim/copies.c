@@ -7,6 +7,7 @@
 
 #include "modules/moves/moves.h"
 #include "modules/moves/sim/model.h"
+#include "modules/moves/sim/part.h"
 
 #define DEADLINE_MS 3000u
 
@@ -85,67 +86,20 @@ void vt_lsim_predict_destination(struct vt_lsim_chain *c,
     }
 }
 
-static void check_gain(struct vt_lsim_chain *c, const struct vt_address *before,
-                       const struct vt_address *after)
+struct vt_hash vt_moves_sim_add_copy(struct vt_lsim_chain *c,
+                                     const struct vt_hash *asset)
 {
-    const struct vt_address key = vt_lsim_key_of(c->parent, after);
+    const struct vt_lsim_asset *source = vt_lsim_find_asset(c->parent, asset);
+    struct vt_hash id;
 
-    vt_lsim_require_key(
-        c, vt_address_eq(before, after) || vt_lsim_key_rules(c, after, &key),
-        after, "a role");
-}
-
-/* The model keeps no history, so it takes the controls from the proof.
- * sync_controls() compares them with those of the source's model. */
-void vt_lsim_predict_sync(struct vt_lsim_chain *c,
-                          const struct vt_tx_controls_sync *p)
-{
-    const struct vt_lsim_asset *source =
-        c->parent == NULL ? NULL : vt_lsim_find_asset(c->parent, &p->asset);
-    struct vt_asset_controls proven = {0};
-    struct vt_bank_model_asset *a;
-    struct vt_view value;
-    struct vt_hash root;
-    struct vt_hash key;
-    int is_present = 0;
-
-    vt_asset_controls_key(&p->asset, &key);
-    if (source == NULL ||
-        vt_state_proof_root(p->controls_proof, &root) != VT_OK ||
-        vt_state_check_proof(&root, VT_LEDGER_LOG, &key, p->controls_proof,
-                             &is_present, &value) != VT_OK ||
-        !is_present || vt_asset_controls_decode(value, &proven) != VT_OK) {
-        vt_lsim_violation(c, "unauthorised: %s took unproven controls",
+    vt_moved_asset(&c->parent->id, asset, &id);
+    if (source == NULL || !vt_lsim_moves_of(c)->was_approved) {
+        vt_lsim_violation(c, "leak: %s heard of an asset that may not go there",
                           c->name);
-        return;
+    } else {
+        vt_lsim_add_asset(c, &id, source->name, source);
     }
-    vt_moved_asset(&p->chain, &p->asset, &key);
-    is_present = vt_lsim_find_asset(c, &key) != NULL;
-    vt_lsim_add_asset(c, &key, source->name, source);
-    a = vt_bank_sim_asset(c, &key);
-    a->controls = proven.controls & (is_present ? a->controls : UINT32_MAX);
-    if (a->controls != 0 && !vt_lsim_moves_of(c)->was_approved) {
-        vt_lsim_violation(c, "unauthorised: %s took controls without approval",
-                          c->name);
-    }
-    for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
-        const struct vt_address role = vt_controls_role(&proven, control);
-
-        if ((a->controls & control) != 0) {
-            check_gain(c, &a->roles[control], &role);
-        }
-        a->roles[control] = role;
-    }
-    if (a->controls != 0) {
-        check_gain(c, &a->issuer, &proven.issuer);
-    }
-    for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
-        a->holders[user].is_allowed |=
-            !vt_address_eq(&a->issuer, &proven.issuer) &&
-            vt_address_eq(&c->actors[user], &proven.issuer);
-        a->holders[user].locked = 0;
-    }
-    a->issuer = proven.issuer;
+    return id;
 }
 
 /* ---- generators ---------------------------------------------------------- */
@@ -175,42 +129,29 @@ static enum vt_lsim_actor officer_of(struct vt_lsim_chain *c,
                               : (enum vt_lsim_actor)user;
 }
 
+/* Validators relay the controls, so a proof of them comes too late. */
 static void sync_controls(struct vt_lsim_chain *c)
 {
     const struct deposit d = deposit_of(c);
-    const struct vt_bank_model_asset *source;
-    const struct vt_bank_model_asset *copy;
-    int is_same;
 
     vt_lsim_settle(c->parent);
-    if (vt_lsim_find_asset(c->parent, &d.there) == NULL ||
-        vt_lsim_relay_controls(c->parent, c, &d.there) != VT_TX_DONE) {
-        return;
-    }
-    source = vt_bank_sim_asset(c->parent, &d.there);
-    copy = vt_bank_sim_asset(c, &d.here);
-    is_same = source->controls == copy->controls &&
-              vt_address_eq(&source->issuer, &copy->issuer);
-    for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
-        is_same &= (source->controls & control) == 0 ||
-                   officer_of(c->parent, &d.there, control) ==
-                       officer_of(c, &d.here, control);
-    }
-    if (!is_same) {
-        vt_lsim_violation(c, "wrong controls: %s has not followed %s", c->name,
-                          c->parent->name);
+    if (vt_lsim_find_asset(c->parent, &d.there) != NULL &&
+        vt_lsim_moves_of(c)->was_approved && vt_lsim_await_parent(c) &&
+        vt_lsim_relay_controls(c->parent, c, &d.there) == VT_TX_DONE) {
+        vt_lsim_violation(c, "control ignored: %s took a proof of controls",
+                          c->name);
     }
 }
 
-static void decide(struct vt_lsim_chain *c, const struct vt_hash *asset,
-                   enum vt_decision_kind act, struct vt_address account)
+static uint32_t decide(struct vt_lsim_chain *c, const struct vt_hash *asset,
+                       enum vt_decision_kind act, struct vt_address account)
 {
     const uint32_t control = act <= VT_DECISION_UNFREEZE ? VT_CONTROL_FREEZE
                              : act <= VT_DECISION_DISALLOW
                                  ? VT_CONTROL_ALLOWLIST
                                  : VT_CONTROL_PAUSE;
 
-    (void)vt_lsim_send(
+    return vt_lsim_send(
         c, officer_of(c, asset, control), VT_TX_ASSET_CONTROL,
         &(struct vt_tx_asset_control){.act = act,
                                       .asset = *asset,
@@ -253,11 +194,8 @@ static void move_controlled(struct vt_lsim_chain *c)
     if (vt_lsim_is(c, "approve", "yes") && !vt_lsim_moves_of(c)->is_approved) {
         approve(c, &d.there);
     }
-    if (vt_lsim_find_asset(c, &d.here) == NULL) {
-        sync_controls(c);
-    }
     if (vt_lsim_is(c, "allow", "yes")) {
-        decide(c, &d.here, VT_DECISION_ALLOW, p.to);
+        (void)decide(c->parent, &d.there, VT_DECISION_ALLOW, p.to);
     }
     p.until_ms = vt_lsim_now_ms(c) + DEADLINE_MS;
     if (vt_lsim_offer(from, vt_lsim_user(c, "by"), VT_TX_MOVE, &p) ==
@@ -271,8 +209,10 @@ static void control_copy(struct vt_lsim_chain *c)
 {
     const struct deposit d = deposit_of(c);
 
-    decide(c, &d.here, (enum vt_decision_kind)vt_lsim_number(c, "act"),
-           vt_lsim_address(c, "of"));
+    if (decide(c, &d.here, (enum vt_decision_kind)vt_lsim_number(c, "act"),
+               vt_lsim_address(c, "of")) == VT_TX_DONE) {
+        vt_lsim_violation(c, "unauthorised: %s decided about a copy", c->name);
+    }
 }
 
 static void claw_back_copy(struct vt_lsim_chain *c)
@@ -300,14 +240,3 @@ const struct vt_lsim_generator vt_asset_destination_generators[] = {
     {"choose-destination", "act:approve|approve|revoke", choose_destination,
      VT_ON_SUBCHAIN, 2},
     {0}};
-
-/* The bank's drain gives up the controls on the parent. */
-void vt_lsim_copies_drain(struct vt_lsim_chain *c)
-{
-    const struct deposit d = deposit_of(c);
-
-    if (vt_bank_sim_asset(c, &d.here)->controls !=
-        vt_bank_sim_asset(c->parent, &d.there)->controls) {
-        sync_controls(c);
-    }
-}

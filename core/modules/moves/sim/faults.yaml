@@ -21,28 +21,8 @@ claim-after-release:
   old: total.is_released = 1;
   new: ""
   workload: +move-in,+close-subchain,+release-exit
-arrival-ignores-allowlist:
-  file: copies.c
-  old: if (recipient.is_barred) {
-  new: if (0) {
-  workload: +register-controlled,+move-controlled
 send-ignores-approval:
   file: copies.c
   old: if (!goes_home &&
   new: if (0 && !goes_home &&
   workload: +register-controlled,+move-controlled
-sync-ignores-approval:
-  file: copies.c
-  old: code = check_approval(x, out, p);
-  new: (void)check_approval(x, out, p);
-  workload: +register-controlled,+sync-controls
-arrival-ignores-key:
-  file: keys.c
-  old: "&keyed.key) ? VT_TX_DONE : VT_TX_OTHER_KEY;"
-  new: "&keyed.key) ? VT_TX_DONE : VT_TX_DONE;"
-  workload: +rotate-key,+move-in
-exit-ignores-key:
-  file: keys.c
-  old: "VT_TX_EXIT_KEYLESS : VT_TX_EXIT_OTHER_KEY;"
-  new: "VT_TX_EXIT_KEYLESS : VT_TX_DONE;"
-  workload: +rotate-key,+move-in,+close-subchain

@@ -18,15 +18,16 @@ static struct vt_lsim_keys *keys_of(struct vt_lsim_chain *c,
     return user == UINT32_MAX ? NULL : &vt_lsim_moves_of(c)->keys[user];
 }
 
-void vt_moves_sim_note_key(struct vt_lsim_chain *c, const struct vt_tx *tx)
+void vt_moves_sim_note_key(struct vt_lsim_chain *c,
+                           const struct vt_address *account,
+                           const struct vt_address *key)
 {
-    const uint32_t key =
-        vt_address_find(c->actors, VT_LSIM_ACTORS, &tx->signer);
-    struct vt_lsim_keys *keys = keys_of(c, &tx->sender);
+    const uint32_t actor = vt_address_find(c->actors, VT_LSIM_ACTORS, key);
+    struct vt_lsim_keys *keys = keys_of(c, account);
 
-    if (keys != NULL && key != UINT32_MAX) {
-        keys->ruling = tx->signer;
-        keys->has_accepted[key] = 1;
+    if (keys != NULL && actor != UINT32_MAX) {
+        keys->ruling = *key;
+        keys->has_accepted[actor] = 1;
     }
 }
 

@@ -57,14 +57,11 @@ int vt_lsim_may_arrive(struct vt_lsim_chain *c, const struct vt_hash *asset,
 void vt_lsim_check_arrival(struct vt_lsim_chain *c, const struct vt_hash *asset,
                            const struct vt_address *from,
                            const struct vt_address *to, int was_frozen);
-void vt_lsim_predict_sync(struct vt_lsim_chain *c,
-                          const struct vt_tx_controls_sync *p);
 void vt_lsim_predict_destination(struct vt_lsim_chain *c,
                                  const struct vt_lsim_outcome *o);
 /* The invariants of a send of an asset with controls. */
 void vt_lsim_check_way(struct vt_lsim_chain *c, const struct vt_lsim_move *v,
                        int goes_home);
-void vt_lsim_copies_drain(struct vt_lsim_chain *c);
 
 /* keys.c. A key of zeros stands for an account that has never replaced its own,
  * and passes every test. */

@@ -113,7 +113,7 @@ static void predict_arrival(struct vt_lsim_chain *c,
         vt_lsim_violation(c, "late move: it reached %s after its deadline",
                           c->name);
     }
-    vt_lsim_require_key(c, vt_lsim_key_rules(c, &v->to, &v->key), &v->to,
+    vt_lsim_require_key(c, vt_lsim_key_has_ruled(c, &v->to, &v->key), &v->to,
                         "a move");
     if (goes_home(v)) {
         vt_lsim_check_arrival(c, &v->asset->origin->id, &v->sender, &v->to, 0);
@@ -121,7 +121,9 @@ static void predict_arrival(struct vt_lsim_chain *c,
         return;
     }
     vt_moved_arrived_load(c->store, &v->asset->chain->id, v->number, &arrived);
-    if (v->is_controlled && vt_lsim_find_asset(c, &arrived.asset) == NULL) {
+    if (v->is_controlled &&
+        vt_address_eq(&vt_bank_sim_asset(c, &arrived.asset)->issuer,
+                      &vt_address_black_hole)) {
         vt_lsim_violation(c,
                           "control ignored: %s reached %s before its controls",
                           v->asset->name, c->name);
@@ -160,9 +162,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     struct vt_lsim_chain *other = NULL;
     const struct vt_lsim_move *v;
 
-    if (o->kind == VT_TX_CONTROLS_SYNC) {
-        vt_lsim_predict_sync(c, o->payload);
-    } else if (o->kind == VT_TX_ASSET_DESTINATION) {
+    if (o->kind == VT_TX_ASSET_DESTINATION) {
         vt_lsim_predict_destination(c, o);
     }
     if (vt_lsim_exit_predict(c, o)) {

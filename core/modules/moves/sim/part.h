@@ -8,7 +8,12 @@
 
 #include "sim/ledger/part.h"
 
-/* The signer of this transaction has taken over its sender's account. */
-void vt_moves_sim_note_key(struct vt_lsim_chain *c, const struct vt_tx *tx);
+/* The key has taken over the account. */
+void vt_moves_sim_note_key(struct vt_lsim_chain *c,
+                           const struct vt_address *account,
+                           const struct vt_address *key);
+/* A subchain has heard of an asset of its parent. Returns its id there. */
+struct vt_hash vt_moves_sim_add_copy(struct vt_lsim_chain *c,
+                                     const struct vt_hash *asset);
 
 #endif

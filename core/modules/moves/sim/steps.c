@@ -166,11 +166,6 @@ uint32_t vt_lsim_relay_controls(struct vt_lsim_chain *from,
         p.destination_proof = vt_buf_view(&approval);
         code = vt_lsim_send(to, VT_GRACE, VT_TX_CONTROLS_SYNC, &p);
     }
-    if (code == VT_TX_DONE &&
-        vt_lsim_send(to, VT_GRACE, VT_TX_CONTROLS_SYNC, &p) == VT_TX_DONE) {
-        vt_lsim_violation(to, "control ignored: %s took one proof twice",
-                          to->name);
-    }
     vt_buf_fini(&controls);
     vt_buf_fini(&entry);
     vt_buf_fini(&keys);
@@ -436,7 +431,6 @@ static void drain_towards(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
 void vt_lsim_moves_drain(struct vt_lsim_chain *c)
 {
     if (c->parent != NULL) {
-        vt_lsim_copies_drain(c);
         drain_towards(c->parent, c);
         drain_towards(c, c->parent);
     } else {

@@ -48,6 +48,7 @@ void vt_lsim_reopen(struct vt_lsim_chain *c)
             m->may_be_closed = 0;
         }
     }
+    vt_lsim_reinstate(c, VT_DAVE);
     if (m->may_be_closed) {
         vt_lsim_violation(c, "locked out: the governors cannot open %s again",
                           c->name);
@@ -170,8 +171,10 @@ static void name_permitted(struct vt_lsim_chain *c)
     const struct vt_tx_funds_return p = {.account = c->actors[VT_DAVE],
                                          .to = c->actors[VT_BOB]};
 
-    if (vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_FUNDS_RETURN, &p) ==
-        VT_TX_DONE) {
+    /* A subchain may know of a revocation, but not yet of its end. */
+    if ((c->parent == NULL || vt_lsim_await_parent(c)) &&
+        vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_FUNDS_RETURN, &p) ==
+            VT_TX_DONE) {
         vt_lsim_violation(c, "unauthorised: %s returns funds while it is open",
                           c->name);
     }

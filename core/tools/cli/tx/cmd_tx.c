@@ -222,8 +222,7 @@ const struct vt_cli_command vt_cli_tx_send_commands[] = {
               "a label such as BVC or GLD@gold, an id, or ISSUER/SYMBOL; the "
               "token by default")},
      .options = {TX_OPTIONS, ACTION_OPTIONS,
-                 STRING("memo", "TEXT", "text to attach, at most 256 bytes"),
-                 OTHER_KEY},
+                 STRING("memo", "TEXT", "text to attach, at most 256 bytes")},
      .example = "vtchain tx send " EXAMPLE_ADDRESS " 12.5 --key alice",
      .run = vt_cmd_tx_send,
      .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},

@@ -207,7 +207,8 @@ static enum vt_lsim_actor key_of(struct lsim_chain *c,
 {
     struct vt_account_keys keys;
 
-    vt_keys_of(&c->store, &c->shown.actors[account], &keys);
+    /* An idle subchain learns of a new key only when it is used. */
+    vt_keys_of(&c->world->chains[0].store, &c->shown.actors[account], &keys);
     return (enum vt_lsim_actor)vt_address_find(c->shown.actors, VT_LSIM_ACTORS,
                                                &keys.key);
 }

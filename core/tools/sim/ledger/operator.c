@@ -56,6 +56,19 @@ void vt_lsim_await_calm(struct vt_lsim_chain *c)
     }
 }
 
+int vt_lsim_await_parent(struct vt_lsim_chain *c)
+{
+    struct lsim_world *w = vt_lsim_inside(c)->world;
+
+    if (c->is_closed || !vt_lsim_has_first_node(c->parent)) {
+        return 0;
+    }
+    vt_lsim_await_calm(c);
+    vt_lsim_settle(c);
+    vt_lsim_await_nodes(w);
+    return !vt_lsim_is_over(w);
+}
+
 int vt_lsim_has_first_node(struct vt_lsim_chain *c)
 {
     return !vt_lsim_inside(c)->cluster.nodes[0].is_lost;

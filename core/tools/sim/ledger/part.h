@@ -263,6 +263,9 @@ struct vt_chain *vt_lsim_node(struct vt_lsim_chain *c, uint32_t index);
 /* Appends validators in the encoding of a switch. */
 void vt_lsim_put_validators(struct vt_lsim_chain *c, struct vt_sim_range range,
                             struct vt_buf *out);
+/* Waits for the calm, and until every node of this subchain has all blocks of
+ * the parent. Returns 0 if it is closed, or a node has lost its parent. */
+int vt_lsim_await_parent(struct vt_lsim_chain *c);
 /* Waits until the faults of this run are over. */
 void vt_lsim_await_calm(struct vt_lsim_chain *c);
 /* Whether the faults of this run are within those that the plugin tolerates. */

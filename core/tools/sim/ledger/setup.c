@@ -5,6 +5,7 @@
  */
 #include "base/alloc.h"
 #include "base/status.h"
+#include "chain/main_chains.h"
 #include "sim/ledger/world.h"
 
 #include <inttypes.h>
@@ -106,7 +107,8 @@ static void set_args(struct lsim_chain *c)
         .trace = args->traces_nodes ? trace_cluster : NULL,
         .ctx = c,
         .write_config = write_config,
-        .on_event = vt_lsim_on_event};
+        .on_event = vt_lsim_on_event,
+        .main_chains = c->world->main_chains};
     c->cluster.args = &c->args;
     c->cluster.result = &c->result;
 }
@@ -185,6 +187,11 @@ vt_status vt_lsim_world_start(struct lsim_world *w, struct vt_err *err)
 {
     vt_buf_init(&w->notes, LSIM_NOTES_MAX);
     w->failed = add_plugins(w->args->registry, err);
+    for (uint32_t i = 0; i < LSIM_SLOTS_MAX && w->failed == VT_OK; i++) {
+        if ((w->main_chains[i] = vt_main_chains_new()) == NULL) {
+            w->failed = vt_err_set(err, VT_E_NOMEM, "no memory for the nodes");
+        }
+    }
     while (w->failed == VT_OK && w->chain_count <= w->scenario->subchains) {
         w->failed = start_chain(w, err);
     }
@@ -234,6 +241,9 @@ void vt_lsim_world_end(struct lsim_world *w)
     }
     for (uint32_t i = 0; i < LSIM_PENDING_MAX; i++) {
         vt_buf_fini(&w->pending[i].raw);
+    }
+    for (uint32_t i = 0; i < LSIM_SLOTS_MAX; i++) {
+        vt_main_chains_free(w->main_chains[i]);
     }
     vt_buf_fini(&w->notes);
 }

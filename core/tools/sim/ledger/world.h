@@ -13,6 +13,7 @@
 #define LSIM_VOTES_MAX (2 * VT_LSIM_STEPS_MAX)
 #define LSIM_PENDING_MAX 64u
 #define LSIM_TEXTS 8u
+#define LSIM_SLOTS_MAX (2 * VT_SIM_NODES_MAX) /* nodes and their twins */
 #define LSIM_NOTES_MAX (1u << 20)
 /* What each user has at genesis, in smallest units. */
 #define LSIM_TOKENS INT64_C(100000000)
@@ -72,6 +73,7 @@ struct lsim_world {
     struct vt_lsim_result *result;
     struct lsim_chain chains[VT_LSIM_CHAINS_MAX];
     uint32_t chain_count;
+    struct vt_main_chains *main_chains[LSIM_SLOTS_MAX]; /* of each node */
     uint64_t now_ns;
     vt_status failed;    /* the run is void */
     struct vt_buf notes; /* from one chain of a node to another */

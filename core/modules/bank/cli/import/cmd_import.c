@@ -421,7 +421,6 @@ const struct vt_cli_command vt_cli_tx_import_commands[] = {
           TEXT("scale", "1", "FACTOR", VT_COMPLETE_NONE,
                "multiplies each amount, whatever unit the file names: 0.01 for "
                "cents"),
-          OTHER_KEY,
           FLAG("ignore_totals",
                "pay the rows although a control total disagrees"),
           STRING("sheet", "NAME", "sheet of a workbook that has several"),

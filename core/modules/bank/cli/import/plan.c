@@ -6,7 +6,6 @@
 #include "modules/bank/cli/import/import.h"
 
 #include "cli/progress.h"
-#include "cli/tx_warnings.h"
 #include "ledger/dispatch.h"
 #include "modules/bank/bank.h"
 
@@ -186,73 +185,6 @@ static int add_row(struct vt_import *im, struct vt_import_row *row)
     return code;
 }
 
-/* Asks once for each recipient. The verdicts are the addresses of two bytes. */
-static int check_key(struct vt_import *im, struct vt_map *verdicts,
-                     const char *parent, const struct vt_import_row *row)
-{
-    static char good, replaced;
-    char *verdict = vt_map_get(verdicts, &row->to);
-    struct vt_address there;
-    int differ = 0;
-
-    if (verdict == NULL) {
-        if (vt_cli_compare_keys(im->cli, parent, vt_cli_chain(im->cli),
-                                &row->to, &differ, &there) != 0) {
-            return im->cli->exit_code;
-        }
-        verdict = differ ? &replaced : &good;
-        /* Without room, the node is only asked again. */
-        (void)!vt_map_put(verdicts, &row->to, verdict, NULL);
-    }
-    if (verdict == &replaced) {
-        vt_import_problem(im, row->record, VT_FIELD_TO,
-                          "this account has replaced its key on %.40s, but "
-                          "another key rules here; let its owner run `vtchain "
-                          "account rotate` here, or give --other-key",
-                          parent);
-    }
-    return 0;
-}
-
-/* It takes a query for each recipient, so it is done only where it can find
- * one. A row that was sent keeps its outcome, whoever has the key by now. */
-static int check_keys(struct vt_import *im)
-{
-    static const uint8_t seed[16]; /* The keys are hashes already. */
-    const char *parent = vt_json_text_or(im->status, "parent", "");
-    SCOPED_JSON status = NULL;
-    struct vt_progress progress;
-    struct vt_map *verdicts;
-    int code;
-
-    if (parent[0] == '\0' || vt_cli_flag(im->cli, "other_key")) {
-        return 0;
-    }
-    code = vt_cli_unless_withheld(
-        im->cli, vt_cli_chain_status(im->cli, parent, &status));
-    if (status == NULL) {
-        return code;
-    }
-    verdicts = vt_map_new(sizeof(struct vt_address), VT_SHEET_ROWS_MAX, seed);
-    if (verdicts == NULL) {
-        return vt_cli_no_memory(im->cli);
-    }
-    vt_progress_begin_logged(&progress, im->cli, "checking keys", im->row_count,
-                             "rows");
-    for (size_t i = 0; i < im->row_count && code == 0; i++) {
-        const struct vt_import_row *row = &im->rows[i];
-
-        if (row->kind == VT_TX_TRANSFER &&
-            vt_import_journal_find(&im->journal, &row->id) == NULL) {
-            code = check_key(im, verdicts, parent, row);
-        }
-        vt_progress_update(&progress, i + 1);
-    }
-    vt_progress_end(&progress);
-    vt_map_free(verdicts);
-    return code;
-}
-
 int vt_import_plan(struct vt_import *im)
 {
     const struct vt_csv_record *first_short[VT_IMPORT_NAMES_MAX] = {NULL};
@@ -281,5 +213,5 @@ int vt_import_plan(struct vt_import *im)
             report_shortage(im, &im->assets[i], first_short[i]);
         }
     }
-    return code != 0 ? code : check_keys(im);
+    return code;
 }

@@ -20,6 +20,7 @@ export const kindLabel = glossary<Kind>({
   switch: ['Change consensus or rules', '切换共识或规则'],
   ready: ['Ready for a switch', '切换就绪'],
   upgrade: ['Vote for newer rules', '投票升级规则'],
+  relay: ['Relay another chain’s decisions', '转达另一条链的决定'],
   proposal_vote: ['Vote on a proposal', '对提案投票'],
   stake: ['Stake', '质押'],
   unstake: ['Withdraw stake', '解除质押'],
