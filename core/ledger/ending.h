@@ -11,6 +11,8 @@
 
 /* The first rule version with notices and with the test of recipients. */
 #define VT_RULES_ENDINGS 3u
+/* The first in which what a key granted ends when that key is replaced. */
+#define VT_RULES_GRANTS_END 4u
 
 struct vt_ledger_store;
 

@@ -45,10 +45,12 @@ static struct vt_hash stored_code(const struct vt_evm_place *place,
                : (struct vt_hash){{0}};
 }
 
-static struct vt_view built_in_code(const struct vt_evm_place *place)
+static struct vt_view built_in_code(const struct vt_exec *x,
+                                    const struct vt_evm_place *place)
 {
     if (place->entry.role == VT_EVM_ROLE_TOKEN) {
-        return vt_evm_token_code;
+        return x->rules->version >= VT_RULES_GRANTS_END ? vt_evm_token_code
+                                                        : vt_evm_token_code_v3;
     }
     return vt_evm_is_foreign(place)
                ? vt_view_of(foreign_code, sizeof foreign_code)
@@ -72,9 +74,11 @@ static void read_account(struct vt_exec *x, const uint8_t address[20],
                     (struct vt_wei){.rest = reserved_wei})) {
         vt_wei_to_word(x->rules, balance, out->balance);
     }
-    code = built_in_code(&place);
+    code = built_in_code(x, &place);
     hash = code.ptr == vt_evm_token_code.ptr ? vt_evm_token_code_hash
-                                             : stored_code(&place, &account);
+           : code.ptr == vt_evm_token_code_v3.ptr
+               ? vt_evm_token_code_v3_hash
+               : stored_code(&place, &account);
     if (code.len > 0 && vt_hash_is_zero(&hash)) {
         vt_keccak256(code, hash.b);
     }
@@ -101,7 +105,7 @@ struct vt_view vt_evm_read_code(struct vt_exec *x, const uint8_t address[20])
 
     vt_evm_find(x, address, &place);
     vt_account_load(x->store, &place.owner, &account);
-    code = built_in_code(&place);
+    code = built_in_code(x, &place);
     hash = stored_code(&place, &account);
     if (!vt_hash_is_zero(&hash) && !vt_evm_code_load(x->store, &hash, &code)) {
         vt_store_fail(x->store, VT_E_CORRUPT);

@@ -142,8 +142,8 @@ uint32_t vt_evm_receipt_code(uint32_t outcome);
 
 /* ---- token.c, token_code.c and predeploys.c ------------------------------ */
 
-extern const struct vt_view vt_evm_token_code;
-extern const struct vt_hash vt_evm_token_code_hash;
+extern const struct vt_view vt_evm_token_code, vt_evm_token_code_v3;
+extern const struct vt_hash vt_evm_token_code_hash, vt_evm_token_code_v3_hash;
 
 void vt_evm_token_load(struct vt_exec *x, const struct vt_hash *asset,
                        const uint8_t slot[32], uint8_t out[32]);

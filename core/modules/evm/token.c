@@ -8,9 +8,11 @@
  */
 #include "base/bytes.h"
 #include "modules/evm/private.h"
+#include "modules/moves/moves.h"
 #include "modules/permissions/permissions.h"
 
-/* A slot below 2^160 is a holder's balance. From 2^160 come the facts. */
+/* A slot below 2^160 is a holder's balance. From 2^160 come the facts, and from
+ * 2^161 the number of each holder's changes of key. */
 #define HOLDER_AT (32u - VT_ETH_ADDRESS_LEN)
 enum fact { SUPPLY, DECIMALS, SYMBOL, NAME, BURN_RATE, BURN_MAX, FACTS };
 
@@ -21,9 +23,14 @@ static int is_balance(const uint8_t slot[32])
     return memcmp(slot, zeros, HOLDER_AT) == 0;
 }
 
+static int is_key_changes(const uint8_t slot[32])
+{
+    return memcmp(slot, zeros, HOLDER_AT - 1) == 0 && slot[HOLDER_AT - 1] == 2;
+}
+
 int vt_evm_token_maps(const uint8_t slot[32])
 {
-    return is_balance(slot) ||
+    return is_balance(slot) || is_key_changes(slot) ||
            (memcmp(slot, zeros, HOLDER_AT - 1) == 0 &&
             slot[HOLDER_AT - 1] == 1 &&
             memcmp(slot + HOLDER_AT, zeros, VT_ETH_ADDRESS_LEN - 1) == 0 &&
@@ -71,6 +78,12 @@ void vt_evm_token_load(struct vt_exec *x, const struct vt_hash *asset,
         const struct vt_address holder = vt_evm_owner(x, slot + HOLDER_AT);
 
         vt_run_amount(vt_bank_balance(x, &holder, asset), out);
+    } else if (is_key_changes(slot)) {
+        const struct vt_address holder = vt_evm_owner(x, slot + HOLDER_AT);
+        uint64_t changes;
+
+        vt_key_changes_load(x->store, &holder, &changes);
+        vt_run_amount(vt_amount_u64(changes), out);
     } else {
         load_fact(x, asset, (enum fact)slot[31], out);
     }

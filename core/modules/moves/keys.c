@@ -13,9 +13,30 @@
 
 #define OFFICERS_MAX 5u /* the issuer, and one for each control */
 
+/* The burn address marks a new contract, which has had no key. */
+static void count_change(struct vt_exec *x, const struct vt_address *account,
+                         const struct vt_address *key)
+{
+    struct vt_address old;
+    uint64_t changes;
+
+    if (!vt_ruling_key_load(x->store, account, &old)) {
+        old = *account;
+    }
+    if (vt_address_eq(key, &old) ||
+        vt_address_eq(key, &vt_address_black_hole)) {
+        return;
+    }
+    vt_key_changes_load(x->store, account, &changes);
+    vt_key_changes_save(x->store, account, changes + 1);
+}
+
 void vt_moves_note_key(struct vt_exec *x, const struct vt_address *account,
                        const struct vt_address *key)
 {
+    if (x->rules->version >= VT_RULES_GRANTS_END) {
+        count_change(x, account, key);
+    }
     vt_ruling_key_save(x->store, account, key);
     vt_accepted_key_save(x->store, account, key, x->block.height);
 }

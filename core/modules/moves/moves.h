@@ -50,7 +50,8 @@ vt_status vt_moved_claimed(const struct vt_hash *root,
 void vt_moved_claim_key(const struct vt_state *state,
                         const struct vt_hash *chain, uint64_t number,
                         struct vt_hash *out);
-/* Call it whenever a key takes over an account. */
+/* Call it whenever a key takes over an account. From VT_RULES_GRANTS_END it
+ * ends what the previous key granted, unless that is the same key. */
 void vt_moves_note_key(struct vt_exec *x, const struct vt_address *account,
                        const struct vt_address *key);
 /* Whether the key rules the account on this chain, or has once taken it over.

@@ -210,6 +210,14 @@ state:
     domain: VTC/acceptedkey/1
     key: {account: address, signer: address}
     like: counter
+  key_changes:
+    help: How often an account's key has changed since rule version 4. A grant is valid until this number changes.
+    since: 4
+    tag: 228
+    domain: VTC/keychanges/1
+    key: {account: address}
+    default_zero: true
+    like: counter
   moved_count:
     help: The number of transfers to a chain.
     tag: 41

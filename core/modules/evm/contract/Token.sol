@@ -15,8 +15,7 @@ contract Token {
     uint256 private constant BURN_RATE = SUPPLY + 4;
     uint256 private constant BURN_MAX = SUPPLY + 5;
     uint256 private constant BURN_DENOMINATOR = 10_000_000;
-
-    mapping(address holder => mapping(address spender => uint256)) public allowance;
+    uint256 private constant KEY_CHANGES = 2 << 160;
 
     event Transfer(address indexed from, address indexed to, uint256 value);
     event Approval(address indexed owner, address indexed spender, uint256 value);
@@ -26,7 +25,7 @@ contract Token {
     error ERC20InvalidReceiver(address receiver);
 
     function approve(address spender, uint256 value) external returns (bool) {
-        allowance[msg.sender][spender] = value;
+        allowancesOf(msg.sender)[spender] = value;
         emit Approval(msg.sender, spender, value);
         return true;
     }
@@ -37,11 +36,16 @@ contract Token {
     }
 
     function transferFrom(address from, address to, uint256 value) external returns (bool) {
-        uint256 allowed = allowance[from][msg.sender];
+        mapping(address spender => uint256) storage allowances = allowancesOf(from);
+        uint256 allowed = allowances[msg.sender];
         if (allowed < value) revert ERC20InsufficientAllowance(msg.sender, allowed, value);
-        if (allowed != type(uint256).max) allowance[from][msg.sender] = allowed - value;
+        if (allowed != type(uint256).max) allowances[msg.sender] = allowed - value;
         pay(from, to, value);
         return true;
+    }
+
+    function allowance(address holder, address spender) external view returns (uint256) {
+        return allowancesOf(holder)[spender];
     }
 
     function totalSupply() external view returns (uint256) {
@@ -82,6 +86,18 @@ contract Token {
         // solhint-disable-next-line no-inline-assembly
         assembly {
             sstore(slot, value)
+        }
+    }
+
+    /// @dev The mapping of all allowances is at the slot whose number counts the holder's changes
+    /// of key, so each new key starts with none. Rule version 3 kept that mapping at slot 0.
+    function allowancesOf(
+        address holder
+    ) private view returns (mapping(address spender => uint256) storage allowances) {
+        bytes32 slot = keccak256(abi.encode(holder, load(KEY_CHANGES | uint160(holder))));
+        // solhint-disable-next-line no-inline-assembly
+        assembly {
+            allowances.slot := slot
         }
     }
 

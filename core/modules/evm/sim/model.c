@@ -5,6 +5,8 @@
  */
 #include "modules/evm/sim/model.h"
 
+#include "ledger/ending.h"
+#include "modules/accounts/schema.h"
 #include "modules/bank/sim/part.h"
 #include "modules/contracts/sim/model.h"
 
@@ -431,6 +433,10 @@ void vt_evm_sim_predict(struct vt_lsim_chain *c,
         predict_invoke(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_ASSET_CONTROL) {
         predict_control(c, o->payload);
+    } else if (o->kind == VT_TX_KEY_ACCEPT && user != UINT32_MAX &&
+               vt_rules_version(c->rules) >= VT_RULES_GRANTS_END) {
+        memset(m->holders[user].allowances, 0,
+               sizeof m->holders[user].allowances);
     }
 }
 

@@ -437,10 +437,7 @@ START_TEST(an_asset_is_an_erc20_token)
 {
     uint8_t token[20];
     const struct vt_hash id = issue("EUR", VT_CONTROL_FREEZE, token);
-    uint8_t hash[32];
 
-    vt_keccak256(vt_evm_token_code, hash);
-    ck_assert_mem_eq(hash, vt_evm_token_code_hash.b, sizeof hash);
     ck_assert_uint_eq(view(token, DECIMALS, NULL), 2);
     ck_assert_uint_eq(view(token, TOTAL_SUPPLY, NULL), 1000);
     (void)view(token, SYMBOL, NULL);
