@@ -114,3 +114,12 @@ uint32_t vt_exec_announce(struct vt_exec *x, const struct vt_address *address)
     }
     return code;
 }
+
+void vt_exec_end_grants(struct vt_exec *x, const struct vt_address *account)
+{
+    for (size_t i = 0; i < vt_ledger_module_count; i++) {
+        if (vt_ledger_modules[i].end_grants != NULL) {
+            vt_ledger_modules[i].end_grants(x, account);
+        }
+    }
+}

@@ -36,6 +36,12 @@ typedef uint32_t vt_notice_hook(struct vt_exec *x,
                                 const struct vt_address *address,
                                 enum vt_standing standing);
 
+/* Runs when another key has taken over the account, from VT_RULES_GRANTS_END.
+ * The module ends what the previous key granted, with a bounded amount of work.
+ * It cannot refuse. */
+typedef void vt_end_grants_hook(struct vt_exec *x,
+                                const struct vt_address *account);
+
 /* Asks the modules. An address of any other scheme costs no read. */
 enum vt_standing vt_address_standing(struct vt_ledger_store *store,
                                      const struct vt_address *address);
@@ -61,5 +67,7 @@ uint32_t vt_exec_check_recipient(struct vt_exec *x,
 /* Tells every module the standing that the caller has just stored. Returns the
  * first refusal. It does nothing before VT_RULES_ENDINGS. */
 uint32_t vt_exec_announce(struct vt_exec *x, const struct vt_address *address);
+/* Runs the end_grants hook of every module. */
+vt_end_grants_hook vt_exec_end_grants;
 
 #endif

@@ -209,8 +209,9 @@ struct vt_ledger_module {
     vt_check_rules_hook *check_rules; /* see rules_change.h */
     vt_prefetch_hook *prefetch;
     vt_end_block_hook *end_block;
-    vt_standing_hook *standing; /* ending.h describes these two */
+    vt_standing_hook *standing; /* ending.h describes these three */
     vt_notice_hook *notice;
+    vt_end_grants_hook *end_grants;
     vt_authorize_hook *authorize;
     vt_spend_hook *spend;
     vt_screen_hook *screen;

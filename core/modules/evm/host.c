@@ -172,6 +172,20 @@ static vt_status host_set_code(struct vt_evm_host *host,
     return x->store->failed;
 }
 
+/* Otherwise a return to the original key would bring its delegation back. */
+void vt_evm_end_grants(struct vt_exec *x, const struct vt_address *account)
+{
+    struct vt_evm_place place;
+
+    vt_evm_find(x, vt_evm_shown(account), &place);
+    if (place.entry.role == VT_EVM_ROLE_DELEGATE &&
+        vt_address_eq(&place.owner, account)) {
+        place.entry.role = VT_EVM_ROLE_PLAIN;
+        place.entry.id = (struct vt_hash){{0}};
+        vt_evm_keep(x, &place);
+    }
+}
+
 static vt_status host_burn(struct vt_evm_host *host, const uint8_t address[20])
 {
     struct vt_exec *x = session_of(host)->x;

@@ -29,6 +29,7 @@ static void count_change(struct vt_exec *x, const struct vt_address *account,
     }
     vt_key_changes_load(x->store, account, &changes);
     vt_key_changes_save(x->store, account, changes + 1);
+    vt_exec_end_grants(x, account);
 }
 
 void vt_moves_note_key(struct vt_exec *x, const struct vt_address *account,

@@ -302,64 +302,6 @@ START_TEST(the_first_owner_of_twenty_bytes_keeps_them)
 }
 END_TEST
 
-static struct vt_view authorize(uint32_t who, const uint8_t code[20])
-{
-    static uint8_t room[160];
-    uint8_t fields[128];
-    struct vt_rlp_writer w = {fields, sizeof fields, 0};
-    struct vt_rlp_writer list = {room, sizeof room, 0};
-    struct vt_eth_authorization a;
-    uint8_t hash[32];
-    uint32_t len;
-
-    vt_rlp_put_u64(&w, 0);
-    vt_rlp_put_string(&w, vt_view_of(code, VT_ETH_ADDRESS_LEN));
-    vt_rlp_put_u64(&w, account_of(AT(who)).nonce);
-    a.signed_fields = vt_view_of(fields, w.len);
-    vt_eth_authorization_hash(&a, hash);
-    ck_assert_int_eq(
-        f.schemes.scheme[0]->sign(f.keys[who].secret, hash, a.signature, &len),
-        VT_OK);
-    vt_rlp_put_u64(&w, a.signature[64]);
-    vt_rlp_put_word(&w, a.signature);
-    vt_rlp_put_word(&w, a.signature + 32);
-    vt_rlp_put_list(&list, vt_view_of(fields, w.len));
-    return vt_view_of(room, list.len);
-}
-
-static int has_code(const uint8_t *address)
-{
-    static const uint8_t none[32];
-    const struct vt_evm_account account = account_of(address);
-
-    return memcmp(account.code_hash, none, sizeof none) != 0;
-}
-
-static uint32_t delegate(uint32_t who, const uint8_t code[20])
-{
-    struct vt_eth_tx tx = draft(AT(who), 0, NOTHING);
-
-    tx.type = VT_ETH_SET_CODE;
-    tx.authorizations = authorize(who, code);
-    return submit(ALICE, tx);
-}
-
-START_TEST(a_delegation_outlasts_a_revert_but_not_its_key)
-{
-    const struct vt_address bob = vt_evm_alias(AT(BOB));
-    uint8_t contract[20];
-
-    deploy("5f5ffd", contract);
-    ck_assert_uint_eq(delegate(BOB, contract), VT_TX_RUN_REVERTED);
-    ck_assert(has_code(AT(BOB)) && account_of(AT(BOB)).nonce == 1);
-    vt_box_open(&f.box);
-    vt_exec_mark_rotated(f.box.exec, &bob, 1);
-    vt_box_close(&f.box);
-    ck_assert_uint_eq(delegate(BOB, contract), VT_TX_DONE);
-    ck_assert(!has_code(AT(BOB)) && account_of(AT(BOB)).nonce == 1);
-}
-END_TEST
-
 START_TEST(blocks_are_remembered_and_follow_a_transaction)
 {
     const uint8_t *history = (const uint8_t *)"\x00\x00\xf9\x08\x27\xf1\xc5\x3a"
@@ -771,7 +713,6 @@ int main(void)
         logs_fill_a_receipt_up_to_their_limit,
         a_huge_block_gas_cannot_exhaust_the_store,
         the_first_owner_of_twenty_bytes_keeps_them,
-        a_delegation_outlasts_a_revert_but_not_its_key,
         blocks_are_remembered_and_follow_a_transaction,
         an_asset_is_an_erc20_token,
         the_issuers_controls_hold,

@@ -7,7 +7,6 @@
 #include "modules/evm/tests/fixture.h"
 #include "modules/moves/moves.h"
 
-#define NOTHING ((struct vt_view){NULL, 0})
 #define AT(who) (f.keys[who].address)
 #define ALLOWANCE 0xdd62ed3eu
 #define APPROVE 0x095ea7b3u
@@ -80,6 +79,22 @@ START_TEST(an_allowance_outlasts_the_upgrade_but_not_the_next_key)
 }
 END_TEST
 
+START_TEST(a_delegation_outlasts_a_revert_but_not_its_key)
+{
+    uint8_t contract[20];
+
+    f.box.rules->version = (uint32_t)_i;
+    deploy("5f5ffd", contract);
+    ck_assert_uint_eq(delegate(BOB, contract), VT_TX_RUN_REVERTED);
+    ck_assert(has_code(AT(BOB)) && account_of(AT(BOB)).nonce == 1);
+    change_key(BOB, CAROL);
+    ck_assert_uint_eq(delegate(BOB, contract), VT_TX_DONE);
+    ck_assert(!has_code(AT(BOB)) && account_of(AT(BOB)).nonce == 1);
+    change_key(BOB, BOB);
+    ck_assert_int_eq(has_code(AT(BOB)), _i == 3);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("evm grants");
@@ -89,6 +104,8 @@ int main(void)
     tcase_add_checked_fixture(tcase, set_up, tear_down);
     tcase_add_test(tcase,
                    an_allowance_outlasts_the_upgrade_but_not_the_next_key);
+    tcase_add_loop_test(tcase, a_delegation_outlasts_a_revert_but_not_its_key,
+                        3, 5);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }

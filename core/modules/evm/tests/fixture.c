@@ -202,6 +202,48 @@ uint32_t call(uint32_t who, const uint8_t *to, uint32_t selector,
     return submit(who, draft(to, 0, vt_view_of(input, len + 32)));
 }
 
+static struct vt_view authorize(uint32_t who, const uint8_t code[20])
+{
+    static uint8_t room[160];
+    uint8_t fields[128];
+    struct vt_rlp_writer w = {fields, sizeof fields, 0};
+    struct vt_rlp_writer list = {room, sizeof room, 0};
+    struct vt_eth_authorization a;
+    uint8_t hash[32];
+    uint32_t len;
+
+    vt_rlp_put_u64(&w, 0);
+    vt_rlp_put_string(&w, vt_view_of(code, VT_ETH_ADDRESS_LEN));
+    vt_rlp_put_u64(&w, account_of(f.keys[who].address).nonce);
+    a.signed_fields = vt_view_of(fields, w.len);
+    vt_eth_authorization_hash(&a, hash);
+    ck_assert_int_eq(
+        f.schemes.scheme[0]->sign(f.keys[who].secret, hash, a.signature, &len),
+        VT_OK);
+    vt_rlp_put_u64(&w, a.signature[64]);
+    vt_rlp_put_word(&w, a.signature);
+    vt_rlp_put_word(&w, a.signature + 32);
+    vt_rlp_put_list(&list, vt_view_of(fields, w.len));
+    return vt_view_of(room, list.len);
+}
+
+int has_code(const uint8_t *address)
+{
+    static const uint8_t none[32];
+    const struct vt_evm_account account = account_of(address);
+
+    return memcmp(account.code_hash, none, sizeof none) != 0;
+}
+
+uint32_t delegate(uint32_t who, const uint8_t code[20])
+{
+    struct vt_eth_tx tx = draft(f.keys[who].address, 0, vt_view_of(NULL, 0));
+
+    tx.type = VT_ETH_SET_CODE;
+    tx.authorizations = authorize(who, code);
+    return submit(ALICE, tx);
+}
+
 void pay(const struct vt_address *to, const struct vt_hash *asset,
          uint64_t units)
 {

@@ -53,6 +53,9 @@ void deploy(const char *hex, uint8_t out[20]);
 /* Calls a function whose arguments are up to two addresses, and a number. */
 uint32_t call(uint32_t who, const uint8_t *to, uint32_t selector,
               const uint8_t *first, const uint8_t *second, uint64_t number);
+/* Alice sends the authorization of EIP-7702 that `who` has signed. */
+uint32_t delegate(uint32_t who, const uint8_t code[20]);
+int has_code(const uint8_t *address);
 /* A native payment from the first person of the box. */
 void pay(const struct vt_address *to, const struct vt_hash *asset,
          uint64_t units);
