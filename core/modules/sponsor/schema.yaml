@@ -4,6 +4,7 @@ help: >-
   names its sponsor. The budget is an allowance: it stays in the sponsor's account until it is spent.
 since: 2
 uses: [bank, certificates, permissions]
+hooks: [end_grants]
 limits: {VT_SPONSOR_CONTRACTS_MAX: 16, VT_SPONSOR_ROLE_MAX: 64}
 
 transactions:

@@ -26,6 +26,12 @@ uint32_t vt_sponsor_execute(struct vt_exec *x, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
+/* The budget is an allowance on the sponsor's own balance. */
+void vt_sponsor_end_grants(struct vt_exec *x, const struct vt_address *account)
+{
+    vt_sponsorship_delete(x->store, account);
+}
+
 static int pays_for(const struct vt_tx_sponsor *terms,
                     const struct vt_address *callee)
 {

@@ -9,6 +9,7 @@
 #include "modules/certificates/certificates.h"
 #include "modules/compound/tests/actions.h"
 #include "modules/contracts/prices.h"
+#include "modules/moves/moves.h"
 #include "modules/sponsor/sponsor.h"
 
 enum { SPONSOR = 1, USER = 2, FEE = 1000000 };
@@ -237,6 +238,20 @@ START_TEST(a_sponsor_pays_nothing_beyond_its_limits)
 }
 END_TEST
 
+START_TEST(an_offer_ends_with_the_sponsors_key_from_version_4)
+{
+    begin();
+    h.box.rules->version = (uint32_t)_i;
+    offer((struct vt_tx_sponsor){.budget = vt_amount_u64(FEE)}, FEE);
+    vt_box_open(&h.box);
+    vt_moves_note_key(h.box.exec, &h.box.people[SPONSOR], &h.box.people[3]);
+    vt_box_close(&h.box);
+    ck_assert_uint_eq(call_as_user(0, "['run',3]"),
+                      _i == 3 ? VT_TX_DONE : VT_TX_NO_SPONSORSHIP);
+    harness_end();
+}
+END_TEST
+
 START_TEST(a_sponsor_chooses_contracts)
 {
     begin();
@@ -328,6 +343,8 @@ int main(void)
     tcase_add_loop_test(loops, actions_share_the_gas_limit, 0, 2);
     tcase_add_loop_test(loops, nodes_without_a_vm_must_agree_on_gas, 0, 2);
     tcase_add_loop_test(loops, random_transfers_happen_all_or_none, 0, 8);
+    tcase_add_loop_test(
+        loops, an_offer_ends_with_the_sponsors_key_from_version_4, 3, 5);
     tcase_add_loop_test(loops, a_sponsor_chooses_a_role, 0, 4);
     tcase_add_loop_test(loops, a_call_with_a_payment_is_charged_as_a_transfer,
                         0, 2);

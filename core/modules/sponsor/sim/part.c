@@ -4,6 +4,8 @@
  */
 #include "modules/compound/schema.h"
 
+#include "ledger/ending.h"
+#include "modules/accounts/schema.h"
 #include "sim/parts.h"
 
 struct model {
@@ -50,13 +52,17 @@ static void predict_fee(struct vt_lsim_chain *c,
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {
     struct model *m = vt_lsim_data(c, &vt_sponsor_sim);
+    const uint32_t sender =
+        vt_address_find(c->actors, VT_LSIM_USERS, &o->tx->sender);
     struct vt_tx_compound compound;
 
     if (o->kind == VT_TX_SPONSOR) {
         const struct vt_tx_sponsor *p = o->payload;
 
-        m->budgets[vt_address_find(c->actors, VT_LSIM_USERS, &o->tx->sender)] =
-            p->budget.lo;
+        m->budgets[sender] = p->budget.lo;
+    } else if (o->kind == VT_TX_KEY_ACCEPT && sender != UINT32_MAX &&
+               vt_rules_version(c->rules) >= VT_RULES_GRANTS_END) {
+        m->budgets[sender] = 0;
     } else if (o->tx->kind == VT_TX_COMPOUND &&
                vt_tx_compound_decode(o->tx->payload, &compound) == VT_OK) {
         predict_fee(c, o, &compound.sponsor);
