@@ -80,6 +80,7 @@ struct vt_evm_result {
 #define VT_EVM_HAS_STORAGE 1u  /* it prevents a creation there (EIP-7610) */
 #define VT_EVM_FOREIGN 2u      /* the host runs it; its code is only for show */
 #define VT_EVM_KEY_REPLACED 4u /* its key's authorizations are skipped */
+#define VT_EVM_KEY_REVOKED 8u  /* ecrecover gives no output for its key */
 
 /* An account that does not exist is one with zeros and without code. */
 struct vt_evm_account {

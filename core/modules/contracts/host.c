@@ -523,8 +523,18 @@ static uint64_t verify_price(const struct vt_frame *f, struct vt_view scheme)
     return VT_GAS_VERIFY;
 }
 
-/* It ignores rotations. Otherwise a signer could void a cheque that a contract
- * has yet to pay, by replacing the key. */
+/* A key that its account has replaced may be stolen. The price of a check
+ * covers this read. */
+static int is_revoked(struct vt_frame *f, const struct vt_address *key)
+{
+    struct vt_account account = {0};
+
+    if (f->x->rules->version >= VT_RULES_GRANTS_END) {
+        vt_account_load(f->x->store, key, &account);
+    }
+    return account.is_rotated;
+}
+
 static vt_status host_verify(struct vt_vm_frame *frame, struct vt_view scheme,
                              struct vt_view public_key, struct vt_view message,
                              struct vt_view signature, uint8_t signer[32])
@@ -548,7 +558,9 @@ static vt_status host_verify(struct vt_vm_frame *frame, struct vt_view scheme,
         }
         if (verdict == VT_GOOD) {
             vt_address_from_key((uint8_t)s->code, public_key, &address);
-            vt_run_account(&address, signer);
+            if (!is_revoked(f, &address)) {
+                vt_run_account(&address, signer);
+            }
         }
     }
     return proceed(f);

@@ -88,6 +88,9 @@ static void read_account(struct vt_exec *x, const uint8_t address[20],
     }
     out->flags |= (vt_evm_is_foreign(&place) ? VT_EVM_FOREIGN : 0) |
                   (account.is_rotated ? VT_EVM_KEY_REPLACED : 0);
+    if (account.is_rotated && x->rules->version >= VT_RULES_GRANTS_END) {
+        out->flags |= VT_EVM_KEY_REVOKED;
+    }
 }
 
 void vt_evm_read_account(struct vt_exec *x, const uint8_t address[20],

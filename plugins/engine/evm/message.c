@@ -85,6 +85,20 @@ static enum evm_next begin_creation(struct evm_frame *f)
     return EVM_GO_ON;
 }
 
+/* Whether the frame is one of ecrecover, and has found a revoked key. */
+static int has_revoked_signer(struct evm_frame *f)
+{
+    static const uint8_t ecrecover[VT_EVM_ADDRESS_LEN] = {[19] = 1};
+    struct vt_evm_account state = {.size = sizeof state};
+
+    if (f->memory.len == WORD_BYTES &&
+        memcmp(f->message.to, ecrecover, sizeof ecrecover) == 0) {
+        EVM_HOST(f->run, account,
+                 f->memory.bytes + WORD_BYTES - VT_EVM_ADDRESS_LEN, &state);
+    }
+    return (state.flags & VT_EVM_KEY_REVOKED) != 0;
+}
+
 static enum evm_next run_precompile(struct evm_frame *f)
 {
     struct vt_sink sink = evm_memory_sink(f);
@@ -93,8 +107,9 @@ static enum evm_next run_precompile(struct evm_frame *f)
     evm_fail(f->run, evm_precompile_run(f->run->vm->precompiles, f->message.to,
                                         f->input, &f->gas, &outcome, &sink));
     if (outcome == VT_OUT_DONE) {
-        return evm_end(f, outcome,
-                       (struct vt_view){f->memory.bytes, f->memory.len});
+        const size_t len = has_revoked_signer(f) ? 0 : f->memory.len;
+
+        return evm_end(f, outcome, (struct vt_view){f->memory.bytes, len});
     }
     return outcome == VT_OUT_NO_GAS
                ? evm_out_of_gas(f)

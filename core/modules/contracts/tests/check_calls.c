@@ -243,7 +243,7 @@ START_TEST(hashes_and_signatures)
 }
 END_TEST
 
-START_TEST(a_rotation_voids_no_signature)
+START_TEST(a_rotation_voids_signatures_from_version_4)
 {
     begin();
     h.box.rules->version = 3;
@@ -254,6 +254,12 @@ START_TEST(a_rotation_voids_no_signature)
         run("verify ['echo','02" ZEROS "','07" ZEROS "','07" ZEROS "']"),
         VT_TX_DONE);
     EXPECT_ANSWERS("$1\n");
+    h.box.rules->version = 4;
+    ck_assert_uint_eq(
+        run("verify ['echo','02" ZEROS "','07" ZEROS "','07" ZEROS "']\n"
+            "verify ['echo','03" ZEROS "','07" ZEROS "','07" ZEROS "']"),
+        VT_TX_DONE);
+    EXPECT_ANSWERS("null\n$2\n");
     harness_end();
 }
 END_TEST
@@ -435,7 +441,7 @@ int main(void)
         timers_run_once_unless_cancelled,
         timers_that_do_not_fit_wait_for_the_next_block,
         hashes_and_signatures,
-        a_rotation_voids_no_signature,
+        a_rotation_voids_signatures_from_version_4,
         sm3_needs_rule_version_3,
         the_scheme_sets_the_gas_from_rule_version_3,
         a_contract_without_an_interface_uses_bytes,

@@ -95,6 +95,38 @@ START_TEST(a_delegation_outlasts_a_revert_but_not_its_key)
 }
 END_TEST
 
+static int is_recovered(uint32_t who)
+{
+    static const uint8_t ecrecover[VT_ETH_ADDRESS_LEN] = {[19] = 1};
+    uint8_t input[128] = {7};
+    uint8_t signature[VT_ETH_SIGNATURE_LEN];
+    uint32_t len;
+
+    ck_assert_int_eq(
+        f.schemes.scheme[0]->sign(f.keys[who].secret, input, signature, &len),
+        VT_OK);
+    input[63] = (uint8_t)(27 + signature[64]);
+    memcpy(input + 64, signature, 64);
+    ck_assert_uint_eq(
+        submit(ALICE, draft(ecrecover, 0, vt_view_of(input, sizeof input))),
+        VT_TX_DONE);
+    if (f.result.output.len > 0) {
+        ck_assert_mem_eq(f.result.output.ptr + 12, AT(who), VT_ETH_ADDRESS_LEN);
+    }
+    return f.result.output.len > 0;
+}
+
+START_TEST(ecrecover_ignores_a_replaced_key_from_version_4)
+{
+    change_key(BOB, CAROL);
+    ck_assert(is_recovered(BOB));
+    f.box.rules->version = VT_RULES_GRANTS_END;
+    ck_assert(!is_recovered(BOB) && is_recovered(CAROL));
+    change_key(BOB, BOB);
+    ck_assert(is_recovered(BOB));
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("evm grants");
@@ -106,6 +138,7 @@ int main(void)
                    an_allowance_outlasts_the_upgrade_but_not_the_next_key);
     tcase_add_loop_test(tcase, a_delegation_outlasts_a_revert_but_not_its_key,
                         3, 5);
+    tcase_add_test(tcase, ecrecover_ignores_a_replaced_key_from_version_4);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }
