@@ -12,7 +12,7 @@ hosting:
   since: 2
   ledger: application
   kinds: [40, 41, 42, 43, 44, 45, 46, 47]
-  tags: {asset: [6, 7], application: [3, 4, 202], log: [56, 57, 142, 143]}
+  tags: {asset: [6, 7], application: [3, 4, 202, 228], log: [56, 57, 142, 143]}
 applications:
   code: 1001
   since: 2

@@ -6,6 +6,7 @@
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
 #include "modules/hosting/private.h"
+#include "modules/moves/moves.h"
 
 #define MIB (UINT64_C(1) << 20)
 
@@ -296,6 +297,48 @@ const struct vt_address *vt_file_grantor(const struct vt_hosted_file *file)
     return vt_file_has_subject(file) ? &file->subject : &file->owner;
 }
 
+/* After a failed read, the grant counts as ended. */
+static int has_changed_key(const struct vt_state *state,
+                           const struct vt_address *account, uint64_t known)
+{
+    uint64_t changes;
+
+    return vt_key_changes_get(state, account, &changes) != VT_OK ||
+           changes != known;
+}
+
+static enum vt_grant_state state_of_grant(const struct vt_state *state,
+                                          const struct vt_hosted_file *file,
+                                          const struct vt_address *reader)
+{
+    struct vt_grant_keys keys;
+
+    if (vt_grant_keys_get(state, &file->id, reader, &keys) != VT_OK ||
+        has_changed_key(state, reader, keys.reader_changes)) {
+        return VT_GRANT_ENDED_BY_READER;
+    }
+    return !vt_file_is_party(file, reader) &&
+                   has_changed_key(state, vt_file_grantor(file),
+                                   keys.grantor_changes)
+               ? VT_GRANT_ENDED_BY_GRANTOR
+               : VT_GRANT_VALID;
+}
+
+const char *vt_grant_ended_by(const struct vt_describe *d,
+                              const struct vt_tx_read_grant *grant)
+{
+    static const char *const names[] = {[VT_GRANT_VALID] = NULL,
+                                        [VT_GRANT_ENDED_BY_READER] = "reader",
+                                        [VT_GRANT_ENDED_BY_GRANTOR] =
+                                            "grantor"};
+    struct vt_hosted_file file;
+
+    return d->tx == NULL && d->state != NULL &&
+                   vt_hosted_file_get(d->state, &grant->file, &file) == VT_OK
+               ? names[state_of_grant(d->state, &file, &grant->reader)]
+               : NULL;
+}
+
 int vt_file_is_for(const struct vt_state *state,
                    const struct vt_hosted_file *file,
                    const struct vt_address *account)
@@ -304,7 +347,8 @@ int vt_file_is_for(const struct vt_state *state,
     struct vt_data_node node;
 
     return !file->is_private || vt_file_is_party(file, account) ||
-           vt_read_grant_get(state, &file->id, account, &grant) == VT_OK ||
+           (vt_read_grant_get(state, &file->id, account, &grant) == VT_OK &&
+            state_of_grant(state, file, account) == VT_GRANT_VALID) ||
            vt_data_node_get(state, account, &node) == VT_OK;
 }
 
@@ -315,12 +359,31 @@ uint32_t vt_reader_key_execute(struct vt_exec *x, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
+/* The reader key is derived from the signing key. An account's grants have no
+ * bound, so they end through `grant_keys` instead. */
+void vt_hosting_end_grants(struct vt_exec *x, const struct vt_address *account)
+{
+    vt_reader_key_delete(x->store, account);
+}
+
+static struct vt_grant_keys current_keys(struct vt_exec *x,
+                                         const struct vt_hosted_file *file,
+                                         const struct vt_address *reader)
+{
+    struct vt_grant_keys keys;
+
+    vt_key_changes_load(x->store, reader, &keys.reader_changes);
+    vt_key_changes_load(x->store, vt_file_grantor(file), &keys.grantor_changes);
+    return keys;
+}
+
 static uint32_t check_grant(struct vt_exec *x, const struct vt_address *sender,
                             const struct vt_hosted_file *file,
                             const struct vt_tx_read_grant *p)
 {
     const int is_owner = vt_address_eq(sender, &file->owner);
     struct vt_tx_read_grant old;
+    struct vt_grant_keys known;
 
     if (!vt_file_has_subject(file)) {
         return is_owner ? VT_TX_DONE : VT_TX_NOT_FILE_OWNER;
@@ -331,11 +394,32 @@ static uint32_t check_grant(struct vt_exec *x, const struct vt_address *sender,
     }
     /* Replacing a grant with a useless one would be as good as withdrawing it.
      */
-    if (p->wrapped_key.len == 0 ||
-        vt_read_grant_load(x->store, &p->file, &p->reader, &old)) {
+    if (p->wrapped_key.len == 0) {
         return VT_TX_PERMANENT_READER;
     }
-    return is_owner ? VT_TX_DONE : VT_TX_NOT_FILE_OWNER;
+    if (!vt_read_grant_load(x->store, &p->file, &p->reader, &old)) {
+        return is_owner ? VT_TX_DONE : VT_TX_NOT_FILE_OWNER;
+    }
+    vt_grant_keys_load(x->store, &p->file, &p->reader, &known);
+    if (known.reader_changes ==
+        current_keys(x, file, &p->reader).reader_changes) {
+        return VT_TX_PERMANENT_READER;
+    }
+    return is_owner || vt_address_eq(sender, &p->reader) ? VT_TX_DONE
+                                                         : VT_TX_NOT_FILE_OWNER;
+}
+
+/* No key has a counted change before VT_RULES_GRANTS_END, so older rules store
+ * no `grant_keys`. */
+static void save_grant(struct vt_exec *x, const struct vt_hosted_file *file,
+                       const struct vt_tx_read_grant *p)
+{
+    const struct vt_grant_keys keys = current_keys(x, file, &p->reader);
+
+    vt_read_grant_save(x->store, &p->file, &p->reader, p);
+    if (keys.reader_changes > 0 || keys.grantor_changes > 0) {
+        vt_grant_keys_save(x->store, &p->file, &p->reader, &keys);
+    }
 }
 
 uint32_t vt_read_grant_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -348,8 +432,9 @@ uint32_t vt_read_grant_execute(struct vt_exec *x, const struct vt_tx *tx,
 
     if (code == VT_TX_DONE && p->wrapped_key.len == 0) {
         vt_read_grant_delete(x->store, &p->file, &p->reader);
+        vt_grant_keys_delete(x->store, &p->file, &p->reader);
     } else if (code == VT_TX_DONE) {
-        vt_read_grant_save(x->store, &p->file, &p->reader, p);
+        save_grant(x, &file, p);
     }
     return code;
 }

@@ -73,8 +73,19 @@ int vt_file_is_party(const struct vt_hosted_file *file,
                      const struct vt_address *account);
 /* Who chooses the other readers. The result points into the file. */
 const struct vt_address *vt_file_grantor(const struct vt_hosted_file *file);
-/* Data nodes serve a private file only to its parties, its readers and one
- * another. */
+/* A grant ends with its reader's key. Unless the reader is a party, it also
+ * ends with the key of the grantor. */
+enum vt_grant_state {
+    VT_GRANT_VALID,
+    VT_GRANT_ENDED_BY_READER,
+    VT_GRANT_ENDED_BY_GRANTOR
+};
+/* For JSON: "reader" or "grantor" if the grant is a stored one that has ended,
+ * and otherwise NULL. */
+const char *vt_grant_ended_by(const struct vt_describe *d,
+                              const struct vt_tx_read_grant *grant);
+/* Data nodes serve a private file only to its parties, to readers with a valid
+ * grant, and to one another. */
 int vt_file_is_for(const struct vt_state *state,
                    const struct vt_hosted_file *file,
                    const struct vt_address *account);

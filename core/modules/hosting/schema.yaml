@@ -7,8 +7,8 @@ help: >-
   At the end of a period the reward pool is divided by the sizes of the files that were proven.
 ledger: application
 since: 2
-uses: [bank, certificates, permissions, accounts]
-hooks: [end_block, holds, list_holds, check_rules, take_exit]
+uses: [bank, certificates, permissions, moves, accounts]
+hooks: [end_block, end_grants, holds, list_holds, check_rules, take_exit]
 node: [settings, service]
 limits:
   VT_PIECE_BYTES: 4096
@@ -77,7 +77,7 @@ transactions:
     fields:
       number: {type: u64, help: The period that ends.}
   reader_key:
-    help: Publish the key to which others encrypt private files for the sender.
+    help: Publish the key to which others encrypt private files for the sender. A change of the sender's key deletes it.
     kind: 46
     flags: [action]
     fields:
@@ -86,12 +86,19 @@ transactions:
     help: >-
       Give a reader the key of a private file, or withdraw the grant. The file's subject does that, or its owner if it has none.
       The owner of a file with a subject sends only the first grants of those two, which nobody can withdraw.
+      Once such a reader's key has changed, the owner or that reader can replace its grant.
     kind: 47
     flags: [action, names_accounts]
     fields:
       file: {type: hash, help: The file's id.}
       reader: {type: address, history: address, help: The reader.}
       wrapped_key: {type: bytes, length: u8, max: VT_WRAPPED_KEY_MAX, help: The file's key encrypted to the reader; empty to withdraw.}
+      ended_by:
+        type: derived
+        format: name
+        value: vt_grant_ended_by(d, p)
+        condition: vt_grant_ended_by(d, p) != NULL
+        help: Only in a stored grant that has ended, the word `reader` or `grantor` for the account whose key has changed since.
 
 state:
   hosted_file:
@@ -174,6 +181,17 @@ state:
       amount: {type: amount, format: gas, help: The amount.}
   reader_key: {help: The encryption key of an account., ledger: application, tag: 3, domain: VTC/readerkey/1, key: {account: address}, like: tx_reader_key}
   read_grant: {help: A reader of a private file., ledger: application, tag: 4, domain: VTC/readgrant/1, key: {file: hash, reader: address}, ordered: true, like: tx_read_grant}
+  grant_keys:
+    help: The `key_changes` of the two accounts when a grant was made. There is no entry if both were zero.
+    since: 4
+    ledger: application
+    tag: 228
+    domain: VTC/grantkeys/1
+    key: {file: hash, reader: address}
+    default_zero: true
+    fields:
+      reader_changes: {type: u64, help: Those of the reader.}
+      grantor_changes: {type: u64, help: "Those of the file's subject, or of its owner if it has none."}
 
 queries:
   file: {entry: hosted_file, help: Look up a file.}

@@ -61,13 +61,13 @@ export class PrivateFileClient extends FileClient {
     return (await this.call('hosting.reader_key', { account }, options)).value?.key ?? null;
   }
 
-  /** Lists the accounts that have a grant. */
+  /** Lists the accounts that have a grant which has not ended with a replaced key. */
   async readers(file: string, options?: CallOptions): Promise<string[]> {
     const readers: string[] = [];
     let after: string | undefined;
     do {
       const page = await this.call('hosting.grants', { file, after, count: PAGE_GRANTS }, options);
-      readers.push(...page.items.map(({ reader }) => reader));
+      readers.push(...page.items.filter((grant) => !grant.ended_by).map(({ reader }) => reader));
       after = page.next ?? undefined;
     } while (after);
     return readers;
@@ -76,7 +76,9 @@ export class PrivateFileClient extends FileClient {
   /** Returns a reader's grant, or throws a FileError with the reason `NoGrant`. */
   async findGrant(file: string, reader: string, options?: CallOptions): Promise<Uint8Array> {
     const { value } = await this.call('hosting.grant', { file, reader }, options);
-    if (!value) throw new FileError('NoGrant', `${reader} has no grant for the file ${file}`);
+    if (!value || value.ended_by) {
+      throw new FileError('NoGrant', `${reader} has no grant for the file ${file}`);
+    }
     return fromHex(value.wrapped_key);
   }
 

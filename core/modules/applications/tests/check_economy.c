@@ -7,6 +7,7 @@
 #include "modules/applications/tests/economy.h"
 
 #include "ledger/hold.h"
+#include "modules/moves/moves.h"
 
 static uint64_t total_gas(void)
 {
@@ -248,6 +249,45 @@ START_TEST(the_owner_and_the_subject_stay_readers)
                               VT_TX_PERMANENT_READER);
         }
     }
+    end();
+}
+END_TEST
+
+static void change_key(uint32_t who, uint32_t to)
+{
+    vt_box_open(&h.box);
+    vt_moves_note_key(h.box.exec, &h.box.people[who], &h.box.people[to]);
+    vt_box_close(&h.box);
+}
+
+START_TEST(a_grant_ends_with_either_key_from_version_4)
+{
+    struct vt_hash key = {{9}};
+
+    begin_with_subject();
+    h.box.rules->version = 3;
+    DONE(submit(USER, VT_TX_READER_KEY, &key));
+    DONE(grant(USER, "key"));
+    DONE(grant_as(USER, PROPOSER, "key"));
+    change_key(USER, NODE_A);
+    h.box.rules->version = 4;
+    change_key(OWNER, NODE_A); /* It is not the grantor. */
+    ck_assert(may_download(PROPOSER));
+    ck_assert_int_eq(vt_reader_key_get(h.box.state, &subject, &key), VT_OK);
+
+    change_key(USER, NODE_B);
+    ck_assert(may_download(USER) && !may_download(PROPOSER));
+    ck_assert_int_eq(vt_reader_key_get(h.box.state, &subject, &key),
+                     VT_E_NOTFOUND);
+    DONE(grant_as(USER, PROPOSER, "key"));
+    ck_assert(may_download(PROPOSER));
+    change_key(PROPOSER, NODE_A);
+    ck_assert(!may_download(PROPOSER));
+
+    ck_assert_uint_eq(grant_as(PROPOSER, USER, "junk"), VT_TX_NOT_FILE_OWNER);
+    ck_assert_uint_eq(grant(USER, ""), VT_TX_PERMANENT_READER);
+    DONE(grant(USER, "new key"));
+    ck_assert_uint_eq(grant(USER, "junk"), VT_TX_PERMANENT_READER);
     end();
 }
 END_TEST
@@ -553,6 +593,7 @@ int main(void)
         a_private_file_is_for_its_readers_and_the_data_nodes,
         only_the_subject_chooses_other_readers,
         the_owner_and_the_subject_stay_readers,
+        a_grant_ends_with_either_key_from_version_4,
         a_subject_never_changes_and_erases_for_good,
         versions_stay_and_can_be_selected,
         a_use_fee_is_split_and_never_above_what_was_signed,

@@ -17,7 +17,7 @@ static int cmd_reader_key_publish(struct vt_cli *cli)
     struct vt_cli_key key = {0};
     struct vt_cli_keyring keyring;
     char hex[2 * VT_HASH_LEN + 1];
-    int code = vt_cli_keyring_open(cli, &key, &keyring);
+    int code = vt_cli_keyring_open(cli, "key", &key, &keyring);
     const struct vt_cli_reader self = keyring.self;
 
     vt_cli_keyring_free(&keyring);
@@ -51,10 +51,12 @@ static int cmd_reader_key_show(struct vt_cli *cli)
 /* ---- grants -------------------------------------------------------------- */
 
 /* Reads the arguments of `file grant` and `file revoke`. */
-static int read_change(struct vt_cli *cli, struct vt_hosted_file *file,
+static int read_change(struct vt_cli *cli, int has_old_key,
+                       struct vt_hosted_file *file,
                        struct vt_cli_reader *reader)
 {
     struct vt_address sender;
+    int has_sender;
 
     if (vt_cli_reader_parse(cli, vt_cli_arg(cli, 1), reader) != 0 ||
         vt_cli_file_argument(cli, file) != 0) {
@@ -64,8 +66,13 @@ static int read_change(struct vt_cli *cli, struct vt_hosted_file *file,
         return vt_cli_bad_input(cli, "the file is public; `vtchain file put "
                                      "--readers` stores a private one");
     }
-    if (vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&
-        !vt_address_eq(&sender, vt_file_grantor(file))) {
+    has_sender = vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender);
+    /* A party moves its own grant to its new key. */
+    if (has_old_key && has_sender && vt_file_is_party(file, &sender) &&
+        vt_address_eq(&sender, &reader->account)) {
+        return 0;
+    }
+    if (has_sender && !vt_address_eq(&sender, vt_file_grantor(file))) {
         const int has_subject = vt_file_has_subject(file);
 
         return vt_cli_fail(cli, VT_EXIT_FAILED,
@@ -104,36 +111,81 @@ static int send_grant(struct vt_cli *cli, struct vt_cli_key *key,
         &grant);
 }
 
-static int cmd_file_grant(struct vt_cli *cli)
+/* Takes the file's key from the signer's grant, which --old-key opens if it is
+ * given. The caller wipes it. */
+static int open_own_grant(struct vt_cli *cli, const struct vt_hosted_file *file,
+                          const struct vt_cli_keyring *keyring,
+                          struct vt_age_file_key *out)
 {
+    struct vt_cli_key key = {0};
+    struct vt_cli_keyring old;
+    int code;
+
+    if (!vt_cli_given(cli, "old_key")) {
+        return vt_cli_grant_unwrap(cli, file, keyring, out);
+    }
+    code = vt_cli_keyring_open(cli, "old_key", &key, &old);
+    if (code == 0) {
+        old.self = keyring->self;
+        code = vt_cli_grant_unwrap(cli, file, &old, out);
+    }
+    vt_cli_keyring_free(&old);
+    vt_cli_key_free(&key);
+    return code;
+}
+
+static int send_new_grant(struct vt_cli *cli, const struct vt_hosted_file *file,
+                          struct vt_cli_reader *reader)
+{
+    const int is_own = vt_file_is_party(file, &reader->account);
     struct vt_cli_key key = {0};
     struct vt_age_file_key file_key;
     struct vt_cli_keyring keyring;
-    struct vt_cli_reader reader;
-    struct vt_hosted_file file = {0};
     struct vt_age_header grant;
-    int code = read_change(cli, &file, &reader);
+    int code = 0;
 
-    if (code == 0 && file.copies == 0) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, "erased",
-                           "the file was erased, so there is nothing to read");
-    }
-    if (code != 0 || vt_cli_reader_find_key(cli, &reader) != 0) {
+    if (!is_own && vt_cli_reader_find_key(cli, reader) != 0) {
         return cli->exit_code;
     }
-    if (vt_cli_keyring_open(cli, &key, &keyring) != 0 ||
-        vt_cli_grant_unwrap(cli, &file, &keyring, &file_key) != 0 ||
-        vt_cli_grant_wrap(cli, &file_key, &reader, &grant) != 0) {
+    if (vt_cli_keyring_open(cli, "key", &key, &keyring) != 0 ||
+        open_own_grant(cli, file, &keyring, &file_key) != 0 ||
+        vt_cli_grant_wrap(cli, &file_key, is_own ? &keyring.self : reader,
+                          &grant) != 0) {
         code = cli->exit_code;
     }
     vt_wipe(&file_key, sizeof file_key);
     vt_cli_keyring_free(&keyring);
     if (code == 0) {
-        code = send_grant(cli, &key, &file, &reader,
+        code = send_grant(cli, &key, file, reader,
                           vt_view_of(grant.b, sizeof grant.b));
     }
     vt_cli_key_free(&key);
     return code;
+}
+
+static int cmd_file_grant(struct vt_cli *cli)
+{
+    const int has_old_key = vt_cli_given(cli, "old_key");
+    SCOPED_BUF stored = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_cli_reader reader;
+    struct vt_hosted_file file = {0};
+    enum vt_grant_state state;
+
+    if (read_change(cli, has_old_key, &file, &reader) != 0) {
+        return cli->exit_code;
+    }
+    if (file.copies == 0) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "erased",
+                           "the file was erased, so there is nothing to read");
+    }
+    if (vt_cli_grant_find(cli, &file.id, &reader, &state, &stored) != 0) {
+        return cli->exit_code;
+    }
+    /* The reader can still open those bytes, so a grantor who has lost its old
+     * key can renew them. */
+    return state == VT_GRANT_ENDED_BY_GRANTOR && !has_old_key
+               ? send_grant(cli, NULL, &file, &reader, vt_buf_view(&stored))
+               : send_new_grant(cli, &file, &reader);
 }
 
 static int cmd_file_revoke(struct vt_cli *cli)
@@ -141,10 +193,11 @@ static int cmd_file_revoke(struct vt_cli *cli)
     SCOPED_BUF grant = VT_BUF_INIT(VT_TX_MAX);
     struct vt_cli_reader reader;
     struct vt_hosted_file file = {0};
-    int code = read_change(cli, &file, &reader);
+    enum vt_grant_state state;
+    int code = read_change(cli, 0, &file, &reader);
 
     if (code == 0) {
-        code = vt_cli_grant_find(cli, &file.id, &reader, &grant);
+        code = vt_cli_grant_find(cli, &file.id, &reader, &state, &grant);
     }
     if (code == 0 && grant.len == 0) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "no_grant",
@@ -165,7 +218,8 @@ static int cmd_file_readers(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {{"READER", "reader", 0},
                                                {"OWNER", "owner", 0},
-                                               {"SUBJECT", "subject", 0}};
+                                               {"SUBJECT", "subject", 0},
+                                               {"ENDED", "ended", 0}};
     SCOPED_JSON grants = NULL;
     struct vt_hosted_file file;
     struct vt_json_maker rows;
@@ -184,7 +238,8 @@ static int cmd_file_readers(struct vt_cli *cli)
             AS_TEXT("reader", vt_json_text_or(grant, "reader", "")),
             AS_BOOL("owner", vt_address_eq(&reader, &file.owner)),
             AS_BOOL("subject", vt_file_has_subject(&file) &&
-                                   vt_address_eq(&reader, &file.subject)));
+                                   vt_address_eq(&reader, &file.subject)),
+            AS_BOOL("ended", vt_cli_grant_state(grant) != VT_GRANT_VALID));
     }
     return vt_cli_show_rows(cli, 0, &rows, VT_COLUMNS(columns),
                             "no grants: the file is not private");
@@ -199,7 +254,8 @@ const struct vt_cli_command vt_cli_private_commands[] = {
     {.path = "file reader-key publish",
      .summary = "let others encrypt private files to your account",
      .details = "The reader key is derived from the key file, so there is "
-                "nothing more to back up. Publish it once on each chain.",
+                "nothing more to back up. Publish it once on each chain, "
+                "and again after a rotation.",
      .options = {TX_OPTIONS, ACTION_OPTIONS},
      .example = "vtchain file reader-key publish --key bob",
      .run = cmd_reader_key_publish,
@@ -216,7 +272,10 @@ const struct vt_cli_command vt_cli_private_commands[] = {
      .details = "Only the file's subject may, or its owner if it has none. The "
                 "reader must have published its reader key.",
      .args = {FILE_ID_ARG, READER_ARG},
-     .options = {TX_OPTIONS, ACTION_OPTIONS},
+     .options = {TX_OPTIONS, ACTION_OPTIONS,
+                 OPTION("old_key", VT_T_STRING, 0, "", NULL, "KEY",
+                        VT_COMPLETE_KEY,
+                        "the replaced key that opens your own grant")},
      .example = "vtchain file grant " EXAMPLE_FILE_ID " bob --key alice",
      .run = cmd_file_grant,
      .flags = VT_CLI_NEEDS_NODE},

@@ -30,17 +30,20 @@ struct vt_cli_keyring {
     struct vt_secret *memory; /* holds the identity */
     struct vt_age_identity *identity;
 };
-/* Opens --key into *key with one request for its password. The caller frees
- * both, also after a failure. */
-int vt_cli_keyring_open(struct vt_cli *cli, struct vt_cli_key *key,
-                        struct vt_cli_keyring *out);
+/* Opens the key that this option names into *key, with one request for its
+ * password. The caller frees both, also after a failure. */
+int vt_cli_keyring_open(struct vt_cli *cli, const char *option,
+                        struct vt_cli_key *key, struct vt_cli_keyring *out);
 void vt_cli_keyring_free(struct vt_cli_keyring *keyring);
 
 /* The reader of an item of that array; zero if it is malformed. */
 struct vt_address vt_cli_grant_reader(const struct vt_json *grant);
-/* Appends the reader's grant to *out, or nothing if it has none. */
+enum vt_grant_state vt_cli_grant_state(const struct vt_json *grant);
+/* Appends the reader's grant to *out, also one that has ended, or nothing if it
+ * has none. */
 int vt_cli_grant_find(struct vt_cli *cli, const struct vt_hash *file,
-                      const struct vt_cli_reader *reader, struct vt_buf *out);
+                      const struct vt_cli_reader *reader,
+                      enum vt_grant_state *state, struct vt_buf *out);
 /* Makes a grant of a file's key for a reader whose key is filled in. */
 int vt_cli_grant_wrap(struct vt_cli *cli, const struct vt_age_file_key *key,
                       const struct vt_cli_reader *reader,

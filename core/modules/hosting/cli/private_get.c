@@ -117,7 +117,7 @@ static int open_permit(struct vt_cli *cli, const struct vt_hosted_file *file,
 {
     struct vt_cli_key key = {0};
     struct vt_cli_keyring keyring;
-    int code = vt_cli_keyring_open(cli, &key, &keyring);
+    int code = vt_cli_keyring_open(cli, "key", &key, &keyring);
 
     if (code == 0) {
         code = vt_cli_grant_unwrap(cli, file, &keyring, &out->key);

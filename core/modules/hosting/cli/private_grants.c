@@ -47,10 +47,10 @@ int vt_cli_reader_find_key(struct vt_cli *cli, struct vt_cli_reader *reader)
                : vt_cli_bad_answer(cli, "hosting.reader_key", &err);
 }
 
-int vt_cli_keyring_open(struct vt_cli *cli, struct vt_cli_key *key,
-                        struct vt_cli_keyring *out)
+int vt_cli_keyring_open(struct vt_cli *cli, const char *option,
+                        struct vt_cli_key *key, struct vt_cli_keyring *out)
 {
-    const char *name = vt_cli_text(cli, "key");
+    const char *name = vt_cli_text(cli, option);
     uint8_t pk[VT_TX_LARGE_PK_MAX];
     struct vt_secret *seed;
     int has_failed;
@@ -101,8 +101,18 @@ struct vt_address vt_cli_grant_reader(const struct vt_json *grant)
     return reader;
 }
 
+enum vt_grant_state vt_cli_grant_state(const struct vt_json *grant)
+{
+    const char *ended_by = vt_json_text_or(grant, "ended_by", NULL);
+
+    return ended_by == NULL                   ? VT_GRANT_VALID
+           : strcmp(ended_by, "grantor") == 0 ? VT_GRANT_ENDED_BY_GRANTOR
+                                              : VT_GRANT_ENDED_BY_READER;
+}
+
 int vt_cli_grant_find(struct vt_cli *cli, const struct vt_hash *file,
-                      const struct vt_cli_reader *reader, struct vt_buf *out)
+                      const struct vt_cli_reader *reader,
+                      enum vt_grant_state *state, struct vt_buf *out)
 {
     struct vt_err err = VT_ERR_INIT;
     SCOPED_JSON grant = NULL;
@@ -110,6 +120,7 @@ int vt_cli_grant_find(struct vt_cli *cli, const struct vt_hash *file,
         vt_cli_look_up(cli, "hosting.grant", &grant, AS_HASH("file", file),
                        AS_TEXT("reader", reader->address));
 
+    *state = vt_cli_grant_state(grant);
     return grant == NULL ||
                    vt_json_get_hex(grant, "wrapped_key", out, &err) == VT_OK
                ? code
@@ -155,22 +166,41 @@ static int explain_no_grant(struct vt_cli *cli,
                              id, self->address, vt_cli_chain(cli));
 }
 
+static int explain_bad_grant(struct vt_cli *cli,
+                             const struct vt_hosted_file *file,
+                             const struct vt_cli_reader *self)
+{
+    char id[2 * VT_HASH_LEN + 1];
+
+    vt_hex_encode(file->id.b, VT_HASH_LEN, id);
+    return vt_file_is_party(file, &self->account)
+               ? vt_cli_fail(cli, VT_EXIT_FAILED, "bad_grant",
+                             "the grant for %s is damaged or was made for "
+                             "another key; after a rotation, run `vtchain file "
+                             "grant %s %s --chain %s --key NEW --old-key OLD`",
+                             self->address, id, self->address,
+                             vt_cli_chain(cli))
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "bad_grant",
+                             "the grant for %s is damaged or was made for "
+                             "another reader key; run `vtchain file reader-key "
+                             "publish`, and ask the owner for a new grant",
+                             self->address);
+}
+
 int vt_cli_grant_unwrap(struct vt_cli *cli, const struct vt_hosted_file *file,
                         const struct vt_cli_keyring *keyring,
                         struct vt_age_file_key *out)
 {
     SCOPED_BUF grant = VT_BUF_INIT(VT_TX_MAX);
-    int code = vt_cli_grant_find(cli, &file->id, &keyring->self, &grant);
+    enum vt_grant_state state;
+    int code =
+        vt_cli_grant_find(cli, &file->id, &keyring->self, &state, &grant);
 
-    if (code == 0 && grant.len == 0) {
+    if (code == 0 && (grant.len == 0 || state == VT_GRANT_ENDED_BY_GRANTOR)) {
         code = explain_no_grant(cli, file, &keyring->self);
     } else if (code == 0 && vt_age_unwrap(vt_buf_view(&grant),
                                           keyring->identity, out) != VT_OK) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, "bad_grant",
-                           "the grant for %s is damaged or was made for "
-                           "another reader key; run `vtchain file reader-key "
-                           "publish`, and ask the owner for a new grant",
-                           keyring->self.address);
+        code = explain_bad_grant(cli, file, &keyring->self);
     }
     return code;
 }

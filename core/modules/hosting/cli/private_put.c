@@ -156,7 +156,7 @@ int vt_cli_private_put_begin(struct vt_cli *cli, struct vt_cli_file_put *put,
         return vt_cli_no_memory(cli);
     }
     p->key = put->key;
-    return vt_cli_keyring_open(cli, put->key, &p->keyring) != 0 ||
+    return vt_cli_keyring_open(cli, "key", put->key, &p->keyring) != 0 ||
                    add_readers(cli, p) != 0 || add_subject(cli, p) != 0
                ? cli->exit_code
                : encrypt_source(cli, put, p);
@@ -175,6 +175,9 @@ static int find_granted(struct vt_cli *cli, const struct vt_cli_private_put *p,
         const struct vt_address reader = vt_cli_grant_reader(grant);
         const size_t at = index_of(p, &reader);
 
+        if (vt_cli_grant_state(grant) != VT_GRANT_VALID) {
+            continue;
+        }
         if (at < p->count) {
             is_granted[at] = 1;
         } else if (!vt_subject_is_set(&p->subject)) {

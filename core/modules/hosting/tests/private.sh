@@ -118,8 +118,9 @@ expect 0 vtchain key new successor --no-password
 expect 0 vtchain account rotate --to successor --key bob
 expect 1 vtchain file get "$id" denied --key bob
 has "$err" "current key"
+refused 1 no_reader_key file put record --readers "$bob" --key alice
 expect 0 vtchain file reader-key publish --key successor
-expect 0 vtchain file grant "$id" "$bob" --key alice
+expect 0 vtchain file put record --readers "$bob" --key alice
 expect 0 vtchain file get "$id" inherited --key successor
 expect 0 cmp inherited record
 rm -f denied*
@@ -277,7 +278,24 @@ refused 1 not_file_subject file revoke "$about" stranger --key alice
 refused 4 bad_input file revoke "$about" bob --key bob
 expect 0 vtchain file revoke "$about" stranger --key bob
 refused 1 no_grant file get "$about" denied --key stranger
-expect 0 vtchain file erase "$about" --key bob
+
+# The subject's new key renews the grants that it wants, and takes over its own.
+expect 0 vtchain file grant "$about" stranger --key bob
+expect 0 vtchain account rotate --to successor --key bob
+refused 1 no_grant file get "$about" denied --key stranger
+expect 0 vtchain file readers "$about" --json
+same "$(json '[.[] | select(.ended | not) | .owner] | tostring')" "[true]" "the valid grants"
+expect 0 vtchain file grant "$about" stranger --key successor
+refused 1 bad_grant file get "$about" denied --key successor
+has "$out" --old-key
+refused 1 bad_grant file grant "$about" "$bob" --key successor --old-key stranger
+expect 0 vtchain file grant "$about" "$bob" --key successor --old-key bob
+for reader in alice successor stranger; do
+    expect 0 sh -c "vtchain file get $about - --key $reader | cmp - next"
+done
+expect 0 vtchain file erase "$about" --key successor
+expect 0 vtchain account rotate --to bob --key successor
+expect 0 vtchain file reader-key publish --key bob
 refused 1 erased_for_good file put next --subject bob --key alice
 
 # ---- erasing -------------------------------------------------------------------
