@@ -13,6 +13,24 @@
 
 #define OFFICERS_MAX 5u /* the issuer, and one for each control */
 
+/* A key signs its own acceptance, so nobody else can give it an account. */
+static void move_key_account(struct vt_exec *x,
+                             const struct vt_address *account,
+                             const struct vt_address *old,
+                             const struct vt_address *key)
+{
+    struct vt_address known;
+
+    if (vt_key_account_load(x->store, old, &known) &&
+        vt_address_eq(&known, account)) {
+        vt_key_account_delete(x->store, old);
+    }
+    if (!vt_address_eq(key, account) &&
+        !vt_key_account_load(x->store, key, &known)) {
+        vt_key_account_save(x->store, key, account);
+    }
+}
+
 /* The burn address marks a new contract, which has had no key. */
 static void count_change(struct vt_exec *x, const struct vt_address *account,
                          const struct vt_address *key)
@@ -30,6 +48,7 @@ static void count_change(struct vt_exec *x, const struct vt_address *account,
     vt_key_changes_load(x->store, account, &changes);
     vt_key_changes_save(x->store, account, changes + 1);
     vt_exec_end_grants(x, account);
+    move_key_account(x, account, &old, key);
 }
 
 void vt_moves_note_key(struct vt_exec *x, const struct vt_address *account,

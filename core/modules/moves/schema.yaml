@@ -218,6 +218,14 @@ state:
     key: {account: address}
     default_zero: true
     like: counter
+  key_account:
+    help: The account that a key has taken over and still owns, so that a restored key finds it. Of several, it is the first.
+    since: 4
+    tag: 229
+    domain: VTC/keyaccount/1
+    key: {signer: address}
+    fields:
+      account: {type: address, help: The account.}
   moved_count:
     help: The number of transfers to a chain.
     tag: 41
@@ -373,6 +381,7 @@ state:
       is_released: {type: bool, help: Whether the governors have released some of it without a proof.}
 
 queries:
+  account: {entry: key_account, help: Look up the account that a key has taken over. `signer` is the key's own address.}
   destination: {entry: destination, help: Look up whether an asset with controls may move to a chain.}
   destinations: {entry: destination, scan: [asset], help: List the chains that an asset's issuer has ever approved.}
   free_sends: {entry: transit, help: Look up how many sends of an asset an account may make without a fee.}
@@ -383,6 +392,7 @@ api:
   own:
     move.get moves.key moves.destination moves.destinations exit.get: public
     move.list: trim:moves
+    moves.account: public
     move.proof: check:move
     move.prove_controls: check:controls
     exit.proofs: address check:exit

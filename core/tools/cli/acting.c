@@ -2,6 +2,7 @@
  *
  * acting.c - see acting.h. A key remembers its account in a file beside its
  * own, which has both addresses, so that a new key of the same name ignores it.
+ * Without that file, the ledger tells which account the key has taken over.
  */
 #include "cli/acting.h"
 
@@ -120,9 +121,11 @@ static int read_labelled(const char *text, const char *label,
     return vt_address_parse(word, out, NULL) == VT_OK;
 }
 
-/* Returns 0 if the file exists but is damaged. *out is then the key. */
-static int read_memory(const char *path, const struct vt_address *key,
-                       struct vt_address *out)
+enum memory { NOT_RECORDED, RECORDED, DAMAGED };
+
+/* *out is the key unless the file records its account. */
+static enum memory read_memory(const char *path, const struct vt_address *key,
+                               struct vt_address *out)
 {
     char text[200];
     struct vt_address account = {{0}};
@@ -130,9 +133,82 @@ static int read_memory(const char *path, const struct vt_address *key,
     const int is_whole = vt_file_head(path, text, sizeof text) > 0 &&
                          read_labelled(text, "key ", &signer) &&
                          read_labelled(text, "account ", &account);
+    const int is_recorded = is_whole && vt_address_eq(&signer, key);
 
-    *out = is_whole && vt_address_eq(&signer, key) ? account : *key;
-    return is_whole || access(path, F_OK) != 0;
+    *out = is_recorded ? account : *key;
+    return is_recorded                           ? RECORDED
+           : is_whole || access(path, F_OK) != 0 ? NOT_RECORDED
+                                                 : DAMAGED;
+}
+
+/* `account` is an answer of account.get. Without one, it counts as used. */
+static int is_blank(const struct vt_json *account)
+{
+    VT_JSON_FOR (balance, vt_json_at(account, "balances")) {
+        const char *amount = vt_json_text_or(balance, "amount", "1");
+
+        if (amount[strspn(amount, "0.")] != '\0') {
+            return 0;
+        }
+    }
+    return vt_json_u64_or(account, "nonce", 1) == 0;
+}
+
+static int is_unused(struct vt_cli *cli, const struct vt_address *address)
+{
+    SCOPED_JSON account =
+        vt_cli_peek(cli, "account.get", AS_ADDRESS("address", address));
+
+    return is_blank(account);
+}
+
+/* An account in use may be blank on a subchain. */
+static int is_unused_on_parent(struct vt_cli *cli,
+                               const struct vt_address *address)
+{
+    SCOPED_JSON status = vt_cli_peek(cli, "chain.status", NO_MEMBERS);
+    const char *parent = vt_json_text_or(status, "parent", "");
+    SCOPED_JSON account = NULL;
+
+    if (parent[0] == '\0') {
+        return status != NULL;
+    }
+    account = vt_cli_peek(cli, "account.get", AS_TEXT("chain", parent),
+                          AS_ADDRESS("address", address));
+    return is_blank(account);
+}
+
+static struct vt_address ask_ledger(struct vt_cli *cli, const char *name,
+                                    const struct vt_address *key)
+{
+    SCOPED_JSON entry =
+        vt_cli_peek(cli, "moves.account", AS_ADDRESS("signer", key));
+    const char *text = vt_json_text_or(entry, "value.account", "");
+    struct vt_address account;
+
+    if (vt_address_parse(text, &account, NULL) != VT_OK) {
+        return *key;
+    }
+    if (is_unused(cli, key) && is_unused_on_parent(cli, key)) {
+        vt_cli_note(cli, "%s stands for %s, which it has taken over", name,
+                    text);
+        return account;
+    }
+    vt_cli_note(cli,
+                "%s stands for its own address; for the account that it has "
+                "taken over, give --account %s",
+                name, text);
+    return *key;
+}
+
+/* A node that lies must not choose whom a name pays or appoints. So a command
+ * that signs asks only about its signer, and no answer is stored. */
+static int may_ask_ledger(const struct vt_cli *cli, const char *name)
+{
+    return cli->options != NULL &&
+           (cli->command->flags & VT_CLI_NEEDS_NODE) != 0 &&
+           (vt_options_index(cli->options, "key") < 0 ||
+            strcmp(name, vt_cli_text(cli, "key")) == 0);
 }
 
 /* Ignoring a damaged file would pay from the key's own account instead. */
@@ -140,14 +216,26 @@ static int recall(struct vt_cli *cli, const char *name,
                   const struct vt_address *key, struct vt_address *out)
 {
     char path[PATH_MAX + sizeof ENDING];
+    enum memory memory = NOT_RECORDED;
 
     *out = *key;
-    return !memory_path(cli, name, path) || read_memory(path, key, out)
-               ? 0
-               : vt_cli_bad_input(cli,
-                                  "%.200s names no key and account; restore "
-                                  "it, or delete it and sign with --account",
-                                  path);
+    if (memory_path(cli, name, path)) {
+        memory = read_memory(path, key, out);
+    }
+    if (memory == DAMAGED) {
+        return vt_cli_bad_input(cli,
+                                "%.200s names no key and account; restore "
+                                "it, or delete it",
+                                path);
+    }
+    if (memory == NOT_RECORDED && may_ask_ledger(cli, name)) {
+        if (!vt_address_eq(&cli->asked_key, key)) {
+            cli->asked_key = *key;
+            cli->asked_account = ask_ledger(cli, name, key);
+        }
+        *out = cli->asked_account;
+    }
+    return 0;
 }
 
 /* Only an --account that takes a key's name is the account to sign for. That of
@@ -190,35 +278,26 @@ int vt_cli_signer_address(struct vt_cli *cli, const char *name,
            vt_cli_acting_account(cli, name, &key, out) == 0;
 }
 
-/* If the node cannot tell, the account counts as used. */
-static int is_unused(struct vt_cli *cli, const struct vt_address *address)
+static int write_memory(const char *path, const struct vt_address *key,
+                        const struct vt_address *account)
 {
-    SCOPED_JSON account = NULL;
+    SCOPED_BUF text = VT_BUF_INIT(256);
+    char words[2][91] = {"", ""};
 
-    if (vt_cli_query(cli, "account.get", &account,
-                     AS_ADDRESS("address", address)) != 0) {
-        vt_cli_forget_error(cli);
-        return 0;
-    }
-    VT_JSON_FOR (balance, vt_json_at(account, "balances")) {
-        const char *amount = vt_json_text_or(balance, "amount", "1");
-
-        if (amount[strspn(amount, "0.")] != '\0') {
-            return 0;
-        }
-    }
-    return vt_json_u64_or(account, "nonce", 1) == 0;
+    (void)vt_address_format("vt", key, words[0]);
+    (void)vt_address_format("vt", account, words[1]);
+    (void)vt_buf_printf(&text, "key %s\naccount %s\n", words[0], words[1]);
+    return vt_file_replace(path, &text, 0600, NULL) == VT_OK;
 }
 
 void vt_cli_remember_account(struct vt_cli *cli, const char *name,
                              const struct vt_address *key,
                              const struct vt_address *account)
 {
-    SCOPED_BUF text = VT_BUF_INIT(256);
     char path[PATH_MAX + sizeof ENDING];
     const int has_path = memory_path(cli, name, path);
     struct vt_address known = *key;
-    char words[2][91] = {"", ""};
+    char text[91] = "";
 
     if (has_path) {
         (void)read_memory(path, key, &known);
@@ -226,17 +305,19 @@ void vt_cli_remember_account(struct vt_cli *cli, const char *name,
     if (vt_address_eq(&known, account)) {
         return;
     }
-    (void)vt_address_format("vt", key, words[0]);
-    (void)vt_address_format("vt", account, words[1]);
-    (void)vt_buf_printf(&text, "key %s\naccount %s\n", words[0], words[1]);
-    if (vt_address_eq(&known, key) && is_unused(cli, key) && has_path &&
-        vt_file_replace(path, &text, 0600, NULL) == VT_OK) {
-        vt_cli_note(cli, "%s now signs for %s, as %s records", name, words[1],
-                    path);
-    } else {
-        vt_cli_note(cli, "to sign for this account, give --key %s --account %s",
-                    name, words[1]);
+    (void)vt_address_format("vt", account, text);
+    if (has_path && vt_address_eq(&known, key)) {
+        if (!is_unused(cli, key)) {
+            /* It keeps its own account, even once that is empty. */
+            (void)write_memory(path, key, key);
+        } else if (write_memory(path, key, account)) {
+            vt_cli_note(cli, "%s now signs for %s, as %s records", name, text,
+                        path);
+            return;
+        }
     }
+    vt_cli_note(cli, "to sign for this account, give --key %s --account %s",
+                name, text);
 }
 
 int vt_cli_ruling_key(struct vt_cli *cli, const char *chain,

@@ -19,7 +19,7 @@ int vt_cli_key_address(struct vt_cli *cli, const char *name,
 int vt_cli_new_key(struct vt_cli *cli, const char *text,
                    const struct vt_address *account, struct vt_address *out);
 /* The account of the key with this name and address. --account applies only to
- * --key. Returns 0 or an exit code. */
+ * --key. It may ask the command's node. Returns 0 or an exit code. */
 int vt_cli_acting_account(struct vt_cli *cli, const char *name,
                           const struct vt_address *key, struct vt_address *out);
 /* Makes it the key's account from now on, unless that would hide another one.

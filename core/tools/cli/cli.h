@@ -126,6 +126,8 @@ struct vt_cli {
     uint64_t catch_up_end_ns; /* 0 until a node has lagged */
     int is_service;           /* It works in rounds until it is stopped. */
     struct vt_cli_attempt request;
+    /* The last key whose account acting.c has asked for, and the answer. */
+    struct vt_address asked_key, asked_account;
 };
 
 /* ---- each.c -------------------------------------------------------------- */

@@ -499,6 +499,23 @@ int vt_cli_call(struct vt_cli *cli, const char *method,
     return call(cli, method, made, wait_ms, out);
 }
 
+struct vt_json *vt_cli_peek_with(struct vt_cli *cli, const char *method,
+                                 const struct vt_json_entry *params)
+{
+    SCOPED_JSON made = NULL;
+    struct vt_json *answer = NULL;
+    struct vt_json_maker m;
+
+    vt_cli_params(chain_to_check(cli), &m);
+    vt_json_put_list(&m, params);
+    if (vt_json_end(&m, &made) == VT_OK && cli->exit_code == 0 &&
+        call(cli, method, made, 0, &answer) != 0) {
+        vt_cli_forget_error(cli);
+        return NULL;
+    }
+    return answer;
+}
+
 int vt_cli_bad_answer(struct vt_cli *cli, const char *method,
                       const struct vt_err *err)
 {

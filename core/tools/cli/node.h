@@ -52,7 +52,14 @@ int vt_cli_client(struct vt_cli *cli, struct vt_client **out);
 int vt_cli_call(struct vt_cli *cli, const char *method,
                 struct vt_json_maker *params, uint32_t wait_ms,
                 struct vt_json **out);
-/* The same, but the list in the member `key` of the result is complete.
+/* Asks the command's chain, or the one that a parameter names, for something
+ * that the command can do without. It waits for no catch-up and sets no error.
+ * Returns the answer (vt_json_free it), or NULL. */
+#define vt_cli_peek(cli, method, ...)                                          \
+    vt_cli_peek_with(cli, method, VT_JSON_LIST(__VA_ARGS__))
+struct vt_json *vt_cli_peek_with(struct vt_cli *cli, const char *method,
+                                 const struct vt_json_entry *params);
+/* vt_cli_call, but the list in the member `key` of the result is complete.
  * With "" the result itself is the list. */
 int vt_cli_call_all(struct vt_cli *cli, const char *method,
                     struct vt_json_maker *params, const char *key,

@@ -115,6 +115,16 @@ for command in "tx send $bob 1 --key spare" "key address spare"; do
     expect 4 sh -c "vtchain $command"
     has "$err" "spare.key.acts-for names no key and account"
 done
+# A key that is restored from its file or its secret alone finds its account.
+rm "$memory"
+expect 0 vtchain key export spare --out spare.secret
+expect 0 vtchain key import restored --secret-file spare.secret --no-password
+for name in spare restored; do
+    same "$(keys_of "$name" .address)" "$carol" "the account that $name means"
+    expect 0 vtchain tx send "$bob" 1 --key "$name" --json
+    expect 0 vtchain tx show "$(json .id)" --json
+    has "$out" "\"$carol\"" "$(own_address spare)"
+done
 mv whole "$memory"
 # As a key, that address means the replaced one.
 for mistake in "rotate --to $carol --key carol --chain trade" "rotate --to $carol --key spare" \
@@ -233,6 +243,19 @@ same "$(vtchain key address council)" "$board" "the address of the new list"
 expect 5 vtchain account rotate --to "$alice" --key edwards
 same "$(keys_of "$carol" .offered)" "$alice" "an offer to an address"
 expect 0 vtchain account withdraw-offer --key edwards
+same "$(keys_of restored .address)" "$(own_address spare)" "the account of a key that was replaced"
 same "$(keys_of "$carol" .offered)" null "a withdrawn offer"
+
+# A key whose own address is in use keeps standing for that address.
+for name in payer buyer; do
+    expect 0 vtchain key new "$name" --no-password
+done
+expect 0 vtchain tx send "$(own_address buyer)" 1 --key alice
+expect 0 vtchain account rotate --to buyer --key payer
+cp -p "$XDG_DATA_HOME/vtchain/keys/buyer.key" copy.key
+same "$(keys_of ./copy.key .address)" "$(own_address buyer)" "the account of a restored key with funds"
+expect 0 vtchain account show "$(own_address buyer)" --json
+expect 0 vtchain tx send "$bob" "$(json '.balances[0].amount')" --key buyer
+same "$(keys_of buyer .address)" "$(own_address buyer)" "the account of a key that has spent all"
 until_true 20 sh -c 'vtchain account keys bob | grep -q "expired at"' || fail "no expiry is shown"
 finish
