@@ -21,6 +21,14 @@ test('keys: a new key takes over, names a guardian and objects to a recovery', a
   await go(page, 'Keys');
   await press(page, 'Take over the account');
   await confirm(page, 'Take over this account');
+  // Without an address, the wallet finds the account that the key now owns.
+  await go(page, 'Accounts');
+  await press(page.getByRole('row').filter({ hasText: 'successor' }), 'Manage');
+  await page.getByRole('dialog').getByText('Use this key for another account').click();
+  await press(page.getByRole('dialog'), 'Add');
+  await page.getByText('uses this key for that account already, as “Savings”').waitFor();
+  await page.keyboard.press('Escape');
+  await go(page, 'Keys');
 
   await page.getByLabel('Guardians').fill(guardian);
   await press(page, 'Review the guardians');

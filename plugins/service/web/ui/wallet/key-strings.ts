@@ -137,6 +137,14 @@ export const keyStrings = {
     '该账户已存在，名称为“{name}”，使用的是另一把密钥，而钱包只为每个账户保存一把密钥。' +
       '请先用“{name}”在“密钥”页的每条链上发起移交，并备份其密钥；然后在“管理”中移除“{name}”，再回到此处添加。',
   ],
+  otherAddressHelp: [
+    'Leave it empty to find the account that this key has taken over.',
+    '留空即可查找此密钥已接管的账户。',
+  ],
+  noAccountOfKey: [
+    'The node knows no account that this key has taken over. Enter the address of the account.',
+    '节点未找到此密钥已接管的账户。请输入该账户的地址。',
+  ],
   accountHasThisKey: [
     'The wallet uses this key for that account already, as “{name}”. Choose it at the top of ' +
       'the page, or enter another address.',

@@ -7,6 +7,7 @@ import {
   Button,
   Card,
   Checkbox,
+  client,
   Dialog,
   Facts,
   Field,
@@ -20,6 +21,7 @@ import {
 } from '../common/index.js';
 import { addAccount, keyAccounts, keysOf, secretOf, signsAlone, unusedName } from './accounts.js';
 import { AddAccountDialog } from './add-account.js';
+import { loadChains, unlessRefused } from './chains.js';
 import type { Spender } from './draft.js';
 import { readAddress, readNewPassword } from './input.js';
 import { LinkedNotice, useLinkedConfirmation } from './linked.js';
@@ -74,12 +76,22 @@ function ExportKey({ account }: { account: KeyAccount }) {
   );
 }
 
+/** The account that these keys have taken over. The main chain is asked first. */
+async function findAccount(account: Spender): Promise<string> {
+  const signer = keysOf(account).address;
+  for (const { name } of await loadChains()) {
+    const entry = await unlessRefused(client(name).call('moves.account', { signer }));
+    if (entry?.value) return entry.value.account;
+  }
+  throw new InputError(t('noAccountOfKey'));
+}
+
 /** Adds an account with the same keys and another address. */
 function UseForAccount({ account, onClose }: DialogProps & { account: Spender }) {
   const [{ name, address }, bind] = useFields({ name: '', address: '' });
   const wallet = useContents();
-  const add = () => {
-    const other = readAddress(address);
+  const add = async () => {
+    const other = readAddress(address.trim() || await findAccount(account));
     const old = wallet.accounts.find((one) => one.address === other);
     if (old && old.kind !== 'watch') {
       const isSame = keysOf(old).address === keysOf(account).address;
@@ -94,7 +106,8 @@ function UseForAccount({ account, onClose }: DialogProps & { account: Spender })
       <summary>{t('useForAccount')}</summary>
       <TaskForm submit={t('add')} onSubmit={add}>
         <p class="muted small">{t('useForAccountHelp')}</p>
-        <Field label={t('otherAddress')} required maxLength={200} {...bind('address')} />
+        <Field label={t('otherAddress')} help={t('otherAddressHelp')} maxLength={200}
+          {...bind('address')} />
         <Field label={t('otherName')} maxLength={NAME_MAX} {...bind('name')} />
       </TaskForm>
     </details>
