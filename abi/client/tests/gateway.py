@@ -25,8 +25,7 @@ class Gateway:
     change the result. `error_message` replaces the message of the node's errors.
     Each contract.get takes the first of `contracts`, which replaces its members.
     A method takes the first of its `failures`: an HTTP status, the code of a JSON-RPC
-    error, or 0 for a lost connection. Those of "METHOD on CHAIN" apply to one chain.
-    `results` replaces the result of a method.
+    error, or 0 for a lost connection.
     """
 
     def __init__(self, target: str, **status: Any) -> None:
@@ -36,7 +35,6 @@ class Gateway:
         self.on_submit: Callable[[str], str | None] = lambda _: None
         self.on_statement: Callable[[Any, Any], object] = lambda _, __: None
         self.failures: dict[str, list[int]] = {}
-        self.results: dict[str, Any] = {}
         self.clock_offset = 0.0
         self.error_message = ""
         self.methods: list[str] = []
@@ -103,14 +101,11 @@ class Gateway:
         """Returns the HTTP status, and a reply in the node's place or None."""
         method = call["method"]
         reply = {"jsonrpc": "2.0", "id": call.get("id")}
-        placed = f"{method} on {(call.get('params') or {}).get('chain')}"
-        if failures := self.failures.get(method) or self.failures.get(placed):
+        if failures := self.failures.get(method):
             if not (failure := failures.pop(0)):
                 raise ConnectionResetError
             error = {"code": failure, "message": "it has failed"}
             return max(200, failure), reply | {"error": error}
-        if method in self.results:
-            return 200, reply | {"result": self.results[method]}
         if method == "tx.submit" and (code := self.on_submit(call["params"]["raw"])):
             error = {"code": REFUSED, "message": code, "data": {"code": code}}
             return 200, reply | {"error": error}

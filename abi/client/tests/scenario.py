@@ -38,7 +38,6 @@ CHARGE = Decimal("0.002")
 FEE = Decimal("0.001") + CHARGE
 # The driver asks this node, which is never killed. The last one serves TLS.
 WITNESS = 2
-DENIED, BUSY, NO_METHOD, BAD_PARAMS = -32005, -32002, -32601, -32602
 # The offset of the nonce in a transaction with a key of 32 bytes.
 NONCE_AT = 71
 # The offsets of the guard and the expiry in such a transaction of version 3.
@@ -1492,129 +1491,6 @@ class Scenario:
         same(self.sdk.ok("verify_account", address=account, proof=found["proof"],
                          root=found["state_root"]), "970000n")
 
-    def signed_payment(self, to: str, request_id: str) -> dict[str, str]:
-        raw = self.dry_run("tx", "send", to, "1", "--request-id", request_id,
-                           "--other-key")["raw"]
-        return self.sdk.ok("sign", key=ALICE, raw=raw)
-
-    def a_key_that_the_parent_replaced_is_not_paid(self) -> None:
-        self.connect()
-        account, _ = (vtchain("key", "new", file, "--no-password")["address"]
-                      for file in ("./stolen.key", "./spare.key"))
-        on_main = ("--chain", "main", "--node", self.nodes[WITNESS])
-        rotate = ("account", "rotate", "--to", "./spare.key")
-
-        def pay(**options: Any) -> dict[str, Any]:
-            [reply] = self.sdk.ok("pay", key=ALICE, to=account, amounts=["1"],
-                                  **options)
-            return reply
-
-        first = pay(request_id="before the theft")["result"]
-        ran = self.sdk.ok("last_signed")
-        pay(ordered=True)
-        ran_with_nonce = self.sdk.ok("last_signed")
-        vtchain(*rotate, "--key", "./stolen.key", *on_main)
-
-        actions = [{"to": to, "amount": "1"} for to in (self.carol, account)]
-        for reply in (pay(), pay(request_id="after the theft"), pay(**WITH_RANDOM_ID),
-                      self.sdk.ask("compound", key=ALICE, actions=actions)):
-            same((reply.get("error"), reply.get("code")),
-                 ("RejectedError", "other_key"))
-            for words in (account, "on main",
-                          "account rotate --chain trade --key OLD --to NEW`"):
-                assert words in reply["message"], reply
-        message = pay(request_id="after the theft")["message"]
-        assert "keep the request id" in message and "nothing" not in message, message
-        same(pay(request_id="before the theft")["result"],
-             first | {"repeated": True})
-        # On a subchain without any rotation, only original keys rule.
-        self.sdk.ok("connect", nodes=[self.nodes[WITNESS]], chain="scratch")
-        same(pay().get("code"), "other_key")
-        # A new client must find the parent itself, and what has run is no rejection.
-        self.connect()
-        refused = self.signed_payment(account, "row 1")
-        good = [self.signed_payment(self.carol, f"row {row}") for row in (2, 3)]
-        reply = self.sdk.ask("submit_many", transactions=[good[0], refused, good[1]])
-        # Go has no exceptions, so there each result is the refusal.
-        for error in reply["result"] if sys.argv[2].endswith(".go") else [reply]:
-            same((error["error"], error["code"]), ("RejectedError", "other_key"))
-            for words in ("transaction 2 of 3", "do not sign it again", account,
-                          "if you trust that key"):
-                assert words in error["message"], error
-        if sys.argv[2].endswith((".js", ".py")):
-            same(pay(other_key="false")["error"], "InputError")
-            self.sdk.fails("InputError", "submit_many", transactions=[refused],
-                           other_key="false")
-            self.sdk.fails("InputError", "connect", nodes=self.nodes[:1],
-                           chain="trade", allow_stale="false")
-        for unsent in (refused, *good):
-            same(self.rpc("tx.get", id=unsent["id"])["where"], "unknown")
-        self.failed_questions_pay_nobody(account, refused)
-        same(self.submit_many([good[0], ran, ran_with_nonce]), [None] * 3)
-        self.sdk.ok("wait", **good[0])
-        # After a crash, what has run is no rejection, even in other bytes.
-        again = self.signed_payment(self.carol, "row 2")
-        same(self.submit_many([good[0], refused, ran_with_nonce, good[1], again]),
-             [None, "other_key", None, "other_key", None])
-        same(self.rpc("tx.get", id=good[1]["id"])["where"], "unknown")
-        same(self.balance(account), 2)
-
-        same(self.submit_many([refused], other_key=True), [None])
-        self.sdk.ok("wait", **refused)
-        assert "result" in pay(other_key=True)
-        # Neither a parent that cannot be read nor a main chain stops a payment.
-        for parent in ("absent", ""):
-            gateway = Gateway(self.nodes[WITNESS], parent=parent)
-            self.connect(gateway.url)
-            assert "result" in pay()
-            same(gateway.methods.count("moves.key"), 1 if parent else 0)
-
-        for code in (DENIED, NO_METHOD):
-            gateway = Gateway(self.nodes[WITNESS])
-            gateway.failures["moves.key"] = [code]
-            self.connect(gateway.url)
-            assert "result" in pay()
-        # A retry joins the attempt that waits at the node.
-        gateway.results["tx.waiting"] = {"tx": refused["id"]}
-        assert "result" in pay(request_id="pending")
-        gateway.failures["tx.waiting"] = [NO_METHOD]
-        same(pay(request_id="at an older node").get("code"), "other_key")
-
-        self.connect()
-        self.cli("tx", "send", account, "1", "TGAS", "--other-key")
-        self.cli(*rotate, key="./stolen.key")
-        # A signed-in account may not read the entries of other accounts.
-        gateway.failures = {"accounts.get": [DENIED] * 100}
-        self.connect(gateway.url)
-        assert "result" in pay()
-        # A second replacement counts too, and so does a return to the original key.
-        vtchain("key", "new", "./third.key", "--no-password")
-        for old, new in (("./spare.key", "./third.key"),
-                         ("./third.key", "./stolen.key")):
-            vtchain("account", "rotate", "--to", new, "--key", old, *on_main)
-            same(pay().get("code"), "other_key")
-        same(self.balance(account), 10)
-
-    def failed_questions_pay_nobody(self, account: str, signed: dict[str, str]) -> None:
-        gateway = Gateway(self.nodes[WITNESS])
-        for method in ("chain.status", "moves.key on main", "moves.key on trade"):
-            for failure, error in ((403, "AccessError"), (BAD_PARAMS, "RpcError"),
-                                   (BUSY, "UnavailableError")):
-                self.connect(gateway.url, timeout_ms=1)
-                gateway.failures = {method: [failure] * 100}
-                [reply] = self.sdk.ok("submit_many", transactions=[signed])
-                same(reply.get("error"), error)
-                [reply] = self.sdk.ok("pay", key=ALICE, to=account, amounts=["1"])
-                same(reply.get("error"), error)
-            # An outage is ridden out, and then the answer counts.
-            self.connect(gateway.url)
-            gateway.failures = {method: [0, 503, BUSY]}
-            reply = self.sdk.ask("submit_many", transactions=[signed])
-            same(reply.get("result", [reply])[0].get("code"), "other_key")
-            same(gateway.failures[method], [])
-        assert not {"tx.submit", "/submit/trade"} & {*gateway.methods}, gateway.methods
-        self.connect()
-
     def errors_name_their_cause(self) -> None:
         self.connect()
         actions = [{"to": self.carol, "amount": n} for n in ("1", "1000000000")]
@@ -1629,6 +1505,9 @@ class Scenario:
         assert f"the sender is {poor}" in reply["message"], reply
         if sys.argv[2].endswith(".js"):
             assert "formatAmount(units, " in self.pay("100n")[0]["message"]
+        if sys.argv[2].endswith((".js", ".py")):
+            self.sdk.fails("InputError", "connect", nodes=self.nodes[:1],
+                           chain="trade", allow_stale="false")
 
     def an_issuer_and_a_symbol_name_an_asset(self) -> None:
         self.connect()
@@ -1819,7 +1698,7 @@ class Scenario:
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_retired_contract_is_named, a_new_key_signs_for_its_account,
              a_rotated_key_file_signs_as_in_the_command_line,
-             a_key_that_the_parent_replaced_is_not_paid, errors_name_their_cause,
+             errors_name_their_cause,
              an_issuer_and_a_symbol_name_an_asset,
              other_key_files_name_their_scheme_and_the_cure,
              new_members_propose_for_their_account,

@@ -204,10 +204,10 @@ class Operations:
     def submit(self, id, raw):
         return self.client.submit(vt.SignedTransaction(id, raw), "final")["id"]
 
-    def submit_many(self, transactions, **options):
+    def submit_many(self, transactions):
         signed = (vt.SignedTransaction(**fields) for fields in transactions)
         return [describe(error) if error else {"result": None}
-                for error in self.client.submit_many(signed, **options)]
+                for error in self.client.submit_many(signed)]
 
     def deploy(self, key, package, runtime, args, **options):
         return vt.Contract.deploy(

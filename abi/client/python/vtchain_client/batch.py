@@ -69,8 +69,7 @@ def split(transactions: Iterable[SignedTransaction]) -> Iterator[Batch]:
 
 
 def deliver_many(transport: Transport, transactions: Iterable[SignedTransaction],
-                 timeout: float | None,
-                 may_be_held: bool = False) -> list[VTChainError | None]:
+                 timeout: float | None) -> list[VTChainError | None]:
     results: list[VTChainError | None] = []
     # Nothing is sent after it, because each step would wait for the timeout again.
     failure: VTChainError | None = None
@@ -90,7 +89,6 @@ def deliver_many(transport: Transport, transactions: Iterable[SignedTransaction]
 
     # The list is made first, so that malformed input sends nothing.
     for batch in list(split(transactions)):
-        batch.may_be_held = may_be_held
         try:
             if not failure:
                 transport.run(batch.offer, timeout, is_lenient=True)

@@ -11,7 +11,6 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
-from itertools import compress
 from typing import Any, Literal
 
 from .amount import TOKEN, asset_parameter, parse_amount
@@ -31,7 +30,6 @@ from .key import AnySigner, Sender, sender_of
 from .layout import Payload
 from .multisig import MultisigAccount, Proposal
 from .nonces import Nonces
-from .recipients import Ask, KeyCheck, ask_parent, is_known
 from .records import TxCompound, TxTransfer
 from .salt import salted_expiry, salted_gas
 from .statement import Statement
@@ -98,9 +96,6 @@ class SendOptions:
     request_expiry: float | timedelta | None = None
     # Uses the account's next nonce, and fails if another writer has that first.
     ordered: bool = False
-    # Pays even a recipient that has replaced its key only on the parent chain.
-    # Otherwise that is a RejectedError with the code "other_key".
-    other_key: bool = False
 
     @property
     def uses_nonce(self) -> bool:
@@ -108,7 +103,6 @@ class SendOptions:
 
     def __post_init__(self) -> None:
         _expiry_ms(self)
-        _check_switch("other_key", self.other_key)
         if self.request_expiry is not None and self.uses_nonce:
             raise InputError("`ordered` and `valid_for` use a nonce, so leave out "
                              "`request_expiry`; `valid_for` limits the blocks")
@@ -156,7 +150,6 @@ class Client:
             allow_stale, on_outage)
         self._chain_id = chain_id and chain_id.lower()
         # The name of the parent chain, or "", once a node has reported it.
-        self._parent: str | None = None
         self._nonces: dict[str, Nonces] = {}
         self._assets: dict[str, tuple[str, int]] = {}
         self.rpc = Methods(self.call)
@@ -248,36 +241,13 @@ class Client:
         return result
 
     def submit_many(self, transactions: Iterable[SignedTransaction],
-                    timeout: float | None = None, *,
-                    other_key: bool = False) -> list[VTChainError | None]:
+                    timeout: float | None = None) -> list[VTChainError | None]:
         """Submits transactions that no node has seen yet, in binary batches.
 
         Returns, in their order, None for each that a node has received, and otherwise
         the error of `submit`. Nothing more is sent after one that is no rejection.
-        Unless you give `other_key`, one recipient with a replaced key makes it raise a
-        RejectedError and send none, because the others would wait behind a gap.
-        But if the node has some already, those get their own results, and the others
-        get that error.
         """
-        _check_switch("other_key", other_key)
-        given = list(transactions)
-        if other_key or not given:
-            return deliver_many(self._transport, given, timeout)
-        ask: Ask = partial(self._transport.run, timeout=timeout, is_lenient=True)
-        try:
-            if self._parent is None:
-                self._parent = ask(ask_parent)
-            refusal = KeyCheck(ask, self._parent or "").refusal_of_batch(given)
-            known = [ask(partial(is_known, transaction=transaction))
-                     for transaction in given if refusal]
-        except VTChainError as error:
-            return [error] * len(given)
-        if refusal is None:
-            return deliver_many(self._transport, given, timeout)
-        if not any(known):
-            raise refusal
-        own = iter(deliver_many(self._transport, compress(given, known), timeout, True))
-        return [next(own) if is_held else refusal for is_held in known]
+        return deliver_many(self._transport, transactions, timeout)
 
     def wait(self, transaction: SignedTransaction, stage: Finality = "final",
              timeout: float | None = None) -> Outcome:
@@ -408,12 +378,6 @@ class Client:
         if status["chain_id"] != self._chain_id:
             raise AccessError(f"{node.url} serves the chain {status['chain_id']}, "
                               f"not {self._chain_id}")
-        self._parent = parent = status.get("parent", "")
-        if parent and not options.other_key:
-            key = options.request_id
-            if refusal := KeyCheck(lambda task: task(node), parent).refusal(
-                    sender_of(sender), payload, key and hash_request_key(key)):
-                raise refusal
         gas_limit = options.gas_limit or 0
         if options.uses_nonce or options.request_id is not None:
             gas_limit = salted_gas(payload, gas_limit, options.uses_nonce)

@@ -63,10 +63,10 @@ class Connection:
                 raise InputError("the token is malformed")
             self._headers["Authorization"] = f"Bearer {token}"
 
-    def call(self, method: str, params: dict[str, Any], chain: str = "") -> Any:
+    def call(self, method: str, params: dict[str, Any]) -> Any:
         params = {key: value for key, value in params.items() if value is not None}
         if method not in NODE_METHODS:
-            params["chain"] = chain or self.chain
+            params["chain"] = self.chain
         request = {"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
         body = json.dumps(request).encode()
 
