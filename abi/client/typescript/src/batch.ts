@@ -73,7 +73,6 @@ export async function deliverMany(
   transport: Transport,
   transactions: Iterable<SignedTransaction>,
   options: CallOptions,
-  wereSent = false,
 ): Promise<(VTChainError | undefined)[]> {
   const results: (VTChainError | undefined)[] = [];
   // Nothing is sent after it, because each step would wait for the timeout again.
@@ -90,7 +89,6 @@ export async function deliverMany(
       .then(() => undefined, (error) => error instanceof RejectedError ? error : fail(error));
   };
   for (const batch of split(transactions)) {
-    batch.mayBeHeld = wereSent;
     if (!failure) await transport.submit((node) => batch.offer(node), options).catch(fail);
     for (const [index, transaction] of batch.transactions.entries()) {
       results.push(batch.taken[index] ? undefined : await settle(transaction, batch.mayBeHeld));

@@ -9,8 +9,7 @@ import {
   type Plan, type Simulation,
 } from './envelopes.js';
 import {
-  checkSwitch, ContractError, ExecutionError, messageOf,
-  OutcomeUnknownError, RejectedError, UnavailableError, VTChainError,
+  ContractError, ExecutionError, OutcomeUnknownError, RejectedError, UnavailableError, VTChainError,
 } from './errors.js';
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
 import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
@@ -19,7 +18,6 @@ import { senderOf, type AnySigner, type Sender } from './key.js';
 import type { MultisigAccount } from './multisig.js';
 import { Nonces } from './nonces.js';
 import { Proposal } from './proposal.js';
-import { askParent, isKnown, KeyCheck, type Ask } from './recipients.js';
 import { randomKey, refuseStrayRequestId } from './requests.js';
 import { loadStatement, type Statement, type StatementOptions } from './statement.js';
 import {
@@ -57,11 +55,6 @@ export interface SendOptions extends WaitOptions {
   requestExpiry?: number;
   /** Uses the account's next nonce, and fails if another writer has that first. */
   ordered?: boolean;
-  /**
-   * Pays even a recipient that has replaced its key only on the parent chain. Otherwise that is a
-   * RejectedError with the code 'other_key'.
-   */
-  otherKey?: boolean;
   /** How many blocks a transaction with a nonce may wait; 1,000 by default. Implies `ordered`. */
   validFor?: number;
   /**
@@ -214,34 +207,13 @@ export class Client {
   /**
    * Submits transactions that no node has seen yet, in binary batches. Returns, in their order,
    * undefined for each that a node has received, and otherwise the error of `submit`. Nothing more
-   * is sent after one that is no rejection, or after an abort. Unless you give `otherKey`, one
-   * recipient with a replaced key makes it throw a RejectedError and send none, because the others
-   * would wait behind a gap. But if the node has some already, those get their own results, and
-   * the others get that error.
+   * is sent after one that is no rejection, or after an abort.
    */
   async submitMany(
     transactions: Iterable<SignedTransaction>,
-    options: CallOptions & Pick<SendOptions, 'otherKey'> = {},
+    options: CallOptions = {},
   ): Promise<(VTChainError | undefined)[]> {
-    checkSwitch('otherKey', options.otherKey);
-    const given = [...transactions];
-    if (options.otherKey || given.length === 0) return deliverMany(this.#transport, given, options);
-    const ask: Ask = (question) => this.#transport.submit(question, options);
-    const known: boolean[] = [];
-    let refusal: RejectedError | undefined;
-    try {
-      this.#envelopes.parent ??= await ask(askParent);
-      refusal = await new KeyCheck(ask, this.#envelopes.parent ?? '').refusalOfBatch(given);
-      for (const one of refusal ? given : []) known.push(await ask((node) => isKnown(node, one)));
-    } catch (cause) {
-      const failure =
-        cause instanceof VTChainError ? cause : new UnavailableError(messageOf(cause), { cause });
-      return given.map(() => failure);
-    }
-    if (!refusal) return deliverMany(this.#transport, given, options);
-    if (!known.includes(true)) throw refusal;
-    const own = await deliverMany(this.#transport, given.filter((_, i) => known[i]), options, true);
-    return known.map((isHeld) => isHeld ? own.shift() : refusal);
+    return await deliverMany(this.#transport, transactions, options);
   }
 
   /**

@@ -56,9 +56,8 @@ export class Connection {
   async call<M extends keyof Methods>(
     method: M,
     params: Methods[M]['params'],
-    chain = this.chain,
   ): Promise<Methods[M]['result']> {
-    const all = nodeMethods.includes(method) ? params : { ...params, chain };
+    const all = nodeMethods.includes(method) ? params : { ...params, chain: this.chain };
     const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params: all });
     const askWithoutToken = (url: string) =>
       new Connection(parseEndpoint({ url }), this.chain, this.timeoutMs, this.fetch, this.signal)

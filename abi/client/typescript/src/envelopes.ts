@@ -5,14 +5,11 @@ import { toHex } from './bytes.js';
 import type { SendOptions } from './client.js';
 import { gasEstimate } from './compound.js';
 import type { Connection } from './connection.js';
-import {
-  AccessError, checkSwitch, ExecutionError, InputError, RejectedError, RpcError,
-} from './errors.js';
+import { AccessError, ExecutionError, InputError, RejectedError, RpcError } from './errors.js';
 import type { ApiChainStatusResult, ApiTxSimulateResult } from './generated/api.js';
 import { kinds } from './generated/records.js';
 import { faultOf } from './health.js';
 import type { Sender } from './key.js';
-import { KeyCheck } from './recipients.js';
 import {
   EXPIRY_MS, hashOfKey, keyedRequest, randomRequest, refuseStrayRequestId,
 } from './requests.js';
@@ -40,7 +37,7 @@ export type Simulation = (node: Connection) => Promise<ApiTxSimulateResult>;
 export type Plan = SendOptions & { [IS_REPEAT]?: boolean };
 
 const OPTION_NAMES = Object.keys({
-  fee: 0, gasLimit: 0, onSigned: 0, ordered: 0, otherKey: 0, requestExpiry: 0, requestId: 0,
+  fee: 0, gasLimit: 0, onSigned: 0, ordered: 0, requestExpiry: 0, requestId: 0,
   signal: 0, sponsor: 0, timeoutMs: 0, validFor: 0, wait: 0,
 } satisfies Record<keyof SendOptions, 0>);
 
@@ -66,7 +63,6 @@ export function checkSendOptions(options: SendOptions, moreNames: readonly strin
   }
   refuseStrayRequestId(options, 'the options', 'requestId');
   refuseMisspeltOptions(options, [...OPTION_NAMES, ...moreNames]);
-  checkSwitch('otherKey', options.otherKey);
   const { requestId, requestExpiry = EXPIRY_MS } = options;
   if (!Number.isSafeInteger(requestExpiry) || requestExpiry <= 0) {
     throw new InputError('requestExpiry must be a positive whole number of milliseconds');
@@ -145,9 +141,6 @@ export function timeOf(node: Connection, status: ApiChainStatusResult): number {
 }
 
 export class Envelopes {
-  /** The name of the parent chain, or '', once a node has reported it. */
-  parent?: string;
-
   constructor(private readonly transport: Transport, private chainId?: string) {}
 
   /** Returns an envelope with the next nonce according to one node. */
@@ -186,7 +179,6 @@ export class Envelopes {
       throw new AccessError(
         `${node.endpoint.url} serves the chain ${status.chain_id}, not ${this.chainId}`);
     }
-    this.parent = status.parent ?? '';
     return status;
   }
 
@@ -204,12 +196,6 @@ export class Envelopes {
         signatures: sender.signatures > 1 ? sender.signatures : undefined,
       }),
     ]);
-    if (status.parent && !options.otherKey) {
-      const id = options.requestId && hashOfKey(options.requestId);
-      const check = new KeyCheck((question) => question(node), status.parent);
-      const refusal = await check.refusal(sender.address, action, id);
-      if (refusal) throw refusal;
-    }
     const fee = typeof price === 'object'
       ? BigInt(price.units) : parseAmount(price, Number(status.gas.decimals));
     return { status, common: { chainId: status.chain_id, gasLimit: BigInt(gasLimit), fee } };

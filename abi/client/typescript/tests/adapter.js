@@ -55,7 +55,6 @@ function sendOptions({ fee, wait, sponsor, ordered, ...request }) {
   return {
     ...request.stray,
     fee, wait, sponsor, ordered, gasLimit: request.gas_limit ?? undefined,
-    otherKey: request.other_key,
     validFor: request.valid_for, requestId: request.request_id ?? undefined,
     requestExpiry: request.request_expiry_ms, onSigned,
   };
@@ -155,8 +154,8 @@ const operations = {
   last_signed: () => lastSigned,
   wait: ({ id, raw }) => client.wait({ id, raw }),
   submit: async ({ id, raw }) => (await client.submit({ id, raw }, 'final')).id,
-  submit_many: async ({ transactions, other_key: otherKey }) =>
-    (await client.submitMany(transactions, { otherKey }))
+  submit_many: async ({ transactions }) =>
+    (await client.submitMany(transactions))
       .map((error) => error ? describe(error) : { result: null }),
   async deploy({ key, package: file, runtime, args, ...rest }) {
     const options = { ...sendOptions(rest), args, runtime: read(runtime) };
