@@ -20,53 +20,12 @@ const (
 // SubmitMany submits transactions that no node has seen yet, in binary batches. It
 // returns, in their order, nil for each that a node has received, and otherwise the error
 // of [Client.Submit]. Nothing more is sent after an error other than a [*RejectedError].
-// If one recipient has a replaced key, it sends none, because the others would wait behind
-// a gap. Every result is then the same rejection, with the code "other_key", except that
-// a transaction which the node has already gets its own.
 func (c *Client) SubmitMany(ctx context.Context, txs []SignedTransaction) []error {
-	if len(txs) == 0 {
-		return []error{}
-	}
-	keys, err := c.newBatchCheck(ctx)
-	if err == nil {
-		err = keys.checkBatch(ctx, txs)
-	}
-	if err == nil {
-		return c.deliverMany(ctx, txs, false)
-	}
-	results := slices.Repeat([]error{err}, len(txs))
-	if as[RejectedError](err) == nil {
-		return results
-	}
-	var known []SignedTransaction
-	var places []int
-	for i, tx := range txs {
-		isKnown, err := keys.isKnown(ctx, tx)
-		if err != nil {
-			return slices.Repeat([]error{err}, len(txs))
-		}
-		if isKnown {
-			known, places = append(known, tx), append(places, i)
-		}
-	}
-	for i, own := range c.deliverMany(ctx, known, true) {
-		results[places[i]] = own
-	}
-	return results
-}
-
-// SubmitManyUnchecked is [Client.SubmitMany] with the effect of [AllowOtherKey].
-func (c *Client) SubmitManyUnchecked(ctx context.Context, txs []SignedTransaction) []error {
-	return c.deliverMany(ctx, txs, false)
-}
-
-func (c *Client) deliverMany(ctx context.Context, txs []SignedTransaction, mayBeHeld bool) []error {
 	results := make([]error, 0, len(txs))
 	// Each step after a failure would wait for the timeout again.
 	var failure error
 	for len(results) < len(txs) {
 		b := newBatch(txs[len(results):])
-		b.mayBeHeld = mayBeHeld
 		if failure == nil {
 			failure = c.failover.retry(ctx, c.timeout, onAnyNode, func(n *node) error { return b.offer(ctx, n) })
 		}

@@ -77,8 +77,6 @@ type Client struct {
 	chainID  atomic.Pointer[Hash]
 	nonces   sync.Map // Address to *nonces
 	assets   sync.Map // string to api.AssetGetResult
-	// parent is the name of the parent chain, or "", once a node has reported it.
-	parent atomic.Pointer[string]
 }
 
 // New checks the configuration. It does not connect yet.

@@ -107,12 +107,6 @@ func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error
 			return Envelope{}, err
 		}
 	}
-	if c.parent.Store(&status.Parent); status.Parent != "" && !d.allowsOtherKey {
-		keys := newKeyCheck(func(question func(*node) error) error { return question(n) }, status.Parent)
-		if err := keys.check(ctx, d.sender.address(), d.payload, d.keyed); err != nil {
-			return Envelope{}, err
-		}
-	}
 	if envelope.RequestID == nil {
 		if envelope.Nonce, err = n.nextNonce(ctx, d.sender.address(), status); err != nil {
 			return Envelope{}, err

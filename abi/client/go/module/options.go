@@ -22,8 +22,6 @@ type sendOptions struct {
 	requestKey    *string
 	requestExpiry time.Duration
 	isOrdered     bool
-
-	allowsOtherKey bool
 }
 
 func collect(options []SendOption) sendOptions {
@@ -58,10 +56,6 @@ func RequestExpiry(expiry time.Duration) SendOption {
 
 // Ordered uses the account's next nonce, and fails if another writer has that first.
 func Ordered() SendOption { return func(o *sendOptions) { o.isOrdered = true } }
-
-// AllowOtherKey pays even a recipient that has replaced its key only on the parent chain.
-// Otherwise that is a [*RejectedError] with the code "other_key".
-func AllowOtherKey() SendOption { return func(o *sendOptions) { o.allowsOtherKey = true } }
 
 // ValidFor is how many blocks a transaction with a nonce may wait: 1,000 by default.
 // It implies [Ordered].

@@ -76,21 +76,6 @@ func Compound(sponsor Address, actions ...Payload) (*TxCompound, error) {
 	return compound, nil
 }
 
-// Recipients returns the accounts that a payload or its actions name as To on their own chain.
-func Recipients(payload Payload) (accounts []Address) {
-	if to := recipientOf(payload); to != nil {
-		return []Address{*to}
-	}
-	if compound, ok := payload.(*TxCompound); ok {
-		for _, action := range compound.Actions {
-			if inner := NewPayload(action.Kind); inner != nil && Decode(action.Payload, inner) == nil {
-				accounts = append(accounts, Recipients(inner)...)
-			}
-		}
-	}
-	return accounts
-}
-
 // A Key is the place of an entry of type E in the state. Functions such as
 // [KeyOfAccount] return one.
 type Key[E any] struct {

@@ -40,7 +40,6 @@ type request struct {
 	Account, Out     string
 	Keys, Files      []string
 	Ordered          bool
-	OtherKey         bool          `json:"other_key"`
 	RequestID        *string       `json:"request_id"`
 	RequestExpiryMs  time.Duration `json:"request_expiry_ms"`
 	PageSize         uint64        `json:"page_size"`
@@ -103,9 +102,6 @@ func (r request) options() []client.SendOption {
 	}
 	if r.RequestID != nil {
 		options = append(options, client.WithRequestID(*r.RequestID))
-	}
-	if r.OtherKey {
-		options = append(options, client.AllowOtherKey())
 	}
 	if r.Ordered {
 		options = append(options, client.Ordered())
@@ -194,11 +190,7 @@ var operations = map[string]func(request) any{
 	},
 	"submit_many": func(r request) any {
 		answers := []object{}
-		submit := chain.SubmitMany
-		if r.OtherKey {
-			submit = chain.SubmitManyUnchecked
-		}
-		for _, err := range submit(ctx, r.Transactions) {
+		for _, err := range chain.SubmitMany(ctx, r.Transactions) {
 			answers = append(answers, attempt(func() any { return client.Must[any](nil, err) }))
 		}
 		return answers
