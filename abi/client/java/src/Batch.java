@@ -31,12 +31,11 @@ final class Batch {
     private Batch() {}
 
     static List<Optional<VTChainException>> deliver(
-            Transport transport, List<SignedTransaction> transactions, boolean wereSent) {
+            Transport transport, List<SignedTransaction> transactions) {
         var results = new ArrayList<Optional<VTChainException>>();
         VTChainException failure = null;
         for (Batch batch : split(transactions)) {
             batch.failure = failure;
-            batch.mayBeHeld = wereSent;
             batch.run(transport, results);
             failure = batch.failure;
         }

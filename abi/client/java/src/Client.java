@@ -119,18 +119,10 @@ public final class Client implements AutoCloseable {
     /**
      * Submits transactions that no node has seen yet, in binary batches. Returns, in their order,
      * nothing for each that a node has received, and otherwise the exception of {@link #submit}.
-     * Nothing more is sent after one that is no {@link RejectedException}. If one recipient has a
-     * replaced key, it throws one and sends none, because the others would wait behind a gap.
-     * But if the node has some already, those get their own results, and the others get that one.
+     * Nothing more is sent after one that is no {@link RejectedException}.
      */
     public List<Optional<VTChainException>> submitMany(List<SignedTransaction> transactions) {
-        return sender.submitMany(transactions);
-    }
-
-    /** As {@link #submitMany}, with the effect of {@link SendOptions#withOtherKey}. */
-    public List<Optional<VTChainException>> submitManyUnchecked(
-            List<SignedTransaction> transactions) {
-        return Batch.deliver(transport, transactions, false);
+        return Batch.deliver(transport, transactions);
     }
 
     public Outcome await(SignedTransaction transaction) {

@@ -67,20 +67,6 @@ final class Connection implements Request.Caller {
         return new Rpc(this);
     }
 
-    /** Returns the methods of another chain of this node. */
-    Rpc rpcOf(String otherChain) {
-        return new Rpc(new Request.Caller() {
-            @Override
-            public <T> T call(String method, JsonObject params, Type type) {
-                return callOn(otherChain, method, params, type);
-            }
-        });
-    }
-
-    String chain() {
-        return chain;
-    }
-
     Duration timeout() {
         return timeout;
     }
@@ -97,13 +83,9 @@ final class Connection implements Request.Caller {
 
     @Override
     public <T> T call(String method, JsonObject params, Type type) {
-        return callOn(chain, method, params, type);
-    }
-
-    private <T> T callOn(String target, String method, JsonObject params, Type type) {
         JsonObject named = params.deepCopy();
         if (!Rpc.NODE_METHODS.contains(method)) {
-            named.addProperty("chain", target);
+            named.addProperty("chain", chain);
         }
         var body = new JsonObject();
         body.addProperty("jsonrpc", "2.0");

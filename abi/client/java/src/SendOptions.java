@@ -21,7 +21,6 @@ public final class SendOptions implements Cloneable {
     String requestId;
     Duration requestExpiry;
     boolean isOrdered;
-    boolean allowsOtherKey;
     long validFor;
     Api.Stage stage = Api.Stage.FINAL;
     Consumer<SignedTransaction> onSigned;
@@ -70,14 +69,6 @@ public final class SendOptions implements Cloneable {
     /** Uses the account's next nonce, and fails if another writer has that first. */
     public SendOptions withOrdered() {
         return copy(options -> options.isOrdered = true);
-    }
-
-    /**
-     * Pays even a recipient that has replaced its key only on the parent chain. Otherwise that is a
-     * {@link RejectedException} with the code "other_key".
-     */
-    public SendOptions withOtherKey() {
-        return copy(options -> options.allowsOtherKey = true);
     }
 
     /** Implies {@link #withOrdered}, and expires after this many blocks instead of 1,000. */

@@ -3,18 +3,14 @@ package vtchain.client;
 
 import java.math.BigInteger;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import vtchain.client.SignedTransaction.RequestId;
 
 /** Prices a transaction, chooses a request id or a nonce, and follows it to its outcome. */
@@ -67,8 +63,6 @@ final class Sender {
     private final Map<String, Nonces> accounts = new ConcurrentHashMap<>();
     /** Null until the first node has answered, unless the user gave it. */
     private final AtomicReference<String> chainId;
-    /** The name of the parent chain, or ""; null until a node has reported it. */
-    private volatile String parent;
 
     Sender(Transport transport, String chainId) {
         this.transport = transport;
@@ -108,37 +102,6 @@ final class Sender {
 
     Outcome await(SignedTransaction transaction, SendOptions options) {
         return settle(transaction, options, true);
-    }
-
-    List<Optional<VTChainException>> submitMany(List<SignedTransaction> transactions) {
-        Optional<VTChainException> refusal;
-        List<Boolean> known;
-        try {
-            String found = parent == null && !transactions.isEmpty()
-                    ? askAnyNode(KeyCheck::askParent) : parent;
-            if (found != null) {
-                parent = found;
-            }
-            var check = new KeyCheck(this::askAnyNode, Objects.requireNonNullElse(found, ""));
-            refusal = check.refusal(transactions);
-            known = refusal.isEmpty() ? List.of()
-                    : transactions.stream().map(check::isKnown).toList();
-        } catch (VTChainException error) {
-            return Collections.nCopies(transactions.size(), Optional.of(error));
-        }
-        if (refusal.isEmpty()) {
-            return Batch.deliver(transport, transactions, false);
-        }
-        if (!known.contains(true)) {
-            throw refusal.get();
-        }
-        var own = Batch.deliver(transport, IntStream.range(0, known.size()).filter(known::get)
-                .mapToObj(transactions::get).toList(), true).iterator();
-        return known.stream().map(isHeld -> isHeld ? own.next() : refusal).toList();
-    }
-
-    private <T> T askAnyNode(Function<Connection, T> question) {
-        return transport.submit(null, question);
     }
 
     private Outcome sendWithRequestId(Signer signer, Draft draft) {
@@ -313,7 +276,6 @@ final class Sender {
 
     private Account lookUp(Connection node, Draft draft) {
         Chain chain = askChain(node);
-        checkRecipients(node, draft);
         Long nonce = node.rpc().accountGet(draft.sender()).count(1).send().nextNonce();
         if (nonce == null) {
             Api.ChainStatusResult status = chain.status();
@@ -324,23 +286,7 @@ final class Sender {
     }
 
     private Chain askChain(Draft draft) {
-        return transport.run(draft.options().timeout, node -> {
-            Chain chain = askChainForExpiry(node);
-            checkRecipients(node, draft);
-            return chain;
-        });
-    }
-
-    private void checkRecipients(Connection node, Draft draft) {
-        if (parent.isEmpty() || draft.options().allowsOtherKey) {
-            return;
-        }
-        String key = draft.options().requestId;
-        var refusal = new KeyCheck(node, parent).refusal(draft.sender(), draft.payload(),
-                key == null ? null : SignedTransaction.hashKey(key));
-        if (refusal.isPresent()) {
-            throw refusal.get();
-        }
+        return transport.run(draft.options().timeout, this::askChainForExpiry);
     }
 
     private Chain askChainForExpiry(Connection node) {
@@ -361,7 +307,6 @@ final class Sender {
         if (!Objects.equals(chain.chainId(), chainId.get())) {
             throw node.refusal("it serves the chain " + chain.chainId() + ", not " + chainId, null);
         }
-        parent = Objects.requireNonNullElse(chain.parent(), "");
         return new Chain(chain, Math.max(node.clockMs(), chain.finalTimeMs()));
     }
 }

@@ -341,9 +341,6 @@ public final class Adapter {
             options =
                     options.withRequestExpiry(Duration.ofMillis(args.number("request_expiry_ms")));
         }
-        if (args.flag("other_key")) {
-            options = options.withOtherKey();
-        }
         if (args.flag("ordered")) {
             options = options.withOrdered();
         }
@@ -416,9 +413,7 @@ public final class Adapter {
     private Object submitMany(Args args) {
         var transactions = args.list("transactions").map(tx -> new Args(tx.getAsJsonObject()))
                 .map(tx -> new SignedTransaction(tx.text("id"), tx.text("raw"))).toList();
-        var results = args.flag("other_key")
-                ? client.submitManyUnchecked(transactions) : client.submitMany(transactions);
-        return results.stream().map(error -> attempt(() -> {
+        return client.submitMany(transactions).stream().map(error -> attempt(() -> {
             if (error.isPresent()) {
                 throw error.get();
             }
