@@ -96,10 +96,6 @@ def context(schemas: list[Path]) -> Spec:
                            "fields": [field_layout(f, limits) for f in record.members]}
                     for name, record in api.records.items()},
         "transactions": transactions,
-        # Every action that pays on its own chain calls the recipient `to`.
-        "recipients": {tx.c_name: field for tx in transactions if "action" in tx.flags
-                       for field in tx.members
-                       if (field.name, field.type) == ("to", "address")},
         "entries": entries,
         "keys": {e.name: {"ledger": LEDGERS.index(e.ledger), "domain": e.domain,
                           "ordered": e.ordered, "prefix": e.key_prefix,

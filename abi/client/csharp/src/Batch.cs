@@ -18,7 +18,7 @@ internal sealed class Batch
     private bool _mayBeHeld;
 
     public static async Task<IReadOnlyList<VTChainException?>> DeliverAsync(Transport transport,
-        IEnumerable<SignedTransaction> transactions, bool wereSent, CancellationToken cancellationToken)
+        IEnumerable<SignedTransaction> transactions, CancellationToken cancellationToken)
     {
         List<VTChainException?> results = [];
         // Nothing is sent after it, because each step would wait for the timeout again.
@@ -26,7 +26,6 @@ internal sealed class Batch
         foreach (var batch in Split(transactions))
         {
             var taken = new bool[batch._transactions.Count];
-            batch._mayBeHeld = wereSent;
             failure ??= await ErrorOfAsync(async () => taken = await transport.SubmitAsync(
                 node => batch.OfferAsync(node, cancellationToken), cancellationToken)
                 .ConfigureAwait(false)).ConfigureAwait(false);

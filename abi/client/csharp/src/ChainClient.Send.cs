@@ -24,8 +24,6 @@ public sealed partial class ChainClient
 
     private readonly ConcurrentDictionary<string, Nonces> _nonces = new();
     private string? _chainId;
-    // The name of the parent chain, or "", once a node has reported it.
-    private volatile string? _parent;
 
     // What a node says about its chain, and the time there.
     private sealed record Chain(ApiChainStatusResult Status, long NowMs);
@@ -107,7 +105,7 @@ public sealed partial class ChainClient
         {
             await CheckExpiryAsync(draft.Options, cancellationToken).ConfigureAwait(false);
             return Proposal.Create(account, draft.Payload,
-                draft.WithRequestId(await AskChainAsync(draft, cancellationToken).ConfigureAwait(false)));
+                draft.WithRequestId(await AskChainAsync(cancellationToken).ConfigureAwait(false)));
         }
         var (chain, nonce) = await AskNonceAsync(draft, cancellationToken).ConfigureAwait(false);
         return Proposal.Create(account, draft.Payload, draft.WithNonce(chain, nonce));
@@ -131,46 +129,9 @@ public sealed partial class ChainClient
     /// <see cref="SubmitAsync"/>. Nothing more is sent after one that is no rejection, or after a
     /// cancellation.
     /// </returns>
-    /// <exception cref="RejectedException">
-    /// One recipient has a replaced key. None was sent, because the others would wait behind a gap.
-    /// But if the node has some already, those get their own results, and the others get this exception.
-    /// </exception>
-    public async Task<IReadOnlyList<VTChainException?>> SubmitManyAsync(
-        IEnumerable<SignedTransaction> transactions, CancellationToken cancellationToken = default)
-    {
-        List<SignedTransaction> given = [.. transactions];
-        if (_parent is "" || given.Count == 0)
-            return await SubmitManyUncheckedAsync(given, cancellationToken).ConfigureAwait(false);
-        RejectedException? refusal;
-        List<bool> known = [];
-        try
-        {
-            _parent ??= await _transport.SubmitAsync(node => KeyCheck.AskParentAsync(node, cancellationToken),
-                cancellationToken).ConfigureAwait(false);
-            var check = new KeyCheck(question => _transport.SubmitAsync(question, cancellationToken),
-                _parent ?? "", cancellationToken);
-            refusal = await check.RefusalAsync(given).ConfigureAwait(false);
-            for (var i = 0; refusal is not null && i < given.Count; i++)
-                known.Add(await check.IsKnownAsync(given[i]).ConfigureAwait(false));
-        }
-        catch (Exception error) when (error is VTChainException or OperationCanceledException)
-        {
-            var failure = error as VTChainException ?? new UnavailableException(error.Message, error);
-            return [.. Enumerable.Repeat(failure, given.Count)];
-        }
-        if (refusal is null)
-            return await SubmitManyUncheckedAsync(given, cancellationToken).ConfigureAwait(false);
-        if (!known.Contains(true))
-            throw refusal;
-        var own = new Queue<VTChainException?>(await Batch.DeliverAsync(_transport,
-            given.Where((_, i) => known[i]), wereSent: true, cancellationToken).ConfigureAwait(false));
-        return [.. known.Select(isHeld => isHeld ? own.Dequeue() : refusal)];
-    }
-
-    /// <summary>As <see cref="SubmitManyAsync"/>, with the effect of <see cref="SendOptions.OtherKey"/>.</summary>
-    public Task<IReadOnlyList<VTChainException?>> SubmitManyUncheckedAsync(
+    public Task<IReadOnlyList<VTChainException?>> SubmitManyAsync(
         IEnumerable<SignedTransaction> transactions, CancellationToken cancellationToken = default) =>
-        Batch.DeliverAsync(_transport, transactions, wereSent: false, cancellationToken);
+        Batch.DeliverAsync(_transport, transactions, cancellationToken);
 
     /// <summary>
     /// Submits a transaction that may have been sent, and waits for its outcome. These bytes run at most
@@ -211,7 +172,7 @@ public sealed partial class ChainClient
         var clock = Stopwatch.StartNew();
         for (var pause = ResignPauseFirstMs; ; pause = Math.Min(2 * pause, ResignPauseMaxMs))
         {
-            var chain = await AskChainAsync(draft, cancellationToken).ConfigureAwait(false);
+            var chain = await AskChainAsync(cancellationToken).ConfigureAwait(false);
             var transaction = await draft.SignAsync(signer, draft.WithRequestId(chain), cancellationToken)
                 .ConfigureAwait(false);
             try
@@ -379,30 +340,14 @@ public sealed partial class ChainClient
         _transport.RunAsync(async node =>
         {
             var chain = await AskChainAsync(node, cancellationToken).ConfigureAwait(false);
-            await CheckRecipientsAsync(node, draft, cancellationToken).ConfigureAwait(false);
             var account = await node.AccountGetAsync(draft.Sender, count: 1,
                 cancellationToken: cancellationToken).ConfigureAwait(false);
             return (chain, account.NextNonce ?? throw node.Unavailable(
                 Health.FaultOf(chain.Status.Halted, chain.Status.QuorumReachable, hasCaughtUp: false)!));
         }, cancellationToken);
 
-    private Task<Chain> AskChainAsync(Draft draft, CancellationToken cancellationToken) =>
-        _transport.RunAsync(async node =>
-        {
-            var chain = await AskChainForExpiryAsync(node, cancellationToken).ConfigureAwait(false);
-            await CheckRecipientsAsync(node, draft, cancellationToken).ConfigureAwait(false);
-            return chain;
-        }, cancellationToken);
-
-    private async Task CheckRecipientsAsync(Connection node, Draft draft, CancellationToken cancellationToken)
-    {
-        if (_parent is not { Length: > 0 } parent || draft.Options.OtherKey)
-            return;
-        var request = draft.Options.RequestId is { } key ? TransactionRequestId.HashKey(key) : null;
-        var check = new KeyCheck(question => question(node), parent, cancellationToken);
-        if (await check.RefusalAsync(draft.Sender, draft.Payload, request).ConfigureAwait(false) is { } refusal)
-            throw refusal;
-    }
+    private Task<Chain> AskChainAsync(CancellationToken cancellationToken) =>
+        _transport.RunAsync(node => AskChainForExpiryAsync(node, cancellationToken), cancellationToken);
 
     private async Task<Chain> AskChainForExpiryAsync(Connection node, CancellationToken cancellationToken)
     {
@@ -424,7 +369,6 @@ public sealed partial class ChainClient
         Interlocked.CompareExchange(ref _chainId, status.ChainId, null);
         if (status.ChainId != _chainId)
             throw new AccessException($"{node.Url} serves the chain {status.ChainId}, not {_chainId}");
-        _parent = status.Parent ?? "";
         return new(status, Math.Max(node.ClockMs, status.FinalTimeMs));
     }
 }

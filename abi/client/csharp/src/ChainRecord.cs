@@ -31,9 +31,6 @@ public abstract class Payload : ChainRecord
     public abstract ushort TransactionKind { get; }
 
     internal virtual bool IsMetered => false;
-
-    // The account that an action pays on its own chain.
-    internal virtual string? PaidAccount => null;
 }
 
 /// <summary>A payload that can have a sponsor, or share a transaction with others.</summary>

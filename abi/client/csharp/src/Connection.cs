@@ -53,16 +53,12 @@ internal sealed partial class Connection : RpcMethods
         }
     }
 
-    public override Task<T> CallAsync<T>(string method,
-        IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken = default) =>
-        CallOnAsync<T>(Options.Chain, method, parameters, cancellationToken);
-
-    public async Task<T> CallOnAsync<T>(string chain, string method,
-        IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken)
+    public override async Task<T> CallAsync<T>(string method,
+        IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken = default)
     {
         var given = parameters.Where(pair => pair.Value is not null).ToDictionary();
         if (!MethodsWithoutChain.Contains(method))
-            given["chain"] = chain;
+            given["chain"] = Options.Chain;
         var body = JsonSerializer.Serialize(
             new { jsonrpc = "2.0", id = 1, method, @params = given }, ApiJson.Options);
         var reply = await ExchangeAsync(body, cancellationToken).ConfigureAwait(false);

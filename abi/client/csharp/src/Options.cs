@@ -82,12 +82,6 @@ public sealed record SendOptions
     /// <summary>Uses the account's next nonce, and fails if another writer has that first.</summary>
     public bool Ordered { get; init; }
 
-    /// <summary>
-    /// Pays even a recipient that has replaced its key only on the parent chain. Otherwise that is a
-    /// <see cref="RejectedException"/> with the code <c>other_key</c>.
-    /// </summary>
-    public bool OtherKey { get; init; }
-
     /// <summary>Implies <see cref="Ordered"/>, and expires after this many blocks instead of 1,000.</summary>
     public uint ValidFor { get; init; }
 

@@ -65,7 +65,7 @@ sealed class Adapter
             "last_signed" => _signed,
             "wait" => await _client.WaitAsync(new(Text("id"), Text("raw"))),
             "submit" => (await _client.SubmitAsync(new(Text("id"), Text("raw")), ApiStage.Final)).Id,
-            "submit_many" => await Task.WhenAll((await SubmitManyAsync(
+            "submit_many" => await Task.WhenAll((await _client.SubmitManyAsync(
                 request["transactions"]!.AsArray().Select(
                     tx => new SignedTransaction((string)tx!["id"]!, (string)tx["raw"]!))))
                 .Select(error => AttemptAsync(() => error is null ? Task.FromResult<object?>(null) : throw error))),
@@ -150,9 +150,6 @@ sealed class Adapter
 
     Task<Contract> AtAsync(JsonNode call) => Contract.AtAsync(_client, (string)call["contract"]!);
 
-    Task<IReadOnlyList<VTChainException?>> SubmitManyAsync(IEnumerable<SignedTransaction> transactions) =>
-        Options().OtherKey ? _client.SubmitManyUncheckedAsync(transactions) : _client.SubmitManyAsync(transactions);
-
     SendOptions Options() => new()
     {
         Wait = Enum.Parse<Finality>((string?)_request["wait"] ?? "final", ignoreCase: true),
@@ -162,7 +159,6 @@ sealed class Adapter
         RequestId = (string?)_request["request_id"],
         RequestExpiry = (long?)_request["request_expiry_ms"] is { } expiry ? TimeSpan.FromMilliseconds(expiry) : null,
         Ordered = (bool?)_request["ordered"] ?? false,
-        OtherKey = (bool?)_request["other_key"] ?? false,
         Sponsor = (string?)_request["sponsor"],
         OnSigned = transaction => Task.FromResult(_signed = transaction),
     };
