@@ -150,43 +150,8 @@ static void deliver_many(vtc_client *client, vtc_tx *const *txs, size_t count,
     }
 }
 
-/* A refusal fails the whole call, because the others would wait behind a gap.
- * But what the node has already must get its own result. The failure of a
- * request becomes the result of each. */
-static void deliver_checked(vtc_client *client, vtc_tx *const *txs,
-                            size_t count, vtc_error *results, vtc_error *error)
-{
-    uint8_t *is_known = vt_alloc_array(count, 1);
-    vtc_error refusal = {0};
-    vtc_error failure = {0};
-
-    if (is_known == NULL) {
-        sdk_fail_status(error, VTC_SYSTEM, VT_E_NOMEM, NULL);
-        return;
-    }
-    memset(is_known, 0, count);
-    sdk_check_batch(client, txs, count, is_known, &refusal);
-    if (sdk_ok(&refusal)) {
-        deliver_many(client, txs, count, results);
-    } else if (refusal.kind == VTC_REJECTED &&
-               memchr(is_known, 1, count) == NULL) {
-        *error = refusal;
-    } else {
-        for (size_t i = 0; i < count; i++) {
-            results[i] = refusal;
-            if (refusal.kind == VTC_REJECTED && is_known[i]) {
-                results[i] = (vtc_error){0};
-                txs[i]->may_be_held = 1;
-                settle(txs[i], &failure, &results[i]);
-            }
-        }
-    }
-    vt_free(is_known);
-}
-
-static void submit_many(vtc_client *client, const char *const *raws,
-                        size_t count, int is_checked, vtc_error *results,
-                        vtc_error *error)
+void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
+                     vtc_error *results, vtc_error *error)
 {
     vtc_tx **txs;
 
@@ -203,26 +168,11 @@ static void submit_many(vtc_client *client, const char *const *raws,
     for (size_t i = 0; i < count; i++) {
         txs[i] = vtc_tx_restore(client, raws[i], error);
     }
-    if (sdk_ok(error) && is_checked) {
-        deliver_checked(client, txs, count, results, error);
-    } else if (sdk_ok(error)) {
+    if (sdk_ok(error)) {
         deliver_many(client, txs, count, results);
     }
     for (size_t i = 0; i < count; i++) {
         vtc_tx_free(txs[i]);
     }
     vt_free((void *)txs);
-}
-
-void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
-                     vtc_error *results, vtc_error *error)
-{
-    submit_many(client, raws, count, 1, results, error);
-}
-
-void vtc_submit_many_unchecked(vtc_client *client, const char *const *raws,
-                               size_t count, vtc_error *results,
-                               vtc_error *error)
-{
-    submit_many(client, raws, count, 0, results, error);
 }

@@ -48,8 +48,6 @@ struct vtc_client {
     uint64_t written; /* the last block with a transaction of this client */
     struct vt_hash chain_id;
     int has_chain_id;
-    vtc_text parent; /* empty on a main chain */
-    int knows_parent;
     struct vt_map *accounts; /* from addresses to nonces */
     struct sdk_asset assets[SDK_ASSETS_MAX];
     size_t assets_seen;
@@ -107,10 +105,6 @@ struct vt_json *sdk_call_with(struct sdk_connection *connection,
 struct vt_json *sdk_call(struct sdk_connection *connection, const char *method,
                          vtc_error *error, const char *format, ...)
     VTC_FORMAT(4);
-/* The same for any chain of that node. */
-struct vt_json *sdk_call_on(struct sdk_connection *connection,
-                            const char *chain, const char *method,
-                            const struct vt_json *params, vtc_error *error);
 /* Classifies a failed request of the core's HTTP client. */
 void sdk_fail_request(const struct sdk_connection *connection, vt_status status,
                       const struct vt_err *why, vtc_error *error);
@@ -163,31 +157,6 @@ void sdk_nonce_reserve(vtc_client *client, struct sdk_nonce *nonce,
 void sdk_nonce_release(vtc_client *client, struct sdk_nonce *nonce,
                        int is_final);
 void sdk_account_free(struct sdk_account *account);
-
-/* ---- recipients.c -------------------------------------------------------- */
-
-/* Asks once for each recipient. Its owner sets the first three members, zeroes
- * the others, and frees `verdicts` in the end. */
-struct sdk_key_check {
-    vtc_client *client;
-    /* With NULL, each question is retried on any node. */
-    struct sdk_connection *connection;
-    vtc_text parent;
-    int is_withheld;
-    struct vt_map *verdicts;
-};
-
-/* `status` is an answer of chain.status. */
-void sdk_learn_parent(vtc_client *client, const struct vt_json *status);
-/* Returns whether a node has reported it. Until then *out is empty. */
-int sdk_known_parent(vtc_client *client, vtc_text *out);
-/* These fail with VTC_REJECTED if a recipient has replaced its key on the
- * parent chain and has another one here. Any other error is that of a request.
- * After a rejection, `is_known` marks the transactions that the node has. */
-void sdk_check_keys(struct sdk_key_check *check, const struct vt_tx *tx,
-                    vtc_error *error);
-void sdk_check_batch(vtc_client *client, vtc_tx *const *txs, size_t count,
-                     uint8_t *is_known, vtc_error *error);
 
 /* ---- draft.c ------------------------------------------------------------- */
 

@@ -363,23 +363,6 @@ static void ask_nonce(struct sdk_connection *c, struct sdk_draft *d,
         valid_for > UINT64_MAX - height ? 0 : height + valid_for;
 }
 
-static void check_recipients(struct sdk_connection *c,
-                             const struct sdk_draft *d, vtc_error *error)
-{
-    struct sdk_key_check check = {.client = c->client, .connection = c};
-    struct vt_tx tx = d->envelope;
-
-    if (d->options->request_id == NULL) {
-        tx.guard = VT_GUARD_NONCE; /* A random id has no earlier attempt. */
-    }
-    if (d->options->other_key == 0 &&
-        sdk_known_parent(c->client, &check.parent)) {
-        tx.sender = d->key->address;
-        sdk_check_keys(&check, &tx, error);
-        vt_map_free(check.verdicts);
-    }
-}
-
 static void ask_chain(struct sdk_connection *c, void *context, vtc_error *error)
 {
     struct sdk_draft *d = context;
@@ -395,12 +378,8 @@ static void ask_chain(struct sdk_connection *c, void *context, vtc_error *error)
     } else if (!is_our_chain(c->client, id)) {
         sdk_fail(error, VTC_ACCESS, "%s serves another chain, whose id is %s",
                  c->node->args.endpoint, sdk_hash_text(id).text);
-    } else {
-        sdk_learn_parent(c->client, status);
-        if (!d->needs_nonce) {
-            choose_request(c, d, status, error);
-        }
-        check_recipients(c, d, error);
+    } else if (!d->needs_nonce) {
+        choose_request(c, d, status, error);
     }
     if (d->needs_nonce) {
         ask_nonce(c, d, height, sdk_fault_of(status), error);

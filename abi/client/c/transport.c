@@ -75,7 +75,6 @@ int sdk_takes_chain(const char *method)
 }
 
 struct call {
-    const char *chain; /* NULL for that of the client */
     const char *method;
     const struct vt_json *params;
     struct vt_json *result;
@@ -91,8 +90,7 @@ static void make_call(struct sdk_connection *c, void *context, vtc_error *error)
 
     vt_json_begin(&m);
     if (sdk_takes_chain(call->method)) {
-        vt_json_put_text(&m, "chain",
-                         call->chain != NULL ? call->chain : c->client->chain);
+        vt_json_put_text(&m, "chain", c->client->chain);
     }
     vt_json_put_members(&m, call->params);
     params = sdk_end(&m, error);
@@ -106,21 +104,14 @@ static void make_call(struct sdk_connection *c, void *context, vtc_error *error)
     }
 }
 
-struct vt_json *sdk_call_on(struct sdk_connection *connection,
-                            const char *chain, const char *method,
-                            const struct vt_json *params, vtc_error *error)
-{
-    struct call call = {chain, method, params, NULL};
-
-    make_call(connection, &call, error);
-    return call.result;
-}
-
 struct vt_json *sdk_call_with(struct sdk_connection *connection,
                               const char *method, const struct vt_json *params,
                               vtc_error *error)
 {
-    return sdk_call_on(connection, NULL, method, params, error);
+    struct call call = {method, params, NULL};
+
+    make_call(connection, &call, error);
+    return call.result;
 }
 
 struct vt_json *sdk_call(struct sdk_connection *connection, const char *method,
@@ -135,7 +126,7 @@ struct vt_json *sdk_call(struct sdk_connection *connection, const char *method,
 struct vt_json *sdk_rpc(vtc_client *client, const char *method,
                         const struct vt_json *params, vtc_error *error)
 {
-    struct call call = {NULL, method, params, NULL};
+    struct call call = {method, params, NULL};
 
     if (!vt_json_is_object(params)) {
         sdk_fail(error, VTC_INPUT, "the parameters must be an object");

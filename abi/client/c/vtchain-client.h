@@ -258,11 +258,7 @@ typedef struct {
     /* If not 0, it has the account's next nonce, and fails if another writer
      * has that first. */
     uintptr_t ordered;
-    /* If not 0, it pays even a recipient that has replaced its key only on the
-     * parent chain. Otherwise that is VTC_REJECTED with the code "other_key".
-     */
-    uintptr_t other_key;
-    void *reserved[4];
+    void *reserved[5];
 } vtc_send_options;
 
 /* Signs the transaction, submits it and waits until it is final. Another call
@@ -290,15 +286,9 @@ const vtc_value *vtc_tx_outcome(const vtc_tx *tx);
  * does not wait for finality. It fills `count` results, with VTC_OK for each
  * that a node has received. Nothing more is sent after a result other than
  * VTC_OK or VTC_REJECTED. If it sets `error`, this call has sent and filled
- * nothing. One recipient with a replaced key does so, with the code
- * "other_key". But if the node has some of the transactions already, those get
- * their own results, and the others get that rejection. */
+ * nothing. */
 void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
                      vtc_error *results, vtc_error *error);
-/* The same, with the effect of the option `other_key`. */
-void vtc_submit_many_unchecked(vtc_client *client, const char *const *raws,
-                               size_t count, vtc_error *results,
-                               vtc_error *error);
 
 /* ---- multisig accounts --------------------------------------------------- */
 

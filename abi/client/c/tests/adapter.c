@@ -342,7 +342,6 @@ static json_t *send_tx(vtc_tx *tx, const json_t *r, vtc_error *e)
         .request_id = text(r, "request_id"),
         .request_expiry_ms = number(r, "request_expiry_ms"),
         .ordered = json_is_true(json_object_get(r, "ordered")),
-        .other_key = json_is_true(json_object_get(r, "other_key")),
         .wait_for_proof = stage != NULL && strcmp(stage, "executed") == 0,
         .on_signed = remember};
     VTC_AUTO(vtc_key) key = file ? signer_of(r, e) : NULL;
@@ -422,9 +421,7 @@ static json_t *op_submit_many(json_t *r, vtc_error *e)
     for (size_t i = 0; i < count; i++) {
         raws[i] = text(json_array_get(list, i), "raw");
     }
-    (json_is_true(json_object_get(r, "other_key"))
-         ? vtc_submit_many_unchecked
-         : vtc_submit_many)(client, raws, count, results, e);
+    vtc_submit_many(client, raws, count, results, e);
     for (size_t i = 0; i < count && e->kind == VTC_OK; i++) {
         VTC_AUTO(vtc_tx) tx = vtc_tx_restore(client, raws[i], e);
 
