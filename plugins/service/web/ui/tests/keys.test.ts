@@ -5,8 +5,8 @@ import { encodePayload, kinds, rpcCodes, toHex, type ApiAssetGetResult } from '@
 import { falsify, marked, refuse, shows } from './explorer/helpers.js';
 import { screenshots, test, until } from './support/index.js';
 import {
-  addAccount, ask, confirm, createSubchain, decline, editAnswers, fundedKey, go, look, openWallet,
-  PASSWORD, press, refuses, reviewMove, reviewPayment, save, useKeyFor, walletWindow,
+  addAccount, ask, confirm, createSubchain, decline, fundedKey, go, look, openWallet, PASSWORD,
+  press, refuses, reviewPayment, save, useKeyFor, walletWindow,
 } from './wallet.js';
 
 test('keys: a new key takes over, names a guardian and objects to a recovery', async (session) => {
@@ -165,28 +165,24 @@ test('keys: a limited key keeps to its budget, and its address is not lost', asy
   await page.getByText(store).first().waitFor({ state: 'detached' });
 });
 
-test('keys: nothing moves to a chain where a replaced key rules', async (session) => {
+test('keys: a subchain leads to the main chain, and an account has one entry', async (session) => {
   const { network, page } = session;
   const mover = await fundedKey(network, 'mover', '100');
   const key = await fundedKey(network, 'second', '100');
-  const rotate = async (...chain: string[]) => {
-    await network.pending('account', 'rotate', '--to', key, '--key', network.keyFile('mover'),
-      ...chain);
-    await network.cli('account', 'accept', '--account', mover, '--key', network.keyFile('second'),
-      ...chain);
-  };
   const dialog = page.getByRole('dialog');
   await createSubchain(network, 'annex');
-  await network.cli('move', 'send', key, '30', '--to-chain', 'annex', '--key', 'alice');
   await openWallet(session, 'mover');
   await go(page, 'Keys');
+  await page.getByRole('combobox', { name: 'Chain', exact: true }).selectOption('annex');
+  await page.getByText('annex follows it').waitFor();
+  assert.equal(await page.getByLabel('New key').count(), 0);
+  await look(page, 'keys-on-subchain');
+  await page.getByRole('link', { name: 'Open Keys on main' }).click();
   await page.getByLabel('New key').fill(key);
   await press(page, 'Review the offer');
-  await dialog.getByText(/The old key mover still rules on .*annex/).waitFor();
-  await look(page, 'offer-old-key');
-  await press(dialog, 'Cancel');
-  await rotate();
-  await page.getByText(/The original key mover still rules on .*annex/).waitFor();
+  await confirm(page, 'Offer this account');
+  await until('the offer names the key', async () =>
+    (await network.client().call('account.keys', { address: mover })).offered === key);
 
   await addAccount(page, 'Import a key file', 'second', (form) =>
     form.getByLabel('Choose a key file').setInputFiles(network.keyFile('second')));
@@ -209,57 +205,8 @@ test('keys: nothing moves to a chain where a replaced key rules', async (session
   const selector = page.getByRole('combobox', { name: 'Account', exact: true });
   await until('the entries differ', async () =>
     (await selector.locator('option').allTextContents()).join() === 'second,Account 2');
-  await selector.selectOption(key);
-
-  await reviewMove(page, 'annex', 'annex', 'BVC@main', mover);
-  await dialog.getByText('on annex another key rules').waitFor();
-  await look(page, 'pay-old-key');
-  await press(dialog, 'Cancel');
-  await refuse(page, /^moves\.key$/, rpcCodes.params);
-  await reviewMove(page, 'annex', 'annex', 'BVC@main', mover);
-  await dialog.getByText('could not tell whether a recipient has replaced its key').waitFor();
-  await press(dialog, 'Cancel');
-  await page.unrouteAll({ behavior: 'ignoreErrors' });
-  // A node that does not tell the keys does not stop the payment.
-  await refuse(page, /^accounts\.get$/, rpcCodes.method);
-  await reviewMove(page, 'annex', 'annex', 'BVC@main', mover);
-  await confirm(page, 'Pay 10 BVC@main');
-  await page.unrouteAll({ behavior: 'ignoreErrors' });
-
-  // Nor does one that denies a question which the wallet can do without.
-  await refuse(page, /^moves\.key$/, rpcCodes.denied);
-  await reviewMove(page, 'main', 'annex', 'BVC', returner);
-  await dialog.getByRole('button', { name: 'Sign and send' }).click({ trial: true });
-  await press(dialog, 'Cancel');
-  await page.unrouteAll({ behavior: 'ignoreErrors' });
-
-  // This recipient is back on its original key on the source, but not on the destination.
-  await network.cli('key', 'new', 'returners-next', '--no-password');
-  await network.cli('account', 'rotate', '--to', 'returners-next', '--chain', 'annex',
-    '--key', network.keyFile('returner'));
-  const restore =
-    await editAnswers<object>(page, 'moves.key', (got) => ({ ...got, value: { key: returner } }));
-  await reviewMove(page, 'main', 'annex', 'BVC', returner);
-  await refuses(page, 'The recipient has replaced its key on main, but on annex another key rules');
-  await reviewMove(page, 'annex', 'annex', 'BVC@main', returner);
-  await dialog.getByText('on annex another key rules').waitFor();
-  await press(dialog, 'Cancel');
-  await restore();
-
-  await reviewMove(page, 'main', 'annex', 'BVC', mover);
-  await refuses(page, 'The recipient has replaced its key on main, but on annex another key rules');
-  await useKeyFor(page, 'second', mover, 'Mover');
-  await reviewMove(page, 'main', 'annex', 'BVC', 'Mover');
-  await refuses(page, 'Your account has another key on annex than on main');
-  await go(page, 'Keys');
-  await page.getByRole('combobox', { name: 'Chain', exact: true }).selectOption('annex');
-  await page.getByText('it must offer the account to your new key here too').waitFor();
-  await page.getByText(/The original key .* still rules on .*annex/).waitFor();
-  await look(page, 'keys-old-key');
-  await rotate('--chain', 'annex');
-  await page.getByText(/still rules on .*annex/).waitFor({ state: 'detached' });
-  await reviewMove(page, 'main', 'annex', 'BVC', 'Mover');
-  await confirm(page, 'Move 10 BVC', 'It has arrived on annex');
+  // An open wallet would follow the chain's events, and log their end as an error.
+  await page.goto('about:blank');
   await network.cli('chain', 'archive', 'annex', '--key', 'alice');
 });
 

@@ -137,7 +137,7 @@ test('outage: the send form follows the links between chains', async (session) =
   await restore();
 });
 
-test('outage: a payment stays on its route, and a key change warns', async (session) => {
+test('outage: a payment stays on its route', async (session) => {
   const { network, page } = session;
   const dialog = page.getByRole('dialog');
   const address = await fundedKey(network, 'uneasy', '50');
@@ -157,12 +157,6 @@ test('outage: a payment stays on its route, and a key change warns', async (sess
   await press(page, 'Review');
   await page.getByText('The destination chain cannot be reached').waitFor();
   await look(page, 'destination-unavailable');
-
-  await go(page, 'Keys');
-  await page.getByLabel('New key').fill(payee);
-  await press(page, 'Review the offer');
-  await dialog.getByText('Do not discard an old key').waitFor();
-  await press(dialog, 'Cancel');
   await restore();
   await warningOf(page).waitFor({ state: 'detached' });
 
@@ -173,7 +167,7 @@ test('outage: a payment stays on its route, and a key change warns', async (sess
   await page.getByRole('link', { name: 'slow', exact: true }).click();
   await fillPayment();
   await press(page, 'Review');
-  await dialog.getByText(/could not tell whether a recipient has replaced its key/).waitFor();
+  await dialog.getByRole('button', { name: 'Sign and send' }).waitFor();
   await restore();
 });
 

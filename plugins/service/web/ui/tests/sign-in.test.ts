@@ -11,9 +11,8 @@ import {
   checkAccessibility, screenshots, test as anyTest, until, type Session,
 } from './support/index.js';
 import {
-  addAccount, addAuthenticator, approve, ask, choosePassword, completeMove, confirm, fundedKey, go,
-  look, openWallet, PASSWORD, press, refuses, reviewMove, reviewPayment, setUpWallet, useKeyFor,
-  walletWindow,
+  addAccount, addAuthenticator, approve, ask, choosePassword, confirm, fundedKey, go, look,
+  openWallet, PASSWORD, press, reviewMove, reviewPayment, setUpWallet, useKeyFor, walletWindow,
 } from './wallet.js';
 
 function test(name: string, body: (session: Session, bank: Bank) => Promise<void>): void {
@@ -162,39 +161,6 @@ test('the wallet needs only the right own', async ({ network, page, allowErrors 
   await go(page, 'Overview');
   await shows(page, 'cannot sign for this one alone');
   await look(page, 'cannot-sign-in');
-});
-
-test('a customer learns of hidden controls before her asset leaves', async (session, bank) => {
-  const { network, page } = session;
-  const [customer, bob] = [await fundedKey(network, 'depositor', '1'), network.address('bob')];
-  const issuer = (...words: string[]) => network.cli('asset', ...words, '--key', 'alice');
-  await issuer('register', 'DEP', '--controls', 'allowlist');
-  const { id: asset } = await network.cli<{ id: string }>(
-    'asset', 'show', `${network.address('alice')}/DEP`);
-  await issuer('allow', customer, asset);
-  await issuer('issue', customer, '50', asset);
-  await issuer('approve-chain', 'market', asset);
-  await openWallet(session, 'depositor');
-  await reviewMove(page, 'main', 'market', asset, customer);
-  await refuses(page, 'this node does not give you their proof');
-  await network.cli('chain', 'set', 'main', 'permissions.register_assets=bank', '--key', 'alice');
-  await until('the permission applies', async () =>
-    !(await bank.staff().call('chain.params', {})).pending);
-  await reviewMove(page, 'main', 'market', asset, bob);
-  await refuses(page, 'allowlist on market is not set up yet');
-  await issuer('sync', asset, '--to-chain', 'market');
-  await reviewMove(page, 'main', 'market', asset, customer);
-  await refuses(page, 'controls on market: the recipient is not');
-
-  const dialog = page.getByRole('dialog');
-  await reviewMove(page, 'main', 'market', asset, bob);
-  await dialog.getByText('This transfer may not arrive').waitFor();
-  await look(page, 'hidden-allowlist');
-  await confirm(page, 'Move 10 DEP', 'do not send it again');
-  await issuer('allow', bob, asset);
-  await completeMove(page, 'It has arrived on market');
-  const { balances } = await bank.staff('market').call('account.get', { address: bob });
-  assert.deepEqual(balances.map(({ symbol, amount }) => [symbol, amount]), [['DEP', '10']]);
 });
 
 test('a new key takes an account over, and the old one is out', async (session, bank) => {

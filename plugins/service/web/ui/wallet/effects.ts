@@ -125,7 +125,7 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   const all = drafts.map(({ decoded }) => decoded);
   const { sender } = all[0]!;
   const actions = all.flatMap((tx) => actionsOf(chain, tx));
-  const moveDoubts = await checkMoves(chain, sender, actions);
+  await checkMoves(chain, actions);
   const [burnOf, trial] = await Promise.all([loadBurn(chain), simulate(chain, all[0]!)]);
   // A limited key's budget is charged with all that leaves, whatever comes back.
   const [spent, outflows] = [new Map<string, bigint>(), new Map<string, bigint>()];
@@ -183,6 +183,6 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
     [loadWords(chain, sender, actions, trial), loadDoubts(chain, sender, actions)]);
   return {
     trial, result, order, needsOwnOrders, sender, fee, changes, burnOf, refusal, willFail,
-    lacksFee, hasFlows, words, doubts: [...doubts, ...moveDoubts],
+    lacksFee, hasFlows, words, doubts,
   };
 }

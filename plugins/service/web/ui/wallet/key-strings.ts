@@ -46,7 +46,15 @@ export const keyStrings = {
 
   // The view Keys
   keys: ['Keys', '密钥'],
-  keysHelp: ["Each chain has its own record of an account's keys.", '每条链各自记录账户的密钥。'],
+  keysHelp: [
+    'A key that is replaced on the main chain is replaced on every chain.',
+    '在主链上更换的密钥对所有链生效。',
+  ],
+  keysOnMain: [
+    'Replace the key, name guardians and approve a recovery on {parent}. {chain} follows it.',
+    '请在 {parent} 上更换密钥、指定监护人或批准恢复，{chain} 会随之更新。',
+  ],
+  openKeysOn: ['Open Keys on {parent}', '打开 {parent} 上的“密钥”页'],
   currentKey: ['Key', '当前密钥'],
   offeredTo: ['Offered to', '待接管的密钥'],
   limitedKeys: ['Limited keys', '受限密钥'],
@@ -93,49 +101,15 @@ export const keyStrings = {
   keyIsLimited: ["This wallet's key is a limited key of the account.", '此钱包的密钥是该账户的受限密钥。'],
   keyIsOther: [
     "This wallet's key cannot sign for the account on this chain, where the key above rules. If " +
-      'that is an old key, it must offer the account to your new key here too. If it is your new ' +
-      'key, use it for this account under Accounts.',
-    '此钱包的密钥无法在该链上为此账户签名，账户在该链上由上方的密钥控制。如果那是旧密钥，须用它在该链上也将账户移交给新密钥；如果那是您的新密钥，请在“账户管理”中将其用于此账户。',
-  ],
-
-  // A key that is not replaced on every chain
-  replacedOnlyHere: ['A new key on {chain} does not change other chains', '在 {chain} 上更换密钥不会影响其他链'],
-  keysDiffer: ['The key has not been replaced on every chain', '密钥尚未在所有链上更换'],
-  oldKeyRules: ['The old key {key} still rules on {chains}.', '旧密钥 {key} 在 {chains} 上仍控制此账户。'],
-  originalKeyRules: [
-    'The original key {key} still rules on {chains}.',
-    '最初的密钥 {key} 在 {chains} 上仍控制此账户。',
-  ],
-  keyRules: ['The key {key} rules on {chains}.', '密钥 {key} 在 {chains} 上控制此账户。'],
-  unknownKeyRules: [
-    'The node does not say which key rules on {chains}.',
-    '节点未能告知此账户在 {chains} 上由哪把密钥控制。',
-  ],
-  replaceEverywhere: [
-    'Keep the old key until it is replaced everywhere. Under Keys, make the offer on every chain ' +
-      'with the old key first, and then take over on each with the new one. With both key files, ' +
-      '{command} does all of this.',
-    '在所有链上完成更换之前，请保留旧密钥。请在“密钥”页先用旧密钥在每条链上发起移交，再用新密钥逐一接管。如持有两个密钥文件，{command} 可一次完成。',
-  ],
-  paysOldKey: [
-    '{recipient} has replaced its key on {parent}, but on {chain} another key rules, ' +
-      'which may be lost or stolen. That key would get this payment. Ask the recipient to ' +
-      'replace it there too, or for another address.',
-    '{recipient} 已在 {parent} 上更换密钥，但在 {chain} 上由另一密钥控制，该密钥可能已丢失或被盗。' +
-      '这笔款项将由该密钥掌控。请收款方在该链上也更换密钥，或提供其他地址。',
-  ],
-  keysUnread: [
-    'The node could not tell whether a recipient has replaced its key on {parent}, so a lost or ' +
-      'stolen key might get this payment. Cancel and review it again to repeat the check.',
-    '节点未能确认收款方是否已在 {parent} 上更换密钥，这笔款项可能落入已丢失或被盗的密钥。' +
-      '请取消并重新核对，以再次检查。',
+      'that is your new key, use it for this account under Accounts.',
+    '此钱包的密钥无法在该链上为此账户签名，账户在该链上由上方的密钥控制。如果那是您的新密钥，请在“账户管理”中将其用于此账户。',
   ],
   accountHasKey: [
     'The wallet has this account already, as “{name}”, with another key, and it holds one key ' +
-      'for each account. With “{name}”, make the offer under Keys on every chain, and keep a ' +
+      'for each account. With “{name}”, make the offer under Keys, and keep a ' +
       'copy of its key. Then remove “{name}” under Manage, and add the account here again.',
     '该账户已存在，名称为“{name}”，使用的是另一把密钥，而钱包只为每个账户保存一把密钥。' +
-      '请先用“{name}”在“密钥”页的每条链上发起移交，并备份其密钥；然后在“管理”中移除“{name}”，再回到此处添加。',
+      '请先用“{name}”在“密钥”页发起移交，并备份其密钥；然后在“管理”中移除“{name}”，再回到此处添加。',
   ],
   otherAddressHelp: [
     'Leave it empty to find the account that this key has taken over.',
@@ -198,21 +172,6 @@ export const keyStrings = {
   linkedSure: ['I have a copy of each address above', '我已保存上述每个地址'],
 
   // Transfers between chains
-  moveOwnKey: [
-    'Your account has another key on {to} than on {from}, and that key would get the funds. ' +
-      'Under Keys, give the account the same key on both chains first.',
-    '您的账户在 {to} 上的密钥与 {from} 上的不同，资金将由那把密钥掌控。请先在“密钥”页为该账户在两条链上设置同一把密钥。',
-  ],
-  moveRecipientKey: [
-    'The recipient has replaced its key on {from}, but on {to} another key rules, which may be ' +
-      'lost or stolen. Ask the recipient to replace it there too, or for another address.',
-    '收款方已在 {from} 上更换密钥，但其在 {to} 上仍由另一把密钥控制，该密钥可能已丢失或被盗。请收款方在该链上也更换密钥，或提供其他地址。',
-  ],
-  moveUnknownKey: [
-    'The recipient has replaced its key on {from}, and this node cannot tell which key rules on ' +
-      'the destination. Use a node that runs both chains.',
-    '收款方已在 {from} 上更换密钥，而此节点无法确定目标链上由哪把密钥控制。请使用同时运行这两条链的节点。',
-  ],
   otherPayer: [
     'This account cannot sign alone on {chain}, so {name} signs and pays any fee.',
     '此账户无法在 {chain} 上独立签名，因此由 {name} 签名并支付手续费（如有）。',

@@ -5,7 +5,7 @@ import {
 } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import {
-  Button, Card, Facts, Field, formatDuration, Heading, isAway, Loaded, Notice, Time, useQuery,
+  Button, Card, Facts, Field, formatDuration, Heading, href, isAway, Loaded, Notice, Time, useQuery,
   useStore,
 } from '../common/index.js';
 import { canonical, keysOf } from './accounts.js';
@@ -13,10 +13,9 @@ import { clock, type Chain } from './chains.js';
 import type { Spender } from './draft.js';
 import { fold, readKey, readRecipient } from './input.js';
 import { keyParty, NOBODY, party } from './key-wording.js';
-import { OldKeyWarning } from './old-keys.js';
 import { ChainField, fill, Party, TaskForm, useChain, useFields, type ViewProps } from './parts.js';
 import { ReviewDialog, useReview } from './review.js';
-import { loadKeys } from './signers.js';
+import { loadKeys, maySign } from './signers.js';
 import { t } from './strings.js';
 import { useContents } from './vault.js';
 
@@ -174,21 +173,53 @@ function KeyFacts({ keys }: { keys: Keys }) {
   );
 }
 
+interface ActionProps {
+  account: Spender;
+  chain: Chain;
+  chains: Chain[];
+  keys: Keys;
+  ask: Ask;
+}
+
+function OwnerForms({ account, chain, keys, ask }: ActionProps) {
+  return (
+    <div class="grid top">
+      <GuardiansForm ask={ask} />
+      <div class="stack">
+        <OfferForm keys={keys} ask={ask} />
+        <ApprovalForm guardian={account} chain={chain} ask={ask} />
+      </div>
+    </div>
+  );
+}
+
+/** A subchain decides only about an account whose key cannot sign for it on the main chain. */
+function SubchainForms(props: ActionProps) {
+  const { account, chain, chains } = props;
+  const parent = chains.find(({ name }) => name === chain.parent);
+  const isOnMain = async () =>
+    !parent || account.kind === 'multisig' || await maySign(parent, account);
+  const query = useQuery(isOnMain, [parent?.id, account.address]);
+  const names = { parent: chain.parent, chain: chain.name };
+  return (
+    <Loaded query={query}>
+      {(isThere) => !isThere ? <OwnerForms {...props} /> : (
+        <Notice>
+          <p>{t('keysOnMain', names)}</p>
+          {parent && <a href={href(['keys'], { chain: parent.name })}>{t('openKeysOn', names)}</a>}
+        </Notice>
+      )}
+    </Loaded>
+  );
+}
+
 /** What the wallet's key can do for the account on this chain. */
-function KeyActions(props: { account: Spender; chain: Chain; keys: Keys; ask: Ask }) {
+function KeyActions(props: ActionProps) {
   const { account, chain, keys, ask } = props;
   const own = keysOf(account).address;
   const isOwn = (key: string | null) => key !== null && canonical(key) === own;
   if (isOwn(keys.key)) {
-    return (
-      <div class="grid top">
-        <GuardiansForm ask={ask} />
-        <div class="stack">
-          <OfferForm keys={keys} ask={ask} />
-          <ApprovalForm guardian={account} chain={chain} ask={ask} />
-        </div>
-      </div>
-    );
+    return chain.parent ? <SubchainForms {...props} /> : <OwnerForms {...props} />;
   }
   if (!isOwn(keys.offered) && !isOwn(keys.recovery_key)) {
     const standing = keys.limited.some(isOwn) ? 'keyIsLimited' : 'keyIsOther';
@@ -213,15 +244,13 @@ export function KeysView({ account, chains }: ViewProps) {
   return (
     <>
       <Heading title={t('keys')} subtitle={t('keysHelp')}><ChainField chains={chains} /></Heading>
-      <OldKeyWarning {...{ chain, chains }} account={account.address}
-        newKey={query.data?.offered} />
       <Loaded query={query}>
         {(keys) => (
           <>
             {account.kind === 'passkey' && <DomainWarning keys={keys} />}
             <KeyFacts keys={keys} />
             {account.kind !== 'watch' && (
-              <KeyActions {...{ account, chain, keys }} ask={setAction} />
+              <KeyActions {...{ account, chain, chains, keys }} ask={setAction} />
             )}
           </>
         )}

@@ -5,10 +5,8 @@ import { client, type AnyAction } from '../common/index.js';
 import { canonical } from './accounts.js';
 import { isDeadAddress, loadChainList, unlessRefused, type Chain } from './chains.js';
 import { loadExit } from './exits.js';
-import { checkControls } from './move-controls.js';
 import { acceptsPasskeys } from './passkey.js';
-import type { Doubt } from './recipients.js';
-import { ownerKey, replacedKey } from './signers.js';
+import { ownerKey } from './signers.js';
 import { t } from './strings.js';
 
 type Send = Extract<records.TxMove, { to: string }>;
@@ -39,62 +37,25 @@ async function isNumberUsed(from: Chain, to: Chain): Promise<boolean> {
   return arrived && (await nextNumber(from, to)) === number;
 }
 
-/** A key that was replaced on one chain, perhaps after a theft, may still rule on the other. */
-async function checkKeys(from: Chain, to: Chain, sender: string, recipient: string): Promise<void> {
-  const [here, there] = await Promise.all([ownerKey(from, recipient), ownerKey(to, recipient)]);
-  const names = { from: from.name, to: to.name };
-  if (here !== there && recipient === sender) throw new InputError(t('moveOwnKey', names));
-  if (here !== there && (here !== recipient || (await replacedKey(from, recipient)))) {
-    throw new InputError(t('moveRecipientKey', names));
-  }
-  if (parseAddress(there)[0] === PASSKEY_SCHEME && !(await acceptsPasskeys(to))) {
-    throw new InputError(t('passkeyChain', { chain: to.name }));
-  }
-}
-
-/**
- * Those who have replaced their key on the parent, while another one rules on the subchain. Keys
- * that the node withholds count as equal; any other failure is an error.
- */
-export async function oldKeyRecipients(parent: Chain, subchain: Chain, recipients: string[]) {
-  const answers = await Promise.all(recipients.map(async (recipient) => {
-    const key = await replacedKey(parent, recipient);
-    return key && key !== ((await unlessRefused(ownerKey(subchain, recipient))) ?? key);
-  }));
-  return recipients.filter((_, i) => answers[i]);
-}
-
-async function checkMove(from: Chain, sender: string, send: Send): Promise<Doubt[]> {
+async function checkMove(from: Chain, send: Send): Promise<void> {
   const { chains, isComplete } = await loadChainList();
   const to = chains.find(({ id }) => id === send.chain);
   if (!to && !isComplete) throw new InputError(t('destinationUnavailable'));
-  const recipient = canonical(send.to);
-  if (!to) {
-    if ((await ownerKey(from, recipient)) === recipient) return [];
-    throw new InputError(t('moveUnknownKey', { from: from.name }));
-  }
+  if (!to) return;
   await checkOpen(from, to, send.asset);
-  await checkKeys(from, to, sender, recipient);
+  const key = await ownerKey(to, canonical(send.to));
+  if (parseAddress(key)[0] === PASSKEY_SCHEME && !(await acceptsPasskeys(to))) {
+    throw new InputError(t('passkeyChain', { chain: to.name }));
+  }
   if (await isDeadAddress(to, send.to)) throw new InputError(t('deadRecipient'));
   if (await unlessRefused(isNumberUsed(from, to))) {
     throw new InputError(t('numberUsed', { from: from.name, to: to.name }));
   }
-  const route = { from, to, asset: send.asset };
-  return (await unlessRefused(checkControls(route, { sender, recipient }))) ?? [];
 }
 
-/**
- * Throws in the page's language, and returns the warnings for the review. A node that does not run
- * the destination cannot check it.
- */
-export async function checkMoves(
-  chain: Chain, sender: string, actions: readonly AnyAction[],
-): Promise<Doubt[]> {
-  const doubts: Doubt[] = [];
+/** Throws in the page's language. A node that does not run the destination cannot check it. */
+export async function checkMoves(chain: Chain, actions: readonly AnyAction[]): Promise<void> {
   for (const action of actions) {
-    // This includes `send_any_key`, with which a page could get past the ledger's own check.
-    if (action.kind !== 'move' || !('to' in action.payload)) continue;
-    doubts.push(...(await checkMove(chain, canonical(sender), action.payload)));
+    if (action.kind === 'move' && 'to' in action.payload) await checkMove(chain, action.payload);
   }
-  return doubts;
 }

@@ -12,7 +12,6 @@ import { sleep } from '@vtchain/client/transport';
 import { client, isNotFound, isRefusal, loadHolds, receiptLabel } from '../common/index.js';
 import { canonical } from './accounts.js';
 import { itemsOf, unlessRefused, type Chain } from './chains.js';
-import { canLift, loadCopy, proveControls } from './move-controls.js';
 import { courierFor } from './signers.js';
 import { t } from './strings.js';
 
@@ -30,8 +29,6 @@ const PASSING = [
   'move_over', 'move_late', 'move_early', 'bad_proof', 'not_vouched', 'chain_not_approved',
   'officer_key', 'controls_missing',
 ];
-/** A proof of controls is free only if it changes them. */
-const CONTROLS_KNOWN = ['controls_outdated', 'fee_too_low'];
 
 export type MoveState = 'pending' | 'overdue' | 'arrived' | 'returned';
 
@@ -46,8 +43,6 @@ type Proof = Action & { payload: { chain: string; height: bigint } };
 interface Delivery {
   /** The wallet's account that sends or gets the transfer. */
   address: string;
-  /** The newest state at the first attempt. On a busy chain the very newest is never attested. */
-  controlsHeight?: number;
 }
 
 /** Pairs of a parent and a subchain that is registered on it. */
@@ -150,27 +145,9 @@ async function sendProof(target: Chain, address: string, action: Proof): Promise
   return true;
 }
 
-/** Returns whether the destination knows the asset's controls by now. */
-async function carryControls({ from, destination, asset }: Move, delivery: Delivery) {
-  const route = { from, to: destination, asset };
-  const payload = await proveControls(route, delivery.controlsHeight).catch(async (error) => {
-    // The ledger pays under earlier controls too, and no officer can reach funds under way.
-    if (!(error instanceof InputError && (await loadCopy(route)))) throw error;
-  });
-  if (!payload) return true;
-  delivery.controlsHeight ??= Number(payload.height);
-  try {
-    return await sendProof(destination, delivery.address, { kind: 'controls_sync', payload });
-  } catch (error) {
-    if (isRefusal(error) && CONTROLS_KNOWN.includes(error.code)) return true;
-    throw error;
-  }
-}
-
 /** Proves one chain's state on the other, if the validators have attested it there. */
 async function carryProof(move: Move, delivery: Delivery): Promise<void> {
   const isBack = move.state === 'overdue';
-  if (move.controlled && !isBack && !(await carryControls(move, delivery))) return;
   const [source, target] = endsOf(move);
   const number = Number(move.number);
   const { height, proof } = await client(source.name).call('move.proof', {
@@ -195,12 +172,6 @@ async function carryProof(move: Move, delivery: Delivery): Promise<void> {
 export function attestationRequest(move: Move): { chain: Chain; action: Action } {
   const [source, target] = endsOf(move);
   return { chain: source, action: { kind: 'move', payload: { act: 'show', chain: target.id } } };
-}
-
-async function needsAttestation(move: Move, error: unknown): Promise<boolean> {
-  const { from, destination, asset, controlled, state } = move;
-  if (!controlled || state !== 'pending' || !isRefusal(error)) return false;
-  return canLift({ from, to: destination, asset }, error.code);
 }
 
 /** The usual words for a rejection would suggest that the transfer itself never left. */
@@ -229,7 +200,6 @@ export async function finishMove(start: Move, address: string, timeoutMs = FINIS
     try {
       await carryProof(move, delivery);
     } catch (error) {
-      if (await needsAttestation(move, error)) break;
       throwUnlessPassing(move, error);
       if (isNotFound(error)) misses++;
     }

@@ -14,15 +14,14 @@ const SCHEMES: Record<number, string> =
   { 1: 'schnorr', 2: 'ed25519', 4: 'p256', 5: 'sm2', 6: 'mldsa', 7: 'passkey', 8: 'secp256k1' };
 
 export interface Doubt {
-  kind: 'burns' | 'dead' | 'contract' | 'application' | 'unlisted' | 'otherChain'
-    | 'hiddenAllowlist';
+  kind: 'burns' | 'dead' | 'contract' | 'application' | 'unlisted' | 'otherChain';
   address: string;
   chain: string;
   application?: string;
 }
 
 /** Whom an action pays, and on which chain if it is another. */
-export function recipientsOf(action: AnyAction): { to: string; chainId?: string }[] {
+function recipientsOf(action: AnyAction): { to: string; chainId?: string }[] {
   switch (action.kind) {
     case 'transfer':
     case 'pay':
@@ -76,7 +75,7 @@ export function doubtOfTyped(chain: Chain, typed: string): Doubt | undefined {
 export function RecipientWarning({ kind, address, chain, application }: Doubt) {
   const tone = kind === 'burns' || kind === 'dead' ? 'danger' : 'warning';
   return (
-    <Notice tone={tone} title={t(kind === 'hiddenAllowlist' ? 'mayNotArrive' : 'mayBeLost')}>
+    <Notice tone={tone} title={t('mayBeLost')}>
       {fill(t(kind), {
         recipient: <Party address={address} />,
         chain: <b>{chain}</b>,

@@ -55,12 +55,4 @@ export const t = catalogue({
       + 'where its owner may never look. Ask which chain they use.',
     '以 vs1 开头的地址用于子链，但这笔款项将在 {chain} 上到账，对方可能不会查看该链。请先确认对方使用哪条链。',
   ],
-
-  mayNotArrive: ['This transfer may not arrive', '这笔转账可能无法到账'],
-  hiddenAllowlist: [
-    'This node does not tell you whether the recipient is on the asset’s allowlist on {chain}. If '
-      + 'not, the amount waits for a refund after the deadline, for which you may need gas and the '
-      + 'right to transact on {chain}.',
-    '此节点不向您透露收款方是否在该资产于 {chain} 上的许可名单中。若不在，款项须等到截止时间后才能退回，届时您可能需要在 {chain} 上持有 Gas 并有权交易。',
-  ],
 });

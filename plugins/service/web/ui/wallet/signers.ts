@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which key may sign for an account. Each chain has its own record of that.
+// Which key may sign for an account.
 import {
   AccessError, GAS, Key, kinds, parseAddress, parseAmount, type ApiAccountKeys,
   SECP256K1_SCHEME, type DecodedTransaction, type ReceiptCode, type Scheme, type Signer,
 } from '@vtchain/client';
 import { assetInfo, client, type AnyAction } from '../common/index.js';
 import { canonical, keyAccounts, keysOf, signerOf } from './accounts.js';
-import { loadSchemes, unlessRefused, type Chain } from './chains.js';
+import { loadSchemes, type Chain } from './chains.js';
 import { admitGuest } from './keyring.js';
 import { contents, type SoleAccount } from './vault.js';
 
@@ -34,12 +34,6 @@ export async function ownerKey(chain: Chain, account: string): Promise<string> {
   // A Solidity contract has no keys, and publishes the burn address.
   const mayBeContract = keys?.key === account && parseAddress(account)[0] === SECP256K1_SCHEME;
   return canonical((mayBeContract ? await published() : keys)?.key ?? account);
-}
-
-/** The key that has replaced the account's first one, if any has and the node says so. */
-export async function replacedKey(chain: Chain, account: string): Promise<string | undefined> {
-  const entry = await unlessRefused(client(chain.name).call('moves.key', { account }));
-  return entry?.value ? canonical(entry.value.key) : undefined;
 }
 
 /** Whether the chain has the scheme of this entry's key, and the key owns `address` there. */

@@ -46,9 +46,8 @@ export const t = catalogue({
   chainUnavailable: ['A chain is unavailable', '有链暂时不可用'],
   chainUnavailableHelp: [
     'The node cannot open one of its chains. Balances, payments and keys on that chain are '
-      + 'not shown until it can. Do not discard an old key meanwhile, because it may still rule '
-      + 'the account there.',
-    '节点暂时无法打开某条链。恢复之前，该链上的余额、付款和密钥不会显示。在此期间请勿丢弃旧密钥，它可能仍控制着该链上的账户。',
+      + 'not shown until it can.',
+    '节点暂时无法打开某条链。恢复之前，该链上的余额、付款和密钥不会显示。',
   ],
   destinationUnavailable: [
     'The destination chain cannot be reached from this chain now. Try again later, or choose '
@@ -313,25 +312,6 @@ export const t = catalogue({
     'Transfers between {parent} and {chain} have ended. Nothing was sent. The overview shows what '
       + 'you can claim.',
     '{parent} 链与 {chain} 链之间的转账已终止。未发送任何交易。可领取的资产见“总览”页。',
-  ],
-  controlsRefuse: [
-    'Nothing was sent, because of the asset’s controls on {chain}: {reason}.',
-    '因该资产在 {chain} 链上的管控，未发送任何交易：{reason}。',
-  ],
-  noAllowlist: [
-    'Nothing was sent, because the asset’s allowlist on {chain} is not set up yet. Ask the issuer '
-      + 'to run “vtchain asset sync” for that chain, and then to allow the recipient.',
-    '该资产在 {chain} 链上的许可名单尚未建立，未发送任何交易。请联系发行方先为该链运行“vtchain asset sync”，再许可收款方。',
-  ],
-  controlsUnproven: [
-    '{chain} does not know this asset’s present controls, and this node does not give you their '
-      + 'proof. Ask the issuer to run “vtchain asset sync” for that chain.',
-    '{chain} 链尚不知道该资产当前的管控设置，而此节点不向您提供其证明。请联系发行方为该链运行“vtchain asset sync”。',
-  ],
-  officerKey: [
-    'This asset cannot arrive on {to}, because its issuer or officer {officer} has another key '
-      + 'there than on {from}. Tell the issuer.',
-    '该资产的发行方或管控人员 {officer} 在 {to} 链与 {from} 链上的密钥不同，资产无法到账。请联系发行方。',
   ],
   numberUsed: [
     'The amount would be lost, so nothing was sent: {to} has already paid a transfer with the next '

@@ -34,7 +34,6 @@ import { isTrade } from './gateway/flows.js';
 import { OwnOrdersWarning } from './gateway/quote.js';
 import { wordingOf } from './gateway/wording.js';
 import { keyWording } from './key-wording.js';
-import { OldKeyWarnings } from './old-keys.js';
 import { AssetId, fill, Money, Party } from './parts.js';
 import { PendingWarning } from './pending.js';
 import { RecipientWarning } from './recipients.js';
@@ -293,7 +292,6 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
       <PendingWarning chain={chain} drafts={drafts} />
       {effects.doubts.map((doubt) => <RecipientWarning {...doubt} />)}
       {effects.changes.map(({ info }) => info && <OriginWarning {...info} />)}
-      <OldKeyWarnings {...{ chain, chains, actions }} sender={effects.sender} />
       {effects.needsOwnOrders && <OwnOrdersWarning />}
       {actions.length > drafts.length && drafts.length === 1 && (
         <p>{t('atomic', { count: actions.length })}</p>
