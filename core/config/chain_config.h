@@ -105,6 +105,7 @@ struct vt_chain_config {
     int is_isolated;        /* the engine has a process of its own */
     uint64_t isolation_memory_bytes, isolation_timeout_ns;
     uint64_t request_memory_ns;
+    uint32_t forgets_request_keys;
     /* [economy] */
     char *token_name;        /* "BVC" */
     uint32_t token_decimals; /* 8 */

@@ -71,9 +71,14 @@ static const struct vt_setting chain_keys[] = {
         "How far a block's time may lie ahead of a node's clock.", "0.1"),
     KEY(request_memory_ns, "request_memory", VT_T_DURATION_NS, SAME, "1d",
         "10m..365d",
-        "How long the ledger remembers a caller's request key, from rule "
-        "version 3.",
+        "How far ahead a transaction with a caller's request key may expire, "
+        "and how long the ledger remembers the key at least.",
         "0.3"),
+    KEY(forgets_request_keys, "forget_request_keys", VT_T_BOOL, SAME, "off",
+        NULL,
+        "Delete request keys after request_memory, so that a later repeat pays "
+        "again. Rule version 3 always does.",
+        "0.4"),
     KEY(log_check_bytes, "log_check", VT_T_BYTES, 0, "256MiB", NULL,
         "How much of the log's newest part is read and checked at start; 0 is "
         "all of it.",

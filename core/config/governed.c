@@ -34,6 +34,8 @@ static const char *const governed_plugins[] = {"chain.signatures",
                                                "chain.request_memory", "exits.",
                                                "permissions.", "publishers."};
 
+static const char forget_keys[] = "chain.forget_request_keys";
+
 static const char *const other_commands[][2] = {
     {"chain.consensus", "chain switch"},
     {"consensus.", "chain switch"},
@@ -82,7 +84,8 @@ int vt_is_governed(uint32_t version, const char *section, const char *key)
             return version >= VT_RULES_PLUGINS;
         }
     }
-    return 0;
+    return version >= VT_RULES_LASTING_KEYS &&
+           matches(forget_keys, section, key);
 }
 
 /* Transactions change the channel, so the INI is out of date. Older rules have
@@ -93,6 +96,8 @@ static int is_listed(const struct vt_chain_config *config, const char *section,
 {
     return (key->flags & VT_KF_CONSENSUS) != 0 &&
            strcmp(section, "channel") != 0 &&
+           (config->rule_version >= VT_RULES_LASTING_KEYS ||
+            !matches(forget_keys, section, key->name)) &&
            (config->rule_version >= VT_RULES_PLUGINS ||
             (!matches("chain.request_memory", section, key->name) &&
              !matches("exits.", section, key->name) &&
@@ -133,11 +138,14 @@ void vt_governed_list(const struct vt_chain_config *config, vt_ini_row_fn fn,
 static vt_status refuse(const char *section, const char *key,
                         struct vt_err *err)
 {
-    if (vt_is_governed(VT_RULES_PLUGINS, section, key)) {
+    if (vt_is_governed(VT_RULES_LASTING_KEYS, section, key)) {
         return vt_err_set(err, VT_E_INVALID,
                           "%s.%s is fixed before rule version %u; run `vtchain "
                           "chain upgrade` first",
-                          section, key, VT_RULES_PLUGINS);
+                          section, key,
+                          vt_is_governed(VT_RULES_PLUGINS, section, key)
+                              ? VT_RULES_PLUGINS
+                              : VT_RULES_LASTING_KEYS);
     }
     for (size_t i = 0; i < sizeof other_commands / sizeof *other_commands;
          i++) {

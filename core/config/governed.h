@@ -16,6 +16,9 @@
 /* The first rule version in which governors change publishers and signature
  * schemes, and in which [chain] settlements takes effect. */
 #define VT_RULES_PLUGINS 3u
+/* From this rule version on, the ledger remembers request keys for good unless
+ * the governors set chain.forget_request_keys. */
+#define VT_RULES_LASTING_KEYS 4u
 
 /* Whether the governors of a chain with that rule version can change it. */
 int vt_is_governed(uint32_t version, const char *section, const char *key);

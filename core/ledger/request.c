@@ -13,11 +13,21 @@
  */
 #include "ledger/request.h"
 
+#include "config/governed.h"
 #include "ledger/internal.h"
 
 static uint64_t unsigned_ms(int64_t time_ms)
 {
     return time_ms < 0 ? 0 : (uint64_t)time_ms;
+}
+
+/* Keys that are kept still join their queue, so that they can be deleted if the
+ * governors decide so later. */
+static int forgets(const struct vt_rules *rules, uint8_t guard)
+{
+    return guard != VT_GUARD_REQUEST_KEY ||
+           rules->version < VT_RULES_LASTING_KEYS ||
+           rules->forgets_request_keys;
 }
 
 static uint32_t judge_repeat(const struct vt_request_entry *first,
@@ -57,7 +67,8 @@ uint32_t vt_request_check(struct vt_exec *x, const struct vt_tx *tx)
 
 /* The absence of its id proves that it never ran, unless the ledger has deleted
  * a request that expired as late. Under a key, an earlier attempt may have run
- * in its place, so a late question gets no answer that invites another one. */
+ * in its place, so a late question gets no answer that invites another one,
+ * unless the ledger stopped deleting keys long before this attempt. */
 static uint32_t judge_expired(const struct vt_rules *rules,
                               const struct vt_state *state,
                               const struct vt_tx *tx, uint64_t final_ms)
@@ -70,10 +81,15 @@ static uint32_t judge_expired(const struct vt_rules *rules,
     if (vt_request_queue_get(state, tx->guard, &queue) != VT_OK) {
         return VT_TX_NODE_FAILURE;
     }
-    return tx->expires_ms > queue.forgotten_ms &&
-                   (!is_late || queue.forgotten_ms == 0)
-               ? VT_TX_REQUEST_EXPIRED
-               : VT_TX_REQUEST_FORGOTTEN;
+    if (tx->expires_ms <= queue.forgotten_ms) {
+        return VT_TX_REQUEST_FORGOTTEN;
+    }
+    if (!forgets(rules, tx->guard) &&
+        tx->expires_ms - queue.forgotten_ms > 2 * rules->request_memory_ms) {
+        return VT_TX_REQUEST_EXPIRED;
+    }
+    return !is_late || queue.forgotten_ms == 0 ? VT_TX_REQUEST_EXPIRED
+                                               : VT_TX_REQUEST_FORGOTTEN;
 }
 
 uint32_t vt_request_admit(const struct vt_rules *rules,
@@ -164,7 +180,9 @@ void vt_request_remember(struct vt_exec *x, const struct vt_tx *tx,
     }
     vt_tx_intent(tx, &request.intent);
     vt_request_queue_load(x->store, tx->guard, &queue);
-    (void)forget_due(x, &queue, VT_REQUESTS_FORGOTTEN_PER_TX);
+    if (forgets(x->rules, tx->guard)) {
+        (void)forget_due(x, &queue, VT_REQUESTS_FORGOTTEN_PER_TX);
+    }
     append(x, &queue, &name);
     vt_request_entry_save(x->store, &name.sender, &name.id, &request);
     vt_request_queue_save(x->store, tx->guard, &queue);
@@ -182,7 +200,8 @@ void vt_requests_forget(struct vt_exec *x)
         const uint8_t guard = guards[i];
 
         vt_request_queue_load(x->store, guard, &queue);
-        if (forget_due(x, &queue, VT_REQUESTS_FORGOTTEN_PER_BLOCK) > 0) {
+        if (forgets(x->rules, guard) &&
+            forget_due(x, &queue, VT_REQUESTS_FORGOTTEN_PER_BLOCK) > 0) {
             vt_request_queue_save(x->store, guard, &queue);
         }
     }

@@ -71,6 +71,7 @@ static vt_status read_economy(const struct vt_chain_config *config,
     r->fee_min = vt_amount_u64(config->fee_min);
     r->tx_max = config->tx_max_bytes;
     r->request_memory_ms = config->request_memory_ns / 1000000;
+    r->forgets_request_keys = config->forgets_request_keys != 0;
     r->gas_price = config->gas_price;
     r->block_gas = config->block_gas;
     status = parse_amount("[economy] token_supply", config->token_supply,

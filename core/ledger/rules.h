@@ -28,6 +28,7 @@ struct vt_rules {
     struct vt_amount fee_min;
     uint64_t tx_max; /* bytes; the mempool enforces it */
     uint64_t request_memory_ms;
+    int forgets_request_keys;
     uint64_t gas_price;           /* smallest units of the gas asset */
     uint64_t block_gas;           /* all calls of a block together */
     struct vt_machines *machines; /* borrowed; NULL: no contracts */

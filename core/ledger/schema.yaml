@@ -120,7 +120,7 @@ state:
     domain: VTC/blockrequest/1
     like: counter
   request_entry:
-    help: The transaction that ran under a request id. It is deleted some time after `forget_ms`.
+    help: The transaction that ran under a request id. A random id is deleted some time after `forget_ms`, and a caller's key only if the chain forgets keys.
     since: 3
     tag: 110
     domain: VTC/request/1

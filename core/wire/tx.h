@@ -37,7 +37,7 @@ struct vt_address {
 enum vt_tx_guard {
     VT_GUARD_NONCE = 0,
     VT_GUARD_RANDOM_ID = 1,  /* remembered until the transaction expires */
-    VT_GUARD_REQUEST_KEY = 2 /* remembered for the chain's `request_memory` */
+    VT_GUARD_REQUEST_KEY = 2 /* remembered for good by default */
 };
 
 /* Who the sender is. Version 1 has only the first form. */

@@ -3,6 +3,7 @@
  * check_request.c - the ledger's memory of request ids.
  */
 #include "base/bytes.h"
+#include "config/governed.h"
 #include "ledger/request.h"
 #include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
@@ -202,6 +203,50 @@ START_TEST(a_key_is_remembered_for_the_governed_time)
 }
 END_TEST
 
+static uint32_t admit_key(uint64_t id)
+{
+    return admit(order(VT_GUARD_REQUEST_KEY, id, 7, now_ms() + 99));
+}
+
+/* Key 1 is from before the upgrade. */
+START_TEST(a_key_is_remembered_for_good_unless_the_governors_object)
+{
+    for (uint64_t id = 1; id <= 3; id++) {
+        ck_assert_uint_eq(
+            run_in_block(order(VT_GUARD_REQUEST_KEY, id, 7, now_ms() + 99)),
+            VT_TX_DONE);
+        box.rules->version = VT_RULES_LASTING_KEYS;
+        pass(400 * DAY_MS);
+        pass(1);
+    }
+    for (uint64_t id = 1; id <= 3; id++) {
+        ck_assert_uint_eq(admit_key(id), VT_TX_REQUEST_REPEATED);
+    }
+    box.rules->forgets_request_keys = 1;
+    pass(1);
+    ck_assert_uint_eq(admit_key(1), VT_TX_DONE);
+    ck_assert_uint_eq(admit_key(3), VT_TX_DONE);
+}
+END_TEST
+
+START_TEST(a_late_question_is_answered_once_keys_are_kept)
+{
+    const uint64_t first = now_ms() + 99;
+
+    ck_assert_uint_eq(run_in_block(order(VT_GUARD_REQUEST_KEY, 1, 7, first)),
+                      VT_TX_DONE);
+    pass(2 * DAY_MS);
+    pass(1);
+    box.rules->version = VT_RULES_LASTING_KEYS;
+    pass(9 * DAY_MS);
+    ck_assert_uint_eq(admit(order(VT_GUARD_REQUEST_KEY, 1, 7, first + DAY_MS)),
+                      VT_TX_REQUEST_FORGOTTEN);
+    ck_assert_uint_eq(
+        admit(order(VT_GUARD_REQUEST_KEY, 2, 7, first + 3 * DAY_MS)),
+        VT_TX_REQUEST_EXPIRED);
+}
+END_TEST
+
 START_TEST(what_has_run_is_never_called_expired)
 {
     const uint64_t soon = now_ms() + 99;
@@ -295,6 +340,8 @@ int main(void)
         the_expiry_is_bounded_on_both_sides,
         older_rules_do_not_know_the_envelope,
         a_key_is_remembered_for_the_governed_time,
+        a_key_is_remembered_for_good_unless_the_governors_object,
+        a_late_question_is_answered_once_keys_are_kept,
         what_has_run_is_never_called_expired,
         a_retry_of_a_forgotten_key_is_not_called_expired,
         the_state_stays_flat_under_load,
