@@ -605,7 +605,7 @@ class Scenario:
         add = {"key": key, "contract": self.probe, "method": "add", "args": ["1n"]}
         same(self.sdk.fails("RejectedError", "call", **add, sponsor=sponsor)["code"],
              "no_sponsorship")
-        offer = self.dry_run("sponsor", "set", "10", key=ERIN)["raw"]
+        offer = self.dry_run("sponsor", "set", "10", "--anybody", key=ERIN)["raw"]
         self.sdk.fails("InputError", "send", "of its own", key=key, raw=offer,
                        sponsor=sponsor)
         self.sdk.ok("send", key=ERIN, raw=offer)

@@ -10,18 +10,37 @@
 #include "modules/permissions/permissions.h"
 #include "modules/sponsor/internal.h"
 
+/* No transaction can give this as a role. */
+#define ANYBODY vt_view_str("*")
+
 int vt_role_is_good(struct vt_view role)
 {
     return vt_roles_are_good(role) && memchr(role.ptr, ',', role.len) == NULL;
 }
 
-uint32_t vt_sponsor_execute(struct vt_exec *x, const struct vt_tx *tx,
-                            const struct vt_tx_sponsor *p)
+static uint32_t set_terms(struct vt_exec *x, const struct vt_address *sponsor,
+                          const struct vt_tx_sponsor_offer *p)
 {
+    const struct vt_sponsorship terms = {.budget = p->budget,
+                                         .fee_max = p->fee_max,
+                                         .account_max = p->account_max,
+                                         .role = p->anybody ? ANYBODY : p->role,
+                                         .contract_count = p->contract_count,
+                                         .contracts = p->contracts};
+
+    if (x->rules->version >= VT_RULES_NAMED_SPONSORED) {
+        vt_sponsor_accounts_delete(x->store, sponsor);
+    }
     if (vt_amount_is_zero(p->budget)) {
-        vt_sponsorship_delete(x->store, &tx->sender);
-    } else {
-        vt_sponsorship_save(x->store, &tx->sender, p);
+        vt_sponsorship_delete(x->store, sponsor);
+        return VT_TX_DONE;
+    }
+    vt_sponsorship_save(x->store, sponsor, &terms);
+    if (p->account_count > 0) {
+        vt_sponsor_accounts_save(
+            x->store, sponsor,
+            &(struct vt_sponsor_accounts){.account_count = p->account_count,
+                                          .accounts = p->accounts});
     }
     return VT_TX_DONE;
 }
@@ -30,9 +49,63 @@ uint32_t vt_sponsor_execute(struct vt_exec *x, const struct vt_tx *tx,
 void vt_sponsor_end_grants(struct vt_exec *x, const struct vt_address *account)
 {
     vt_sponsorship_delete(x->store, account);
+    vt_sponsor_accounts_delete(x->store, account);
 }
 
-static int pays_for(const struct vt_tx_sponsor *terms,
+uint32_t vt_sponsor_admit(struct vt_exec *x, const struct vt_tx *tx,
+                          const struct vt_tx_sponsor *p)
+{
+    (void)tx;
+    return x->rules->version >= VT_RULES_NAMED_SPONSORED && p->role.len == 0 &&
+                   !vt_amount_is_zero(p->budget)
+               ? VT_TX_SPONSOR_NAMES_NOBODY
+               : VT_TX_DONE;
+}
+
+uint32_t vt_sponsor_execute(struct vt_exec *x, const struct vt_tx *tx,
+                            const struct vt_tx_sponsor *p)
+{
+    const struct vt_tx_sponsor_offer offer = {.budget = p->budget,
+                                              .fee_max = p->fee_max,
+                                              .account_max = p->account_max,
+                                              .role = p->role,
+                                              .contract_count =
+                                                  p->contract_count,
+                                              .contracts = p->contracts};
+    const uint32_t code = vt_sponsor_admit(x, tx, p);
+
+    return code != VT_TX_DONE ? code : set_terms(x, &tx->sender, &offer);
+}
+
+uint32_t vt_sponsor_offer_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                  const struct vt_tx_sponsor_offer *p)
+{
+    return set_terms(x, &tx->sender, p);
+}
+
+/* An offer of rule version 3 without a role names nobody after the upgrade. */
+static int is_named(struct vt_exec *x, const struct vt_address *sponsor,
+                    const struct vt_sponsorship *terms,
+                    const struct vt_address *sender)
+{
+    struct vt_sponsor_accounts named;
+
+    if (vt_view_eq(terms->role, ANYBODY) ||
+        (terms->role.len > 0 &&
+         vt_list_has_name(
+             vt_participant_roles(x->store, sender, x->block.time_ms),
+             terms->role))) {
+        return 1;
+    }
+    if (x->rules->version < VT_RULES_NAMED_SPONSORED) {
+        return terms->role.len == 0;
+    }
+    return vt_sponsor_accounts_load(x->store, sponsor, &named) &&
+           vt_address_find(vt_address_list(named.accounts), named.account_count,
+                           sender) != UINT32_MAX;
+}
+
+static int pays_for(const struct vt_sponsorship *terms,
                     const struct vt_address *callee)
 {
     struct vt_view list = terms->contracts;
@@ -55,7 +128,7 @@ uint32_t vt_sponsor_check(struct vt_exec *x, const struct vt_address *sponsor,
                           const struct vt_tx *tx,
                           const struct vt_address *callees, uint32_t count)
 {
-    struct vt_tx_sponsor terms;
+    struct vt_sponsorship terms;
     struct vt_sponsored use;
 
     if (!vt_sponsorship_load(x->store, sponsor, &terms)) {
@@ -69,10 +142,7 @@ uint32_t vt_sponsor_check(struct vt_exec *x, const struct vt_address *sponsor,
             return VT_TX_NOT_SPONSORED;
         }
     }
-    if (terms.role.len > 0 &&
-        !vt_list_has_name(
-            vt_participant_roles(x->store, &tx->sender, x->block.time_ms),
-            terms.role)) {
+    if (!is_named(x, sponsor, &terms, &tx->sender)) {
         return VT_TX_NOT_SPONSORED;
     }
     vt_sponsored_load(x->store, sponsor, &tx->sender, &use);
@@ -91,7 +161,7 @@ uint32_t vt_sponsor_check(struct vt_exec *x, const struct vt_address *sponsor,
 void vt_sponsor_count(struct vt_exec *x, const struct vt_address *sponsor,
                       const struct vt_address *account, struct vt_amount fee)
 {
-    struct vt_tx_sponsor terms;
+    struct vt_sponsorship terms;
     struct vt_sponsored use;
 
     /* Both results were in range for the whole fee, before its refund. */

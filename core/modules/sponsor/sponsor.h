@@ -9,6 +9,9 @@
 #include "ledger/ledger.h"
 #include "modules/sponsor/schema.h"
 
+/* From this rule version on, a sponsor pays only for those whom it names. */
+#define VT_RULES_NAMED_SPONSORED 4u
+
 /* Returns VT_TX_DONE if the sponsor pays the whole fee of `tx`, or a void code.
  * `callees` has one address for each action: the contract that it calls, or the
  * black hole if it is no call. */

@@ -110,7 +110,7 @@ expect 0 diff -r -x build -x .gitignore shop source
 echo "== a sponsor pays the use fee"
 refused 1 "--use-fee MAX" vtchain contract call "$counter" add 1 --key bob
 refused 1 "above --use-fee" vtchain contract call "$counter" add 1 --key bob --use-fee 0.4
-expect 0 vtchain sponsor set 10 --contracts "$counter" --key carol
+expect 0 vtchain sponsor set 10 --anybody --contracts "$counter" --key carol
 budget=$(gas_of "$carol")
 repeats vtchain contract call "$counter" add 5 --key newcomer --use-fee 2 \
     --sponsor "$carol"

@@ -186,6 +186,7 @@ START_TEST(a_sponsor_pays_what_was_used_even_for_a_failure)
 {
     const struct vt_address *sponsor = &h.box.people[SPONSOR];
     struct vt_tx_sponsor terms = {.budget = vt_amount_u64(2 * (uint64_t)FEE)};
+    struct vt_sponsorship left;
     struct vt_sponsored use;
     uint64_t paid;
 
@@ -201,8 +202,8 @@ START_TEST(a_sponsor_pays_what_was_used_even_for_a_failure)
     ck_assert_uint_eq(balance(USER, &vt_asset_gas), 0);
     ck_assert_uint_eq(balance(SPONSOR, &vt_asset_gas),
                       3 * (uint64_t)FEE - paid);
-    ck_assert_int_eq(vt_sponsorship_get(h.box.state, sponsor, &terms), VT_OK);
-    ck_assert_uint_eq(terms.budget.lo, 2 * (uint64_t)FEE - paid);
+    ck_assert_int_eq(vt_sponsorship_get(h.box.state, sponsor, &left), VT_OK);
+    ck_assert_uint_eq(left.budget.lo, 2 * (uint64_t)FEE - paid);
     ck_assert_int_eq(
         vt_sponsored_get(h.box.state, sponsor, &h.box.people[USER], &use),
         VT_OK);
@@ -264,6 +265,46 @@ START_TEST(a_sponsor_chooses_contracts)
     ck_assert_uint_eq(call_as_user(1, "['run',3]"), VT_TX_NOT_SPONSORED);
     add_transfer(0, &vt_asset_token, 1);
     ck_assert_uint_eq(call_as_user(0, "['run',3]"), VT_TX_NOT_SPONSORED);
+    harness_end();
+}
+END_TEST
+
+/* Returns what becomes of the user's call under the new offer. */
+static uint32_t call_under(uint16_t kind, const void *terms, uint32_t expected)
+{
+    h.box.rules->gas_price = h.box.fee = 0;
+    ck_assert_uint_eq(submit(SPONSOR, kind, terms), expected);
+    h.box.rules->gas_price = 1;
+    h.box.fee = FEE;
+    return call_as_user(0, "['run',3]");
+}
+
+START_TEST(a_sponsor_pays_only_for_those_whom_it_has_named)
+{
+    struct vt_tx_sponsor plain = {.budget = vt_amount_u64(UINT64_MAX)};
+    struct vt_tx_sponsor_offer named = {.budget = plain.budget,
+                                        .account_count = 1};
+    const struct vt_tx_sponsor_offer open = {.budget = plain.budget,
+                                             .anybody = 1};
+
+    begin();
+    offer(plain, 9 * (uint64_t)FEE);
+    h.box.rules->version = VT_RULES_NAMED_SPONSORED;
+    ck_assert_uint_eq(
+        call_under(VT_TX_SPONSOR, &plain, VT_TX_SPONSOR_NAMES_NOBODY),
+        VT_TX_NOT_SPONSORED);
+    ck_assert_uint_eq(call_under(VT_TX_SPONSOR_OFFER, &open, VT_TX_DONE),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(call_as_user(0, "['run',3]"), VT_TX_DONE);
+    named.accounts = vt_view_of(&h.box.people[0], VT_ADDRESS_LEN);
+    ck_assert_uint_eq(call_under(VT_TX_SPONSOR_OFFER, &named, VT_TX_DONE),
+                      VT_TX_NOT_SPONSORED);
+    named.accounts = vt_view_of(&h.box.people[USER], VT_ADDRESS_LEN);
+    ck_assert_uint_eq(call_under(VT_TX_SPONSOR_OFFER, &named, VT_TX_DONE),
+                      VT_TX_DONE);
+    plain.role = vt_view_str("seller");
+    ck_assert_uint_eq(call_under(VT_TX_SPONSOR, &plain, VT_TX_DONE),
+                      VT_TX_NOT_SPONSORED);
     harness_end();
 }
 END_TEST
@@ -332,9 +373,12 @@ END_TEST
 int main(void)
 {
     const TTest *const tests[] = {
-        later_actions_see_earlier_ones, only_listed_kinds_are_actions,
+        later_actions_see_earlier_ones,
+        only_listed_kinds_are_actions,
         a_sponsor_pays_what_was_used_even_for_a_failure,
-        a_sponsor_pays_nothing_beyond_its_limits, a_sponsor_chooses_contracts};
+        a_sponsor_pays_nothing_beyond_its_limits,
+        a_sponsor_chooses_contracts,
+        a_sponsor_pays_only_for_those_whom_it_has_named};
     Suite *suite = suite_create("compound transactions");
     TCase *loops = tcase_create("cases");
 

@@ -41,9 +41,16 @@ as_newcomer()
 echo "== a sponsor pays for an account without funds"
 as_newcomer 1 no_fee_funds contract call "$counter" add 1
 as_newcomer 1 no_sponsorship contract call "$counter" add 1 --sponsor "$alice"
-refused 4 "--contracts is empty" vtchain sponsor set 5 --contracts '' --key alice
+refused 4 "--contracts is empty" vtchain sponsor set 5 --anybody --contracts '' --key alice
 refused 4 "--role is one name" vtchain sponsor set 5 --role a,b --key alice
-expect 0 vtchain sponsor set 5 --contracts "$counter" --chain trade --key alice
+refused 4 "say whose fees" vtchain sponsor set 5 --contracts "$counter" --key alice
+refused 4 "say whose fees" vtchain sponsor set 5 --anybody --role a --key alice
+expect 0 vtchain sponsor set 5 --accounts "$alice" --chain trade --key alice
+as_newcomer 1 not_sponsored contract call "$counter" add 1 --sponsor "$alice"
+expect 0 vtchain sponsor set 5 --accounts "$newcomer" --contracts "$counter" \
+    --chain trade --key alice
+expect 0 vtchain sponsor accounts "$alice" --chain trade
+has "$out" "$newcomer"
 as_newcomer 0 result contract call "$counter" add 1 --sponsor "$alice" --json
 id=$(json .id) fee=$(json .receipt.fee)
 same "$(json .result)" 1 "the call's result"
@@ -66,7 +73,9 @@ waiting_are()
 }
 # It waits behind a gap. On a slow machine, its timeout may end before the drop.
 for timeout in 1s 4s 16s 64s; do
-    expect 0 vtchain sponsor set 5 --chain trade --key alice
+    expect 0 vtchain sponsor set 5 --anybody --chain trade --key alice
+    expect 0 vtchain sponsor show "$alice" --chain trade --json
+    same "$(json .value.role)" "*" "an offer to anybody"
     vtchain notary add "$id" --sponsor "$alice" --chain trade --key newcomer \
         --nonce 9 --timeout $timeout --json >dropped.json 2>dropped.err &
     client=$!
@@ -113,7 +122,7 @@ expect 0 vtchain tx send "$newcomer" 1 --key alice --add-to order.actions
 expect 0 vtchain tx send "$newcomer" 1 --key bob --sponsor "$alice" --dry-run
 vtchain help --json | jq -r '.commands[].example' |
     grep -E '^vtchain (sponsor|tx compound) ' >examples
-same "$(wc -l <examples)" 4 "examples"
+same "$(wc -l <examples)" 5 "examples"
 while read -r example; do
     expect 0 sh -c "$example"
 done <examples

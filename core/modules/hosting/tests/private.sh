@@ -180,7 +180,7 @@ expect 0 vtchain file erase "$foreign" --key alice
 
 # ---- granting and revoking -----------------------------------------------------
 refused 1 no_reader_key file grant "$id" lender --key alice
-expect 0 vtchain sponsor set 10 --key alice
+expect 0 vtchain sponsor set 10 --anybody --key alice
 expect 0 vtchain file reader-key publish --key lender --password-file password \
     --sponsor "$alice"
 refused 1 not_file_owner file grant "$id" lender --key bob

@@ -165,7 +165,7 @@ cat last >>to_bob
 # The filters see the actions and the sponsor of a compound transaction.
 send tx send "$carol" 100 --key alice
 cp last of_carol
-send sponsor set 10 --key carol
+send sponsor set 10 --anybody --key carol
 cat last >>of_carol
 expect 0 vtchain tx send "$alice" 1 --key alice --add-to order
 send tx compound order --key alice

@@ -216,6 +216,7 @@ const chinese: Record<Code, string> = {
   not_sponsored: '代付方不为该发送方或这些操作付费',
   sponsor_limit: '手续费超过代付方的单笔或单账户上限',
   sponsor_budget: '代付方的预算或余额不足',
+  sponsor_names_nobody: '代付方必须指明为谁付费：某个角色、指定账户或任何人',
   not_feeder: '只有治理者指定的报价方才能报告价格',
   bad_price: '价格必须大于零，且最多有 8 位有效数字',
   report_time: '报价时间与链上时间相差过大，请检查报价方的时钟',

@@ -30,14 +30,16 @@ class PaymentError extends Error {
 
 const plain = (address: string) => formatAddress(parseAddress(address));
 
+/** An offer only to named accounts counts as none, because only its sponsor can read them. */
 export async function offerOf(chain: string, sponsor: string): Promise<Offer | undefined> {
   const [{ value }, { decimals }] =
     await Promise.all([client(chain).call('sponsor.get', { sponsor }), assetInfo(chain, GAS)]);
-  if (!value) return undefined;
+  if (!value?.role) return undefined;
   const budget = parseAmount(value.budget, decimals);
   const limit = parseAmount(value.fee_max, decimals);
   const feeMax = limit > 0n && limit < budget ? limit : budget;
-  return { role: value.role, contracts: value.contracts.map(plain), feeMax };
+  const role = value.role === '*' ? undefined : value.role;
+  return { role, contracts: value.contracts.map(plain), feeMax };
 }
 
 function total(actions: readonly Action[], part: (action: Action) => bigint): bigint {

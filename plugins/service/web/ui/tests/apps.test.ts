@@ -173,7 +173,7 @@ test('apps: every template works through the wallet', async (session) => {
   assert.equal(await refusal, 'declined');
 
   const counter = (await gallery(network)).contracts.counter!.address;
-  await network.cli('sponsor', 'set', '10', '--contracts', counter, ...ON_TRADE);
+  await network.cli('sponsor', 'set', '10', '--anybody', '--contracts', counter, ...ON_TRADE);
   const gas = () => network.client('trade').balance(network.address('bob'), 'TGAS');
   const before = await gas();
   const options = JSON.stringify({ sponsor: network.address('alice') });

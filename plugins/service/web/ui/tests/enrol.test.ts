@@ -228,10 +228,10 @@ test('enrol: from Apply to the first sponsored call', async (session) => {
   await payWithoutGas(network, page);
   await app.getByRole('button', { name: 'Store' }).click();
   await app.getByText(/^NoDeposit: Storing files needs a deposit of [\d.]+ TGAS/).waitFor();
-  await network.cli('sponsor', 'set', '100', '--fee-max', '0.4', ...AS_ALICE);
+  await network.cli('sponsor', 'set', '100', '--anybody', '--fee-max', '0.4', ...AS_ALICE);
   await app.getByRole('button', { name: 'Greet' }).click();
   await app.getByText(/^UseFee: .* use fee of 0.5 TGAS/).waitFor();
-  await network.cli('sponsor', 'set', '100', '--account-max', '0.6', ...AS_ALICE);
+  await network.cli('sponsor', 'set', '100', '--anybody', '--account-max', '0.6', ...AS_ALICE);
   await app.getByRole('button', { name: 'Greet' }).click();
   await approve(page.context());
   await app.getByText(/^NoSponsor: /).waitFor();

@@ -107,7 +107,7 @@ test('files: the subject of a record reads, grants, revokes and erases it', asyn
 
   assert.equal(await run(`vtchain.grant('${id}', '${carol}')`), 'NoReaderKey');
   await cli(network, 'carol', 'file', 'reader-key', 'publish');
-  await cli(network, 'alice', 'sponsor', 'set', '10');
+  await cli(network, 'alice', 'sponsor', 'set', '10', '--anybody');
   const sent: string[] = [];
   context.on('request', (request) => sent.push(request.postData() ?? ''));
   const granted = run(`vtchain.grant('${id}', '${carol}', { sponsor: '${alice}' })`);
