@@ -11,6 +11,7 @@
 
 #include <inttypes.h>
 
+#define KEPT_TIMERS_READ_MAX 64u
 #define TEXT(view)                                                             \
     (int)(view).len, (view).len == 0 ? "" : (const char *)(view).ptr
 
@@ -192,14 +193,44 @@ void vt_outcomes_count(struct vt_monitor *m, struct vt_recent_block *recent)
 
 /* ---- the present state of a contract ------------------------------------- */
 
+/* Finds the oldest timer that is kept after its contract's own error, among the
+ * first that are kept. *out borrows from the store. */
+static int find_failed_timer(struct vt_ledger_store *store,
+                             const struct vt_address *contract,
+                             struct vt_last_timer *out)
+{
+    struct vt_kept_timer kept;
+    struct vt_deployment d;
+    struct vt_scan scan;
+
+    vt_deployment_load(store, contract, &d);
+    vt_kept_timer_seek(contract, 0, 0, VT_ADDRESS_LEN, &scan);
+    for (uint32_t i = 0; !d.is_retired && i < KEPT_TIMERS_READ_MAX &&
+                         vt_kept_timer_next(store, &scan, &kept);
+         i++) {
+        if (kept.reason == VT_OBSTACLE_FAILED) {
+            *out = (struct vt_last_timer){.id = kept.id,
+                                          .height = kept.height,
+                                          .outcome = kept.outcome,
+                                          .output = kept.error};
+            return 1;
+        }
+    }
+    return 0;
+}
+
 static void review_timer(struct vt_monitor *m, const struct vt_state *state,
                          const struct vt_address *contract)
 {
+    struct vt_ledger_store store;
     struct vt_last_timer timer;
     struct failure f = {0};
 
-    if (vt_last_timer_get(state, contract, &timer) != VT_OK ||
-        timer.outcome == VT_OUT_DONE) {
+    vt_store_init(&store, state, m->seed);
+    if ((!vt_last_timer_load(&store, contract, &timer) ||
+         timer.outcome == VT_OUT_DONE) &&
+        !find_failed_timer(&store, contract, &timer)) {
+        vt_store_fini(&store);
         vt_findings_resolve(m->findings, VT_FINDING_TIMER_FAILED, contract,
                             NULL);
         return;
@@ -215,6 +246,7 @@ static void review_timer(struct vt_monitor *m, const struct vt_state *state,
                        "timer %" PRIu64 " failed: %.*s", timer.id,
                        TEXT(f.message.len > 0 ? f.message : f.cause));
     vt_json_free(f.parsed);
+    vt_store_fini(&store);
 }
 
 static void review_migration(struct vt_monitor *m,

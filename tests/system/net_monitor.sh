@@ -191,7 +191,8 @@ expect 0 vtchain contract retire "$one" --key alice
 found stored_type ""
 soon '.status | .types.calls_refused == 2 and .compatibility ==
     {findings: 1, upgrades: 1, migrations: 1, upgrades_refused: 1}'
-soon '.status.garbage | .reclaimed_entries == 2 and .waiting > 0'
+# Two stored values, and the timer that was kept after its failure.
+soon '.status.garbage | .reclaimed_entries == 3 and .waiting > 0'
 
 # ---- a VM that refuses code, and whose modes differ --------------------------
 # A module that imports env.open.

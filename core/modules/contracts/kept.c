@@ -45,14 +45,28 @@ static int is_own_pause(const struct vt_address *contract,
 }
 
 /* A retry uses gas that was paid only once, so their number has a limit. In a
- * paused contract no code has run. The end of a module's fault cannot be seen.
- */
+ * paused contract no code has run. The end of a module's fault, or of the cause
+ * of a contract's own error, cannot be seen. */
 int vt_kept_timer_is_automatic(const struct vt_address *contract,
                                const struct vt_kept_timer *timer)
 {
     return is_own_pause(contract, timer) ||
            (timer->reason != VT_OBSTACLE_INVALID_WRITE &&
+            timer->reason != VT_OBSTACLE_FAILED &&
             timer->retries < VT_TIMER_RETRIES_MAX);
+}
+
+/* The entry of the last timer has the error, but only until the next one runs.
+ */
+static void copy_error(struct vt_exec *x, const struct vt_address *contract,
+                       struct vt_kept_timer *timer)
+{
+    struct vt_last_timer last;
+
+    vt_last_timer_load(x->store, contract, &last);
+    timer->outcome = last.outcome;
+    timer->error = last.output.len <= VT_TIMER_ERROR_MAX ? last.output
+                                                         : vt_view_of(NULL, 0);
 }
 
 void vt_timer_keep(struct vt_exec *x, const struct vt_address *contract,
@@ -73,6 +87,9 @@ void vt_timer_keep(struct vt_exec *x, const struct vt_address *contract,
     timer->asset = obstacle->asset;
     timer->height = x->block.height;
     timer->is_queued = 0;
+    if (timer->reason == VT_OBSTACLE_FAILED) {
+        copy_error(x, contract, timer);
+    }
     if (timer->reason == VT_OBSTACLE_NO_FUNDS) {
         /* The balance that the call began with has proved too small. */
         const struct vt_amount more = vt_amount_add_or_max(
@@ -137,7 +154,14 @@ static int is_refused(struct vt_exec *x, const struct vt_kept_timer *timer)
 static int has_cause_ended(struct vt_exec *x, const struct vt_kept_timer *timer)
 {
     struct vt_deployment d;
+    struct vt_contract c;
 
+    /* An owner may have made up for the failure, so it decides if there is one.
+     */
+    if (timer->reason == VT_OBSTACLE_FAILED) {
+        return vt_contract_load(x->store, &timer->subject, &c) &&
+               vt_address_eq(&c.owner, &vt_address_black_hole);
+    }
     if (timer->reason == VT_OBSTACLE_INVALID_WRITE) {
         return 1; /* Only another run can tell. */
     }

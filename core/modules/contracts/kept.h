@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * kept.h - timers that failed through no fault of their contracts. From rule
+ * kept.h - timers that have failed. From rule
  * version 3 they are kept outside the kernel's queues, so they need no blocks,
  * and return there with their old due times, or with the time of a paid retry.
  * Private to this module. Ownership, threads and errors are as in
@@ -12,6 +12,8 @@
 #include "modules/contracts/run.h"
 
 #define VT_RULES_KEPT_TIMERS 3u
+/* From this rule version on, a timer is kept whatever made it fail. */
+#define VT_RULES_FAILED_TIMERS 4u
 
 /* Keeps a timer that has just failed. The caller fills in its id, due time,
  * gas, input and retries. */

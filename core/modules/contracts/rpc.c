@@ -6,6 +6,7 @@
 #include "api/methods.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/utf8.h"
 #include "ledger/index.h"
 #include "modules/contracts/files.h"
 #include "modules/contracts/interface.h"
@@ -386,7 +387,8 @@ static void put_timer(struct vt_answer *a, const struct vt_args *args,
         [VT_OBSTACLE_NO_FUNDS] = "no_funds",
         [VT_OBSTACLE_GAS_LIMIT] = "gas_limit",
         [VT_OBSTACLE_ASSET_CONTROL] = "asset_control",
-        [VT_OBSTACLE_INVALID_WRITE] = "invalid_write"};
+        [VT_OBSTACLE_INVALID_WRITE] = "invalid_write",
+        [VT_OBSTACLE_FAILED] = "failed"};
     const struct vt_kept_timer *timer = &item->timer;
     const int is_due =
         timer->due_ms <= (uint64_t)args->snap->status.final_time_ms;
@@ -408,6 +410,12 @@ static void put_timer(struct vt_answer *a, const struct vt_args *args,
                          vt_kept_timer_is_automatic(&args->address, timer));
         vt_describe_gas(&a->d, "retry_fee",
                         vt_timer_retry_fee(a->d.rules, timer));
+    }
+    if (item->is_kept && timer->reason == VT_OBSTACLE_FAILED) {
+        vt_describe_text(&a->d, "error",
+                         timer->error.len > 0 && vt_utf8_is_plain(timer->error)
+                             ? timer->error
+                             : vt_view_str(vt_outcome_text(timer->outcome)));
     }
     vt_json_close(&a->json);
 }

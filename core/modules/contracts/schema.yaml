@@ -34,6 +34,7 @@ limits:
   VT_WARM_CODE_MAX: 128
   VT_TIMER_INPUT_MAX: 960
   VT_TIMER_RETRIES_MAX: 3
+  VT_TIMER_ERROR_MAX: 512
   VT_TIMER_CAUSES_PER_BLOCK: 64
   VT_DATA_VERSION_MAX: 1000000
   VT_INDEXES_MAX: 8
@@ -151,7 +152,8 @@ transactions:
   timer_control:
     help: >-
       Retry or cancel a kept timer. The sender of a retry pays the block's proposer for its gas again. Only the
-      contract's owner may cancel it, or retry it before its cause has ended.
+      contract's owner may cancel it, or retry it before its cause has ended. After the contract's own error, the cause
+      counts as ended only if the contract is immutable.
     since: 3
     kind: 118
     hooks: [admit]
@@ -348,7 +350,7 @@ state:
       outcome: {type: u32, help: As in the result of a call.}
       output: {type: text, max: VT_RUN_OUTPUT_MAX, help: The result or the error.}
   kept_timer:
-    help: A timer that has failed through no fault of its contract.
+    help: A timer that has failed. Rule version 3 keeps none with the reason `failed`.
     since: 3
     ledger: contract
     tag: 176
@@ -356,13 +358,15 @@ state:
     key: {address: address, due_ms: u64, id: u64}
     ordered: true
     fields:
-      reason: {type: u8, enum: obstacle_kind, values: {paused: 1, suspended: 2, use_fee: 3, no_funds: 4, gas_limit: 5, invalid_write: 6, asset_control: 7}, help: What kept it from running.}
+      reason: {type: u8, enum: obstacle_kind, values: {paused: 1, suspended: 2, use_fee: 3, no_funds: 4, gas_limit: 5, invalid_write: 6, asset_control: 7, failed: 8}, help: What kept it from running.}
       id: {type: u64, help: The timer.}
       due_ms: {type: u64, help: The Unix time in milliseconds.}
       gas: {type: u64, help: The prepaid gas.}
       input: {type: text, max: VT_TIMER_INPUT_MAX, help: The input of the call.}
       subject: {type: address, help: The contract or account to which the reason applies.}
       asset: {type: hash, when: [asset_control], help: The asset that the subject could not send or receive.}
+      outcome: {type: u32, when: [failed], help: As in the result of a call.}
+      error: {type: text, when: [failed], length: u16, max: VT_TIMER_ERROR_MAX, help: The output of the call; empty if it is too long.}
       caller: {type: address, help: The contract whose call was refused.}
       needed: {type: amount, format: gas, help: The balance that the subject needs to set a timer.}
       height: {type: u64, help: The block in which it failed last.}
@@ -501,9 +505,10 @@ api:
           input?: string The input of its call, unless that is binary.
           input_hex?: hex A binary input.
           status: (scheduled|queued|kept) Whether its time is to come, it waits for its share of a block, or it has failed and is kept.
-          reason?: (paused|suspended|use_fee|no_funds|gas_limit|invalid_write|asset_control) Why it is kept. This and the following fields are only for a kept timer.
+          reason?: (paused|suspended|use_fee|no_funds|gas_limit|invalid_write|asset_control|failed) Why it is kept. This and the following fields are only for a kept timer.
           subject?: address The contract to which the reason applies.
           failed_at?: number The block in which it failed last.
+          error?: string For the reason `failed`, the error of the call, or else its outcome.
           automatic?: bool Whether it runs by itself when the cause ends.
           retry_fee?: decimal What a retry costs, in whole units of the gas asset.
         next: hex|null The `after` of the next page; null at the end.

@@ -135,7 +135,7 @@ static void call_and_save(struct vt_contract_job *job, uint64_t id)
     store->has_invalid_write = had_invalid_write;
 }
 
-/* Returns what made the call fail, if that is no fault of the contract. */
+/* Returns what made the call fail, if the timer is to be kept for that. */
 static struct vt_obstacle call(struct vt_exec *x,
                                const struct vt_address *contract,
                                const struct vt_tx_wake *p)
@@ -163,6 +163,9 @@ static struct vt_obstacle call(struct vt_exec *x,
         obstacle = job.run.obstacle;
     } else if (has_failed && gas < p->gas) {
         obstacle.reason = VT_OBSTACLE_GAS_LIMIT;
+        obstacle.subject = *contract;
+    } else if (has_failed && x->rules->version >= VT_RULES_FAILED_TIMERS) {
+        obstacle.reason = VT_OBSTACLE_FAILED;
         obstacle.subject = *contract;
     }
     vt_contract_job_end(&job);

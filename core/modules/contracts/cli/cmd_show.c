@@ -245,7 +245,8 @@ static void print_timers(const struct vt_json *page)
         {"DUE (UTC)", "due_ms", 0},    {"ID", "id", 1},
         {"STATUS", "status", 0},       {"REASON", "reason", 0},
         {"SUBJECT", "subject", 0},     {"AUTOMATIC", "automatic", 0},
-        {"RETRY FEE", "retry_fee", 1}, {"INPUT", "input", 0}};
+        {"RETRY FEE", "retry_fee", 1}, {"INPUT", "input", 0},
+        {"ERROR", "error", 0}};
     const struct vt_json *items = vt_json_at(page, "items");
     SCOPED_BUF due = VT_BUF_INIT(TEXT_MAX);
     struct vt_table table;

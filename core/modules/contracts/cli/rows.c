@@ -185,7 +185,7 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .flags = TAKES_INPUT},
     {.path = "contract timers",
      .summary = "list a contract's timers, and why any of them is kept",
-     .details = "A timer is kept if it fails through no fault of its contract. "
+     .details = "A timer that fails is kept. "
                 "If AUTOMATIC is yes, it runs again when the cause ends; "
                 "otherwise it needs `vtchain contract retry-timer`.",
      .args = {CONTRACT},

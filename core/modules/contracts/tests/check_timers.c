@@ -489,13 +489,50 @@ START_TEST(a_lowered_gas_limit_keeps_only_a_timer_that_needs_more)
 }
 END_TEST
 
-START_TEST(a_contracts_own_failure_is_final)
+START_TEST(a_contracts_own_failure_is_final_under_version_3)
 {
     begin(3);
     schedule(A, 1, 2, 10000, 0);
     reach_due_time();
     ck_assert_uint_eq(control(0, VT_TIMER_RETRY, 1, 0), VT_TX_NO_KEPT_TIMER);
     EXPECT_IDLE_CHAIN();
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_failed_timer_is_kept_until_its_owner_runs_it_again)
+{
+    begin(VT_RULES_FAILED_TIMERS);
+    schedule(A, 1, 2, 10000, 0);
+    schedule(A, 1, 1, 10000, 1);
+    reach_due_time();
+    ck_assert_uint_eq(last_timer().outcome, VT_OUT_DONE);
+    ck_assert_uint_eq(kept(1).reason, VT_OBSTACLE_FAILED);
+    ck_assert_uint_ne(kept(1).outcome, VT_OUT_DONE);
+    EXPECT_IDLE_CHAIN();
+    ck_assert_uint_eq(control(1, VT_TIMER_RETRY, 1, 0), VT_TX_CAUSE_NOT_ENDED);
+    ck_assert_uint_eq(control(0, VT_TIMER_RETRY, 1, 0), VT_TX_DONE);
+    ck_assert_uint_eq(kept(1).height, h.box.height);
+    h.scripts[2] = "input []";
+    ck_assert_uint_eq(control(0, VT_TIMER_RETRY, 1, 0), VT_TX_DONE);
+    ck_assert_uint_eq(ticks_in_block(), 1);
+    ck_assert_uint_eq(control(0, VT_TIMER_RETRY, 1, 0), VT_TX_NO_KEPT_TIMER);
+    harness_end();
+}
+END_TEST
+
+START_TEST(anybody_retries_the_failed_timer_of_an_immutable_contract)
+{
+    struct vt_tx_contract seal = {.act = VT_CONTRACT_SEAL};
+
+    begin(VT_RULES_FAILED_TIMERS);
+    schedule(A, 1, 2, 10000, 0);
+    seal.contract = h.contracts[A];
+    ck_assert_uint_eq(submit(0, VT_TX_CONTRACT, &seal), VT_TX_DONE);
+    reach_due_time();
+    h.scripts[2] = "input []";
+    ck_assert_uint_eq(control(1, VT_TIMER_RETRY, 1, 0), VT_TX_DONE);
+    ck_assert_uint_eq(ticks_in_block(), 1);
     harness_end();
 }
 END_TEST
@@ -728,7 +765,9 @@ int main(void)
         a_timer_waits_for_a_suspension_or_a_use_fee,
         a_timer_waits_for_the_funds_to_set_the_next_one,
         a_lowered_gas_limit_keeps_only_a_timer_that_needs_more,
-        a_contracts_own_failure_is_final,
+        a_contracts_own_failure_is_final_under_version_3,
+        a_failed_timer_is_kept_until_its_owner_runs_it_again,
+        anybody_retries_the_failed_timer_of_an_immutable_contract,
         free_retries_end_and_anybody_can_pay_for_another,
         the_owner_the_contract_or_a_retirement_cancels_a_kept_timer,
         only_the_owner_retries_before_the_cause_has_ended,
