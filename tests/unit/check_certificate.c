@@ -7,7 +7,9 @@
 
 #include "base/bytes.h"
 #include "modules/certificates/certificates.h"
+#include "modules/certificates/quorum.h"
 #include "modules/governance/governance.h"
+#include "plugin/fault_model.h"
 #include "support/ledger_box.h"
 
 #include <string.h>
@@ -155,6 +157,48 @@ START_TEST(malformed_payloads_are_refused)
 }
 END_TEST
 
+static uint32_t set_node(const char *name, uint8_t id, uint8_t state)
+{
+    const struct vt_tx_certificate p = {.state = state,
+                                        .id = {{id}},
+                                        .not_after_ms = INT64_MAX,
+                                        .name = vt_view_str(name)};
+
+    return vt_box_send(&box, 0, VT_TX_CERTIFICATE, &p, NULL);
+}
+
+#define REVOKES(name, id, code)                                                \
+    ck_assert_uint_eq(set_node(name, id, VT_CERTIFICATE_REVOKED), code)
+
+START_TEST(no_revocation_takes_the_quorum_away)
+{
+    static const char *const names[] = {"a", "b", "c", "d"};
+    static const uint64_t weights[] = {1, 1, 1, 1};
+
+    vt_box_begin(&box, "registrars", 2);
+    box.rules->version = VT_RULES_KEPT_QUORUM;
+    box.now = (struct vt_electorate){
+        .members = box.people, .weights = weights, .names = names, .count = 4};
+    REVOKES("a", 1, VT_TX_DONE);
+    REVOKES("b", 2, VT_TX_QUORUM_NEEDS_NODE);
+    REVOKES("a", 3, VT_TX_DONE);
+    REVOKES("guest", 4, VT_TX_DONE);
+    /* After a renewal, the old certificate can go, but not the new one. */
+    ck_assert_uint_eq(set_node("b", 5, VT_CERTIFICATE_GOOD), VT_TX_DONE);
+    REVOKES("b", 2, VT_TX_DONE);
+    REVOKES("b", 5, VT_TX_QUORUM_NEEDS_NODE);
+    ck_assert_uint_eq(set_node("a", 6, VT_CERTIFICATE_GOOD), VT_TX_DONE);
+    box.now.count = 3;
+    REVOKES("b", 5, VT_TX_QUORUM_NEEDS_NODE);
+    box.now.quorum = VT_QUORUM_MAJORITY;
+    REVOKES("b", 5, VT_TX_DONE);
+    REVOKES("c", 7, VT_TX_QUORUM_NEEDS_NODE);
+    box.rules->version = VT_RULES_KEPT_QUORUM - 1;
+    REVOKES("c", 7, VT_TX_DONE);
+    vt_box_end(&box);
+}
+END_TEST
+
 /* The registrars from now on: these people, in any order. */
 static uint32_t appoint(uint32_t who, const uint32_t *people, uint32_t count)
 {
@@ -221,6 +265,7 @@ int main(void)
         a_revocation_is_for_ever,
         a_chain_without_registrars_takes_nothing,
         malformed_payloads_are_refused,
+        no_revocation_takes_the_quorum_away,
         governors_change_the_registrars};
     Suite *suite = suite_create("ledger certificate");
 

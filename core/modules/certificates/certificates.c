@@ -9,6 +9,7 @@
 #include "base/items.h"
 #include "config/roles.h"
 #include "modules/certificates/internal.h"
+#include "modules/certificates/quorum.h"
 #include "modules/governance/governance.h"
 
 #define DAY_MS UINT64_C(86400000)
@@ -72,8 +73,9 @@ uint32_t vt_certificate_permit(struct vt_exec *x, const struct vt_tx *tx)
 uint32_t vt_certificate_admit(struct vt_exec *x, const struct vt_tx *tx,
                               const struct vt_tx_certificate *p)
 {
-    (void)p;
-    return vt_certificate_permit(x, tx);
+    const uint32_t code = vt_certificate_permit(x, tx);
+
+    return code != VT_TX_DONE ? code : vt_node_certificate_check(x, p);
 }
 
 static uint32_t set_state(struct vt_exec *x, const struct vt_tx *tx,
@@ -114,7 +116,13 @@ static uint32_t set_state(struct vt_exec *x, const struct vt_tx *tx,
 uint32_t vt_certificate_execute(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_tx_certificate *p)
 {
-    return set_state(x, tx, p, 1);
+    uint32_t code = vt_node_certificate_check(x, p);
+
+    code = code != VT_TX_DONE ? code : set_state(x, tx, p, 1);
+    if (code == VT_TX_DONE) {
+        vt_node_certificate_note(x, p);
+    }
+    return code;
 }
 
 uint32_t vt_registrars_admit(struct vt_exec *x, const struct vt_tx *tx,
@@ -285,7 +293,7 @@ uint32_t vt_enrollment_execute(struct vt_exec *x, const struct vt_tx *tx,
             break;
         }
     }
-    code = vt_certificate_execute(x, tx, &c);
+    code = set_state(x, tx, &c, 1);
     return code != VT_TX_DONE
                ? code
                : vt_participant_execute(

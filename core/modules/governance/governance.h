@@ -12,6 +12,15 @@
 /* The first rule version in which decisions are proposals. */
 #define VT_RULES_PROPOSALS 3u
 
+/* The validators who agree, and all of them. */
+struct vt_tally {
+    uint64_t count, total_count, weight, total_weight;
+};
+
+void vt_tally_add(struct vt_tally *tally, uint64_t weight, int agrees);
+/* `quorum` is an enum vt_quorum; 0 is two thirds by weight. */
+int vt_tally_is_quorum(const struct vt_tally *tally, uint8_t quorum);
+
 /* Returns UINT32_MAX if the address is not a governor. */
 uint32_t vt_governor_index(const struct vt_rules *rules,
                            const struct vt_electorate *now,

@@ -82,28 +82,3 @@ int vt_attesters_have_diverged(struct vt_exec *x, const struct vt_hash *chain)
            !x->rules->is_subchain &&
            vt_attesters_load(x->store, chain, &known) && known.diverged_at != 0;
 }
-
-void vt_tally_add(struct vt_tally *tally, uint64_t weight, int agrees)
-{
-    tally->total_count++;
-    tally->total_weight += weight;
-    tally->count += agrees != 0;
-    tally->weight += agrees ? weight : 0;
-}
-
-static int exceeds_two_thirds(uint64_t part, uint64_t total)
-{
-    return part > total / 3 * 2 + total % 3 * 2 / 3;
-}
-
-int vt_tally_is_quorum(const struct vt_tally *tally, uint8_t quorum)
-{
-    switch (quorum) {
-    case VT_QUORUM_MAJORITY:
-        return tally->count > tally->total_count / 2;
-    case VT_QUORUM_TWO_THIRDS:
-        return exceeds_two_thirds(tally->count, tally->total_count);
-    default:
-        return exceeds_two_thirds(tally->weight, tally->total_weight);
-    }
-}

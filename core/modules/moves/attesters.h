@@ -6,6 +6,7 @@
 #ifndef VT_MODULES_MOVES_ATTESTERS_H
 #define VT_MODULES_MOVES_ATTESTERS_H
 
+#include "modules/governance/governance.h"
 #include "modules/moves/internal.h"
 #include "modules/subchains/schema.h"
 
@@ -20,14 +21,5 @@ void vt_attesters_of(struct vt_ledger_store *store, uint32_t rule_version,
                      const struct vt_subchain *s, struct vt_attesters *out);
 /* Whether they have reported a recovery that dropped attested blocks. */
 int vt_attesters_have_diverged(struct vt_exec *x, const struct vt_hash *chain);
-
-/* The validators who agree, and all of them. */
-struct vt_tally {
-    uint64_t count, total_count, weight, total_weight;
-};
-
-void vt_tally_add(struct vt_tally *tally, uint64_t weight, int agrees);
-/* `quorum` is an enum vt_quorum; 0 is two thirds by weight. */
-int vt_tally_is_quorum(const struct vt_tally *tally, uint8_t quorum);
 
 #endif
