@@ -1335,7 +1335,7 @@ class Scenario:
         merchant = self.network.accounts["erin"]
         self.cli("exchange", "sell", "3", "TRD", "--for", "TGAS", "--price", "0.5")
         send(ERIN, "invoices", "create", "1", "TRD", "--reference", "订单 7")
-        self.cli("invoices", "pay", merchant, "订单 7", "--with", "TGAS")
+        self.cli("invoices", "pay", merchant, "订单 7", "--with", "TGAS", key=ERIN)
         invoice = ask("invoices.get", merchant=merchant, reference="订单 7")["value"]
         same((invoice["state"], Decimal(invoice["amount"])), ("paid", 1))
         pair = {"base": "TRD", "quote": "TGAS"}

@@ -18,6 +18,8 @@
 
 /* The rule version that brought the terms of markets, and exact limits. */
 #define VT_RULES_MARKET_TERMS 3u
+/* From this rule version on, no payment falls back on the payer's orders. */
+#define VT_RULES_NO_SELF_TRADE 4u
 
 /* Whether the assets are a base and a quote in the order that rule version 2
  * requires. Later versions always accept this order, too. */

@@ -278,8 +278,9 @@ uint32_t vt_exchange_pay(struct vt_exec *x, const struct vt_address *payer,
         code = find_within_limit(&search, p, &route);
         search.is_thorough = 0;
     }
-    /* Released programs pay others out of what they offer themselves. */
-    if (code != VT_TX_DONE && search.met_own && !vt_address_eq(&p->to, payer)) {
+    if (code != VT_TX_DONE && search.met_own &&
+        x->rules->version < VT_RULES_NO_SELF_TRADE &&
+        !vt_address_eq(&p->to, payer)) {
         search.takes_own = 1;
         code = find_within_limit(&search, p, &route);
     }

@@ -325,10 +325,17 @@ static int has_market(struct vt_ledger_store *store, const struct vt_hash *a,
            vt_market_load(store, b, a, &market);
 }
 
-static const char *explain_quote(struct vt_ledger_store *store, uint32_t code,
+static const char *explain_quote(const struct vt_search *search, uint32_t code,
                                  const struct vt_hash *from,
                                  const struct vt_hash *to)
 {
+    struct vt_ledger_store *store = search->store;
+
+    if (code == VT_TX_NO_LIQUIDITY && search->met_own) {
+        return "other accounts do not offer enough, and a payment cannot use "
+               "your own orders; `vtchain exchange cancel` releases their "
+               "funds";
+    }
     return code != VT_TX_NO_LIQUIDITY || has_market(store, from, to) ||
                    (has_market(store, from, &vt_asset_token) &&
                     has_market(store, &vt_asset_token, to))
@@ -337,7 +344,7 @@ static const char *explain_quote(struct vt_ledger_store *store, uint32_t code,
                  "`vtchain exchange markets` lists those that exist";
 }
 
-/* The least that a payment can cost, with the fallbacks of vt_exchange_pay. */
+/* The least that a payment can cost, with the fallback of vt_exchange_pay. */
 static uint32_t find_cheapest(struct vt_search *search,
                               const struct vt_hash *from,
                               const struct vt_hash *to, struct vt_amount amount,
@@ -355,10 +362,6 @@ static uint32_t find_cheapest(struct vt_search *search,
             code = VT_TX_DONE;
         }
         search->is_thorough = 0;
-    }
-    if (code != VT_TX_DONE && search->met_own) {
-        search->takes_own = 1;
-        code = vt_route_find(search, from, to, amount, out);
     }
     return code;
 }
@@ -394,10 +397,8 @@ void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
     }
     code = find_cheapest(&search, &from, &to, amount, &route);
     vt_json_put_text(&a->json, "code", vt_tx_code_name(code));
-    vt_json_put_text(&a->json, "text", explain_quote(store, code, &from, &to));
-    if (code == VT_TX_DONE && search.takes_own) {
-        vt_json_put_bool(&a->json, "needs_own_orders", 1);
-    }
+    vt_json_put_text(&a->json, "text",
+                     explain_quote(&search, code, &from, &to));
     if (code == VT_TX_DONE) {
         vt_json_put_amount(&a->json, "cost", route.cost, spent.decimals);
         put_legs(a, &route);

@@ -324,7 +324,6 @@ api:
       result:
         code text: string The receipt code that it would get with enough funds, and its meaning; `done` is success.
         cost?: decimal What the payer would spend.
-        needs_own_orders?: bool Present if the cost relies on orders of `caller`, which serve only a payment to another account.
         cost_at_rate?: decimal What the amount is worth at the live rate, if there is one.
         legs?[]:
           side: (buy|sell) Whether the payer buys or sells the base asset.

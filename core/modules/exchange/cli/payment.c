@@ -38,13 +38,6 @@ static int ask_quote(struct vt_cli *cli, const struct vt_cli_payment *p,
     if (vt_cli_call(cli, "exchange.quote", &m, 0, quote) != 0) {
         return cli->exit_code;
     }
-    if (vt_json_bool_or(*quote, "needs_own_orders", 0) &&
-        vt_address_eq(p->to, &payer)) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED, "no_liquidity",
-                           "no quote: other accounts do not offer enough, and "
-                           "a payment to yourself cannot use your own orders; "
-                           "`vtchain exchange cancel` releases their funds");
-    }
     outcome = vt_json_text_or(*quote, "code", "");
     return strcmp(outcome, "done") == 0
                ? 0

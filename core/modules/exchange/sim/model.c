@@ -104,9 +104,10 @@ static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
                           t->quantity, vt_lsim_asset_name(c, &t->market.base),
                           vt_lsim_account_name(c, &t->maker), c->name);
     }
-    /* Only a payment to another account may take the payer's own orders. */
+    /* Rule version 3 lets a payment to another account take own orders. */
     if (vt_address_eq(buyer, seller) &&
-        (model_of(c)->taker != NULL || model_of(c)->converts_for_self)) {
+        (model_of(c)->taker != NULL || model_of(c)->converts_for_self ||
+         vt_rules_version(c->rules) >= VT_RULES_NO_SELF_TRADE)) {
         vt_lsim_violation(c, "self-trade: %s on %s",
                           vt_lsim_account_name(c, buyer), c->name);
     }

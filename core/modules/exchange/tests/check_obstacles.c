@@ -236,8 +236,22 @@ START_TEST(a_reader_gets_past_void_orders_and_learns_that_it_missed_some)
 }
 END_TEST
 
-/* Release 0.2.0 allows this, and its SDK scenario does it. */
-START_TEST(a_payment_to_another_account_falls_back_on_own_orders)
+START_TEST(a_payment_never_takes_the_payers_own_orders)
+{
+    uint64_t own;
+
+    start(VT_RULES_NO_SELF_TRADE);
+    own = offer(TAKER, VT_SIDE_SELL, 50, "2");
+    ck_assert_uint_eq(pay(10, &high, 20), VT_TX_NO_LIQUIDITY);
+    offer(1, VT_SIDE_SELL, 30, "3");
+    ck_assert_uint_eq(pay(10, &high, 20), VT_TX_OVER_LIMIT);
+    ck_assert_uint_eq(pay(10, &high, 30), VT_TX_DONE);
+    ck_assert_uint_eq(left_of(TAKER, own), 50);
+    end();
+}
+END_TEST
+
+START_TEST(under_version_3_a_payment_falls_back_on_own_orders)
 {
     struct vt_tx_pay conversion = {.amount = vt_amount_u64(10)};
     uint64_t own;
@@ -366,7 +380,8 @@ int main(void)
     const TTest *const tests[] = {
         a_dear_order_hides_none_from_version_2,
         a_few_pegged_orders_outlast_a_rate_beyond_their_limit,
-        a_payment_to_another_account_falls_back_on_own_orders,
+        a_payment_never_takes_the_payers_own_orders,
+        under_version_3_a_payment_falls_back_on_own_orders,
         the_rounding_of_small_orders_makes_no_payment_dearer,
         expired_orders_that_wait_for_their_timers_hide_nothing,
         an_account_does_not_trade_with_itself,

@@ -39,8 +39,7 @@ refused 1 "no market yet" trade exchange book TRD TGAS
 refused 1 "have no market" trade pay merchant 1 TRD --with TGAS --key bob
 expect 0 trade exchange sell 10 TRD --for TGAS --price 2.5 --id 7 --key alice
 refused 1 "your own orders" trade pay alice 1 TRD --with TGAS --quote --key alice
-expect 0 trade pay merchant 1 TRD --with TGAS --quote --key alice --json
-same "$(json '"\(.cost) \(.needs_own_orders)"')" "2.5 true" "a quote from the payer's order"
+refused 1 "your own orders" trade pay merchant 1 TRD --with TGAS --key alice
 expect 0 trade exchange sell 5 trd --for tgas --price 2,6 --id 8 --key alice --json
 sent=$(json .id)
 expect 0 trade tx show "$sent" --json

@@ -62,7 +62,7 @@ test('gateway: orders, a conversion and a payment in another asset', async (sess
   await go(page, 'Convert');
   await field(page, 'Pay with').selectOption('TGAS');
   await field(page, 'You get').fill('500');
-  await page.getByText('The market does not offer this much').waitFor();
+  await page.getByText('Other accounts do not offer this much').waitFor();
   await field(page, 'You get').fill('2');
   await page.getByText('1.1055 TGAS').waitFor();
   await look(page, 'convert');
@@ -119,24 +119,17 @@ test('gateway: orders, a conversion and a payment in another asset', async (sess
   await cancelOrders(session, 'bob');
 });
 
-test('gateway: a payment says that it needs the payer’s own orders', async (session) => {
+test('gateway: a payment gets no price from the payer’s own orders', async (session) => {
   const { network, page } = session;
-  const warning = 'This payment needs your own orders';
   await offer(session, '10', '0.5');
   await openWallet(session, 'bob');
   await go(page, 'Send');
   await field(page, 'Chain').or(field(page, 'From chain')).selectOption('trade');
-  await field(page, 'Recipient').fill('bob');
+  await field(page, 'Recipient').fill(network.address('carol'));
   await field(page, 'Amount').fill('4');
   await field(page, 'Pay with').selectOption('TGAS');
-  await page.getByText(warning).waitFor();
-  await press(page, 'Review');
-  await page.getByText('A payment to yourself cannot use your own orders').waitFor();
-  await field(page, 'Recipient').fill(network.address('carol'));
-  await press(page, 'Review');
-  await page.getByRole('dialog').getByText(warning).waitFor();
+  await page.getByText('Other accounts do not offer this much').waitFor();
   await look(page, 'own-orders');
-  await confirm(page, 'Spend at most 2.01 TGAS.');
   await cancelOrders(session, 'bob');
 });
 

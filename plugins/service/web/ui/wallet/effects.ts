@@ -37,8 +37,6 @@ export interface Effects {
   result?: bigint;
   /** If that trade is an order: what became of it in the trial. */
   order?: OrderOutcome;
-  /** Whether a payment can be made only from the sender's own orders. */
-  needsOwnOrders: boolean;
   sender: string;
   fee: bigint;
   changes: Change[];
@@ -111,15 +109,6 @@ async function loadChange(chain: Chain, address: string, { asset, units }: Sum):
   }
 }
 
-async function takesOwnOrders(chain: Chain, caller: string, action: AnyAction): Promise<boolean> {
-  if (action.kind !== 'pay' && action.kind !== 'invoice_pay') return false;
-  const { asset, amount, limit } = action.payload;
-  if (limit.asset === asset || amount === 0n) return false;
-  const asked = { asset, units: String(amount), pay_with: limit.asset, caller };
-  const quote = await unlessRefused(client(chain.name).call('exchange.quote', asked));
-  return quote?.needs_own_orders === true;
-}
-
 /** All drafts have one sender. Throws if one is a transfer between chains that cannot arrive. */
 export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promise<Effects> {
   const all = drafts.map(({ decoded }) => decoded);
@@ -137,10 +126,8 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   const result = first && isTrade(first) && others.length === 0 ? resultOf(trial) : undefined;
   const isOrder = result !== undefined && first?.kind === 'order';
   const order = isOrder ? orderOutcomeOf(trial?.run) : undefined;
-  let needsOwnOrders = false;
   for (const tx of all) {
     for (const action of actionsOf(chain, tx)) {
-      needsOwnOrders ||= await takesOwnOrders(chain, sender, action);
       const sum = outflowOf(action);
       const isToSelf =
         action.kind === 'transfer' && canonical(action.payload.to) === canonical(sender);
@@ -182,7 +169,7 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   const [words, doubts] = await Promise.all(
     [loadWords(chain, sender, actions, trial), loadDoubts(chain, sender, actions)]);
   return {
-    trial, result, order, needsOwnOrders, sender, fee, changes, burnOf, refusal, willFail,
+    trial, result, order, sender, fee, changes, burnOf, refusal, willFail,
     lacksFee, hasFlows, words, doubts,
   };
 }

@@ -94,7 +94,7 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
     const show = (action: Action) =>
       setPayment({ action, destination, doubt: doubtOfTyped(destination, fold(values.to)) });
     if (!spent || plain.kind !== 'transfer') return show(plain);
-    const limit = await quote.limit(plain.payload.amount, plain.payload.to);
+    const limit = await quote.limit(plain.payload.amount);
     show({ kind: 'pay', payload: { ...plain.payload, limit } });
   };
   const close = (wasSent: boolean) => {

@@ -31,7 +31,6 @@ import { actionsOf, type Draft } from './draft.js';
 import { outflowOf, sponsorOf, type Change, type Effects } from './effects.js';
 import { fileWording } from './file-wording.js';
 import { isTrade } from './gateway/flows.js';
-import { OwnOrdersWarning } from './gateway/quote.js';
 import { wordingOf } from './gateway/wording.js';
 import { keyWording } from './key-wording.js';
 import { AssetId, fill, Money, Party } from './parts.js';
@@ -292,7 +291,6 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
       <PendingWarning chain={chain} drafts={drafts} />
       {effects.doubts.map((doubt) => <RecipientWarning {...doubt} />)}
       {effects.changes.map(({ info }) => info && <OriginWarning {...info} />)}
-      {effects.needsOwnOrders && <OwnOrdersWarning />}
       {actions.length > drafts.length && drafts.length === 1 && (
         <p>{t('atomic', { count: actions.length })}</p>
       )}

@@ -15,7 +15,7 @@ function ConvertForm({ chain, account, ask, choices }: PageProps & { choices: Ch
   const quote = useQuote(chain, account.address, values.amount, wanted, spent);
   const review = async () => {
     const amount = readAmount(values.amount, wanted.decimals);
-    const limit = await quote.limit(amount, account.address);
+    const limit = await quote.limit(amount);
     const payload = { to: account.address, asset: wanted.asset, amount, limit, memo: '' };
     ask!({ kind: 'pay', payload }, () => bind('amount').onValue(''));
   };

@@ -52,7 +52,7 @@ function PayForm(props: PageProps & Named & { invoice: ApiInvoice; choices: Choi
   const quote = useQuote(chain, props.account.address, invoice.amount, wanted, spent);
   const review = async () => {
     const amount = parseAmount(invoice.amount, wanted.decimals);
-    const limit = await quote.limit(amount, merchant);
+    const limit = await quote.limit(amount);
     const payload = { to: merchant, reference, asset: wanted.asset, amount, limit };
     ask!({ kind: 'invoice_pay', payload });
   };

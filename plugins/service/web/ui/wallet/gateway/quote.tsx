@@ -19,7 +19,6 @@ import {
   sideLabel,
   UserText,
 } from '../../common/index.js';
-import { canonical } from '../accounts.js';
 import type { Chain } from '../chains.js';
 import { readAmount } from '../input.js';
 import { useLive, type Choice } from './data.js';
@@ -88,14 +87,6 @@ function QuoteFacts(props: { quote: Quote; wanted: Choice; spent: Choice; units:
   );
 }
 
-export function OwnOrdersWarning() {
-  return (
-    <Notice tone="warning" title={t('ownOrders')}>
-      {t('ownOrdersHelp')}
-    </Notice>
-  );
-}
-
 /**
  * Follows the cost of `amount` of one asset in another. `view` shows it, and `limit` asks again
  * and gives what to sign, or throws in the page's language. One asset for both needs no quote.
@@ -122,11 +113,10 @@ export function useQuote(
   const [consent, setConsent] = useState('');
   const hasConsent = consent === String(key);
 
-  async function limit(count: bigint, to: string): Promise<records.PayLimit> {
+  async function limit(count: bigint): Promise<records.PayLimit> {
     if (!converts) return { asset: wanted!.asset, amount: count };
     const quote = await load(count);
     if (quote.code !== 'done') throw new InputError(refusalOf(quote));
-    if (quote.needs_own_orders && canonical(to) === payer) throw new InputError(t('ownOrdersSelf'));
     if (isDear(quote, spent) && !hasConsent) throw new InputError(t('dearRefused'));
     return { asset: spent.asset, amount: raised(quote.cost, spent, SLIPPAGE) };
   }
@@ -140,7 +130,6 @@ export function useQuote(
   ) : (
     <>
       <QuoteFacts quote={data} wanted={wanted} spent={spent} units={units} />
-      {data.needs_own_orders && <OwnOrdersWarning />}
       {isDear(data, spent) && (
         <Notice tone="warning" title={t('dear')}>
           <Checkbox

@@ -40,18 +40,8 @@ export const t = catalogue({
   route: ['Route', '兑换路径'],
   noQuote: ['There is no price now', '暂无报价'],
   noLiquidity: [
-    'The market does not offer this much. Try a smaller amount or another asset.',
-    '市场上的挂单不足。请减少金额，或改用其他资产。',
-  ],
-  ownOrders: ['This payment needs your own orders', '这笔付款需要动用你自己的挂单'],
-  ownOrdersHelp: [
-    'Other accounts do not offer enough, so it would fill your own open orders. That works only '
-      + 'for a payment to another account.',
-    '其他账户的挂单不足，因此这笔付款会与你自己的挂单成交。只有向其他账户付款时才能这样做。',
-  ],
-  ownOrdersSelf: [
-    'A payment to yourself cannot use your own orders. Cancel them to release their funds.',
-    '付款给自己时不能动用自己的挂单。请撤单以取回其中的资金。',
+    'Other accounts do not offer this much. Try a smaller amount or another asset.',
+    '其他账户的挂单不足。请减少金额，或改用其他资产。',
   ],
   dear: ['This costs over 10 % more than at the live rate', '成本比实时汇率高出 10% 以上'],
   dearAccept: ['I accept this price', '我接受该价格'],
