@@ -33,6 +33,20 @@ static inline struct vt_amount vt_amount_add_or_max(struct vt_amount a,
     return vt_amount_add(a, b, &a) ? a
                                    : (struct vt_amount){UINT64_MAX, UINT64_MAX};
 }
+static inline struct vt_amount vt_amount_smaller(struct vt_amount a,
+                                                 struct vt_amount b)
+{
+    return vt_amount_cmp(a, b) < 0 ? a : b;
+}
+/* a - b, or zero if b is larger. */
+static inline struct vt_amount vt_amount_left(struct vt_amount a,
+                                              struct vt_amount b)
+{
+    struct vt_amount left = {0, 0};
+
+    (void)!vt_amount_sub(a, b, &left);
+    return left;
+}
 VT_MUST_USE int vt_amount_mul_u64(struct vt_amount a, uint64_t b,
                                   struct vt_amount *out);
 /* floor(a * num / den) with a 192-bit intermediate; den > 0. Returns 0 when

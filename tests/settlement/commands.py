@@ -24,13 +24,15 @@ def holds():
 
 def delay_a_deposit():
     target = chain.run("settlement", "deposit", "COIN", "--for", "alice", key="bob")
-    for amount in ("1", "2", "9"):
+    for amount in ("1", "2"):
         node.deposit(target, amount)
+    network.mine_until("two deposits", lambda: len(coins()) == 2)
+    node.deposit(target, "9")
     network.mine_until("three deposits", lambda: len(coins()) == 3)
-    assert chain.balance("alice", "COIN") == 3
-    assert chain.asset("COIN")["delayed"] == "9"
+    assert chain.balance("alice", "COIN") == 5
+    assert chain.asset("COIN")["delayed"] == "7"
     (kind, amount, command), = holds()
-    assert (kind, amount) == ("deposit", "9")
+    assert (kind, amount) == ("deposit", "7")
     wait, = chain.run("settlement", "waiting", "--late")
     assert (wait["reason"], wait["forward"]) == ("daily_limit", command), wait
     chain.refused("daily_limit", *command.split()[1:], key="bob")

@@ -24,6 +24,14 @@ uint32_t vt_operator_index(const struct vt_vault *vault,
 /* From this rule version on, operators check vaults and assets, and the chain
  * keeps batches, strays, notes and recent transactions. */
 #define VT_RULES_CUSTODY_CHECKS 3u
+/* From this rule version on, a deposit above the whole daily limit is credited
+ * in parts. */
+#define VT_RULES_DEPOSIT_PARTS 4u
+
+/* How much of a waiting deposit can be credited under those rules, if `used` of
+ * the daily limit is taken. What could fit into one day waits for that day. */
+struct vt_amount vt_deposit_part(struct vt_amount limit, struct vt_amount used,
+                                 struct vt_amount waiting);
 
 /* How long a proposal for a later vault can be proven. */
 #define VT_VAULT_PROPOSAL_MS (7 * VT_CUSTODY_DAY_MS)

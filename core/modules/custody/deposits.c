@@ -124,21 +124,73 @@ uint32_t vt_report_addresses_execute(struct vt_exec *x, const struct vt_tx *tx,
     return report_address(x, tx, &p->named, p->plain);
 }
 
-/* Changes nothing if the deposit has to wait. */
-static uint32_t credit(struct vt_exec *x, struct vt_outside_asset *asset,
-                       struct vt_deposit *deposit)
+struct vt_amount vt_deposit_part(struct vt_amount limit, struct vt_amount used,
+                                 struct vt_amount waiting)
+{
+    const struct vt_amount room = vt_amount_left(limit, used);
+
+    if (vt_amount_is_zero(limit) || vt_amount_cmp(waiting, room) <= 0) {
+        return waiting;
+    }
+    return vt_amount_cmp(waiting, limit) > 0 ? room : vt_amount_u64(0);
+}
+
+/* Lowers *part to what can be credited now, and counts that for the day. */
+static uint32_t take_room(struct vt_exec *x, struct vt_outside_asset *asset,
+                          struct vt_amount *part)
 {
     if (asset->paused != 0) {
         return VT_TX_ASSET_PAUSED;
     }
-    if (!vt_daily_add(asset, &asset->deposited, deposit->amount)) {
-        return VT_TX_DAILY_LIMIT;
+    if (x->rules->version >= VT_RULES_DEPOSIT_PARTS) {
+        *part =
+            vt_deposit_part(asset->terms.daily_max, asset->deposited, *part);
+        if (vt_amount_is_zero(*part)) {
+            return VT_TX_DAILY_LIMIT;
+        }
     }
-    (void)!vt_amount_sub(asset->delayed, deposit->amount, &asset->delayed);
-    deposit->state = VT_DEPOSIT_CREDITED;
+    return vt_daily_add(asset, &asset->deposited, *part) ? VT_TX_DONE
+                                                         : VT_TX_DAILY_LIMIT;
+}
+
+/* Credits as much of *waiting as it can, and lowers that. Changes nothing if
+ * all of it has to wait. */
+static uint32_t credit(struct vt_exec *x, struct vt_outside_asset *asset,
+                       struct vt_deposit *deposit, struct vt_amount *waiting)
+{
+    struct vt_amount part = *waiting;
+    const uint32_t code = take_room(x, asset, &part);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    (void)!vt_amount_sub(asset->delayed, part, &asset->delayed);
+    *waiting = vt_amount_left(*waiting, part);
+    if (vt_amount_is_zero(*waiting)) {
+        deposit->state = VT_DEPOSIT_CREDITED;
+    }
     /* It cannot overflow, because `held` did not. */
-    return vt_bank_mint(x, &deposit->account, &asset->asset, deposit->amount,
+    return vt_bank_mint(x, &deposit->account, &asset->asset, part,
                         VT_CAUSE(DEPOSIT));
+}
+
+static void keep_waiting(struct vt_exec *x, struct vt_deposit deposit,
+                         struct vt_amount waiting)
+{
+    deposit.amount = waiting;
+    vt_late_deposit_save(x->store, &deposit.asset, deposit.number, &deposit);
+}
+
+/* Returns the part of a deposit that is not credited. */
+static struct vt_amount waiting_of(struct vt_exec *x,
+                                   const struct vt_deposit *deposit)
+{
+    struct vt_deposit late;
+
+    return vt_late_deposit_load(x->store, &deposit->asset, deposit->number,
+                                &late)
+               ? late.amount
+               : vt_amount_u64(0);
 }
 
 void vt_deposit_number(struct vt_exec *x, struct vt_stray *funds)
@@ -179,6 +231,7 @@ uint32_t vt_deposit_book(struct vt_exec *x, struct vt_custody *c,
                                  .decimals = c->asset.terms.decimals,
                                  .amount = funds->units,
                                  .time_ms = funds->time_ms};
+    struct vt_amount waiting = funds->units;
 
     if (!vt_amount_add(c->asset.held, funds->units, &c->asset.held)) {
         return VT_TX_OVERFLOW;
@@ -186,9 +239,9 @@ uint32_t vt_deposit_book(struct vt_exec *x, struct vt_custody *c,
     c->asset.delayed = vt_amount_add_or_max(c->asset.delayed, funds->units);
     memcpy(deposit.symbol, symbol.ptr, symbol.len);
     memcpy(deposit.reference, funds->reference, sizeof deposit.reference);
-    if (credit(x, &c->asset, &deposit) != VT_TX_DONE) {
-        vt_late_deposit_save(x->store, &deposit.asset, deposit.number,
-                             &deposit);
+    if (credit(x, &c->asset, &deposit, &waiting) != VT_TX_DONE ||
+        deposit.state == VT_DEPOSIT_DELAYED) {
+        keep_waiting(x, deposit, waiting);
     }
     vt_own_deposit_save(x->store, &deposit.account, deposit.number, &deposit);
     vt_outside_asset_save(x->store, &deposit.asset, &c->asset);
@@ -203,6 +256,8 @@ uint32_t vt_deposit_undo(struct vt_exec *x, struct vt_custody *c,
                          const struct vt_stray *funds)
 {
     struct vt_deposit deposit;
+    struct vt_amount waiting;
+    struct vt_amount credited;
     uint32_t code;
 
     if (!vt_own_deposit_load(x->store, &funds->account, funds->number,
@@ -214,11 +269,14 @@ uint32_t vt_deposit_undo(struct vt_exec *x, struct vt_custody *c,
     if (code != VT_TX_DONE) {
         return code;
     }
+    waiting = waiting_of(x, &deposit);
+    credited = vt_amount_left(funds->units, waiting);
     if (deposit.state == VT_DEPOSIT_DELAYED) {
-        (void)!vt_amount_sub(c->asset.delayed, funds->units, &c->asset.delayed);
+        (void)!vt_amount_sub(c->asset.delayed, waiting, &c->asset.delayed);
         vt_late_deposit_delete(x->store, &deposit.asset, deposit.number);
-    } else {
-        code = vt_bank_burn(x, &deposit.account, &deposit.asset, funds->units,
+    }
+    if (!vt_amount_is_zero(credited)) {
+        code = vt_bank_burn(x, &deposit.account, &deposit.asset, credited,
                             VT_CAUSE(DEPOSIT));
     }
     (void)!vt_amount_sub(c->asset.held, funds->units, &c->asset.held);
@@ -282,6 +340,7 @@ uint32_t vt_deposit_release_execute(struct vt_exec *x, const struct vt_tx *tx,
                                     const struct vt_tx_deposit_release *p)
 {
     struct vt_deposit deposit;
+    struct vt_amount waiting;
     struct vt_custody c;
     uint32_t code;
 
@@ -290,12 +349,18 @@ uint32_t vt_deposit_release_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (deposit.state != VT_DEPOSIT_DELAYED) {
         return VT_TX_REPORTED;
     }
+    waiting = waiting_of(x, &deposit);
     code = vt_custody_load_asset(x, &deposit.asset, &c);
-    code = code != VT_TX_DONE ? code : credit(x, &c.asset, &deposit);
-    if (code == VT_TX_DONE) {
+    code = code != VT_TX_DONE ? code : credit(x, &c.asset, &deposit, &waiting);
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    if (deposit.state == VT_DEPOSIT_DELAYED) {
+        keep_waiting(x, deposit, waiting);
+    } else {
         vt_late_deposit_delete(x->store, &deposit.asset, p->number);
         vt_own_deposit_save(x->store, &p->account, p->number, &deposit);
-        vt_outside_asset_save(x->store, &deposit.asset, &c.asset);
     }
-    return code;
+    vt_outside_asset_save(x->store, &deposit.asset, &c.asset);
+    return VT_TX_DONE;
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * holds.c - payouts under way and delayed deposits as holds. Each has two
- * entries, of which only the account's own counts.
+ * entries, of which one counts: a payout's own, and the one that has what is
+ * left of a deposit.
  */
 #include "base/bytes.h"
 #include "modules/custody/private.h"
@@ -34,10 +35,8 @@ static void add_payout(const void *record, struct vt_holds *out)
     }
 }
 
-static void add_deposit(const void *record, struct vt_holds *out)
+static void add_deposit(const struct vt_deposit *deposit, struct vt_holds *out)
 {
-    const struct vt_deposit *deposit = record;
-
     if (deposit->state == VT_DEPOSIT_DELAYED) {
         vt_holds_add(out, (struct vt_hold){.kind = &delayed,
                                            .beneficiary = deposit->account,
@@ -57,8 +56,37 @@ void vt_custody_holds(const struct vt_stored_entry *entry, struct vt_holds *out)
     }
     if (vt_own_payout_decode(entry->value, &payout) == VT_OK) {
         add_payout(&payout, out);
-    } else if (vt_own_deposit_decode(entry->value, &deposit) == VT_OK) {
+    } else if (vt_late_deposit_decode(entry->value, &deposit) == VT_OK) {
         add_deposit(&deposit, out);
+    }
+}
+
+static void list_deposits(struct vt_hold_search *search)
+{
+    struct vt_deposit own;
+    struct vt_scan scan;
+    struct vt_view after;
+    int has_room = vt_hold_source_begin(search, 0, &after);
+    uint8_t position[sizeof own.number] = {0};
+
+    if (after.len == sizeof position) {
+        memcpy(position, after.ptr, sizeof position);
+    }
+    vt_own_deposit_seek(&search->owner, vt_get_u64(position), VT_ADDRESS_LEN,
+                        &scan);
+    scan.has_started = 1;
+    while (has_room && vt_own_deposit_next(search->store, &scan, &own)) {
+        struct vt_holds holds = {0};
+        struct vt_deposit late;
+
+        if (own.state == VT_DEPOSIT_DELAYED &&
+            vt_late_deposit_load(search->store, &own.asset, own.number,
+                                 &late)) {
+            add_deposit(&late, &holds);
+        }
+        vt_put_u64(position, own.number);
+        has_room = vt_hold_source_add(
+            search, vt_view_of(position, sizeof position), &holds);
     }
 }
 
@@ -68,8 +96,7 @@ void vt_custody_list_holds(struct vt_hold_search *search)
 
     vt_own_payout_seek(&search->owner, 0, VT_ADDRESS_LEN, &scan);
     vt_hold_source_scan(search, &scan, add_payout);
-    vt_own_deposit_seek(&search->owner, 0, VT_ADDRESS_LEN, &scan);
-    vt_hold_source_scan(search, &scan, add_deposit);
+    list_deposits(search);
 }
 
 uint32_t vt_custody_take_exit(struct vt_exec *x, const struct vt_tx *as_owner,

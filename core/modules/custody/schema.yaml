@@ -587,7 +587,7 @@ state:
     fields:
       number: {type: u64, help: Its number.}
   own_deposit: {help: A deposit of an account., tag: 78, domain: VTC/owndeposit/1, key: {account: address, number: u64}, ordered: true, like: deposit}
-  late_deposit: {help: A deposit that is not credited yet., tag: 79, domain: VTC/latedeposit/1, key: {asset: hash, number: u64}, ordered: true, like: deposit}
+  late_deposit: {help: A deposit that is not credited yet. Its amount is the part that still waits., tag: 79, domain: VTC/latedeposit/1, key: {asset: hash, number: u64}, ordered: true, like: deposit}
   own_payout: {help: A payout of an account., tag: 80, domain: VTC/ownpayout/1, key: {owner: address, number: u64}, ordered: true, like: payout}
   open_payout: {help: A payout that has not ended., tag: 81, domain: VTC/openpayout/1, key: {network: u32, number: u64}, ordered: true, like: payout}
   ballot:

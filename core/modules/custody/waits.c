@@ -577,7 +577,7 @@ static int step_delayed(struct survey *s, struct vt_scan *scan)
         w.reason = w.asset->paused != 0               ? VT_WHY_PAUSED
                    : vt_amount_cmp(w.units, room) > 0 ? VT_WHY_DAILY_LIMIT
                                                       : VT_WHY_RELEASING;
-        /* No new day lets it in. */
+        /* It takes several days, unless the governors raise the limit. */
         w.is_late = w.reason == VT_WHY_DAILY_LIMIT &&
                     vt_amount_cmp(w.units, w.asset->terms.daily_max) > 0;
         emit(s, &w, deposit.time_ms);

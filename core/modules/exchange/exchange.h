@@ -54,22 +54,6 @@ static inline int vt_price_is_worse(enum vt_side side, struct vt_amount price,
                                : vt_amount_cmp(price, worst) < 0;
 }
 
-static inline struct vt_amount vt_amount_smaller(struct vt_amount a,
-                                                 struct vt_amount b)
-{
-    return vt_amount_cmp(a, b) < 0 ? a : b;
-}
-
-/* a - b, or zero if b is larger. */
-static inline struct vt_amount vt_amount_left(struct vt_amount a,
-                                              struct vt_amount b)
-{
-    struct vt_amount left = {0, 0};
-
-    (void)!vt_amount_sub(a, b, &left);
-    return left;
-}
-
 /* Adds a later candle that has trades. */
 void vt_candle_merge(struct vt_candle *candle, const struct vt_candle *later);
 

@@ -473,35 +473,49 @@ void vt_operator_scan(struct vt_operator *op)
     }
 }
 
-/* Admission does not count the releases that still wait, and a refusal in a
- * block costs a fee. */
-static int is_within_limit(const struct vt_operator *op,
-                           const struct vt_json *asset,
-                           const struct vt_json *deposit, struct vt_amount *sum)
+/* Returns what a release would credit after others of this round have credited
+ * `released`. Admission does not count those, and a refusal in a block costs a
+ * fee. */
+static struct vt_amount part_of(const struct vt_operator *op,
+                                const struct vt_json *asset,
+                                struct vt_amount waiting,
+                                struct vt_amount released)
 {
-    const uint32_t decimals = (uint32_t)vt_json_u64_or(deposit, "decimals", 0);
-    const struct vt_amount limit =
-        vt_json_amount_or_zero(asset, "terms.daily_max", decimals);
-    const struct vt_amount released = vt_amount_add_or_max(
-        *sum, vt_json_amount_or_zero(deposit, "amount", decimals));
     const struct vt_amount earlier =
         vt_json_u64_or(asset, "day", 0) == op->time_ms / VT_CUSTODY_DAY_MS
-            ? vt_json_amount_or_zero(asset, "deposited", decimals)
+            ? vt_asset_amount(asset, "deposited")
             : vt_amount_u64(0);
 
-    if (!vt_amount_is_zero(limit) &&
-        vt_amount_cmp(vt_amount_add_or_max(earlier, released), limit) > 0) {
-        return 0;
-    }
-    *sum = released;
-    return 1;
+    return vt_deposit_part(vt_asset_amount(asset, "terms.daily_max"),
+                           vt_amount_add_or_max(earlier, released), waiting);
 }
 
+static void release(struct vt_operator *op, const struct vt_json *deposit)
+{
+    const struct vt_tx_deposit_release p = {
+        vt_snapshot_address(&op->now, deposit, "account"),
+        vt_json_u64_or(deposit, "number", 0)};
+
+    (void)vt_operator_send(op, VT_TX_DEPOSIT_RELEASE, &p,
+                           "released deposit %" PRIu64, p.number);
+}
+
+static int credits_parts(struct vt_operator *op)
+{
+    SCOPED_JSON status = NULL;
+
+    (void)vt_operator_check_node(
+        op, vt_cli_query(op->cli, "chain.status", &status, NO_MEMBERS));
+    return vt_json_u64_or(status, "rules", 1) >= VT_RULES_DEPOSIT_PARTS;
+}
+
+/* A part takes all that is left of the day, so whole deposits go first. */
 void vt_operator_release(struct vt_operator *op, const struct vt_json *asset)
 {
     const struct vt_hash id = vt_snapshot_hash(&op->now, asset, "asset");
     struct vt_amount released = {0, 0};
     SCOPED_JSON delayed = NULL;
+    const struct vt_json *large = NULL;
     uint32_t count = 0;
 
     if (strcmp(vt_json_text_or(asset, "delayed", "0"), "0") == 0) {
@@ -513,14 +527,20 @@ void vt_operator_release(struct vt_operator *op, const struct vt_json *asset)
     for (size_t i = 0; i < vt_json_count(delayed) && count < VT_REPORTS_MAX;
          i++) {
         const struct vt_json *deposit = vt_json_item(delayed, i);
-        const struct vt_tx_deposit_release p = {
-            vt_snapshot_address(&op->now, deposit, "account"),
-            vt_json_u64_or(deposit, "number", 0)};
+        const struct vt_amount waiting = vt_json_amount_or_zero(
+            deposit, "amount",
+            (uint32_t)vt_json_u64_or(deposit, "decimals", 0));
+        const struct vt_amount part = part_of(op, asset, waiting, released);
 
-        if (is_within_limit(op, asset, deposit, &released)) {
+        if (vt_amount_cmp(part, waiting) == 0) {
             count++;
-            (void)vt_operator_send(op, VT_TX_DEPOSIT_RELEASE, &p,
-                                   "released deposit %" PRIu64, p.number);
+            released = vt_amount_add_or_max(released, part);
+            release(op, deposit);
+        } else if (large == NULL && !vt_amount_is_zero(part)) {
+            large = deposit;
         }
+    }
+    if (count == 0 && large != NULL && credits_parts(op)) {
+        release(op, large);
     }
 }

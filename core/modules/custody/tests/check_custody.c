@@ -139,6 +139,60 @@ START_TEST(the_daily_limit_refuses_withdrawals_and_delays_deposits)
 }
 END_TEST
 
+static void add_hold(void *sum, const struct vt_hold *hold)
+{
+    *(uint64_t *)sum += hold->amount.lo;
+}
+
+static uint64_t held_for_user(void)
+{
+    struct vt_ledger_store store;
+    uint64_t sum = 0;
+    struct vt_hold_search search = {.store = &store,
+                                    .owner = box.people[USER],
+                                    .handle = add_hold,
+                                    .ctx = &sum};
+
+    vt_store_init(&store, box.state, (const uint8_t[16]){0});
+    do {
+        search.reads_left = 1;
+    } while (vt_holds_list(&search));
+    vt_store_fini(&store);
+    return sum;
+}
+
+START_TEST(a_deposit_above_the_daily_limit_is_credited_in_parts)
+{
+    struct vt_tx_deposit_release release = {.number = 2};
+    struct vt_deposit entry;
+
+    begin_checked(VT_MODEL_ACCOUNTS);
+    release.account = box.people[USER];
+    EXPECT("done", set_asset(0, 500));
+    deposit("small", 400);
+    deposit("large", 1050);
+    EXPECT("daily_limit", submit(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
+    box.rules->version = VT_RULES_DEPOSIT_PARTS;
+    EXPECT("done", submit(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
+    EXPECT("daily_limit", submit(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
+    ck_assert_uint_eq(balance(USER), 500);
+    ck_assert_uint_eq(held_for_user(), 950);
+    pass_time(VT_CUSTODY_DAY_MS);
+    EXPECT("done", submit(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
+    ck_assert_uint_eq(balance(USER), 1000);
+    pass_time(VT_CUSTODY_DAY_MS);
+    EXPECT("done", submit(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
+    EXPECT_FOUND(vt_own_deposit_get(box.state, &release.account, 2, &entry));
+    ck_assert(entry.state == VT_DEPOSIT_CREDITED && entry.amount.lo == 1050);
+    deposit("undone", 600);
+    ck_assert(balance(USER) == 1500 && held_for_user() == 550);
+    EXPECT("done", pause_by(0));
+    EXPECT("done", AGREE(REPORT_UNDONE, report_undone, 1, 3));
+    ck_assert(balance(USER) == 1450 && held_for_user() == 0);
+    vt_box_end(&box);
+}
+END_TEST
+
 START_TEST(a_shortfall_pauses_until_it_is_covered_and_the_governors_resume)
 {
     begin(VT_MODEL_COINS);
@@ -415,6 +469,7 @@ static void add_first_rules(Suite *suite)
         a_withdrawal_waits_for_change_and_can_be_cancelled,
         with_accounts_the_operators_share_the_fee_even_of_a_failure,
         the_daily_limit_refuses_withdrawals_and_delays_deposits,
+        a_deposit_above_the_daily_limit_is_credited_in_parts,
         a_shortfall_pauses_until_it_is_covered_and_the_governors_resume,
         a_rotation_moves_the_funds_and_ends_the_votes_of_those_who_left};
     TCase *seeds = tcase_create("seeds");
