@@ -27,6 +27,9 @@ uint32_t vt_operator_index(const struct vt_vault *vault,
 /* From this rule version on, a deposit above the whole daily limit is credited
  * in parts. */
 #define VT_RULES_DEPOSIT_PARTS 4u
+/* From this rule version on, what an undone deposit's account lacks is a debt.
+ */
+#define VT_RULES_DEBTS 4u
 
 /* How much of a waiting deposit can be credited under those rules, if `used` of
  * the daily limit is taken. What could fit into one day waits for that day. */

@@ -137,10 +137,14 @@ struct vt_amount vt_deposit_part(struct vt_amount limit, struct vt_amount used,
 
 /* Lowers *part to what can be credited now, and counts that for the day. */
 static uint32_t take_room(struct vt_exec *x, struct vt_outside_asset *asset,
+                          const struct vt_deposit *deposit,
                           struct vt_amount *part)
 {
+    /* A deposit that is mined again must be able to end the pause that its own
+     * debt keeps up. This part is burned at once, so it needs no room. */
     if (asset->paused != 0) {
-        return VT_TX_ASSET_PAUSED;
+        *part = vt_amount_smaller(*part, vt_debts_uncovered(x, deposit));
+        return vt_amount_is_zero(*part) ? VT_TX_ASSET_PAUSED : VT_TX_DONE;
     }
     if (x->rules->version >= VT_RULES_DEPOSIT_PARTS) {
         *part =
@@ -159,7 +163,7 @@ static uint32_t credit(struct vt_exec *x, struct vt_outside_asset *asset,
                        struct vt_deposit *deposit, struct vt_amount *waiting)
 {
     struct vt_amount part = *waiting;
-    const uint32_t code = take_room(x, asset, &part);
+    uint32_t code = take_room(x, asset, deposit, &part);
 
     if (code != VT_TX_DONE) {
         return code;
@@ -170,8 +174,10 @@ static uint32_t credit(struct vt_exec *x, struct vt_outside_asset *asset,
         deposit->state = VT_DEPOSIT_CREDITED;
     }
     /* It cannot overflow, because `held` did not. */
-    return vt_bank_mint(x, &deposit->account, &asset->asset, part,
+    code = vt_bank_mint(x, &deposit->account, &asset->asset, part,
                         VT_CAUSE(DEPOSIT));
+    vt_debts_collect(x, deposit);
+    return code;
 }
 
 static void keep_waiting(struct vt_exec *x, struct vt_deposit deposit,
@@ -275,7 +281,9 @@ uint32_t vt_deposit_undo(struct vt_exec *x, struct vt_custody *c,
         (void)!vt_amount_sub(c->asset.delayed, waiting, &c->asset.delayed);
         vt_late_deposit_delete(x->store, &deposit.asset, deposit.number);
     }
-    if (!vt_amount_is_zero(credited)) {
+    if (!vt_amount_is_zero(credited) && x->rules->version >= VT_RULES_DEBTS) {
+        vt_debt_add(x, &deposit, credited);
+    } else if (!vt_amount_is_zero(credited)) {
         code = vt_bank_burn(x, &deposit.account, &deposit.asset, credited,
                             VT_CAUSE(DEPOSIT));
     }
@@ -284,6 +292,7 @@ uint32_t vt_deposit_undo(struct vt_exec *x, struct vt_custody *c,
     vt_own_deposit_save(x->store, &deposit.account, deposit.number, &deposit);
     vt_outside_asset_save(x->store, &deposit.asset, &c->asset);
     announce(x, funds, &deposit, deposit.time_ms);
+    vt_debts_collect(x, &deposit);
     return code;
 }
 

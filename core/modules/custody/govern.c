@@ -186,6 +186,9 @@ static uint32_t resume(struct vt_exec *x, const struct vt_tx_custody_resume *p)
     if (code != VT_TX_DONE || c.asset.paused == 0) {
         return code != VT_TX_DONE ? code : VT_TX_NOT_PAUSED;
     }
+    if (vt_asset_has_uncovered_debts(x, &p->asset)) {
+        return VT_TX_DEBTS_UNCOVERED;
+    }
     if (x->rules->version >= VT_RULES_PROPOSALS) {
         vt_last_resume_save(x->store, &p->asset, (uint64_t)x->block.time_ms);
     }

@@ -264,6 +264,19 @@ void vt_asset_pause(struct vt_exec *x, struct vt_outside_asset *asset,
 VT_MUST_USE int vt_daily_add(const struct vt_outside_asset *asset,
                              struct vt_amount *sum, struct vt_amount amount);
 
+/* ---- debts.c ------------------------------------------------------------- */
+
+/* Records that the account of an undone deposit owes this much of it. */
+void vt_debt_add(struct vt_exec *x, const struct vt_deposit *deposit,
+                 struct vt_amount amount);
+/* What the deposit's account owes of its asset that nobody has covered. */
+struct vt_amount vt_debts_uncovered(struct vt_exec *x,
+                                    const struct vt_deposit *deposit);
+/* Pays that account's debts in that asset, as far as its balance goes. */
+void vt_debts_collect(struct vt_exec *x, const struct vt_deposit *deposit);
+int vt_asset_has_uncovered_debts(struct vt_exec *x,
+                                 const struct vt_hash *asset);
+
 /* ---- fees.c -------------------------------------------------------------- */
 
 #define VT_COINS_READ_MAX 1024u

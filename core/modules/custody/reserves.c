@@ -225,6 +225,7 @@ const char *vt_custody_invariants(const struct vt_rules *rules,
     struct vt_ledger_store store;
     struct vt_outside_asset asset;
     struct vt_asset issued;
+    struct vt_amount debts;
     struct vt_scan scan;
 
     (void)rules;
@@ -232,8 +233,9 @@ const char *vt_custody_invariants(const struct vt_rules *rules,
     vt_outside_asset_seek(&(struct vt_hash){{0}}, 0, &scan);
     while (vt_outside_asset_next(&store, &scan, &asset)) {
         vt_asset_load(&store, &asset.asset, &issued);
+        vt_uncovered_debt_load(&store, &asset.asset, &debts);
         if (vt_amount_cmp(vt_amount_add_or_max(issued.supply, asset.delayed),
-                          asset.held) != 0 ||
+                          vt_amount_add_or_max(asset.held, debts)) != 0 ||
             vt_amount_cmp(count_vaults(&store, &asset), asset.held) != 0) {
             violation = "an outside asset's supply differs from its vaults";
         }

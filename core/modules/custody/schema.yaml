@@ -2,7 +2,7 @@
 help: >-
   Assets of outside ledgers, held in vaults of k of n operators. A fact about an outside ledger counts when k of
   the newest vault's operators have reported the same bytes. The issuer of every such asset is the address of 20
-  zero bytes and a two, which has no key. Its supply and its waiting deposits always add up to what the vaults hold.
+  zero bytes and a two, which has no key. Its supply and its waiting deposits always add up to what the vaults hold and its uncovered debts.
 since: 2
 uses: [bank, governance]
 hooks: [holds, list_holds, invariants, check_rules, take_exit]
@@ -283,6 +283,17 @@ transactions:
     fields:
       account: {type: address, history: address, help: The account that it is for.}
       number: {type: u64, help: Its number.}
+  debt_settle:
+    help: >-
+      Collect the debt of an undone deposit from its account's balance, or cover it. To cover it, the sender burns the whole
+      debt from its own balance, and becomes its creditor. Anybody may do either.
+    since: 4
+    kind: 221
+    flags: [rehearsed]
+    fields:
+      act: {type: u8, enum: debt_act, values: {collect: 1, cover: 2}, help: The action.}
+      account: {type: address, history: address, help: The account of the deposit.}
+      number: {type: u64, help: The number of the deposit.}
   payout_approve:
     help: Approve a payout at a fee rate, or raise that rate, as an operator.
     kind: 71
@@ -588,6 +599,29 @@ state:
       number: {type: u64, help: Its number.}
   own_deposit: {help: A deposit of an account., tag: 78, domain: VTC/owndeposit/1, key: {account: address, number: u64}, ordered: true, like: deposit}
   late_deposit: {help: A deposit that is not credited yet. Its amount is the part that still waits., tag: 79, domain: VTC/latedeposit/1, key: {asset: hash, number: u64}, ordered: true, like: deposit}
+  deposit_debt:
+    help: What an account still owes of a deposit that was undone after it had spent it.
+    since: 4
+    tag: 244
+    domain: VTC/depositdebt/1
+    key: {asset: hash, account: address, number: u64}
+    ordered: true
+    fields:
+      account: {type: address, help: The debtor.}
+      number: {type: u64, help: The number of the deposit.}
+      asset: {type: hash, help: The id of the asset.}
+      decimals: {type: u8, json: false, help: Its decimal places.}
+      amount: {type: amount, format: decimal, value: "p->amount, p->decimals", help: What is owed.}
+      creditor: {type: address, format: optional_address, help: The account that has covered it; none while the reserves lack it.}
+  uncovered_debt:
+    help: The sum of an asset's debts that nobody has covered. Its supply exceeds its reserves by this much.
+    since: 4
+    tag: 245
+    domain: VTC/uncovereddebt/1
+    key: {asset: hash}
+    default_zero: true
+    fields:
+      units: {type: amount, help: The sum.}
   own_payout: {help: A payout of an account., tag: 80, domain: VTC/ownpayout/1, key: {owner: address, number: u64}, ordered: true, like: payout}
   open_payout: {help: A payout that has not ended., tag: 81, domain: VTC/openpayout/1, key: {network: u32, number: u64}, ordered: true, like: payout}
   ballot:
@@ -743,6 +777,7 @@ queries:
   mark: {entry: deposit_mark, help: Look up whether a deposit or a coin of change has been booked.}
   deposits: {entry: own_deposit, scan: [account], help: "List the deposits of an account, oldest first."}
   delayed: {entry: late_deposit, scan: [asset], help: List the deposits that are not credited yet.}
+  debts: {entry: deposit_debt, scan: [asset], help: List the debts of undone deposits.}
   payout: {entry: own_payout, help: Look up a withdrawal or a sweep.}
   payouts: {entry: own_payout, scan: [owner], help: "List the withdrawals and sweeps of an account, oldest first."}
   queue: {entry: open_payout, scan: [network], help: List the payouts of a network that have not ended.}
@@ -872,6 +907,22 @@ commands:
       AMOUNT: {type: amount, help: the loss}
       --coin: {read: vt_cli_read_coin, value: HEX, help: "the lost coin, on a network with coins"}
     example: ETH 1 0.5 --key alice
+  settlement collect-debt:
+    send: debt_settle
+    set: {act: collect}
+    help: take what an undone deposit's account still owes from its balance
+    details: Anybody may send it. `vtchain settlement reserves` lists the debts.
+    args:
+      ACCOUNT: &debtor {type: account, help: "the deposit's account: an address, or the name of a key"}
+      NUMBER: &debt {help: number of the deposit}
+    example: bob 1 --key alice
+  settlement cover-debt:
+    send: debt_settle
+    set: {act: cover}
+    help: pay the debt of an undone deposit, so that its asset can be resumed
+    details: Burns the whole debt from the sender's balance. What is collected from the debtor later goes to the sender.
+    args: {ACCOUNT: *debtor, NUMBER: *debt}
+    example: bob 1 --key alice
   settlement sweep:
     send: custody_sweep
     help: move a vault's funds into the newest vault, as a governor
@@ -898,6 +949,8 @@ errors:
   daily_limit: {code: 162, text: "the asset's daily limit is reached; try a smaller amount, or again after 00:00 UTC"}
   no_payout: {code: 163, text: "there is no such withdrawal, or it is past this step"}
   vault_short: {code: 164, text: the vault's free funds do not cover this now}
+  no_debt: {code: 432, text: "this deposit has no such debt; see `vtchain settlement reserves`"}
+  debts_uncovered: {code: 433, text: "the asset's reserves lack the debts of undone deposits; see `vtchain settlement reserves`"}
   reported: {code: 165, text: this is reported or settled already}
   bad_report: {code: 166, text: the report contradicts what the chain knows}
   adapter_not_listed: {code: 167, text: "the network's adapter is not in chain.settlements; governors can add it with `vtchain chain set`"}

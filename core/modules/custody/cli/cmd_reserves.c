@@ -178,6 +178,24 @@ static int put_strays(struct vt_cli *cli, const struct vt_json *asset,
     return code;
 }
 
+static int put_debts(struct vt_cli *cli, const struct vt_hash *id,
+                     struct vt_json_maker *m)
+{
+    SCOPED_JSON debts = NULL;
+    const int code = vt_cli_optional(
+        cli, vt_cli_scan(cli, "custody.debts", &debts, AS_HASH("asset", id)));
+
+    if (debts != NULL) {
+        vt_json_put(m, "debts", debts);
+    }
+    return code;
+}
+
+static int is_covered(const struct vt_json *debt)
+{
+    return vt_json_text_or(debt, "creditor", NULL) != NULL;
+}
+
 static int put_findings(struct vt_cli *cli, const struct vt_json *asset,
                         uint32_t decimals, struct vt_json_maker *m)
 {
@@ -206,7 +224,8 @@ static int put_findings(struct vt_cli *cli, const struct vt_json *asset,
     if (proposal != NULL) {
         vt_json_put(m, "checks", vt_json_at(proposal, "checks"));
     }
-    return put_strays(cli, asset, decimals, m);
+    return put_debts(cli, &id, m) != 0 ? cli->exit_code
+                                       : put_strays(cli, asset, decimals, m);
 }
 
 /* The supply comes from the bank, not from the books of custody. The bank lacks
@@ -252,6 +271,14 @@ static void explain_row(const struct vt_json *row)
         vt_json_show(check, vt_json_text_is(check, "problem", "")
                                 ? "  {account} confirms them.\n"
                                 : "  {account} objects: {problem}\n");
+    }
+    VT_JSON_FOR (debt, vt_json_at(row, "debts")) {
+        vt_json_show(debt, "\n{account} owes {amount} ");
+        vt_json_show(row, "{symbol} ");
+        vt_json_show(
+            debt, is_covered(debt)
+                      ? "to {creditor} for the undone deposit {number}.\n"
+                      : "to the reserves for the undone deposit {number}.\n");
     }
     if (strcmp(vt_json_text_or(row, "surplus", "0"), "0") != 0) {
         vt_json_show(row,
@@ -327,6 +354,15 @@ static int cmd_reserves(struct vt_cli *cli)
     VT_JSON_FOR (row, rows) {
         if (!vt_json_text_is(row, "missing", "0")) {
             return report_missing(cli, row);
+        }
+        VT_JSON_FOR (debt, vt_json_at(row, "debts")) {
+            if (!is_covered(debt)) {
+                return vt_cli_failed(
+                    cli,
+                    "the reserves of %s lack the debts of undone deposits; see "
+                    "`vtchain help settlement collect-debt` and `cover-debt`",
+                    vt_json_text_or(row, "symbol", ""));
+            }
         }
     }
     return 0;

@@ -37,3 +37,8 @@ owner-pays-the-boost:
   old: return move(x, payer, &vt_address_outside, &payout->asset, extra);
   new: (void)payer; return move(x, &payout->owner, &vt_address_outside, &payout->asset, extra);
   workload: +boost-payout --txs 20
+collected-debt-stays:
+  file: debts.c
+  old: debt->amount = vt_amount_left(debt->amount, part);
+  new: ""
+  workload: +undo-spent-deposit --txs 10

@@ -190,6 +190,7 @@ void vt_lsim_resume_outside(struct vt_lsim_chain *c)
     const struct vt_tx_custody_resume p = {vt_lsim_outside_asset(), 0};
 
     if (is_paused(c, &p.asset)) {
+        vt_lsim_clear_debts(c);
         (void)vt_lsim_decide(c, VT_TX_CUSTODY_RESUME, &p);
     }
 }
@@ -456,6 +457,7 @@ const struct vt_lsim_generator vt_report_balance_generators[] = {
 static void check(struct vt_lsim_chain *c)
 {
     vt_lsim_check_deposits(c);
+    vt_lsim_check_debts(c);
     vt_lsim_check_payouts(c);
 }
 

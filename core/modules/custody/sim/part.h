@@ -39,12 +39,16 @@ struct vt_lsim_deposit {
     uint8_t has_accounts, is_known, is_listed, is_credited;
 };
 
+#define VT_LSIM_DEBTS_MAX 64u
+
 /* The part's data. Its lists go by number, from 1. */
 struct vt_lsim_custody {
     uint32_t coins, surplus_votes;
     uint64_t last_payout;
     struct vt_lsim_payout payouts[VT_LSIM_PAYOUTS_MAX];
     struct vt_lsim_deposit deposits[VT_LSIM_DEPOSITS_MAX];
+    struct vt_deposit_debt debts[VT_LSIM_DEBTS_MAX]; /* at the last check */
+    uint32_t debt_count;
 };
 
 struct vt_lsim_outside {
@@ -115,5 +119,10 @@ void vt_lsim_expect_withdrawal(struct vt_lsim_chain *c,
 void vt_lsim_predict_custody(struct vt_lsim_chain *c,
                              const struct vt_lsim_outcome *o);
 void vt_lsim_check_payouts(struct vt_lsim_chain *c);
+
+/* debts.c: the first is for `check`. The second has each debtor deposit what
+ * keeps the asset paused. */
+void vt_lsim_check_debts(struct vt_lsim_chain *c);
+void vt_lsim_clear_debts(struct vt_lsim_chain *c);
 
 #endif

@@ -243,6 +243,65 @@ START_TEST(an_undone_deposit_is_taken_back_and_can_arrive_again)
 }
 END_TEST
 
+static const char *settle_debt(uint32_t who, enum vt_debt_act act)
+{
+    return SEND(who, DEBT_SETTLE, debt_settle, act, box.people[USER], 1);
+}
+
+static uint64_t debt(void)
+{
+    struct vt_deposit_debt entry = {0};
+
+    (void)vt_deposit_debt_get(box.state, &toy, &box.people[USER], 1, &entry);
+    return entry.amount.lo;
+}
+
+/* The customer has passed 700 of 1,000 to the first governor. */
+static void begin_with_debt(void)
+{
+    begin_checked(VT_MODEL_COINS);
+    box.rules->version = VT_RULES_DEBTS;
+    deposit("spent", 1000);
+    give(0, 700);
+    pause_by_operators();
+    EXPECT("done", undo(1));
+    ck_assert(balance(USER) == 0 && debt() == 700 && asset().held.lo == 0);
+    EXPECT("debts_uncovered", SEND(0, CUSTODY_RESUME, custody_resume, toy, 0));
+}
+
+START_TEST(a_debt_is_collected_or_covered_and_then_owed_to_the_creditor)
+{
+    begin_with_debt();
+    EXPECT("no_funds", settle_debt(FIRST, VT_DEBT_COLLECT));
+    EXPECT("done", SEND(0, TRANSFER, transfer, box.people[USER], toy, {200, 0},
+                        vt_view_str("")));
+    EXPECT("done", settle_debt(FIRST, VT_DEBT_COLLECT));
+    EXPECT("no_funds", settle_debt(1, VT_DEBT_COVER));
+    EXPECT("done", settle_debt(0, VT_DEBT_COVER));
+    EXPECT("no_debt", settle_debt(0, VT_DEBT_COVER));
+    ck_assert(balance(USER) == 0 && balance(0) == 0 && debt() == 500);
+    resume();
+    deposit("spent", 1000);
+    ck_assert(balance(USER) == 500 && balance(0) == 500 && debt() == 0);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_deposit_that_is_mined_again_pays_its_debt_during_the_pause)
+{
+    begin_with_debt();
+    deposit("spent", 1000);
+    ck_assert(balance(USER) == 0 && debt() == 0 && asset().delayed.lo == 300);
+    EXPECT("asset_paused",
+           SEND(USER, DEPOSIT_RELEASE, deposit_release, box.people[USER], 2));
+    resume();
+    EXPECT("done",
+           SEND(USER, DEPOSIT_RELEASE, deposit_release, box.people[USER], 2));
+    ck_assert(balance(USER) == 300 && balance(0) == 700);
+    vt_box_end(&box);
+}
+END_TEST
+
 START_TEST(a_vote_to_undo_ends_with_its_pause)
 {
     begin_checked(VT_MODEL_COINS);
@@ -302,6 +361,8 @@ void add_repairs(Suite *suite)
         a_spend_that_pays_a_waiting_withdrawal_ends_it,
         what_a_spend_does_not_explain_is_a_loss_to_cover,
         a_vote_to_undo_ends_with_its_pause,
+        a_debt_is_collected_or_covered_and_then_owed_to_the_creditor,
+        a_deposit_that_is_mined_again_pays_its_debt_during_the_pause,
         recent_deposits_and_payouts_are_kept_for_seven_days};
     TCase *models = tcase_create("undone");
 

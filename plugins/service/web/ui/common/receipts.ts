@@ -245,6 +245,8 @@ const chinese: Record<Code, string> = {
   dust: '金额低于该资产的最低金额',
   low_outside_fee: '手续费上限低于该资产的提现手续费，或未高于当前上限',
   daily_limit: '已达到该资产的每日限额，请减少金额，或在 UTC 00:00 之后重试',
+  no_debt: '该充值没有这样的欠款',
+  debts_uncovered: '被撤销的充值留下的欠款尚未追收或代偿，该资产的储备不足',
   no_payout: '该提现不存在，或已过了这一步',
   vault_short: '金库当前的可用资金不足',
   reported: '该事项已报告或已结算',
