@@ -17,8 +17,8 @@ applications:
   code: 1001
   since: 2
   ledger: application
-  kinds: [48, 49, 50, 134]
-  tags: {application: [5, 6, 7, 8, 203, 204]}
+  kinds: [48, 49, 50, 134, 222]
+  tags: {asset: [246], application: [5, 6, 7, 8, 203, 204]}
 rates:
   code: 1002
   since: 2

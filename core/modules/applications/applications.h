@@ -36,4 +36,8 @@ enum vt_app_state vt_app_find(struct vt_ledger_store *store,
 void vt_app_set_current(struct vt_exec *x, struct vt_application *app,
                         uint32_t number);
 
+/* The id of a hold of prepaid use is its application's name, padded with zeros.
+ * Returns that name, which borrows from the id. */
+struct vt_view vt_prepaid_hold_name(const struct vt_hash *id);
+
 #endif

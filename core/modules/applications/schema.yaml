@@ -7,7 +7,7 @@ help: >-
 ledger: application
 since: 2
 uses: [bank, certificates, contracts, hosting, permissions, ownership]
-hooks: [guard_call, paid_contracts]
+hooks: [guard_call, paid_contracts, holds, list_holds, take_exit]
 limits: {VT_APP_NAME_MAX: 32, VT_APP_TITLE_MAX: 200, VT_APP_CONTRACTS_MAX: 32, VT_APP_EXITS_MAX: 512, VT_APP_VERSIONS_PASSED: 20, VT_USE_COUNT_MAX: 1000000, VT_USE_PERIOD_MAX_MS: 315576000000}
 
 transactions:
@@ -45,6 +45,15 @@ transactions:
       name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, check: vt_chain_name_is_good, help: The application.}
       count: {type: u32, min: 1, max: VT_USE_COUNT_MAX, help: The number of calls or periods.}
       fee_max: {type: amount, format: gas, help: The most that the sender will pay for all of them.}
+  app_refund:
+    help: >-
+      Take back what the sender has paid for unused calls, and for unused time if the application is suspended or retired.
+      As a daily timer, it pays the publisher for the time that has passed, or else refunds the rest of the time.
+    since: 4
+    kind: 222
+    flags: [rehearsed]
+    fields:
+      name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, check: vt_chain_name_is_good, help: The application.}
   app_ownership:
     help: Offer an application to a new owner, withdraw the offer, or accept it. Its contracts and the files of its current and its newest VT_APP_VERSIONS_PASSED versions go with it, except retired contracts and the current bundles of other applications.
     since: 3
@@ -69,7 +78,7 @@ state:
       current: {type: u32, help: The number of its current version; 0 if it is retired.}
       versions: {type: u32, help: The number of its versions.}
       certificate: {type: hash, help: The certificate with which its current version was published or selected. From rule version 3 the one to which its owner is bound counts instead.}
-      earned: {type: amount, format: gas, help: "All use fees paid for it, with the data nodes' share."}
+      earned: {type: amount, format: gas, help: "All use fees that it has earned, with the data nodes' share."}
   app_version: {help: "A version of an application, counted from 1.", ledger: application, tag: 6, domain: VTC/appversion/1, key: {version: u64, name: text}, like: tx_app_publish}
   app_contract:
     help: The application whose current version has this contract.
@@ -89,6 +98,23 @@ state:
     fields:
       calls: {type: u64, help: The calls that are left.}
       until_ms: {type: u64, help: The time until which calls are paid.}
+  prepaid_use:
+    help: What an account has paid for its pass, and the publisher has not earned yet. It covers the end of the pass.
+    since: 4
+    ledger: asset
+    tag: 246
+    domain: VTC/prepaiduse/1
+    key: {account: address, name: text}
+    ordered: true
+    fields:
+      account: {type: address, help: The account.}
+      name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, help: The application.}
+      calls: {type: u64, help: The calls that it covers.}
+      call_funds: {type: amount, format: gas, help: What they cost.}
+      time_ms: {type: u64, help: The time that it covers.}
+      time_funds: {type: amount, format: gas, help: What that costs.}
+      timer_ms: {type: u64, help: When the time is next settled; 0 if there is none.}
+      timer: {type: u64, help: The number of that timer.}
   bundle_user:
     help: An application in the index by current bundle.
     since: 3
@@ -149,6 +175,13 @@ commands:
     args:
       NAME: {read: vt_cli_read_app, help: "the application, or @SUBCHAIN for the one that a subchain's UI template names"}
     example: shop --key alice
+  app refund:
+    send: app_refund
+    help: take back what you have prepaid for an application
+    details: Unused calls come back at any time, and unused time while the application is suspended or retired.
+    args:
+      NAME: {read: vt_cli_read_prepaid_app, help: "the application, or the id that `account holds` shows"}
+    example: shop --key bob
   app transfer-ownership:
     send: app_ownership
     set: {act: offer}
@@ -174,6 +207,7 @@ errors:
   foreign_contract: {code: 126, text: "a contract is not a package that the sender owns, or belongs to another application"}
   app_suspended: {code: 127, text: "the application is suspended: `vtchain app show` gives the reason"}
   use_fee_too_high: {code: 128, text: the use fee is above the most that the sender agreed to pay}
+  nothing_to_refund: {code: 434, text: "the sender has paid for no unused calls of this application, and time is refunded only while it is suspended or retired"}
   exit_removed: {code: 129, text: "the application has an immutable contract, so a version must keep all exit methods and immutable contracts of the current one"}
   use_fee_raised: {code: 238, text: "the application has an immutable contract, so a version can neither raise the use fee nor shorten its period"}
   contract_elsewhere: {code: 314, text: "a third account owns one of the application's contracts; accept the ownership of that contract first"}

@@ -5,8 +5,7 @@
  */
 #include "base/bytes.h"
 #include "config/roles.h"
-#include "modules/applications/internal.h"
-#include "modules/bank/bank.h"
+#include "modules/applications/prepaid.h"
 #include "modules/certificates/certificates.h"
 #include "modules/contracts/contracts.h"
 #include "modules/hosting/hosting.h"
@@ -78,25 +77,7 @@ struct vt_view vt_applications_paid_contracts(struct vt_exec *x,
                : vt_view_of(NULL, 0);
 }
 
-/* All amounts are parts of the price, which the fee has covered. */
-static void distribute(struct vt_exec *x, struct vt_app *app,
-                       struct vt_amount price)
-{
-    struct vt_amount share;
-    struct vt_amount rest;
-
-    vt_exec_spend(x, price);
-    (void)!vt_amount_mul_div(price, app->version.provider_share, 100, &share);
-    (void)!vt_amount_sub(price, share, &rest);
-    (void)!vt_amount_add(rest, vt_hosting_share(x, &app->version.bundle, share),
-                         &rest);
-    (void)vt_bank_credit(x, &app->entry.owner, &vt_asset_gas, rest,
-                         VT_CAUSE(USE_FEE));
-    (void)!vt_amount_add(app->entry.earned, price, &app->entry.earned);
-    vt_application_save(x->store, app->entry.name, &app->entry);
-}
-
-static int has_only_retired_contracts(struct vt_exec *x,
+int vt_app_has_only_retired_contracts(struct vt_exec *x,
                                       const struct vt_app *app)
 {
     struct vt_view list = app->version.contracts;
@@ -123,7 +104,7 @@ uint32_t vt_app_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
         return state == VT_APP_RETIRED ? VT_TX_NO_APPLICATION
                                        : VT_TX_APP_SUSPENDED;
     }
-    if (has_only_retired_contracts(x, &app)) {
+    if (vt_app_has_only_retired_contracts(x, &app)) {
         return VT_TX_RETIRED;
     }
     if (!vt_amount_mul_u64(app.version.use_fee, p->count, &price) ||
@@ -143,16 +124,17 @@ uint32_t vt_app_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
         pass.until_ms = (pass.until_ms > now_ms ? pass.until_ms : now_ms) +
                         p->count * app.version.use_period_ms;
     }
+    vt_prepaid_buy(x, &app, &tx->sender, p->count, price);
     vt_app_pass_save(x->store, &tx->sender, p->name, &pass);
-    distribute(x, &app, price);
     return VT_TX_DONE;
 }
 
 /* ---- calling ------------------------------------------------------------- */
 
 static int use_pass(struct vt_exec *x, const struct vt_address *account,
-                    struct vt_view name)
+                    struct vt_app *app)
 {
+    const struct vt_view name = app->entry.name;
     struct vt_app_pass pass;
 
     vt_app_pass_load(x->store, account, name, &pass);
@@ -167,6 +149,7 @@ static int use_pass(struct vt_exec *x, const struct vt_address *account,
     } else {
         vt_app_pass_save(x->store, account, name, &pass);
     }
+    vt_prepaid_use_call(x, app, account, pass.calls);
     return 1;
 }
 
@@ -219,7 +202,7 @@ const struct vt_refusal *vt_applications_guard_call(
     }
     return vt_amount_is_zero(app.version.use_fee) ||
                    vt_address_eq(caller, &app.entry.owner) ||
-                   use_pass(x, caller, name)
+                   use_pass(x, caller, &app)
                ? NULL
                : &fee;
 }

@@ -6,6 +6,7 @@
 #include "base/bytes.h"
 #include "cli/hooks.h"
 #include "cli/table.h"
+#include "modules/applications/applications.h"
 #include "modules/applications/cli/commands.h"
 #include "modules/applications/cli/release.h"
 #include "modules/contracts/cli/commands.h"
@@ -258,5 +259,20 @@ int vt_cli_read_app(struct vt_cli_form *form, const char *text, void *out)
                             : form->cli->exit_code;
     }
     *(struct vt_view *)out = vt_view_str(name);
+    return 0;
+}
+
+int vt_cli_read_prepaid_app(struct vt_cli_form *form, const char *text,
+                            void *out)
+{
+    struct vt_hash *id = vt_arena_alloc(&form->arena, sizeof *id);
+
+    if (id == NULL) {
+        return vt_cli_no_memory(form->cli);
+    }
+    if (!vt_read_id(text, id)) {
+        return vt_cli_read_app(form, text, out);
+    }
+    *(struct vt_view *)out = vt_prepaid_hold_name(id);
     return 0;
 }

@@ -7,7 +7,12 @@ use-fee-beyond-limit:
   new: vt_amount_cmp(app.version.use_fee, p->fee_max) > 0
   workload: +pay-app
 unpaid-share-lost:
-  file: use.c
+  file: prepaid.c
   old: vt_amount_add(rest, vt_hosting_share(
   new: vt_amount_sub(rest, vt_hosting_share(
-  workload: +pay-app
+  workload: +pay-app,+publish-app
+refund-keeps-the-funds:
+  file: prepaid.c
+  old: "    *funds = vt_amount_u64(0);\n    return refund;"
+  new: "    return vt_amount_u64(0 * refund.lo);"
+  workload: +pay-app,+refund-app

@@ -22,6 +22,9 @@ struct model {
     } terms[VT_LSIM_STEPS_MAX + 1];
     uint32_t versions, current;
     int is_revoked; /* Bob's account */
+    /* What each user had prepaid at the last check, and has paid since. */
+    uint64_t held[VT_LSIM_USERS], paid[VT_LSIM_USERS];
+    uint64_t earned; /* by the last check */
 };
 
 static const char name[] = "shop";
@@ -76,6 +79,27 @@ static void pay(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_APP_PAY, &p);
 }
 
+static void refund(struct vt_lsim_chain *c)
+{
+    const struct vt_view p = vt_view_str(name);
+
+    pay(c);
+    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_APP_REFUND, &p);
+}
+
+static struct vt_prepaid_use prepaid_of(struct vt_lsim_chain *c, uint32_t user)
+{
+    struct vt_prepaid_use use;
+
+    return vt_prepaid_use_load(c->store, &c->actors[user], vt_view_str(name),
+                               &use)
+               ? use
+               : (struct vt_prepaid_use){0};
+}
+
+const struct vt_lsim_generator vt_app_refund_generators[] = {
+    {"refund-app", "by:user count:1|3 limit:5000", .run = refund, .rarity = 2},
+    {0}};
 const struct vt_lsim_generator vt_app_publish_generators[] = {
     {"publish-app", "fee:0|101|999 period:0|2000 exit:yes|no", .run = publish,
      .rarity = 1},
@@ -100,6 +124,12 @@ static void hand_over(struct vt_lsim_chain *c)
         publish_with(c, 0, 0);
     }
     vt_lsim_settle(c);
+    /* The model gives Bob all that the application earns. */
+    for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
+        if (prepaid_of(c, user).time_ms > 0) {
+            return;
+        }
+    }
     if (vt_lsim_enroll(c, VT_BOB) == VT_TX_DONE &&
         vt_lsim_enroll(c, VT_GRACE) == VT_TX_DONE) {
         vt_lsim_hand_over(c, VT_BOB, send_ownership);
@@ -112,7 +142,7 @@ const struct vt_lsim_generator vt_app_ownership_generators[] = {
     {0}};
 
 /* The price is a part of the sender's fee. */
-static void predict_payment(struct vt_lsim_chain *c,
+static void predict_payment(struct vt_lsim_chain *c, const struct vt_tx *tx,
                             const struct vt_tx_app_pay *p)
 {
     const uint64_t price =
@@ -126,9 +156,51 @@ static void predict_payment(struct vt_lsim_chain *c,
             c, "without permission: a revoked publisher earns a use fee on %s",
             c->name);
     }
-    vt_lsim_book(c, NULL, &c->actors[VT_BOB], &vt_asset_gas, price);
+    model_of(c)->paid[vt_address_find(c->actors, VT_LSIM_USERS, &tx->sender)] +=
+        price;
+}
+
+/* What has left the users' prepaid funds was earned or refunded. */
+static void check(struct vt_lsim_chain *c)
+{
+    struct model *m = model_of(c);
+    struct vt_application app;
+    uint64_t gone[VT_LSIM_USERS];
+    uint64_t all_gone = 0;
+    uint64_t earned;
+
+    vt_application_load(c->store, vt_view_str(name), &app);
+    earned = app.earned.lo - m->earned;
+    m->earned = app.earned.lo;
+    vt_lsim_book(c, NULL, &c->actors[VT_BOB], &vt_asset_gas, earned);
     vt_lsim_may_spend(c, &c->actors[VT_BOB], &vt_asset_gas,
-                      price * PROVIDER_SHARE / 100);
+                      earned * PROVIDER_SHARE / 100);
+    for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
+        const struct vt_prepaid_use use = prepaid_of(c, user);
+        const uint64_t held = use.call_funds.lo + use.time_funds.lo;
+
+        gone[user] = m->held[user] + m->paid[user] - held;
+        all_gone += gone[user];
+        vt_lsim_book(c, &c->actors[user], NULL, &vt_asset_gas, m->held[user]);
+        vt_lsim_book(c, NULL, &c->actors[user], &vt_asset_gas, held);
+        vt_lsim_hold(c, (struct vt_lsim_claim){c->actors[user], vt_asset_gas,
+                                               held, "prepaid use", name});
+        m->held[user] = held;
+        m->paid[user] = 0;
+    }
+    if (earned > all_gone) {
+        vt_lsim_violation(c, "unpaid use fee: an application earned one on %s",
+                          c->name);
+        return;
+    }
+    for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
+        const uint64_t refunded = all_gone - earned;
+        const uint64_t most = gone[user] < refunded ? gone[user] : refunded;
+        const uint64_t least = gone[user] > earned ? gone[user] - earned : 0;
+
+        vt_lsim_book(c, NULL, &c->actors[user], &vt_asset_gas, most);
+        vt_lsim_may_spend(c, &c->actors[user], &vt_asset_gas, most - least);
+    }
 }
 
 static void make_current(struct vt_lsim_chain *c, uint32_t number)
@@ -184,7 +256,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 
         make_current(c, p->version);
     } else if (o->kind == VT_TX_APP_PAY) {
-        predict_payment(c, o->payload);
+        predict_payment(c, o->tx, o->payload);
     } else if (names_bob(c, o)) {
         m->is_revoked = o->kind == VT_TX_ACCOUNT_REVOCATION;
     }
@@ -198,10 +270,17 @@ static void drain(struct vt_lsim_chain *c)
     if (model_of(c)->current != 0) {
         (void)vt_lsim_send(c, VT_BOB, VT_TX_APP_SELECT, &p);
     }
+    for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
+        if (prepaid_of(c, user).name.len > 0) {
+            (void)vt_lsim_send(c, (enum vt_lsim_actor)user, VT_TX_APP_REFUND,
+                               &p.name);
+        }
+    }
 }
 
 const struct vt_lsim_part vt_applications_sim = {
     .data_size = sizeof(struct model),
     .ini = "[fees]\napplication = 11\n",
     .predict = predict,
+    .check = check,
     .drain = drain};

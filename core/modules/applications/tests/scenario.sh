@@ -121,8 +121,15 @@ example rewards
 example 'app pay'
 expect 0 vtchain contract call "$counter" add 1 --key bob --use-fee 1 --json
 same "$(json .receipt.fee)" 0.00001 "a call that was bought is not paid again"
+expect 0 vtchain account holds "$(vtchain key address bob)" --json
+same "$(json '.items[] | .kind + " " + .amount')" "prepaid_use 4.5" "the unused calls"
+expect 0 vtchain app refund "$(json '.items[0].id')" --key bob
+refused 1 "no unused calls" vtchain app refund shop --key bob
+example 'app pay'
 example 'app list'
-has "$out" "shop" "5.5"
+has "$out" "shop"
+expect 0 vtchain app show shop --json
+same "$(json .application.earned)" 1 "what two calls have earned"
 
 echo "== upgrade and roll back"
 sed -i 's/this.get() + n/this.get() + 2n * n/' shop/contracts/counter/*.js

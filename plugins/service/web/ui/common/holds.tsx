@@ -33,6 +33,7 @@ const KINDS = {
   stake: ['Stake', '质押'],
   unbonding: ['Unbonding stake', '解押中的质押'],
   rent: ['Deposit for rent', '租金押金'],
+  prepaid_use: ['Prepaid use of an application', '预付的应用费用'],
   move: ['Transfer between chains', '跨链转账'],
   withdrawal: ['Withdrawal', '提现'],
   started_withdrawal: ['Started withdrawal', '已开始的提现'],
@@ -46,6 +47,10 @@ const exitLabel = glossary<keyof typeof KINDS>({
   unbonding: ['The owner can collect it when it has unbonded.', '解押完成后所有者即可取回。'],
   rent: [
     'Erasing the file returns it, less the rent that is due.', '删除文件后退回，扣除应付租金。',
+  ],
+  prepaid_use: [
+    'Unused calls can be refunded, and unused time if the application is suspended or retired.',
+    '未使用的调用次数可随时退款；未使用的时长在应用暂停或下线时退还。',
   ],
   move: [
     'Anybody can complete it, or have it refunded after its deadline or an exit.',

@@ -73,6 +73,7 @@ export const kindLabel = glossary<Kind>({
   app_publish: ['Publish an application', '发布应用'],
   app_select: ['Select a version', '选择应用版本'],
   app_pay: ['Pay for an application', '支付应用费用'],
+  app_refund: ['Refund prepaid use', '退还预付的应用费用'],
   sponsor: ['Sponsor fees', '代付手续费'],
   sponsor_offer: ['Sponsor the fees of named accounts or anybody', '为指定账户或任何人代付手续费'],
   compound: ['Several actions', '组合交易'],

@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_prepaid.c - the publisher earns calls and periods as they are used, and
+ * the rest goes back to their buyer.
+ */
+#include "modules/applications/prepaid.h"
+
+#include "modules/applications/tests/economy.h"
+
+enum { USER_GAS = 1000000, OWNER_GAS = 5000000 };
+
+static void begin_selling(uint64_t use_fee, uint64_t period_ms)
+{
+    struct vt_tx_app_publish p;
+
+    begin_shop(0);
+    h.box.rules->version = VT_RULES_PREPAID_USE;
+    p = terms(use_fee);
+    p.use_period_ms = period_ms;
+    p.provider_share = 0;
+    DONE(publish(p));
+}
+
+static void buy(uint32_t count, uint64_t price,
+                const struct vt_address *sponsor)
+{
+    add_payment(count, price);
+    DONE(send_actions(USER, sponsor));
+    h.box.fee = 0;
+}
+
+static uint32_t refund(void)
+{
+    const struct vt_view name = vt_view_str("shop");
+
+    return submit(USER, VT_TX_APP_REFUND, &name);
+}
+
+static void expect_paid(uint64_t by_user, uint64_t to_owner)
+{
+    ck_assert_uint_eq(USER_GAS - GAS(USER), by_user);
+    ck_assert_uint_eq(GAS(OWNER) - OWNER_GAS, to_owner);
+}
+
+START_TEST(unused_calls_are_refunded_after_a_retirement)
+{
+    begin_selling(100, 0);
+    buy(3, 300, NULL);
+    expect_paid(300, 0);
+    ck_assert_str_eq(use(), "");
+    expect_paid(300, 100);
+    DONE(select_version(OWNER, 0));
+    DONE(refund());
+    expect_paid(100, 100);
+    ck_assert_uint_eq(refund(), VT_TX_NOTHING_TO_REFUND);
+    DONE(select_version(OWNER, 1));
+    REFUSED("UseFee");
+    end();
+}
+END_TEST
+
+START_TEST(calls_that_the_publisher_was_paid_for_are_used_first)
+{
+    begin_selling(100, 0);
+    h.box.rules->version = VT_RULES_PREPAID_USE - 1;
+    buy(1, 100, NULL);
+    h.box.rules->version = VT_RULES_PREPAID_USE;
+    buy(2, 200, NULL);
+    ck_assert_str_eq(use(), "");
+    expect_paid(300, 100);
+    DONE(refund());
+    expect_paid(100, 100);
+    end();
+}
+END_TEST
+
+START_TEST(a_user_cannot_cash_what_a_sponsor_has_bought)
+{
+    begin_selling(100, 0);
+    DONE(submit(
+        OWNER, VT_TX_SPONSOR_OFFER,
+        &(struct vt_tx_sponsor_offer){.budget = AMOUNT(500), .anybody = 1}));
+    buy(2, 200, &h.box.people[OWNER]);
+    ck_assert_uint_eq(refund(), VT_TX_NOTHING_TO_REFUND);
+    ck_assert_str_eq(use(), "");
+    expect_paid(0, 0);
+    end();
+}
+END_TEST
+
+START_TEST(a_period_that_runs_its_course_is_earned)
+{
+    begin_selling(1000, 10 * DAY);
+    buy(1, 1000, NULL);
+    ck_assert_uint_eq(refund(), VT_TX_NOTHING_TO_REFUND);
+    wait_ms(DAY);
+    expect_paid(1000, 100);
+    wait_ms(9 * DAY);
+    expect_paid(1000, 1000);
+    REFUSED("UseFee");
+    end();
+}
+END_TEST
+
+/* The first run claims it, and the second waits for the timer. */
+START_TEST(the_rest_of_a_period_is_refunded_in_a_suspension)
+{
+    begin_selling(1000, 10 * DAY);
+    buy(1, 1000, NULL);
+    wait_ms(3 * DAY);
+    DONE(submit(OWNER, VT_TX_FILE_ERASE, &file_id));
+    if (_i == 0) {
+        DONE(refund());
+    } else {
+        wait_ms(DAY);
+    }
+    expect_paid(300, 300);
+    DONE(store(2, 0));
+    REFUSED("UseFee");
+    end();
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        unused_calls_are_refunded_after_a_retirement,
+        calls_that_the_publisher_was_paid_for_are_used_first,
+        a_user_cannot_cash_what_a_sponsor_has_bought,
+        a_period_that_runs_its_course_is_earned};
+    Suite *suite = suite_create("prepaid use");
+    TCase *loops = tcase_create("cases");
+
+    VT_SUITE_ADD(suite, "rules", tests);
+    tcase_set_timeout(loops, 60);
+    tcase_add_loop_test(loops, the_rest_of_a_period_is_refunded_in_a_suspension,
+                        0, 2);
+    suite_add_tcase(suite, loops);
+    return vt_suite_run(suite);
+}
