@@ -29,6 +29,7 @@
 
 struct vt_chain;
 struct vt_main_chains;
+struct vt_transfer_note;
 
 /* A store opened by the owner: table and handle; closed by the owner after
  * vt_chain_free. */
@@ -174,7 +175,8 @@ enum vt_chain_event_type {
     VT_CHAIN_LANDED = 9,   /* it goes on from a later block, whose state it took
                               over; those between were never FINAL here */
     VT_CHAIN_DROPPED = 10, /* `tx` leaves the mempool, but others may have it */
-    VT_CHAIN_DECIDED = 11  /* the parent lacks the decisions in `payload` */
+    VT_CHAIN_DECIDED = 11, /* the parent lacks the decisions in `payload` */
+    VT_CHAIN_NOTE = 12     /* for another chain of the node; see transfers.h */
 };
 
 struct vt_chain_event {
@@ -195,6 +197,8 @@ struct vt_chain_event {
     const struct vt_tx *tx;     /* DROPPED */
     uint32_t code;              /* DROPPED: why no block could take it */
     struct vt_view payload;     /* DECIDED */
+    /* NOTE: the listener that takes it over sets *note to NULL. */
+    struct vt_transfer_note **note;
 };
 
 /* TRACE events are published only while on. */

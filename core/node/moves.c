@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * moves.c - see moves.h. A note that finds the other chain's inbox full is
- * lost; `vtchain move finish` asks again.
+ * lost. The duty for pending transfers then asks again (chain/transfers.h).
  */
 #include "node/moves.h"
 
@@ -10,6 +10,7 @@
 #include "base/status.h"
 #include "chain/attest.h"
 #include "chain/facts.h"
+#include "chain/transfers.h"
 #include "ledger/module.h"
 #include "modules/moves/moves.h"
 
@@ -69,6 +70,52 @@ void vt_moves_introduce(struct vt_unit *const *units, size_t count,
             vt_attest_successions(chain, &votes);
             post(units[i], vt_chain_post_successions, &votes);
             vt_buf_fini(&votes);
+        }
+    }
+}
+
+void vt_moves_meet_parent(struct vt_unit *const *units, size_t count,
+                          struct vt_chain *chain)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (is_parent_of(units[i], chain)) {
+            vt_chain_meet_parent(chain, vt_chain_id(vt_unit_chain(units[i])));
+        }
+    }
+}
+
+struct transfer_delivery {
+    struct vt_chain *to;
+    struct vt_transfer_note *note;
+};
+
+static void deliver_transfer_note(void *arg)
+{
+    struct transfer_delivery *delivery = arg;
+
+    vt_chain_post_transfer_note(delivery->to, delivery->note);
+    vt_free(delivery);
+}
+
+static void pass_transfer_note(const struct vt_units *units,
+                               struct vt_transfer_note **note)
+{
+    for (size_t i = 0; i < units->count && *note != NULL; i++) {
+        const struct vt_unit *unit = units->list[i];
+        const struct transfer_delivery delivery = {vt_unit_chain(unit), *note};
+        struct transfer_delivery *copy;
+
+        if (!vt_hash_eq(vt_chain_id(delivery.to),
+                        vt_transfer_note_addressee(*note))) {
+            continue;
+        }
+        *note = NULL;
+        copy = vt_memdup(&delivery, sizeof delivery);
+        if (copy == NULL ||
+            vt_runner_post(vt_unit_runner(unit), deliver_transfer_note, copy) !=
+                VT_OK) {
+            vt_transfer_note_free(delivery.note);
+            vt_free(copy);
         }
     }
 }
@@ -277,6 +324,8 @@ void vt_moves_event(struct vt_units *units, const struct vt_chain_event *event)
         on_final(units->list, units->count, event);
     } else if (event->type == VT_CHAIN_DECIDED) {
         relay_decisions(units->list, units->count, event);
+    } else if (event->type == VT_CHAIN_NOTE) {
+        pass_transfer_note(units, event->note);
     } else if (event->type == VT_CHAIN_EPOCH) {
         on_epoch(units->list, units->count, event->chain);
     } else if (event->type == VT_CHAIN_LANDED &&

@@ -20,5 +20,8 @@ void vt_moves_pass_demand(struct vt_units *units, const struct vt_unit *parent,
  * epochs. Call it when either has started. Thread: the subchain's. */
 void vt_moves_introduce(struct vt_unit *const *units, size_t count,
                         const struct vt_chain *chain);
+/* Lets the two look for pending transfers. The same holds for its calls. */
+void vt_moves_meet_parent(struct vt_unit *const *units, size_t count,
+                          struct vt_chain *chain);
 
 #endif

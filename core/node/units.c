@@ -268,6 +268,7 @@ static vt_status visit_on(const struct vt_unit *host,
 static vt_status introduce(struct vt_units *units, struct vt_unit *unit)
 {
     vt_moves_introduce(units->list, units->count, vt_unit_chain(unit));
+    vt_moves_meet_parent(units->list, units->count, vt_unit_chain(unit));
     return VT_OK;
 }
 

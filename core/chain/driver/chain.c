@@ -94,6 +94,7 @@ static void on_final(struct vt_chain *chain, struct vt_block *block)
     vt_decisions_show(&chain->duties);
     vt_kept_states_note(&chain->duties.moves.kept, block, chain->ctx.tip.state);
     vt_checkpoints_note(&chain->duties, block);
+    vt_transfers_note_block(&chain->duties, block);
     vt_snapshot_note(&chain->sync);
     vt_rejoin_publish(chain);
 }
@@ -129,6 +130,7 @@ static void follow_duties(struct vt_chain *chain)
     vt_successions_follow(&chain->duties);
     vt_moves_follow(&chain->duties);
     vt_anchors_send(&chain->duties);
+    vt_transfers_follow(&chain->duties);
 }
 
 static void on_published(struct vt_chain *chain)
@@ -228,6 +230,7 @@ void vt_chain_free(struct vt_chain *chain)
     vt_moves_fini(&chain->duties);
     vt_successions_fini(&chain->duties);
     vt_anchors_fini(&chain->duties);
+    vt_transfers_fini(&chain->duties.transfers);
     vt_checkpoints_fini(&chain->duties);
     vt_epochs_fini(&chain->epochs);
     vt_ctx_fini(&chain->ctx);
@@ -575,6 +578,20 @@ void vt_chain_post_confirmation(struct vt_chain *chain,
                                 struct vt_view confirmation)
 {
     vt_moves_confirm(&chain->duties, confirmation);
+}
+
+void vt_chain_post_transfer_note(struct vt_chain *chain,
+                                 struct vt_transfer_note *note)
+{
+    vt_transfers_receive(&chain->duties, note);
+}
+
+void vt_chain_meet_parent(struct vt_chain *chain, const struct vt_hash *parent)
+{
+    if (vt_ctx_is_open(&chain->ctx)) {
+        vt_transfers_meet_parent(&chain->duties, parent);
+        vt_ctx_leave(&chain->ctx);
+    }
 }
 
 void vt_attest_on_demand(struct vt_chain *chain,

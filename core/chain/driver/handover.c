@@ -153,6 +153,7 @@ static void announce(struct vt_chain *chain)
                    vt_rules_version(chain->epochs.current->rules));
     VT_CTX_LOG(&chain->ctx, VT_LOG_INFO, "%s", text);
     vt_ctx_publish(&chain->ctx, &event);
+    vt_transfers_note_epoch(&chain->duties);
 }
 
 static void start(struct vt_chain *chain)

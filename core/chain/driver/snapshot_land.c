@@ -64,6 +64,7 @@ static void stand(struct vt_chain *chain, struct vt_landing *l,
     vt_mempool_expire(chain->intake.pool, l->height + 1, point->tip.time_ms);
     vt_submit_drop_used_requests(&chain->intake);
     vt_decisions_show(&chain->duties);
+    vt_transfers_note_jump(&chain->duties);
 }
 
 static void announce(struct vt_chain *chain)

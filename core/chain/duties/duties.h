@@ -7,6 +7,7 @@
 #define VT_CHAIN_DUTIES_DUTIES_H
 
 #include "chain/duties/attestations.h"
+#include "chain/duties/transfers.h"
 #include "chain/facts.h"
 #include "chain/pipeline/pipeline.h"
 #include "modules/moves/exit.h"
@@ -123,6 +124,7 @@ struct vt_duties {
     struct vt_evidence_book evidence;
     struct vt_anchors anchors;
     struct vt_moves moves;
+    struct vt_transfers transfers;
     struct vt_successions *successions;
     size_t succession_count, succession_cap;
     struct vt_checkpoints checkpoints;

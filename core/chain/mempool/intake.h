@@ -185,6 +185,11 @@ uint32_t vt_say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
 /* With the minimum fee. */
 uint32_t vt_say_paid(struct vt_intake *in, uint16_t kind,
                      struct vt_view payload);
+/* Without a fee and under a request id, so that any number can wait, and hold
+ * up nothing else. It does nothing if one with this id waits, or if the ledger
+ * would refuse it. The caller sets its own time to repeat it. */
+void vt_say_request(struct vt_intake *in, uint16_t kind, struct vt_view payload,
+                    const struct vt_hash *request_id);
 /* Returns VT_TX_DONE if the ledger would take this from the node without a fee,
  * or else its reason. */
 uint32_t vt_say_rehearse(const struct vt_intake *in, uint16_t kind,

@@ -9,10 +9,14 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "chain/mempool/intake.h"
+#include "ledger/request.h"
 #include "modules/bank/bank.h"
+#include "wire/request_queue.h"
 
 /* A transaction can leave the mempool without a block, so a timer is needed. */
 #define RECHECK_NS (1000 * VT_MS)
+/* Votes wait behind the requests that an external signer has to sign. */
+#define SIGNING_MAX 16u
 
 void vt_say_within(struct vt_intake *in, uint64_t delay_ns)
 {
@@ -111,17 +115,25 @@ static uint32_t sign_externally(struct vt_intake *in, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
+static vt_status encode(const struct vt_intake *in, struct vt_tx *tx,
+                        struct vt_buf *out)
+{
+    const struct vt_signer *signer = in->ctx->args.signer;
+
+    tx->version = vt_tx_has_request_id(tx) ? VT_TX_VERSION_3 : VT_TX_VERSION;
+    tx->chain_id = in->ctx->chain_id;
+    tx->scheme = (uint8_t)signer->scheme->code;
+    tx->pk = signer->pk;
+    return vt_tx_encode_unsigned(tx, out);
+}
+
 static uint32_t sign_and_submit(struct vt_intake *in, struct vt_tx *tx)
 {
     const struct vt_signer *signer = in->ctx->args.signer;
     struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
     uint32_t code;
 
-    tx->version = VT_TX_VERSION;
-    tx->chain_id = in->ctx->chain_id;
-    tx->scheme = (uint8_t)signer->scheme->code;
-    tx->pk = signer->pk;
-    if (vt_tx_encode_unsigned(tx, &raw) == VT_OK && signer->external != NULL) {
+    if (encode(in, tx, &raw) == VT_OK && signer->external != NULL) {
         code = sign_externally(in, tx, vt_buf_view(&raw));
     } else {
         in->own.code = VT_TX_DONE;
@@ -216,6 +228,78 @@ uint32_t vt_say_paid(struct vt_intake *in, uint16_t kind,
 
     return say(in, tx, 0);
 }
+
+/* ---- requests ------------------------------------------------------------ */
+
+/* Losing the race against another sender is usual. */
+static void on_request_submitted(void *ctx, const struct vt_hash *id,
+                                 uint32_t code, const char *text)
+{
+    const struct vt_intake *in = ctx;
+
+    (void)id;
+    if (code != VT_TX_DONE) {
+        VT_CTX_LOG(in->ctx, VT_LOG_DEBUG,
+                   "a request of this node was refused: %s", text);
+    }
+}
+
+static void on_request_signed(void *owner, uint64_t token, vt_status status,
+                              const struct vt_sign_request *request,
+                              struct vt_view signature)
+{
+    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+
+    (void)token;
+    (void)vt_buf_put(&raw, request->message.ptr, request->message.len);
+    if (status == VT_OK && vt_tx_append_sig(&raw, signature) == VT_OK) {
+        vt_submit(owner, vt_buf_view(&raw), 1, on_request_submitted, owner);
+    }
+    vt_buf_fini(&raw);
+}
+
+static void sign_request(struct vt_intake *in, struct vt_buf *raw)
+{
+    const struct vt_signer *signer = in->ctx->args.signer;
+    const struct vt_sign_request request = {.purpose = VT_SIGN_TRANSACTION,
+                                            .message = vt_buf_view(raw)};
+    struct vt_signing *signing;
+
+    if (signer->external == NULL) {
+        if (vt_signer_sign_tx(signer, raw, NULL) == VT_OK) {
+            vt_submit(in, vt_buf_view(raw), 1, on_request_submitted, in);
+        }
+    } else if (in->ctx->signing.count < SIGNING_MAX &&
+               (signing = vt_signing_new(in->ctx, &request, on_request_signed,
+                                         in)) != NULL) {
+        vt_sign_queue_add(signing, 0);
+    }
+}
+
+void vt_say_request(struct vt_intake *in, uint16_t kind, struct vt_view payload,
+                    const struct vt_hash *request_id)
+{
+    const struct vt_exec_block next = vt_intake_next_block(in);
+    struct vt_tx tx = {.guard = VT_GUARD_RANDOM_ID,
+                       .request_id = *request_id,
+                       .expires_ms = (uint64_t)next.time_ms +
+                                     VT_RANDOM_ID_LIFETIME_MS / 2,
+                       .sender = vt_say_address(in),
+                       .kind = kind,
+                       .payload = payload};
+    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+
+    vt_request_queue(&tx.sender, request_id, &tx.request_queue);
+    if (vt_mempool_at(in->pool, vt_tx_queue(&tx), 0) == NULL &&
+        encode(in, &tx, &raw) == VT_OK &&
+        vt_ledger_waives_fee(vt_epochs_rules(in->epochs), in->ctx->tip.state,
+                             &next, &tx) == VT_TX_DONE) {
+        sign_request(in, &raw);
+    }
+    vt_buf_fini(&raw);
+}
+
+/* ---- questions ----------------------------------------------------------- */
 
 struct vt_address vt_say_address(const struct vt_intake *in)
 {

@@ -283,11 +283,37 @@ uint32_t vt_move_admit(struct vt_exec *x, const struct vt_tx *tx,
     return vt_move_check(x, tx, p, &moved);
 }
 
+/* Whether the sender is among the validators who complete transfers with that
+ * chain. They can attest without a fee anyway. */
+static int is_relayer(struct vt_exec *x, const struct vt_tx *tx,
+                      const struct vt_tx_move *p)
+{
+    return x->rules->version >= VT_RULES_RELAYS &&
+           (x->rules->is_subchain ? vt_is_validator(&x->block.now, &tx->sender)
+                                  : vt_is_attester(x, &p->chain, &tx->sender));
+}
+
+/* Several validators may send the same proof. Even on a chain without fees,
+ * those that come too late stay out of blocks and of the accounts' histories.
+ */
+uint32_t vt_moves_screen(struct vt_exec *x, const struct vt_tx *tx,
+                         const void *payload)
+{
+    const struct vt_tx_move *p = payload;
+
+    return tx->kind == VT_TX_MOVE && p != NULL &&
+                   (p->act == VT_MOVE_CLAIM || p->act == VT_MOVE_RETURN) &&
+                   vt_amount_is_zero(tx->fee) && is_relayer(x, tx, p) &&
+                   vt_move_admit(x, tx, p) != VT_TX_DONE
+               ? VT_TX_FEE_TOO_LOW
+               : VT_TX_DONE;
+}
+
 uint32_t vt_move_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
                            const struct vt_tx_move *p)
 {
     return (vt_move_is_send(p) && !vt_move_route_is_free(x, tx, p)) ||
-                   p->act == VT_MOVE_SHOW
+                   (p->act == VT_MOVE_SHOW && !is_relayer(x, tx, p))
                ? VT_TX_FEE_TOO_LOW
                : vt_move_admit(x, tx, p);
 }

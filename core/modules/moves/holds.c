@@ -15,8 +15,8 @@
 
 static const struct vt_hold_kind move = {
     "move", VT_HOLD_BY_NUMBER, "move finish {id} --to-chain {peer}",
-    "Anybody can complete it until its deadline, and have it refunded after "
-    "that."};
+    "The validators complete it, or refund it after its deadline. Anybody "
+    "else can do so too, and must under rule version 3."};
 
 static const struct vt_hold_kind deposit_to_closed = {
     "move", VT_HOLD_BY_NUMBER, "exit claim {peer} {owner}",

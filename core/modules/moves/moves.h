@@ -13,6 +13,8 @@
 #define VT_RULES_KEYED_MOVES 3u
 /* From this version on, every chain learns of a new key or a restriction. */
 #define VT_RULES_DECISIONS 4u
+/* Validators complete and refund transfers. */
+#define VT_RULES_RELAYS 4u
 
 /* Bits of vt_moved.flags. */
 #define VT_MOVED_RETURNED 1u

@@ -14,7 +14,7 @@ help: >-
   Its validators name the parent, and the issuers of what the parent passes on, in attestations of height 1 whose
   `chain` is H("VTC/fact/1", kind, subject) and whose `state` is the value.
 uses: [bank, governance, subchains]
-hooks: [configure, defer_archive, label_asset, list_holds, check_rules]
+hooks: [configure, screen, defer_archive, label_asset, list_holds, check_rules]
 limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16, VT_SUCCESSION_WINDOW: 16, VT_SUBCHAIN_GOVERNORS_MAX: 64,
   VT_RECOVERY_POINTS_MAX: 256, VT_CONTROLLED_MOVE_MS_MAX: 604800000}
 
@@ -41,6 +41,7 @@ transactions:
     help: >-
       Take one step of a cross-chain transfer. A valid vouch, claim or return is free. From rule version 3,
       `send_any_key` is a `send` that arrives whichever key rules the recipient on the other chain.
+      From rule version 4, the subchain's validators send the claims and returns, and their `show` is free.
     kind: 21
     hooks: [admit, waive_fee]
     fields:
@@ -541,7 +542,7 @@ errors:
   exit_key_unproven: {code: 349, text: "the claim lacks a key proof, or another key or the asset's controls keep this withdrawal from its recipient; the recipient can run `vtchain account rotate` here or ask the issuer, and the sender can take it back with `vtchain exit claim`"}
   chain_not_approved: {code: 345, text: "the asset has controls, and its issuer has not approved the destination; ask the issuer for `vtchain asset approve-chain`"}
   move_too_long: {code: 346, text: "a transfer of an asset with controls must end within 7 days; give a shorter --within"}
-  move_undeliverable: {code: 237, text: "the recipient has no key and no contract, or is a retired contract; after the transfer's deadline, `vtchain move finish` refunds it"}
+  move_undeliverable: {code: 237, text: "the recipient has no key and no contract, or is a retired contract; the transfer is refunded after its deadline"}
   not_member: {code: 60, text: only a chain's validators may attest to its state}
   vouched: {code: 61, text: sender has already attested this height or a higher one}
   not_vouched: {code: 62, text: that height lacks attestations from a quorum of the validators}

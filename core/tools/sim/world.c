@@ -185,6 +185,7 @@ static void hear(struct sim_node *node, const struct vt_chain_event *event)
         break;
     case VT_CHAIN_DROPPED:
     case VT_CHAIN_DECIDED:
+    case VT_CHAIN_NOTE:
         break;
     case VT_CHAIN_ALARM:
         vt_sim_say(c, "%s ALARM %s", node->name, event->text);

@@ -172,27 +172,7 @@ expect 0 vtchain account recover "$carol" edwards --key bob
 until_true 20 vtchain account accept --account "$carol" --key edwards
 refused not_signer tx send "$bob" 1 --key spare
 expect 0 vtchain tx send "$bob" 1 --key edwards
-refused bad_scheme move send "$bob" 1 --to-chain silver --key edwards
-has "$out" "nothing was sent"
-
-# A transfer can be finished after later ones have gone to another subchain.
-# finish_after NUMBER COUNT KEY: that many later transfers come before `move finish`.
-finish_after()
-{
-    expect 0 vtchain move send "$bob" 1 --to-chain silver --key alice --dry-run
-    expect 0 vtchain tx submit "$out"
-    for _ in $(seq "$2"); do
-        expect 0 vtchain move send "$bob" 1 --to-chain gold --key alice
-    done
-    expect 0 vtchain move list --to-chain silver --json
-    same "$(json '[.[-2:][].state] | join(" ")')" "arrived pending" "the states"
-    expect 0 vtchain move finish "$1" --to-chain silver --key "$3" --timeout 60s
-    has "$out" arrived
-}
-# This key has no gas, so it needs the state that was attested already.
-finish_after 1 1 third
-# The node has dropped that state by now.
-finish_after 2 16 alice
+expect 0 vtchain move send "$bob" 1 --to-chain silver --key edwards
 
 # Transfers that were signed before their recipient replaced its key.
 sed 's/= gold/= zinc/' gold.ini >zinc.ini
@@ -213,7 +193,7 @@ has "$out" arrived
 
 # Nothing crosses to the other key, and no rotation is advised.
 expect 0 vtchain tx submit "$to_silver"
-for command in "finish 3" "send $client 1"; do
+for command in "finish 2" "send $client 1"; do
     expect 1 sh -c "vtchain move $command --to-chain silver --key alice"
     has "$err" "somebody else's key rules there"
     same "$(echo "$err" | grep -c 'rotate\|completes')" 0 "the advice of move $command"

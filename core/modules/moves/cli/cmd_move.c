@@ -55,6 +55,8 @@ static int vt_cmd_move_finish(struct vt_cli *cli)
         return cli->exit_code;
     }
     code = vt_journey_open(cli, &j);
+    code =
+        code != 0 ? code : vt_cli_move_is_relayed(cli, from, to, &j.is_relayed);
     j.closed = closed;
     if (code != 0) {
         if (closed != NULL) {
@@ -189,6 +191,7 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
     j->from_id = leg->from_id;
     j->to_id = leg->to_id;
     j->until_ms = p.until_ms;
+    j->is_relayed = leg->is_relayed;
     if (vt_journey_is_number_used(cli, j, &is_number_used) != 0) {
         return cli->exit_code;
     }
@@ -293,8 +296,8 @@ static int check_recipient_key(struct vt_cli *cli,
     return 0;
 }
 
-/* --key also signs the claim on the destination, for its account or, as
- * vt_journey_send does, for its own address. */
+/* Unless the validators do, --key must sign the claim on the destination, for
+ * its account or, as vt_journey_send does, for its own address. */
 static int check_claim_key(struct vt_cli *cli, const char *chain)
 {
     const char *name = vt_cli_text(cli, "key");
@@ -334,7 +337,8 @@ static int check_keys(struct vt_cli *cli, const struct vt_move_legs *legs,
     int code = check_own_key(cli, legs, to);
 
     for (size_t i = 0; code == 0 && i < legs->count; i++) {
-        code = check_claim_key(cli, legs->at[i].to);
+        code =
+            legs->at[i].is_relayed ? 0 : check_claim_key(cli, legs->at[i].to);
     }
     return code != 0 ? code : check_recipient_key(cli, legs, to);
 }
@@ -534,8 +538,9 @@ const struct vt_cli_command vt_cli_move_commands[] = {
          "asset labelled SYMBOL@CHAIN. The way between two "
          "subchains leads through your own account on their parent. "
          "Sending it back burns that asset and "
-         "unlocks the original. The subchain's validators attest each "
-         "transfer. A transfer that times out is refunded, and the command "
+         "unlocks the original. The subchain's validators complete each "
+         "transfer, even if this command ends early. One that times out is "
+         "refunded, and the command "
          "then fails. The node must run both chains, and the subchain must be "
          "registered (`chain create`).",
      .args = {ARG("TO", "recipient's address on the destination chain"),
@@ -558,8 +563,10 @@ const struct vt_cli_command vt_cli_move_commands[] = {
     {.path = "move finish",
      .summary = "complete a pending cross-chain transfer, or refund it after "
                 "its timeout",
-     .details = "Any account can do this. It pays a fee only if it must ask "
-                "for a new attestation.",
+     .details =
+         "The validators do this by themselves, unless one of the chains "
+         "has rule version 3. Any account can do it, and pays a fee "
+         "only if it must ask for a new attestation.",
      .args = {ARG("NUMBER", "transfer number from `move list`")},
      .options = {TX_OPTIONS, TO_CHAIN},
      .example = "vtchain move finish 3 --to-chain gold --key alice",

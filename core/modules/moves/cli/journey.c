@@ -301,6 +301,20 @@ static int step(struct vt_cli *cli, struct vt_journey *j)
                : code;
 }
 
+/* Whether only this key's help has failed, which the validators do not need. */
+static int can_wait(const struct vt_cli *cli, const struct vt_journey *j)
+{
+    static const char *const codes[] = {"not_signer", "bad_scheme",
+                                        "no_fee_funds", "may_not_transact"};
+
+    for (size_t i = 0; j->is_relayed && i < sizeof codes / sizeof *codes; i++) {
+        if (strcmp(cli->code, codes[i]) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 /* The node keeps few states, so transfers to other chains may have displaced
  * the one that was attested for this transfer. Asking costs a fee, and a key
  * that cannot pay it may still succeed by waiting. */
@@ -368,8 +382,7 @@ int vt_journey_add_details(struct vt_cli *cli, const struct vt_journey *j,
     return vt_cli_report(cli, cli->exit_code, &m);
 }
 
-/* Whatever went wrong, only `move finish` brings the amount further. `number`
- * is how that command is told the transfer. */
+/* `number` is how `move finish` is told the transfer. */
 void vt_journey_advise_finishing(struct vt_cli *cli, const struct vt_journey *j,
                                  const char *number)
 {
@@ -377,18 +390,19 @@ void vt_journey_advise_finishing(struct vt_cli *cli, const struct vt_journey *j,
         !j->is_taken_over && strcmp(cli->code, "move_undeliverable") != 0;
     const int needs_other_key = strcmp(cli->code, "not_signer") == 0 ||
                                 strcmp(cli->code, "bad_scheme") == 0;
-    char text[512];
+    char text[640];
 
     (void)snprintf(
         text, sizeof text,
         "The amount%s%s%s%s has left the account on %s, so do not "
         "send it again; `vtchain move finish %s --chain %s "
-        "--to-chain %s` %s%srefunds it after its deadline",
+        "--to-chain %s` %s%srefunds it after its deadline%s",
         j->cargo != NULL ? " of " : "",
         j->cargo != NULL ? j->cargo->amount : "", j->cargo != NULL ? " " : "",
         j->cargo != NULL ? j->cargo->asset.label : "", j->from, number, j->from,
         j->to, needs_other_key ? "with another account's key " : "",
-        can_arrive ? "completes the transfer, or " : "");
+        can_arrive ? "completes the transfer, or " : "",
+        j->is_relayed ? ". The validators also do that by themselves" : "");
     vt_journey_advise(cli, text);
 }
 
@@ -473,7 +487,8 @@ int vt_journey_finish(struct vt_cli *cli, struct vt_journey *j, int must_arrive)
         }
         code = step(cli, j);
         vt_sleep_ms(LOOK_MS);
-        if (code == 0) {
+        if (code == 0 || can_wait(cli, j)) {
+            vt_cli_forget_error(cli);
             code = look(cli, j, &end);
         }
     }

@@ -27,6 +27,7 @@ struct vt_journey {
     const struct vt_cargo *cargo;     /* NULL in `move finish` */
     const struct vt_address *sender;  /* NULL if it is not known */
     int is_sent;                      /* The amount has left `from`. */
+    int is_relayed;     /* The validators take it to its end too. */
     int is_taken_over;  /* A third key rules the recipient on `to`. */
     const char *closed; /* `from` or `to`, if that is known to be closed */
     /* For a route of several legs: */

@@ -20,6 +20,7 @@
 struct chain {
     char name[VT_CHAIN_NAME_MAX + 1], parent[VT_CHAIN_NAME_MAX + 1];
     struct vt_hash id;
+    uint64_t rules;
 };
 
 static int ask_chain(struct vt_cli *cli, const char *name, struct chain *out)
@@ -34,9 +35,31 @@ static int ask_chain(struct vt_cli *cli, const char *name, struct chain *out)
     (void)snprintf(out->name, sizeof out->name, "%s", name);
     (void)snprintf(out->parent, sizeof out->parent, "%s",
                    vt_json_text_or(status, "parent", ""));
+    out->rules = vt_json_u64_or(status, "rules", 0);
     return vt_json_get_hash(status, "chain_id", &out->id, &err) == VT_OK
                ? 0
                : vt_cli_bad_answer(cli, "chain.status", &err);
+}
+
+static int is_relayed(const struct chain *from, const struct chain *to)
+{
+    return from->rules >= VT_RULES_RELAYS && to->rules >= VT_RULES_RELAYS &&
+           (strcmp(from->parent, to->name) == 0 ||
+            strcmp(to->parent, from->name) == 0);
+}
+
+int vt_cli_move_is_relayed(struct vt_cli *cli, const char *from, const char *to,
+                           int *out)
+{
+    struct chain source = {0};
+    struct chain destination = {0};
+
+    if (ask_chain(cli, from, &source) != 0 ||
+        ask_chain(cli, to, &destination) != 0) {
+        return cli->exit_code;
+    }
+    *out = is_relayed(&source, &destination);
+    return 0;
 }
 
 static int name_source(struct vt_cli *cli, const char *id,
@@ -118,6 +141,7 @@ int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
     is_routed = !vt_hash_eq(&here.id, &end.id);
     for (out->count = 0; out->count < VT_MOVE_LEGS_MAX;) {
         struct vt_move_leg *leg = &out->at[out->count++];
+        const struct chain source = here;
         const int is_subchain = here.parent[0] != '\0';
         int is_last;
 
@@ -138,6 +162,7 @@ int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
             return cli->exit_code;
         }
         leg->to_id = here.id;
+        leg->is_relayed = is_relayed(&source, &here);
         if (is_last) {
             return 0;
         }

@@ -17,6 +17,7 @@ struct vt_move_leg {
     struct vt_hash from_id, to_id;
     struct vt_hash asset; /* its id on `from` */
     int is_free;          /* an arrival has earned it a free send */
+    int is_relayed;       /* as vt_cli_move_is_relayed() tells */
 };
 
 struct vt_move_legs {
@@ -24,7 +25,10 @@ struct vt_move_legs {
     size_t count;
 };
 
-/* Returns 0 or an exit code. */
+/* Returns 0 or an exit code, as does the next. *out is 1 if the validators
+ * complete and refund the transfers between these chains by themselves. */
+int vt_cli_move_is_relayed(struct vt_cli *cli, const char *from, const char *to,
+                           int *out);
 int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
                      const struct vt_hash *asset, struct vt_move_legs *out);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * steps.c - the cross-chain transfers that simulated users send. They relay
- * their proofs as `vtchain move finish` does, from the states that nodes keep.
+ * their proofs as `vtchain move finish` does, and so race the validators.
  */
 #include "modules/moves/moves.h"
 
@@ -12,6 +12,7 @@
 #include "sim/parts.h"
 
 #define DRAIN_DEADLINE_MS 30000u
+#define UNAIDED_MS 120000u /* for a refund, after the deadline */
 #define POLL_MS 100u
 #define POLLS_MAX 100u
 #define CLOSED_RELAYS_MAX 6u /* of one step, in each direction */
@@ -103,8 +104,7 @@ static const struct vt_lsim_move *newest_open(struct vt_lsim_chain *from,
     return NULL;
 }
 
-static void claim_all(struct vt_lsim_chain *from, struct vt_lsim_chain *to,
-                      int is_just_sent)
+void vt_lsim_claim_sent(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
 {
     const struct vt_lsim_move *newest = newest_open(from, to);
     const struct vt_lsim_moves *m = vt_lsim_moves_of(from);
@@ -114,9 +114,6 @@ static void claim_all(struct vt_lsim_chain *from, struct vt_lsim_chain *to,
         return;
     }
     n.height = newest->height;
-    if (!is_just_sent) {
-        ask_for_attestation(&n);
-    }
     if (await_attestation(&n)) {
         for (const struct vt_lsim_move *v = m->moves; v <= newest; v++) {
             if (v->is_open && v->to_chain == to) {
@@ -125,11 +122,6 @@ static void claim_all(struct vt_lsim_chain *from, struct vt_lsim_chain *to,
         }
         vt_lsim_settle(to);
     }
-}
-
-void vt_lsim_claim_sent(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
-{
-    claim_all(from, to, 1);
 }
 
 uint32_t vt_lsim_relay_controls(struct vt_lsim_chain *from,
@@ -193,6 +185,22 @@ static void refund_all(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
     }
 }
 
+/* Waits until the validators have ended every transfer in this direction. */
+static void await_validators(struct vt_lsim_chain *from,
+                             struct vt_lsim_chain *to)
+{
+    const struct vt_lsim_moves *m = vt_lsim_moves_of(from);
+    uint64_t end_ms = vt_lsim_now_ms(from);
+
+    for (uint32_t i = 0; i < m->count; i++) {
+        end_ms = m->moves[i].until_ms > end_ms ? m->moves[i].until_ms : end_ms;
+    }
+    while (newest_open(from, to) != NULL && !from->is_closed &&
+           !to->is_closed && vt_lsim_now_ms(from) < end_ms + UNAIDED_MS &&
+           vt_lsim_wait(from, POLL_MS)) {
+    }
+}
+
 /* ---- generators ---------------------------------------------------------- */
 
 static void move(struct vt_lsim_chain *from, struct vt_lsim_chain *to,
@@ -208,7 +216,7 @@ static void move(struct vt_lsim_chain *from, struct vt_lsim_chain *to,
 
     if (vt_lsim_offer(from, vt_lsim_user(from, "by"), VT_TX_MOVE, &p) ==
         VT_TX_DONE) {
-        claim_all(from, to, 1);
+        vt_lsim_claim_sent(from, to);
     }
 }
 
@@ -251,7 +259,7 @@ static void move_across(struct vt_lsim_chain *c)
         vt_lsim_send(c, by, VT_TX_MOVE, &p) != VT_TX_DONE) {
         return;
     }
-    claim_all(c, c->parent, 1);
+    vt_lsim_claim_sent(c, c->parent);
     p.chain = sibling->id;
     p.to = vt_lsim_address(c, "to");
     if (asset->origin != NULL) {
@@ -260,7 +268,7 @@ static void move_across(struct vt_lsim_chain *c)
         vt_moved_asset(&c->id, &asset->id, &p.asset);
     }
     if (vt_lsim_offer(c->parent, by, VT_TX_MOVE, &p) == VT_TX_DONE) {
-        claim_all(c->parent, sibling, 1);
+        vt_lsim_claim_sent(c->parent, sibling);
     }
 }
 
@@ -387,11 +395,9 @@ const struct vt_lsim_generator vt_move_generators[] = {
 
 /* ---- the drain ----------------------------------------------------------- */
 
-/* Returns 1 if there was anything to send. The users trust all their keys. */
-static int send_home(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
+/* The users trust all their keys. */
+static void send_home(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
 {
-    int has_sent = 0;
-
     for (uint32_t i = 0; i < from->asset_count * VT_LSIM_USERS; i++) {
         const struct vt_lsim_asset *a = &from->assets[i / VT_LSIM_USERS];
         const enum vt_lsim_actor user = i % VT_LSIM_USERS;
@@ -405,27 +411,17 @@ static int send_home(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
 
         if (a->origin != NULL && a->origin->chain == to && p.amount.lo > 0) {
             vt_lsim_post(from, user, VT_TX_MOVE, &p);
-            has_sent = 1;
         }
     }
     vt_lsim_settle(from);
-    return has_sent;
 }
 
+/* Nobody relays a proof, so a transfer that the validators miss is stranded. */
 static void drain_towards(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
 {
-    const struct vt_lsim_moves *m = vt_lsim_moves_of(from);
-
     vt_lsim_refresh(from);
-    claim_all(from, to, send_home(from, to));
-    for (const struct vt_lsim_move *v = m->moves; v < m->moves + m->count;
-         v++) {
-        if (v->is_open && v->to_chain == to &&
-            v->until_ms > vt_lsim_now_ms(from)) {
-            (void)vt_lsim_wait(from, v->until_ms - vt_lsim_now_ms(from) + 1);
-        }
-    }
-    refund_all(from, to);
+    send_home(from, to);
+    await_validators(from, to);
 }
 
 void vt_lsim_moves_drain(struct vt_lsim_chain *c)

@@ -17,18 +17,18 @@ traffic()
         "$VTCHAIN_NODE" "$XDG_DATA_HOME/vtchain/keys" "$@"
 }
 
-# create NAME CONSENSUS [LINE...]: it needs all three validators for a quorum.
+# create NAME CONSENSUS [LINE...]: it needs all three nodes for a quorum.
 create()
 {
     name=$1
     consensus=$2
     shift 2
-    printf '%s\n' '[chain]' "name = $name" "consensus = $consensus" 'rules = 4' \
+    printf '%s\n' '[chain]' "name = $name" "consensus = $consensus" "rules = $rules" \
         "genesis_time = $(($(date +%s) - 60))000" '[governors]' "alice = $alice" \
         '[economy]' 'token = GLD' 'gas = GLG' 'token_supply = 2000' \
         '[genesis]' "$alice = 1000 GLD" "$carol = 1000 GLD" "$@" >"$name.ini"
     require vtchain chain create "$name" --genesis "$name.ini" --key alice \
-        --validators 'node1; node2; node3'
+        --validators "node1; node2; node3$absent"
     for n in 1 2 3; do
         eventually 60 on_node "$n" chain status "$name" || finish
     done
@@ -49,6 +49,14 @@ has_sent()
     vtchain move list --chain "$1" --to-chain "$2" --json | satisfies 'length > 32'
 }
 
+# has_delivered CHAIN: Carol's only transfer to `manual` may stay.
+# shellcheck disable=SC2317
+has_delivered()
+{
+    vtchain account holds "$carol" --chain "$1" --json |
+        satisfies 'all(.items[]; .to_chain == "manual")'
+}
+
 make_chain dpos 3 4
 set_option "$net/main.ini" chain fee_min 1
 set_option "$net/main.ini" economy gas_supply 2000
@@ -62,15 +70,19 @@ VTCHAIN_NODE=$(api_of 1)
 export VTCHAIN_NODE
 start_all
 ready 1 2 3 4
+rules=4 absent=
 create fast pbft
 create slow dpos '[consensus.dpos]' 'slot = 1s'
+# An absent validator keeps this one at rules under which only clients deliver.
+rules=3 absent="; away = $(vtchain key show bob --json | jq -r .public_key)"
+create manual pbft
 
 # Transfers that start in the same millisecond have the same deadline. A command
 # completes those that it cannot tell from its own, and no others.
-ends_as arrived send "$bob" 0.00000001 --to-chain fast --request-id first
-require traffic imitate main fast 0
-ends_as arrived send "$bob" 0.00000001 --to-chain fast --request-id first
-expect 0 vtchain move list --to-chain fast --json
+ends_as arrived send "$bob" 0.00000001 --to-chain manual --request-id first
+require traffic imitate main manual 0
+ends_as arrived send "$bob" 0.00000001 --to-chain manual --request-id first
+expect 0 vtchain move list --to-chain manual --json
 same "$(json 'map(.state) | join(" ")')" 'arrived arrived pending pending pending' \
     'transfers with one deadline'
 
@@ -105,13 +117,16 @@ same "$(json .freeze_role)" "$bob" "the officer on the main chain"
 # A claim that cannot succeed is refused at once for its cause, not for its fee.
 expect 0 traffic claim fast main
 same "$out" not_vouched "a claim against a false height"
-vtchain move finish 0 --chain fast --to-chain main --key bob --timeout 60s >rival 2>&1 &
+vtchain move finish 2 --to-chain manual --key bob --timeout 60s >rival 2>&1 &
 rival=$!
-ends_as arrived finish 0 --chain fast --to-chain main
+ends_as arrived finish 2 --to-chain manual
 wait "$rival" || fail "the rival's claim: $(cat rival)"
 
 touch load.stop
 for sender in $senders; do
     wait "$sender" || fail "the traffic ended early: $(cat fast.err main.err)"
 done
+# The validators deliver all that the traffic has left behind.
+eventually 120 has_delivered fast
+eventually 120 has_delivered main
 finish

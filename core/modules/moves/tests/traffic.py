@@ -5,9 +5,11 @@ import sys
 import time
 from pathlib import Path
 
-from vtchain_client import TOKEN, Client, Key, RejectedError, SendOptions
+from vtchain_client import (TOKEN, Client, Key, RejectedError, SendOptions,
+                            format_address)
 from vtchain_client.records import TxMove
 
+KEYLESS = format_address(bytes([0] + [7] * 20))
 NODE, KEYS, ACTION, SOURCE, DESTINATION = sys.argv[1:6]
 source, destination = (Client([f"http://{NODE}"], name)
                        for name in (SOURCE, DESTINATION))
@@ -15,10 +17,10 @@ source_id, destination_id = (client.call("chain.status", {})["chain_id"]
                              for client in (source, destination))
 
 
-def send_one(key_name, seconds):
+def send_one(key_name, seconds, to=None):
     key = Key.load(f"{KEYS}/{key_name}.key")
     until_ms = int((time.time() + seconds) * 1000)
-    source.send(key, TxMove(act="send", chain=destination_id, to=key.address,
+    source.send(key, TxMove(act="send", chain=destination_id, to=to or key.address,
                             asset=TOKEN, amount=1, until_ms=until_ms))
 
 
@@ -30,8 +32,8 @@ def send():
 
 
 def miss():
-    """Prints the number of a transfer whose deadline has passed."""
-    send_one("alice", 10)
+    """Prints the number of a transfer that could not arrive before its deadline."""
+    send_one("alice", 10, KEYLESS)
     row, = source.call("move.list", {"id": destination_id, "count": 1})["items"]
     time.sleep(max(0, row["until_ms"] / 1000 - time.time()))
     print(row["number"])
@@ -64,7 +66,11 @@ def relay():
               prover.call("move.proof", asked | {"arrived": True}),
               prover.call("move.prove_controls", controls)]
     assert [each["height"] for each in proven] == [height] * 3, proven
-    send_claim(height, proven[0]["proof"])
+    try:
+        send_claim(height, proven[0]["proof"])
+    except RejectedError as error:
+        # The ledger checks the proof before it sees that the validators were faster.
+        assert error.code == "move_over", error
     assert destination.call("move.get", first)["arrived"]
 
 

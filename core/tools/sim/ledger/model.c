@@ -6,6 +6,7 @@
 #include "sim/ledger/world.h"
 
 #include "modules/bank/bank.h"
+#include "modules/moves/schema.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -379,9 +380,27 @@ static void begin_epoch(struct lsim_chain *c, const struct vt_chain *node,
     }
 }
 
-void vt_lsim_model_follow(struct lsim_chain *c, struct vt_chain *node,
-                          uint64_t height)
+/* The model must see a transfer leave before it sees it arrive. */
+static void follow_source(struct lsim_world *w, const struct vt_tx *tx)
 {
+    struct vt_tx_move p;
+
+    if (tx->kind != VT_TX_MOVE || vt_tx_move_decode(tx->payload, &p) != VT_OK ||
+        p.act != VT_MOVE_CLAIM) {
+        return;
+    }
+    for (struct lsim_chain *c = w->chains; c < w->chains + w->chain_count;
+         c++) {
+        if (vt_hash_eq(&c->shown.id, &p.chain) && p.height <= c->state_height) {
+            vt_lsim_model_follow(c, p.height);
+        }
+    }
+}
+
+void vt_lsim_model_follow(struct lsim_chain *c, uint64_t height)
+{
+    struct vt_chain *node = c->reader;
+
     while (c->shown.height < height && !vt_lsim_is_over(c->world)) {
         struct vt_block *block;
 
@@ -395,6 +414,7 @@ void vt_lsim_model_follow(struct lsim_chain *c, struct vt_chain *node,
             begin_epoch(c, node, block->header.epoch);
         }
         for (uint32_t i = 0; i < block->header.tx_count; i++) {
+            follow_source(c->world, &block->txs[i]);
             check_once(c, &block->txs[i]);
             follow_tx(c, node, &block->txs[i]);
         }

@@ -186,6 +186,8 @@ static vt_status add_plugins(struct vt_registry *registry, struct vt_err *err)
 vt_status vt_lsim_world_start(struct lsim_world *w, struct vt_err *err)
 {
     vt_buf_init(&w->notes, LSIM_NOTES_MAX);
+    vt_buf_init(&w->transfer_notes, LSIM_NOTES_MAX);
+    vt_rng_init(&w->note_rng, w->scenario->sim.seed);
     w->failed = add_plugins(w->args->registry, err);
     for (uint32_t i = 0; i < LSIM_SLOTS_MAX && w->failed == VT_OK; i++) {
         if ((w->main_chains[i] = vt_main_chains_new()) == NULL) {
@@ -246,4 +248,5 @@ void vt_lsim_world_end(struct lsim_world *w)
         vt_main_chains_free(w->main_chains[i]);
     }
     vt_buf_fini(&w->notes);
+    vt_buf_fini(&w->transfer_notes);
 }

@@ -8,6 +8,7 @@
 
 #include "chain/attest.h"
 #include "chain/facts.h"
+#include "chain/transfers.h"
 #include "modules/moves/moves.h"
 
 #include <inttypes.h>
@@ -17,6 +18,7 @@
 
 #define TICK_NS (20 * VT_SIM_MS)
 #define OUTAGE_MAX_NS (120000 * VT_SIM_MS)
+#define LOST_NOTE_ODDS 8u /* One in so many notes about transfers is lost. */
 
 const char *const vt_lsim_chain_names[] = {"main", "gold", "silver"};
 const char *const vt_lsim_actor_names[] = {"alice", "bob",   "carol", "dave",
@@ -38,6 +40,11 @@ struct note {
     struct vt_address sender;
     struct vt_tx_anchor anchor;
     size_t len;
+};
+
+struct transfer_delivery {
+    uint32_t chain, slot;
+    struct vt_transfer_note *note;
 };
 
 /* ---- messages ------------------------------------------------------------ */
@@ -126,6 +133,7 @@ static void notice_starts(struct lsim_chain *c)
 
             if (node->up && (c->index == 0 || c->index == i)) {
                 introduce(w, node);
+                vt_chain_meet_parent(node->chain, &w->chains[0].shown.id);
             }
         }
     }
@@ -178,6 +186,45 @@ static void pass_demand(struct lsim_chain *to, const struct sim_node *node)
     (void)vt_buf_put(&to->world->notes, &note, sizeof note);
 }
 
+static void pass_transfer_note(struct lsim_world *w,
+                               const struct sim_node *node,
+                               struct vt_transfer_note **note)
+{
+    for (uint32_t i = 0; i < w->chain_count && *note != NULL; i++) {
+        const struct transfer_delivery delivery = {i, node->index, *note};
+
+        if (vt_hash_eq(&w->chains[i].shown.id,
+                       vt_transfer_note_addressee(*note)) &&
+            !w->chains[i].shown.is_closed &&
+            w->chains[i].cluster.nodes[node->index].up &&
+            vt_buf_put(&w->transfer_notes, &delivery, sizeof delivery) ==
+                VT_OK) {
+            *note = NULL;
+        }
+    }
+}
+
+/* These notes carry states, which must not outlive their nodes. So the replies
+ * are delivered before the next event too. */
+static void deliver_transfer_notes(struct lsim_world *w)
+{
+    struct transfer_delivery d;
+
+    for (size_t at = 0; at < w->transfer_notes.len; at += sizeof d) {
+        const struct sim_node *node;
+
+        memcpy(&d, w->transfer_notes.data + at, sizeof d);
+        node = &w->chains[d.chain].cluster.nodes[d.slot];
+        if (node->up && !vt_lsim_is_over(w) &&
+            vt_rng_below(&w->note_rng, LOST_NOTE_ODDS) != 0) {
+            vt_chain_post_transfer_note(node->chain, d.note);
+        } else {
+            vt_transfer_note_free(d.note);
+        }
+    }
+    vt_buf_clear(&w->transfer_notes);
+}
+
 void vt_lsim_on_event(void *ctx, struct sim_node *node,
                       const struct vt_chain_event *event)
 {
@@ -198,6 +245,8 @@ void vt_lsim_on_event(void *ctx, struct sim_node *node,
                 pass_anchors_down(&w->chains[i], node, event->block);
             }
         }
+    } else if (event->type == VT_CHAIN_NOTE) {
+        pass_transfer_note(w, node, event->note);
     } else if (event->type == VT_CHAIN_EPOCH && c->index > 0) {
         introduce(w, node);
     } else if (event->type == VT_CHAIN_ANCHOR) {
@@ -329,6 +378,7 @@ static int run_event(struct lsim_world *w, uint64_t until_ns)
     if (w->notes.len > 0) {
         deliver_notes(w);
     }
+    deliver_transfer_notes(w);
     vt_lsim_take_verdict(next);
     return 1;
 }
@@ -387,24 +437,51 @@ static void release_states(struct lsim_world *w)
 /* Without a reader the run is over, and parts see an empty state. */
 static void read_state(struct lsim_chain *c, const struct sim_node *reader)
 {
-    uint64_t height = c->shown.height;
-
+    c->reader = reader == NULL ? NULL : reader->chain;
+    c->state_height = c->shown.height;
     c->state = reader == NULL ? vt_state_new()
-                              : vt_chain_state(reader->chain, &height);
+                              : vt_chain_state(c->reader, &c->state_height);
     c->shown.rules =
         reader == NULL ? c->cluster.rules : vt_chain_rules(reader->chain);
     vt_store_init(&c->store, c->state, c->shown.id.b);
     if (reader != NULL) {
         c->shown.validators = reader->validators;
-        vt_lsim_model_follow(c, reader->chain, height);
     }
+}
+
+/* Validators complete transfers by themselves, so one chain could show the
+ * arrival of what the other one's reader has not seen leave. */
+static int lags_attestations(const struct lsim_chain *c,
+                             const struct sim_node *reader)
+{
+    const struct lsim_world *w = c->world;
+    int lags = 0;
+
+    /* Only a reader that lacks a final block can lack an attested one. */
+    for (uint32_t i = 0; i < w->chain_count && !lags &&
+                         reader->final_height + 1 < c->cluster.truth_count;
+         i++) {
+        const struct sim_node *other = find_reader(&w->chains[i]);
+        uint64_t height;
+        struct vt_state *state =
+            other == NULL ? NULL : vt_chain_state(other->chain, &height);
+
+        lags = state != NULL && vt_vouched_highest(state, &c->shown.id).height >
+                                    reader->final_height;
+        vt_state_unref(state);
+    }
+    return lags;
 }
 
 static struct lsim_chain *find_unreadable(struct lsim_world *w)
 {
-    for (uint32_t i = 0; i < w->chain_count; i++) {
-        if (w->chains[i].state == NULL && find_reader(&w->chains[i]) == NULL) {
-            return &w->chains[i];
+    for (struct lsim_chain *c = w->chains; c < w->chains + w->chain_count;
+         c++) {
+        const struct sim_node *reader;
+
+        if (c->state == NULL && ((reader = find_reader(c)) == NULL ||
+                                 lags_attestations(c, reader))) {
+            return c;
         }
     }
     return NULL;
@@ -426,6 +503,9 @@ void vt_lsim_read_states(struct lsim_world *w)
         if (w->chains[i].state == NULL) {
             read_state(&w->chains[i], find_reader(&w->chains[i]));
         }
+    }
+    for (uint32_t i = 0; i < w->chain_count; i++) {
+        vt_lsim_model_follow(&w->chains[i], w->chains[i].state_height);
     }
 }
 

@@ -47,6 +47,8 @@ struct lsim_chain {
     uint8_t was_up[VT_SIM_NODES_MAX]; /* after the last event */
     /* A state must not outlive its node, so it is released while events run. */
     struct vt_state *state;
+    struct vt_chain *reader; /* that has given the state */
+    uint64_t state_height;
     struct vt_ledger_store store;
     void *data[VT_LEDGER_MODULES_MAX];
     /* Sets of what was final: ids, and senders with their request ids. */
@@ -77,6 +79,8 @@ struct lsim_world {
     uint64_t now_ns;
     vt_status failed;    /* the run is void */
     struct vt_buf notes; /* from one chain of a node to another */
+    struct vt_buf transfer_notes;
+    struct vt_rng note_rng; /* chooses those of them that are lost */
     struct lsim_pending pending[LSIM_PENDING_MAX];
     uint64_t request_count, submission_count;
     const struct vt_lsim_step *step; /* the current one */
@@ -145,9 +149,8 @@ struct vt_lsim_count *vt_lsim_count_of(struct lsim_world *w, uint16_t kind);
 
 /* model.c */
 void vt_lsim_model_start(struct lsim_chain *c);
-/* Feeds the model with the node's blocks up to this height. */
-void vt_lsim_model_follow(struct lsim_chain *c, struct vt_chain *node,
-                          uint64_t height);
+/* Feeds the model with the reader's blocks up to this height. */
+void vt_lsim_model_follow(struct lsim_chain *c, uint64_t height);
 /* Returns NULL if the model lacks the account or the asset. */
 struct lsim_funds *vt_lsim_funds_of(struct vt_lsim_chain *c,
                                     const struct vt_address *owner,

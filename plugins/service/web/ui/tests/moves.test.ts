@@ -12,8 +12,8 @@ import {
 test('moves: later transfers do not displace an unfinished one', async (session) => {
   const { network, page } = session;
   const to = await fundedKey(network, 'frequent', '300');
-  await createSubchain(network, 'slow');
-  const { chain_id: chain } = await network.client('slow').call('chain.status', {});
+  await createSubchain(network, 'manual', 3);
+  const { chain_id: chain } = await network.client('manual').call('chain.status', {});
   const key = await Key.parse(readFileSync(network.keyFile('frequent'), 'utf8'));
   // The list has room for ten recent and ten older ones.
   for (let coins = 1n; coins <= 21n; coins++) {
@@ -37,8 +37,8 @@ test('moves: later transfers do not displace an unfinished one', async (session)
   await press(rowOf(1), 'Complete');
   await page.getByRole('dialog').getByText('Ask the validators').waitFor();
   await restore();
-  await confirm(page, 'Ask the validators', 'It has arrived on slow');
-  assert.equal(await network.client('slow').balance(to, 'BVC@main'), '1');
+  await confirm(page, 'Ask the validators', 'It has arrived on manual');
+  assert.equal(await network.client('manual').balance(to, 'BVC@main'), '1');
   await rowOf(11).waitFor();
   assert.equal(await more.count(), 0);
 

@@ -103,7 +103,7 @@ if (PAYMENTS === 0) {
     const dialog = page.getByRole('dialog');
     const nothing = async () => undefined;
     await allowPasskeys(network);
-    await createSubchain(network, 'branch');
+    await createSubchain(network, 'branch', 3);
     await addAuthenticator(page);
     await openWallet(session);
     await addAccount(page, 'passkey', 'Tablet', nothing);

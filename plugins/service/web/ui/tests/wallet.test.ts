@@ -13,8 +13,7 @@ import {
 import { encode } from 'uqr';
 import { checkAccessibility, screenshots, test, until } from './support/index.js';
 import {
-  addAccount, choosePassword, confirm, go, look, openWallet, PASSWORD, press, reviewAttestation,
-  save,
+  addAccount, choosePassword, confirm, go, look, openWallet, PASSWORD, press, save,
 } from './wallet.js';
 
 const LEGAL = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
@@ -317,7 +316,7 @@ genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = GLD\nto
   await confirm(page, 'Move 25 BVC to alice on the chain vault.', 'It has arrived on vault');
   await page.getByRole('row', { name: /main → vault.*25 BVC.*Arrived/ }).waitFor();
 
-  // A transfer that nobody has delivered.
+  // The validators deliver a transfer that its sender has left alone.
   const { chain_id: chain } = await network.client('vault').call('chain.status', {});
   const key = await Key.parse(readFileSync(network.keyFile('alice'), 'utf8'));
   const until_ms = BigInt(Date.now() + 3_600_000);
@@ -330,10 +329,8 @@ genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = GLD\nto
     until_ms,
   } as const;
   await network.client().send(key, { kind: 'move', payload });
-  await page.getByText('Under way').waitFor();
+  await page.getByRole('row', { name: /main → vault.* 1 BVC.*Arrived/ }).waitFor();
   await screenshots(page, 'wallet-moves');
-  await reviewAttestation(page, 'Complete');
-  await confirm(page, 'Ask the validators', 'It has arrived on vault');
   await go(page, 'Overview');
   await page
     .getByRole('list', { name: 'Assets on vault' })

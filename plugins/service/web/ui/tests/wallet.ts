@@ -2,6 +2,7 @@
 // A funded wallet for the tests of any page, and a user who answers its requests.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
+import { Key, toHex } from '@vtchain/client';
 import type { BrowserContext, Locator, Page, Route } from 'playwright-core';
 import {
   checkAccessibility, screenshots, until, type Network, type Session,
@@ -153,19 +154,21 @@ export async function reviewPayment(page: Page, to: string, amount: string): Pro
   await press(page, 'Review');
 }
 
-/** Registers a subchain of rule version 3, unless it runs. A node takes eight, so tests share. */
-export async function createSubchain(network: Network, name: string): Promise<void> {
+/** Registers a subchain, unless it runs. A node takes eight, so tests share. */
+export async function createSubchain(network: Network, name: string, rules = 4): Promise<void> {
   if ((await network.client().call('chain.list', {})).some((chain) => chain.name === name)) return;
   const alice = (await network.cli('key', 'address', 'alice', '--subchain')).address as string;
   writeFileSync(
     `${name}.ini`,
-    `[chain]\nname = ${name}\nparent = main\nrules = 4\nconsensus = pbft
+    `[chain]\nname = ${name}\nparent = main\nrules = ${rules}\nconsensus = pbft
 genesis_time = ${Date.now()}\nblock_interval = 100ms\n[exits]\nattest_every = 1s
 [economy]\ntoken = TIN\ntoken_supply = 1000\n[governors]\nalice = ${alice}
 [genesis]\n${alice} = 1000 TIN\n`,
   );
+  // An absent validator keeps the chain at rule version 3, where only clients deliver transfers.
+  const absent = rules === 3 ? `; away = ${toHex(Key.generate().publicKey)}` : '';
   await network.cli('chain', 'create', name, '--genesis', `${name}.ini`, '--key', 'alice',
-    '--validators', 'node1; node2; node3; node4');
+    '--validators', `node1; node2; node3; node4${absent}`);
   await until('the subchain runs', () => network.client(name).call('chain.status', {}));
 }
 

@@ -42,7 +42,7 @@ test('wallet: checks, a free send and claims when subchains close', async (sessi
   const owns = async (address: string) => parseAmount(await network.client().balance(address), 8);
   const move = (...words: string[]) => network.cli('move', 'send', ...words, '--key', 'alice');
   await createSubchain(network, 'slow');
-  await createSubchain(network, 'gone');
+  await createSubchain(network, 'gone', 3);
   await move(holder, '40', '--to-chain', 'slow');
   await move(saver, '20', '--to-chain', 'gone');
   await move(holder, '5', '--chain', 'gone', '--to-chain', 'main', '--asset', 'TIN');

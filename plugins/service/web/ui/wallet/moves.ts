@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Transfers between a subchain and its parent. Whoever wants one to arrive carries the proof.
+// Transfers between a subchain and its parent. The wallet carries their proofs, which is faster
+// than waiting for the validators, and the only way on a chain of rule version 3.
 import {
   fromHex,
   InputError,
@@ -200,6 +201,9 @@ export async function finishMove(start: Move, address: string, timeoutMs = FINIS
     try {
       await carryProof(move, delivery);
     } catch (error) {
+      // The validators may have been faster, and then no error matters.
+      move = await reload(move);
+      if (isOver(move.state)) break;
       throwUnlessPassing(move, error);
       if (isNotFound(error)) misses++;
     }

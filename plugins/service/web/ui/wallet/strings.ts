@@ -289,9 +289,9 @@ export const t = catalogue({
   moveUnknown: ['The transfer may not have arrived yet', '转账可能尚未到达'],
   moveRefused: ['{chain} has not paid the amount out: {reason}.', '{chain} 链未能入账：{reason}。'],
   moveUnfinished: [
-    'The amount has left the sender’s account, so do not send it again. In the list on the Send '
-      + 'page you can complete the transfer later, or refund it after its deadline.',
-    '款项已从付款方账户转出，请勿重复发送。您可以稍后在“转账”页的列表中继续完成，或在截止时间后退回。',
+    'The amount has left the sender’s account, so do not send it again. The list on the Send page '
+      + 'shows when it has arrived or was refunded. If it stays under way, complete it there.',
+    '款项已从付款方账户转出，请勿重复发送。“转账”页的列表会显示是否已到账或已退回；若一直处于进行中，可在该列表中继续完成。',
   ],
   pending: ['Under way', '进行中'],
   overdue: ['Overdue', '已超时'],
