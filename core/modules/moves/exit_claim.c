@@ -14,6 +14,7 @@
 #include "modules/moves/copies.h"
 #include "modules/moves/exit_rules.h"
 #include "modules/moves/keys.h"
+#include "modules/moves/references.h"
 
 /* Nothing tells whose funds a release has paid, so a later proof could pay them
  * again at the expense of others. */
@@ -276,6 +277,7 @@ uint32_t vt_exit_pay(struct vt_exec *x, const struct vt_tx_exit *p,
 {
     const struct vt_exit_payout payout = {
         x->block.height, p->act == VT_EXIT_AWARD ? p->to : p->owner};
+    struct vt_reference reference;
     struct vt_address escrow;
 
     vt_exit_payout_save(x->store, &p->chain, &p->entry, &p->owner, &p->asset,
@@ -283,7 +285,7 @@ uint32_t vt_exit_pay(struct vt_exec *x, const struct vt_tx_exit *p,
     vt_exit_note_payout(x, &p->chain, &p->asset, amount);
     vt_moved_escrow(&p->chain, &escrow);
     return vt_bank_send(x, &escrow, &payout.to, &p->asset, amount, NULL,
-                        VT_CAUSE(MOVE));
+                        vt_exit_cause(x, p, &reference));
 }
 
 /* ---- what no proof has claimed ------------------------------------------- */

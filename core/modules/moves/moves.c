@@ -10,6 +10,7 @@
 #include "modules/moves/copies.h"
 #include "modules/moves/exit_rules.h"
 #include "modules/moves/keys.h"
+#include "modules/moves/references.h"
 #include "modules/moves/route.h"
 #include "modules/subchains/subchains.h"
 
@@ -83,24 +84,25 @@ int vt_block_asks_vouch(const struct vt_block *block,
 
 /* Mints an asset of the other chain, and registers it on first use. */
 static uint32_t mint(struct vt_exec *x, const struct vt_hash *chain,
-                     const struct vt_moved *m, const struct vt_address *to)
+                     const struct vt_moved *m, const struct vt_address *to,
+                     struct vt_posting_cause cause)
 {
     struct vt_hash id;
 
     vt_copy_register(x, &(struct vt_asset_origin){*chain, m->asset}, m->symbol,
                      m->decimals, &id);
-    return vt_bank_mint(x, to, &id, m->amount, VT_CAUSE(MOVE));
+    return vt_bank_mint(x, to, &id, m->amount, cause);
 }
 
 static uint32_t unlock(struct vt_exec *x, const struct vt_hash *chain,
-                       const struct vt_moved *m, const struct vt_address *to)
+                       const struct vt_moved *m, const struct vt_address *to,
+                       struct vt_posting_cause cause)
 {
     struct vt_address escrow;
 
     vt_moved_escrow(chain, &escrow);
     vt_exit_note_payout(x, chain, &m->asset, m->amount);
-    return vt_bank_send(x, &escrow, to, &m->asset, m->amount, NULL,
-                        VT_CAUSE(MOVE));
+    return vt_bank_send(x, &escrow, to, &m->asset, m->amount, NULL, cause);
 }
 
 static void index_by_sender(struct vt_exec *x, const struct vt_address *sender,
@@ -126,6 +128,8 @@ static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
                          .asset = p->asset,
                          .amount = p->amount,
                          .until_ms = p->until_ms};
+    struct vt_reference reference;
+    struct vt_posting_cause cause;
     struct vt_asset_origin origin;
     struct vt_address escrow;
     struct vt_asset asset;
@@ -152,11 +156,11 @@ static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
     vt_moved_save(x->store, &p->chain, number, &m);
     index_by_sender(x, &tx->sender, &p->chain, number);
     vt_moved_escrow(&p->chain, &escrow);
+    cause = vt_move_cause(x, p, number, &m, &reference);
     return (m.flags & VT_MOVED_HOME) != 0
-               ? vt_bank_burn(x, &tx->sender, &p->asset, p->amount,
-                              VT_CAUSE(MOVE))
+               ? vt_bank_burn(x, &tx->sender, &p->asset, p->amount, cause)
                : vt_bank_send(x, &tx->sender, &escrow, &p->asset, p->amount,
-                              NULL, VT_CAUSE(MOVE));
+                              NULL, cause);
 }
 
 static uint32_t attest(struct vt_exec *x, const struct vt_tx *tx,
@@ -186,6 +190,7 @@ uint32_t vt_move_deliver(struct vt_exec *x, const struct vt_tx_move *p,
 {
     const int is_home = (m->flags & VT_MOVED_HOME) != 0;
     struct vt_moved_arrived arrived = {x->block.height, m->asset};
+    struct vt_reference reference;
 
     if (!is_home) {
         vt_moved_asset(&p->chain, &m->asset, &arrived.asset);
@@ -193,12 +198,17 @@ uint32_t vt_move_deliver(struct vt_exec *x, const struct vt_tx_move *p,
     vt_exit_note_asset(x, &p->chain, p->number, &arrived.asset);
     vt_moved_arrived_save(x->store, &p->chain, p->number, &arrived);
     vt_move_route_note_arrival(x, m, &arrived.asset);
-    return (is_home ? unlock : mint)(x, &p->chain, m, &m->to);
+    return (is_home ? unlock : mint)(
+        x, &p->chain, m, &m->to, vt_move_cause(x, p, p->number, m, &reference));
 }
 
 static uint32_t refund(struct vt_exec *x, const struct vt_tx_move *p,
                        struct vt_moved *m)
 {
+    struct vt_reference reference;
+    const struct vt_posting_cause cause =
+        vt_move_cause(x, p, p->number, m, &reference);
+
     vt_move_route_note_refund(x, p, m);
     if ((m->flags & VT_MOVED_KEYED) != 0) {
         vt_keyed_move_delete(x->store, &p->chain, p->number);
@@ -206,7 +216,7 @@ static uint32_t refund(struct vt_exec *x, const struct vt_tx_move *p,
     m->flags |= VT_MOVED_RETURNED;
     vt_moved_save(x->store, &p->chain, p->number, m);
     return ((m->flags & VT_MOVED_HOME) != 0 ? mint : unlock)(x, &p->chain, m,
-                                                             &m->sender);
+                                                             &m->sender, cause);
 }
 
 uint32_t vt_move_execute(struct vt_exec *x, const struct vt_tx *tx,

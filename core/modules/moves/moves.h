@@ -15,6 +15,8 @@
 #define VT_RULES_DECISIONS 4u
 /* Validators complete and refund transfers. */
 #define VT_RULES_RELAYS 4u
+/* The postings of a transfer name the other party and chain. */
+#define VT_RULES_MOVE_REFERENCES 4u
 
 /* Bits of vt_moved.flags. */
 #define VT_MOVED_RETURNED 1u

@@ -8,8 +8,8 @@ claim-not-marked:
   workload: +move-in,+claim-again
 refund-to-recipient:
   file: moves.c
-  old: "&m->sender);"
-  new: "&m->to);"
+  old: "&m->sender, cause);"
+  new: "&m->to, cause);"
   workload: +move-in,+ask-refunds
 exit-paid-twice:
   file: exit_claim.c

@@ -45,6 +45,13 @@ last_is()
     vtchain move list --chain "$1" --to-chain "$2" --json | satisfies "last.state == \"$3\""
 }
 
+# references CHAIN ADDRESS ASSET: those of the account's transfers.
+references()
+{
+    vtchain account statement "$2" --chain "$1" --asset "$3" --json |
+        jq -r '[.entries[] | select(.reason == "move").reference] | join("; ")'
+}
+
 tx_counts()
 {
     for chain in main gold; do
@@ -89,6 +96,8 @@ export VTCHAIN_NODE
 start_all
 ready 1 2
 create gold 4 pbft "node2 = $(public_key_of 2)"
+alice_there=$(vtchain key address alice --subchain)
+bob_there=$(vtchain key address bob --subchain)
 
 echo "== transfers arrive in both directions"
 abandon main gold "$bob" 5
@@ -114,6 +123,7 @@ expect 0 vtchain move list --chain gold --to-chain main --json
 same "$(json 'map(.state) | join(" ")')" 'arrived pending returned' 'while Bob is not allowed'
 require vtchain asset allow bob "$alice/TKT" --key alice
 eventually 60 sh -c "vtchain account holds $alice --chain gold | grep 'no holds'"
+same "$(references main "$bob" "$alice/TKT")" "transfer 1 from $alice_there on gold" 'an arrival at home'
 
 echo "== a transfer that leaves while the subchain is down is refunded by an idle one"
 sign main gold "$bob" 7 --within 4s
@@ -122,6 +132,13 @@ require on_node 1 tx submit "$signed"
 sleep 4
 restart_all
 eventually 60 last_is main gold returned
+
+echo "== the postings name the other party and chain"
+sent="to $bob_there on gold"
+same "$(references main "$alice" BVC)" "transfer 0 $sent; transfer 2 $sent; refund of transfer 2 $sent" \
+    "the sender's statement"
+same "$(references gold "$bob" BVC@main)" "transfer 0 from $alice on main" "the recipient's statement"
+same "$(references gold "$alice" GLD)" "transfer 0 to $bob on main" "a subchain's token"
 
 echo "== the sender's key need not sign on the destination"
 require vtchain tx send "$edwards" 5 --key alice
