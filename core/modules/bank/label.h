@@ -2,14 +2,15 @@
  *
  * label.h - how every output names an asset. docs/accounts.md has the forms.
  *
- * Labels are no part of consensus. Arguments are borrowed, and nothing fails:
- * with less knowledge, a label shows more of the ids. Thread: any.
+ * Labels are no part of consensus. Arguments are borrowed, and no label fails:
+ * with less knowledge, it shows more of the ids. Thread: any.
  */
 #ifndef VT_MODULES_BANK_LABEL_H
 #define VT_MODULES_BANK_LABEL_H
 
 #include "ledger/describe.h"
 #include "ledger/ledger.h"
+#include "ledger/state.h"
 #include "modules/bank/schema.h"
 #include "wire/names.h"
 
@@ -31,6 +32,9 @@ struct vt_asset_label {
     int is_origin_closed; /* Only that chain's parent knows this. */
     /* The chain that has locked it for this one, and its id there. */
     struct vt_hash source_chain, source_asset;
+    /* Unless this is NULL, a module that finds an origin appends the keys of
+     * the entries in the log ledger, present or absent, that tell it. */
+    struct vt_buf *origin_keys;
 };
 
 /* `state` may be NULL. A caller that lacks the asset's entry gives one with
@@ -38,6 +42,25 @@ struct vt_asset_label {
 void vt_asset_label(const struct vt_rules *rules, const struct vt_state *state,
                     const struct vt_hash *id, const struct vt_asset *asset,
                     struct vt_asset_label *out);
+
+/* Appends the proofs of a foreign asset's origin, and nothing for another
+ * asset. Returns the errors of vt_state_prove. */
+#define VT_ORIGIN_KEYS_MAX 4u
+#define VT_ORIGIN_PROOF_MAX                                                    \
+    (VT_ORIGIN_KEYS_MAX * (VT_HASH_LEN + 4 + VT_PROOF_MAX))
+vt_status vt_asset_origin_prove(const struct vt_rules *rules,
+                                const struct vt_state *state,
+                                const struct vt_hash *id,
+                                const struct vt_asset *asset,
+                                struct vt_buf *out);
+/* Checks those proofs, and gives a state with only their entries, which is
+ * enough for the asset's label. The caller unrefs it. Returns VT_OK,
+ * VT_E_NOMEM, or VT_E_CORRUPT if a proof is wrong or missing. */
+vt_status vt_asset_origin_check(const struct vt_rules *rules,
+                                const struct vt_hash *root,
+                                const struct vt_hash *id,
+                                const struct vt_asset *asset,
+                                struct vt_view proofs, struct vt_state **out);
 
 /* Adds `key`, which ends in "symbol". With the same prefix it adds `label` if
  * that is not the asset's own symbol, `origin_chain` if it is foreign, and

@@ -204,6 +204,30 @@ static void put_count_proof(struct vt_answer *a, const struct vt_state *state,
     vt_buf_fini(&proof);
 }
 
+/* Names the asset as a verifier will, who has only the proofs. */
+static void put_origin(struct vt_answer *a, const struct vt_state *state,
+                       const struct vt_hash *id, const struct vt_asset *asset)
+{
+    struct vt_buf proofs = VT_BUF_INIT(VT_ORIGIN_PROOF_MAX);
+    struct vt_state *proven = NULL;
+    struct vt_hash root;
+
+    vt_state_root(state, &root);
+    if (vt_asset_origin_prove(a->d.rules, state, id, asset, &proofs) != VT_OK ||
+        vt_asset_origin_check(a->d.rules, &root, id, asset,
+                              vt_buf_view(&proofs), &proven) != VT_OK) {
+        vt_answer_fail(a, VT_RPC_INTERNAL, "the state cannot be read");
+    } else if (proofs.len > 0) {
+        vt_describe_hex(&a->d, "origin_proof", vt_buf_view(&proofs));
+    }
+    vt_describe_asset_symbol(&(struct vt_describe){.json = &a->json,
+                                                   .rules = a->d.rules,
+                                                   .state = proven},
+                             "symbol", id, asset);
+    vt_state_unref(proven);
+    vt_buf_fini(&proofs);
+}
+
 static void answer_anchor(struct vt_answer *a, const struct vt_args *args,
                           const struct vt_snap *snap)
 {
@@ -233,9 +257,7 @@ static void answer_anchor(struct vt_answer *a, const struct vt_args *args,
     put_count_proof(a, snap->below, &args->address, &id);
     vt_asset_key(&id, &key);
     put_entry_proof(a, "asset_proof", snap->below, &key);
-    vt_describe_asset_symbol(
-        &(struct vt_describe){.json = &a->json, .rules = a->d.rules}, "symbol",
-        &id, &asset);
+    put_origin(a, snap->below, &id, &asset);
 }
 
 void vt_compute_account_anchor(struct vt_answer *a, const struct vt_args *args)

@@ -262,7 +262,8 @@ api:
         key: hash The key of the posting tree.
         proof header: hex Its proof, and the header of the next block.
         balance_proof count_proof asset_proof: hex The proofs of the entries for the balance, the count and the asset; a native asset has no entry.
-        symbol: symbol The symbol and the label as that entry alone shows them.
+        origin_proof?: hex For an asset of another chain, the proofs of which chain issues it.
+        symbol: symbol The symbol and the label as these proofs show them.
     account.prove_postings:
       help: >-
         Proves an account's postings in one asset and one block, beginning with the posting numbered `first`. Only an

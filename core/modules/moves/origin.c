@@ -261,6 +261,37 @@ static int trace(const struct vt_rules *rules, const struct vt_state *state,
            (is_from_parent || !rules->is_subchain);
 }
 
+static void add_fact_key(enum vt_fact fact, const struct vt_hash *subject,
+                         struct vt_buf *keys)
+{
+    struct vt_hash name;
+    struct vt_hash key;
+
+    vt_fact_key(fact, subject, &name);
+    vt_vouched_key(&name, VT_FACT_HEIGHT, &key);
+    (void)vt_buf_put(keys, key.b, sizeof key.b);
+}
+
+/* Lists the entries from which trace() has the issuing chain and its name. */
+static void list_origin_keys(const struct vt_rules *rules,
+                             const struct vt_hash *id,
+                             const struct vt_asset_label *label)
+{
+    struct vt_buf *keys = label->origin_keys;
+    struct vt_hash key;
+
+    vt_asset_origin_key(id, &key);
+    (void)vt_buf_put(keys, key.b, sizeof key.b);
+    if (rules->is_subchain) {
+        add_fact_key(VT_FACT_PARENT, NULL, keys);
+        add_fact_key(VT_FACT_ISSUER, &label->source_asset, keys);
+        add_fact_key(VT_FACT_NAME, &label->origin_chain, keys);
+    } else {
+        vt_subchain_by_id_key(&label->origin_chain, &key);
+        (void)vt_buf_put(keys, key.b, sizeof key.b);
+    }
+}
+
 static int has_minted_name(const struct vt_asset *asset)
 {
     return strncasecmp(asset->name, VT_MOVED_NAME, strlen(VT_MOVED_NAME)) == 0;
@@ -296,6 +327,9 @@ void vt_moves_label_asset(const struct vt_rules *rules,
     if (state != NULL && vt_asset_origin_get(state, id, &source) == VT_OK) {
         needs_id = !trace(rules, state, &source, asset->symbol, out) ||
                    strcmp(symbol, asset->symbol) != 0;
+        if (out->origin_keys != NULL) {
+            list_origin_keys(rules, id, out);
+        }
         vt_hex_encode(out->origin_chain.b, VT_HASH_LEN, hex);
         if (out->origin_name[0] != '\0') {
             (void)snprintf(chain, sizeof chain, "@%s", out->origin_name);

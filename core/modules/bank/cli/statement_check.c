@@ -23,6 +23,7 @@ struct check {
     struct vt_address address;
     struct vt_hash id;
     struct vt_asset asset;
+    struct vt_state *origin; /* the proven entries for its label, or NULL */
     uint64_t from_ms, to_ms;
     struct vt_posting_tree tree;
 
@@ -59,6 +60,23 @@ static vt_status read_entry(struct check *c, const struct vt_json *file,
                : REFUSE(c, "%s does not lead to the state root", path);
 }
 
+static vt_status read_origin(struct check *c, const struct vt_json *file)
+{
+    SCOPED_BUF proofs = VT_BUF_INIT(VT_ORIGIN_PROOF_MAX);
+
+    if (vt_json_at(file, "proof.origin") == NULL) {
+        return VT_OK;
+    }
+    if (vt_json_get_hex(file, "proof.origin", &proofs, c->err) != VT_OK) {
+        return VT_E_CORRUPT;
+    }
+    return vt_asset_origin_check(
+               c->ground->rules, &c->ground->header.state_root, &c->id,
+               &c->asset, vt_buf_view(&proofs), &c->origin) == VT_OK
+               ? VT_OK
+               : REFUSE(c, "proof.origin does not prove the issuing chain");
+}
+
 static vt_status read_asset(struct check *c, const struct vt_json *file)
 {
     struct vt_hash key;
@@ -72,7 +90,7 @@ static vt_status read_asset(struct check *c, const struct vt_json *file)
                    &vt_asset_record, &c->asset) != VT_OK) {
         return VT_E_CORRUPT;
     }
-    return c->asset.name[0] != '\0' ? VT_OK
+    return c->asset.name[0] != '\0' ? read_origin(c, file)
                                     : REFUSE(c, "the asset does not exist");
 }
 
@@ -116,8 +134,8 @@ static vt_status read_count(struct check *c, const struct vt_json *file,
 static vt_status add_entry(struct check *c,
                            const struct vt_statement_entry *entry)
 {
-    const struct vt_describe d = {.json = &c->entries,
-                                  .rules = c->ground->rules};
+    const struct vt_describe d = {
+        .json = &c->entries, .rules = c->ground->rules, .state = c->origin};
     const int is_earlier = entry->at.time_ms < c->from_ms;
 
     if (!vt_entry_is_before(c->last, entry->at)) {
@@ -308,7 +326,8 @@ static vt_status make_statement(const struct check *c,
                                 struct vt_json **out)
 {
     struct vt_json_maker m;
-    const struct vt_describe d = {.json = &m, .rules = c->ground->rules};
+    const struct vt_describe d = {
+        .json = &m, .rules = c->ground->rules, .state = c->origin};
 
     vt_json_begin(&m);
     vt_json_put_text(&m, "chain", c->ground->chain);
@@ -357,8 +376,9 @@ vt_status vt_statement_check(const struct vt_json *file,
     status = follow_balances(&c, file);
     if (vt_json_end(&c.entries, &entries) != VT_OK ||
         (status == VT_OK && make_statement(&c, entries, &proven) != VT_OK)) {
-        return vt_err_set(err, VT_E_NOMEM, "out of memory");
+        status = vt_err_set(err, VT_E_NOMEM, "out of memory");
     }
+    vt_state_unref(c.origin);
     status = status == VT_OK ? compare(&c, file, proven) : status;
     *out = status == VT_OK ? vt_json_hold(proven) : NULL;
     return status;

@@ -174,12 +174,13 @@ static int prove_closing(struct proving *p)
     return prove_entry(p, after, 1);
 }
 
-/* The file proves no chain's name or id, so it names the asset as the anchor
- * does. `object` is the statement or one of its entries. */
+/* The node knows more about the asset than the file proves, so the file names
+ * it as the anchor does. `object` is the statement or one of its entries. */
 static void put_provable(struct vt_json_maker *m, const struct proving *p,
                          const struct vt_json *object)
 {
     const struct vt_json *label = vt_json_at(p->anchor, "label");
+    const struct vt_json *origin = vt_json_at(p->anchor, "origin_chain");
 
     for (size_t i = 0; i < vt_json_count(object); i++) {
         const char *name;
@@ -189,6 +190,9 @@ static void put_provable(struct vt_json_maker *m, const struct proving *p,
             vt_json_put(m, name, vt_json_at(p->anchor, name));
             if (label != NULL) {
                 vt_json_put(m, "label", label);
+            }
+            if (origin != NULL) {
+                vt_json_put(m, "origin_chain", origin);
             }
         } else if (strcmp(name, "complete_from") != 0 &&
                    strcmp(name, "entries") != 0 && strcmp(name, "label") != 0 &&
@@ -203,6 +207,7 @@ static struct vt_json *make_file(const struct proving *p,
                                  const struct vt_json *state,
                                  const struct vt_json *blocks)
 {
+    const char *origin = vt_json_text_or(p->anchor, "origin_proof", NULL);
     struct vt_json_maker m;
 
     vt_json_begin(&m);
@@ -219,7 +224,7 @@ static struct vt_json *make_file(const struct proving *p,
         AS_JSON("balance", vt_json_at(p->anchor, "balance_proof")),
         AS_JSON("count", vt_json_at(p->anchor, "count_proof")),
         AS_JSON("asset", vt_json_at(p->anchor, "asset_proof")),
-        AS_JSON("blocks", blocks));
+        IF_TEXT("origin", origin), AS_JSON("blocks", blocks));
     return vt_cli_made(p->cli, &m);
 }
 

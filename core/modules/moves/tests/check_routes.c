@@ -594,6 +594,37 @@ START_TEST(labels_name_the_issuing_chain)
 }
 END_TEST
 
+START_TEST(a_proof_of_origin_cannot_omit_the_issuer)
+{
+    struct vt_buf proofs = VT_BUF_INIT(VT_ORIGIN_PROOF_MAX);
+    const struct chain *c = &chains[SILVER];
+    struct vt_asset_label label;
+    struct vt_hash on_main, id, root;
+    struct vt_state *proven;
+    struct vt_asset asset;
+
+    begin(3, "silver");
+    tell_parent();
+    on_main = move(GOLD, MAIN, vt_asset_token, 9);
+    id = move(MAIN, SILVER, on_main, 9);
+    tell(SILVER, VT_FACT_ISSUER, &on_main, chains[GOLD].id);
+    ck_assert_int_eq(vt_asset_get(c->state, &id, &asset), VT_OK);
+    ck_assert_int_eq(
+        vt_asset_origin_prove(c->rules, c->state, &id, &asset, &proofs), VT_OK);
+    vt_state_root(c->state, &root);
+    for (size_t len = 1; len <= proofs.len; len++) {
+        ck_assert_int_eq(vt_asset_origin_check(c->rules, &root, &id, &asset,
+                                               vt_view_of(proofs.data, len),
+                                               &proven),
+                         len == proofs.len ? VT_OK : VT_E_CORRUPT);
+    }
+    vt_asset_label(c->rules, proven, &id, &asset, &label);
+    ck_assert(vt_hash_eq(&label.origin_chain, &chains[GOLD].id));
+    vt_state_unref(proven);
+    vt_buf_fini(&proofs);
+}
+END_TEST
+
 START_TEST(a_subchain_cannot_take_the_name_of_its_parent)
 {
     begin(3, "main");
@@ -730,6 +761,7 @@ int main(void)
     tcase_add_test(tcase, facts_wait_for_states_except_for_the_parent);
     tcase_add_test(tcase, facts_that_a_restart_has_lost_are_told_again);
     tcase_add_loop_test(tcase, labels_name_the_issuing_chain, 2, 4);
+    tcase_add_test(tcase, a_proof_of_origin_cannot_omit_the_issuer);
     tcase_add_test(tcase, a_subchain_cannot_take_the_name_of_its_parent);
     tcase_add_test(tcase, a_move_home_is_held_under_the_local_id);
     tcase_add_test(tcase, no_symbol_forges_a_label);
