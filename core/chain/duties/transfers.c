@@ -346,7 +346,8 @@ void vt_transfers_note_block(struct vt_duties *duties,
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         struct vt_destination_watch *w;
 
-        if (!vt_tx_asks_vouch(&block->txs[i], &chain) ||
+        if (!(vt_tx_asks_vouch(&block->txs[i], &chain) ||
+              vt_tx_passes_on(&block->txs[i], &chain)) ||
             vt_hash_eq(&chain, &previous)) {
             continue;
         }

@@ -159,6 +159,7 @@ static uint32_t check_claim(struct vt_exec *x, const struct vt_tx_move *p,
      * these flags. */
     if (vt_moved_claimed(&there->state, &x->block.chain_id, p, moved) !=
             VT_OK ||
+        vt_moved_is_too_new(x, moved) ||
         ((moved->flags & VT_MOVED_CONTROLLED) != 0 &&
          x->rules->version < VT_RULES_CONTROLS) ||
         ((moved->flags & VT_MOVED_KEYED) != 0 &&

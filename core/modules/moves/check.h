@@ -13,5 +13,18 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
 /* Returns 1 if a quorum of the validators has attested this digest. */
 int vt_move_has_quorum(struct vt_exec *x, const struct vt_tx_move *p,
                        const struct vt_hash *digest);
+/* Earlier releases could not decode a transfer that is to be sent on. */
+static inline int vt_moved_is_too_new(const struct vt_exec *x,
+                                      const struct vt_moved *moved)
+{
+    return moved->onward.len > 0 && x->rules->version < VT_RULES_ONWARD_MOVES;
+}
+
+/* Makes a checked send. `onward` is empty, or the bytes of that record. */
+uint32_t vt_move_send(struct vt_exec *x, const struct vt_tx *tx,
+                      const struct vt_tx_move *p, struct vt_view onward);
+/* Makes the second transfer, if the one that has just arrived names one. */
+void vt_move_pass_on(struct vt_exec *x, const struct vt_tx_move *claim,
+                     const struct vt_moved *m);
 
 #endif

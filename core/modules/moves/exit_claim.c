@@ -11,6 +11,7 @@
 #include "ledger/hold.h"
 #include "ledger/missing.h"
 #include "modules/bank/bank.h"
+#include "modules/moves/check.h"
 #include "modules/moves/copies.h"
 #include "modules/moves/exit_rules.h"
 #include "modules/moves/keys.h"
@@ -76,7 +77,8 @@ static uint32_t check_withdrawal(struct vt_exec *x, const struct vt_tx_move *p,
     struct vt_moved_arrived arrived;
     uint32_t code;
 
-    if (vt_moved_claimed(&root->state, &x->block.chain_id, p, moved) != VT_OK) {
+    if (vt_moved_claimed(&root->state, &x->block.chain_id, p, moved) != VT_OK ||
+        vt_moved_is_too_new(x, moved)) {
         return VT_TX_BAD_PROOF;
     }
     if ((moved->flags & VT_MOVED_RETURNED) != 0 ||

@@ -59,8 +59,14 @@ struct vt_vouched vt_vouched_highest(const struct vt_state *state,
 
 int vt_tx_asks_vouch(const struct vt_tx *tx, struct vt_hash *out)
 {
+    struct vt_tx_move_onward onward;
     struct vt_tx_move p;
 
+    if (tx->kind == VT_TX_MOVE_ONWARD &&
+        vt_tx_move_onward_decode(tx->payload, &onward) == VT_OK) {
+        *out = onward.parent;
+        return 1;
+    }
     if (tx->kind != VT_TX_MOVE || vt_tx_move_decode(tx->payload, &p) != VT_OK) {
         return 0;
     }
@@ -120,14 +126,15 @@ static void index_by_sender(struct vt_exec *x, const struct vt_address *sender,
                       &(struct vt_sent_move){*chain, number});
 }
 
-static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
-                         const struct vt_tx_move *p)
+uint32_t vt_move_send(struct vt_exec *x, const struct vt_tx *tx,
+                      const struct vt_tx_move *p, struct vt_view onward)
 {
     struct vt_moved m = {.sender = tx->sender,
                          .to = p->to,
                          .asset = p->asset,
                          .amount = p->amount,
-                         .until_ms = p->until_ms};
+                         .until_ms = p->until_ms,
+                         .onward = onward};
     struct vt_reference reference;
     struct vt_posting_cause cause;
     struct vt_asset_origin origin;
@@ -202,6 +209,17 @@ uint32_t vt_move_deliver(struct vt_exec *x, const struct vt_tx_move *p,
         x, &p->chain, m, &m->to, vt_move_cause(x, p, p->number, m, &reference));
 }
 
+static uint32_t claim(struct vt_exec *x, const struct vt_tx_move *p,
+                      const struct vt_moved *m)
+{
+    const uint32_t code = vt_move_deliver(x, p, m);
+
+    if (code == VT_TX_DONE && m->onward.len > 0) {
+        vt_move_pass_on(x, p, m);
+    }
+    return code;
+}
+
 static uint32_t refund(struct vt_exec *x, const struct vt_tx_move *p,
                        struct vt_moved *m)
 {
@@ -232,11 +250,11 @@ uint32_t vt_move_execute(struct vt_exec *x, const struct vt_tx *tx,
     switch (p->act) {
     case VT_MOVE_SEND:
     case VT_MOVE_SEND_ANY_KEY:
-        return send_out(x, tx, p);
+        return vt_move_send(x, tx, p, vt_view_of(NULL, 0));
     case VT_MOVE_VOUCH:
         return attest(x, tx, p);
     case VT_MOVE_CLAIM:
-        return vt_move_deliver(x, p, &moved);
+        return claim(x, p, &moved);
     case VT_MOVE_RETURN:
         return refund(x, p, &moved);
     case VT_MOVE_SHOW:

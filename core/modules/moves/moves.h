@@ -17,6 +17,8 @@
 #define VT_RULES_RELAYS 4u
 /* The postings of a transfer name the other party and chain. */
 #define VT_RULES_MOVE_REFERENCES 4u
+/* A parent sends a transfer on to another subchain. */
+#define VT_RULES_ONWARD_MOVES 4u
 
 /* Bits of vt_moved.flags. */
 #define VT_MOVED_RETURNED 1u
@@ -73,6 +75,11 @@ vt_status vt_officer_keys_prove(const struct vt_state *state,
 /* Returns 1, with a chain's id, if the transaction asks the validators to
  * attest the state after its block on that chain. */
 int vt_tx_asks_vouch(const struct vt_tx *tx, struct vt_hash *out);
+/* Returns 1, with a chain's id, for a claim that may send its amount on there.
+ */
+int vt_tx_passes_on(const struct vt_tx *tx, struct vt_hash *out);
+/* A `check` of the schema. */
+int vt_onward_is_good(struct vt_view bytes);
 /* Returns 1 if a transaction of the block asks that for the other chain. */
 int vt_block_asks_vouch(const struct vt_block *block,
                         const struct vt_hash *other);

@@ -19,6 +19,11 @@ limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16, VT_SUCCESSION_WINDOW: 16,
   VT_RECOVERY_POINTS_MAX: 256, VT_CONTROLLED_MOVE_MS_MAX: 604800000}
 
 records:
+  onward:
+    help: Where the parent sends a transfer on to.
+    fields:
+      chain: {type: hash, help: The id of the subchain.}
+      to: {type: address, help: The recipient there.}
   recovery_point:
     help: A recovery of a subchain.
     fields:
@@ -58,6 +63,22 @@ transactions:
       number: {type: u64, when: [claim, return], help: The number of the transfer.}
       proof: {type: bytes, when: [claim, return], max: VT_MOVE_PROOF_MAX, json: false, history: arrival, value: p, help: A state proof against that root.}
       proof_bytes: {type: derived, when: [claim, return], format: number, value: p->proof.len, help: Its size.}
+  move_onward:
+    help: >-
+      Send an amount from this subchain to another one. It goes to the sender's own account on the parent, which sends it on
+      as it arrives, without a fee and with the same deadline. If that send is refused or refunded, the amount stays there.
+      The parent needs rule version 4.
+    kind: 215
+    since: 4
+    hooks: [admit]
+    flags: [names_accounts]
+    fields:
+      parent: {type: hash, help: The id of the parent.}
+      chain: {type: hash, help: The id of the other subchain.}
+      to: {type: address, history: address, help: The recipient there.}
+      asset: {type: hash, history: asset, help: The id of the asset on this chain.}
+      amount: {type: amount, format: moved_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
+      until_ms: {type: u64, max: INT64_MAX, help: The deadline as Unix time in milliseconds.}
   controls_sync:
     help: >-
       Register or update the controls, roles and issuer of an asset that comes from another chain, by proofs against an
@@ -187,6 +208,7 @@ state:
       until_ms: {type: u64, help: The deadline as Unix time in milliseconds.}
       decimals: {type: u8, help: The asset's decimal places.}
       symbol: {type: text, length: u8, max: VT_SYMBOL_MAX, help: The asset's symbol.}
+      onward: {type: bytes, length: rest, max: 53, check: vt_onward_is_good, json: false, help: "From rule version 4, the `onward` record of a `move_onward`; otherwise empty."}
   keyed_move:
     help: An outgoing transfer to an account that had replaced its key. Its claim proves this entry, and its refund deletes it.
     since: 3

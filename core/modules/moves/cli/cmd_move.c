@@ -99,8 +99,6 @@ static int choose_asset(struct vt_cli *cli, struct vt_cli_asset *out)
 static int read_order(struct vt_cli *cli, struct vt_tx_move *p,
                       struct vt_cargo *cargo)
 {
-    struct vt_tx_move first;
-
     *p = (struct vt_tx_move){.act = VT_MOVE_SEND};
     if (vt_cli_address(cli, vt_cli_arg(cli, 0), &p->to) != 0 ||
         choose_asset(cli, &cargo->asset) != 0 ||
@@ -110,12 +108,22 @@ static int read_order(struct vt_cli *cli, struct vt_tx_move *p,
     }
     p->asset = cargo->asset.id;
     vt_amount_format(p->amount, cargo->asset.decimals, cargo->amount);
-    p->until_ms =
-        vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &first)
-            ? first.until_ms
-            : (uint64_t)vt_clock_wall_ms() +
-                  vt_cli_u64(cli, "within") / 1000000;
     return 0;
+}
+
+/* A repeat has the deadline of the first attempt. */
+static uint64_t choose_deadline(struct vt_cli *cli, int is_passed_on)
+{
+    struct vt_tx_move_onward onward;
+    struct vt_tx_move send;
+
+    if (is_passed_on
+            ? vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE_ONWARD,
+                                   &onward)
+            : vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &send)) {
+        return is_passed_on ? onward.until_ms : send.until_ms;
+    }
+    return (uint64_t)vt_clock_wall_ms() + vt_cli_u64(cli, "within") / 1000000;
 }
 
 static int explain_refusal(struct vt_cli *cli, const struct vt_journey *j)
@@ -174,6 +182,31 @@ static int send_either_act(struct vt_cli *cli, struct vt_cli_send send,
     return vt_cli_send_as(cli, send, &p);
 }
 
+/* The first leg's transaction, if it orders the second leg too. */
+static int send_onward(struct vt_cli *cli, struct vt_cli_send send,
+                       const struct vt_move_leg *first,
+                       const struct vt_tx_move *p, const struct vt_address *to)
+{
+    const struct vt_tx_move_onward order = {.parent = p->chain,
+                                            .chain = first[1].to_id,
+                                            .to = *to,
+                                            .asset = p->asset,
+                                            .amount = p->amount,
+                                            .until_ms = p->until_ms};
+
+    send.kind = VT_TX_MOVE_ONWARD;
+    return vt_cli_send_as(cli, send, &order);
+}
+
+static void enter_leg(struct vt_journey *j, const struct vt_move_leg *leg)
+{
+    j->from = leg->from;
+    j->to = leg->to;
+    j->from_id = leg->from_id;
+    j->to_id = leg->to_id;
+    j->is_relayed = leg->is_relayed;
+}
+
 /* Each leg has the request id on its own chain, so a repeat sends none twice.
  */
 static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
@@ -184,27 +217,38 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
                                      .is_free = leg->is_free,
                                      .is_step = 1,
                                      .fate = &j->fate};
+    const struct vt_address recipient = p.to;
     int is_number_used = 0;
 
-    j->from = leg->from;
-    j->to = leg->to;
-    j->from_id = leg->from_id;
-    j->to_id = leg->to_id;
+    enter_leg(j, leg);
     j->until_ms = p.until_ms;
-    j->is_relayed = leg->is_relayed;
+    p.chain = j->to_id;
+    p.asset = leg->asset;
+    p.to = j->is_midway ? *j->sender : p.to;
+    /* If the parent has refused to send it on, this command learns the cause by
+     * trying that itself. */
+    if (j->is_passed_on && !j->is_midway) {
+        j->fate = VT_FATE_OPEN;
+        if (vt_journey_was_sent(cli, j, &p, &j->is_sent) != 0) {
+            return cli->exit_code;
+        }
+        if (j->is_sent) {
+            return vt_journey_finish_sent(cli, j, &p);
+        }
+        j->fate = VT_FATE_UNSENT;
+    }
     if (vt_journey_is_number_used(cli, j, &is_number_used) != 0) {
         return cli->exit_code;
     }
     if (is_number_used && !vt_cli_flag(cli, "force")) {
         return fail_number_used(cli, j);
     }
-    p.chain = j->to_id;
-    p.asset = leg->asset;
-    p.to = j->is_midway ? *j->sender : p.to;
     if (choose_act(cli, leg, &p) != 0) {
         return cli->exit_code;
     }
-    if (send_either_act(cli, send, p) != 0) {
+    if ((j->is_passed_on && j->is_midway
+             ? send_onward(cli, send, leg, &p, &recipient)
+             : send_either_act(cli, send, p)) != 0) {
         return explain_refusal(cli, j);
     }
     if (vt_cli_flag(cli, "dry_run") || vt_cli_given(cli, "unsigned")) {
@@ -215,13 +259,35 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
                           : vt_journey_finish_sent(cli, j, &p);
 }
 
+/* Whether one transaction can order both legs. The parent's send always names
+ * the recipient's key, and cannot be told to use up a number. */
+static int can_pass_on(struct vt_cli *cli, const struct vt_move_legs *legs)
+{
+    return legs->count == 2 && legs->at[0].is_relayed &&
+           legs->at[1].is_relayed && !vt_cli_flag(cli, "other_key") &&
+           !vt_cli_flag(cli, "force");
+}
+
+static int check_second_number(struct vt_cli *cli,
+                               const struct vt_move_legs *legs)
+{
+    struct vt_journey j = {0};
+    int is_used = 0;
+
+    enter_leg(&j, &legs->at[1]);
+    if (vt_journey_is_number_used(cli, &j, &is_used) != 0) {
+        return cli->exit_code;
+    }
+    return is_used ? fail_number_used(cli, &j) : 0;
+}
+
 /* Between the legs, the amount is in the sender's own account. */
 static int find_sender(struct vt_cli *cli, const struct vt_move_legs *legs,
                        struct vt_address *out)
 {
     const char *key = vt_cli_text(cli, "key");
 
-    if (vt_cli_given(cli, "unsigned")) {
+    if (vt_cli_given(cli, "unsigned") && !can_pass_on(cli, legs)) {
         return vt_cli_usage(cli,
                             "this transfer takes %zu transactions, but "
                             "--unsigned writes one; send to your own account "
@@ -377,6 +443,10 @@ static void explain_stop(struct vt_cli *cli, const struct vt_journey *j,
         } else if (j->start != NULL) {
             advise_sending_on(cli, "The amount is now", leg);
         }
+    } else if (j->is_passed_on && j->is_midway) {
+        vt_journey_advise(cli,
+                          "If this transfer arrives, the parent sends it on by "
+                          "itself");
     } else if (is_repeatable) {
         vt_journey_advise(cli,
                           "To continue the route, run the same command again "
@@ -400,13 +470,15 @@ static int vt_cmd_move_send(struct vt_cli *cli)
     struct vt_tx_move p;
     struct vt_journey j;
     int code = vt_journey_open(cli, &j);
-    int has_sender;
+    int has_sender, is_passed_on;
 
     if (code != 0 || read_order(cli, &p, &cargo) != 0 ||
         vt_cli_move_legs(cli, j.from, j.to, &p.asset, &legs) != 0 ||
         (legs.count > 1 && find_sender(cli, &legs, &sender) != 0)) {
         return cli->exit_code;
     }
+    is_passed_on = can_pass_on(cli, &legs);
+    p.until_ms = choose_deadline(cli, is_passed_on);
     has_sender = legs.count > 1 ||
                  vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender);
     /* Only the last leg can be a deposit, and a repeat must tell its outcome.
@@ -415,10 +487,11 @@ static int vt_cmd_move_send(struct vt_cli *cli)
         (vt_cli_move_check_recipient(cli, j.to, &p.to) != 0 ||
          check_keys(cli, &legs, &p.to) != 0 ||
          vt_cli_move_check_open(cli, &legs) != 0 ||
+         (is_passed_on && check_second_number(cli, &legs) != 0) ||
          vt_cli_move_check_attesters(cli, &legs.at[legs.count - 1]) != 0)) {
         return cli->exit_code;
     }
-    if (legs.count > 1 && vt_cli_flag(cli, "dry_run")) {
+    if (legs.count > 1 && !is_passed_on && vt_cli_flag(cli, "dry_run")) {
         vt_cli_note(cli,
                     "this is the first of %zu transactions; it sends to your "
                     "own account on %s",
@@ -428,7 +501,8 @@ static int vt_cmd_move_send(struct vt_cli *cli)
         j = (struct vt_journey){.cargo = &cargo,
                                 .start = i > 0 ? start : NULL,
                                 .sender = has_sender ? &sender : NULL,
-                                .is_midway = i + 1 < legs.count};
+                                .is_midway = i + 1 < legs.count,
+                                .is_passed_on = is_passed_on};
         code = send_leg(cli, &legs.at[i], p, &j);
         if (code != 0 && legs.at[i].is_free &&
             strcmp(cli->code, "fee_too_low") == 0) {

@@ -33,6 +33,7 @@ struct vt_journey {
     /* For a route of several legs: */
     const char *start; /* the first chain, once this leg begins elsewhere */
     int is_midway, has_arrived;
+    int is_passed_on;      /* The parent makes the route's second transfer. */
     enum vt_cli_fate fate; /* of this leg's transaction */
 };
 
@@ -55,7 +56,11 @@ int vt_journey_check_key(struct vt_cli *cli, struct vt_journey *j);
  */
 int vt_journey_finish(struct vt_cli *cli, struct vt_journey *j,
                       int must_arrive);
-/* The same for the transfer that `p` has made, whose number it sets in `j`. */
+/* Sets *out to 1 if `from` lists a transfer such as `p` makes. */
+int vt_journey_was_sent(struct vt_cli *cli, struct vt_journey *j,
+                        const struct vt_tx_move *p, int *out);
+/* As vt_journey_finish(), for the transfer that `p` has made, whose number it
+ * sets in `j`. */
 int vt_journey_finish_sent(struct vt_cli *cli, struct vt_journey *j,
                            const struct vt_tx_move *p);
 

@@ -50,9 +50,9 @@ static int pick_number(const struct vt_json *rows, struct vt_journey *j,
     return is_found;
 }
 
-/* Also gives the rows that it was found among, which the caller frees. */
-static int find_number(struct vt_cli *cli, struct vt_journey *j,
-                       const struct vt_tx_move *p, struct vt_json **rows)
+/* Gives rows that have the transfer if there is one. The caller frees them. */
+static int ask_rows(struct vt_cli *cli, struct vt_journey *j,
+                    const struct vt_tx_move *p, struct vt_json **rows)
 {
     struct vt_json_maker m;
     int code = vt_cli_query(cli, "move.list", rows, JOURNEY_ABOUT(j, 0));
@@ -65,11 +65,29 @@ static int find_number(struct vt_cli *cli, struct vt_journey *j,
         vt_json_put_hash(&m, "id", &j->to_id);
         code = vt_cli_call_all(cli, "move.list", &m, "", rows);
     }
+    return code;
+}
+
+static int find_number(struct vt_cli *cli, struct vt_journey *j,
+                       const struct vt_tx_move *p, struct vt_json **rows)
+{
+    const int code = ask_rows(cli, j, p, rows);
+
     return code != 0 || pick_number(*rows, j, p)
                ? code
                : vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
                              "the transfer was sent, but the node does not "
                              "list it");
+}
+
+int vt_journey_was_sent(struct vt_cli *cli, struct vt_journey *j,
+                        const struct vt_tx_move *p, int *out)
+{
+    SCOPED_JSON rows = NULL;
+    const int code = ask_rows(cli, j, p, &rows);
+
+    *out = code == 0 && pick_number(rows, j, p);
+    return code;
 }
 
 /* Equal commands that start in the same millisecond make equal transfers. Any

@@ -103,6 +103,65 @@ static const struct vt_lsim_move *end_move(struct vt_lsim_chain *from,
     return NULL;
 }
 
+/* Returns NULL for an unknown id. */
+static struct vt_lsim_chain *find_chain(struct vt_lsim_chain *c,
+                                        const struct vt_hash *id)
+{
+    struct vt_lsim_chain *other = vt_lsim_chain_at(c, 0);
+
+    for (uint32_t i = 1; other != NULL && !vt_hash_eq(&other->id, id); i++) {
+        other = vt_lsim_chain_at(c, i);
+    }
+    return other;
+}
+
+static void predict_onward(struct vt_lsim_chain *c, const struct vt_tx *tx,
+                           const struct vt_tx_move_onward *p)
+{
+    struct vt_lsim_moves *m = vt_lsim_moves_of(c);
+    const uint32_t count = m->count;
+
+    predict_send(c, c->parent, tx,
+                 &(struct vt_tx_move){.act = VT_MOVE_SEND,
+                                      .to = tx->sender,
+                                      .asset = p->asset,
+                                      .amount = p->amount,
+                                      .until_ms = p->until_ms});
+    if (m->count > count) {
+        m->moves[count].onward = (struct vt_onward){p->chain, p->to};
+    }
+}
+
+/* The parent may refuse the second transfer, and no receipt tells that. So the
+ * model looks for it, and then predicts it as it was ordered. */
+static void predict_second_leg(struct vt_lsim_chain *c,
+                               const struct vt_lsim_move *v)
+{
+    struct vt_lsim_chain *next = find_chain(c, &v->onward.chain);
+    const struct vt_lsim_moves *m = vt_lsim_moves_of(c);
+    struct vt_tx_move p = {.act = VT_MOVE_SEND,
+                           .to = v->onward.to,
+                           .amount = vt_amount_u64(v->amount),
+                           .until_ms = v->until_ms};
+    struct vt_moved moved;
+    uint64_t number = 0;
+
+    for (uint32_t i = 0; i < m->count; i++) {
+        number += m->moves[i].to_chain == next;
+    }
+    if (next == NULL || !vt_moved_load(c->store, &next->id, number, &moved) ||
+        moved.until_ms != v->until_ms ||
+        !vt_address_eq(&moved.sender, &v->sender)) {
+        return;
+    }
+    if (goes_home(v)) {
+        p.asset = v->asset->origin->id;
+    } else {
+        vt_moved_asset(&v->asset->chain->id, &v->asset->id, &p.asset);
+    }
+    predict_send(c, next, &(struct vt_tx){.sender = v->sender}, &p);
+}
+
 static void predict_arrival(struct vt_lsim_chain *c,
                             const struct vt_lsim_move *v)
 {
@@ -164,17 +223,13 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 
     if (o->kind == VT_TX_ASSET_DESTINATION) {
         vt_lsim_predict_destination(c, o);
+    } else if (o->kind == VT_TX_MOVE_ONWARD) {
+        predict_onward(c, o->tx, o->payload);
     }
     if (vt_lsim_exit_predict(c, o)) {
         return;
     }
-    for (uint32_t i = 0; o->kind == VT_TX_MOVE; i++) {
-        other = vt_lsim_chain_at(c, i);
-        if (other == NULL || vt_hash_eq(&other->id, &p->chain)) {
-            break;
-        }
-    }
-    if (other == NULL) {
+    if (o->kind != VT_TX_MOVE || (other = find_chain(c, &p->chain)) == NULL) {
         return;
     }
     if (vt_move_is_send(p)) {
@@ -182,6 +237,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     } else if (p->act == VT_MOVE_CLAIM &&
                (v = end_move(other, c, p->number)) != NULL) {
         predict_arrival(c, v);
+        predict_second_leg(c, v);
     } else if (p->act == VT_MOVE_RETURN &&
                (v = end_move(c, other, p->number)) != NULL) {
         predict_refund(c, v);

@@ -241,7 +241,7 @@ static struct vt_lsim_chain *sibling_of(struct vt_lsim_chain *c)
     return vt_lsim_chain_at(c, c == vt_lsim_chain_at(c, 1) ? 2 : 1);
 }
 
-/* To the other subchain in two legs, as `vtchain move send` does it. */
+/* To the other subchain in two legs, as under rule version 3. */
 static void move_across(struct vt_lsim_chain *c)
 {
     struct vt_lsim_chain *sibling = sibling_of(c);
@@ -270,6 +270,22 @@ static void move_across(struct vt_lsim_chain *c)
     if (vt_lsim_offer(c->parent, by, VT_TX_MOVE, &p) == VT_TX_DONE) {
         vt_lsim_claim_sent(c->parent, sibling);
     }
+}
+
+/* The same in one transaction. Without another subchain, it is refused. */
+static void move_onward(struct vt_lsim_chain *c)
+{
+    const struct vt_lsim_chain *next =
+        sibling_of(c) != NULL ? sibling_of(c) : c;
+    const struct vt_tx_move_onward p = {.parent = c->parent->id,
+                                        .chain = next->id,
+                                        .to = vt_lsim_address(c, "to"),
+                                        .asset = vt_lsim_asset(c, "asset"),
+                                        .amount = vt_lsim_amount(c, "amount"),
+                                        .until_ms = vt_lsim_now_ms(c) +
+                                                    vt_lsim_number(c, "ms")};
+
+    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_MOVE_ONWARD, &p);
 }
 
 /* A subchain that knows its parent refuses this. */
@@ -391,6 +407,10 @@ const struct vt_lsim_generator vt_move_generators[] = {
     {"expect-attestation", "times:1|1|1|60", expect_attestation, VT_ON_SUBCHAIN,
      3},
     {"forge-attestation", "by:user", forge_attestation, VT_ON_SUBCHAIN, 6},
+    {0}};
+const struct vt_lsim_generator vt_move_onward_generators[] = {
+    {"move-onward", "by:user to:user asset:asset" TERMS, move_onward,
+     VT_ON_SUBCHAIN, 1},
     {0}};
 
 /* ---- the drain ----------------------------------------------------------- */

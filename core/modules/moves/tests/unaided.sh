@@ -146,6 +146,22 @@ require vtchain tx send "$edwards" 5 BVG --key alice
 expect 0 vtchain move send "$bob" 1 --to-chain gold --key edwards --timeout 60s
 has "$out" arrived
 
+echo "== one transaction takes an amount from one subchain to another"
+create silver 4 raft "node2 = $(public_key_of 2)"
+abandon gold silver "$bob" 4 --asset GLD
+restart_all
+eventually 60 last_is main silver arrived
+same "$(references silver "$bob" GLD@gold)" "transfer 0 from $alice on main" 'the second transfer'
+# Carol has no role on the parent, which therefore sends nothing on for her.
+require vtchain chain set gold permissions.transact=anybody --key alice
+require vtchain tx send "$carol" 5 GLG --chain gold --key alice
+require vtchain tx send "$carol" 5 GLD --chain gold --key alice
+eventually 60 vtchain tx send "$bob" 1 --chain gold --key carol
+expect 1 vtchain move send "$bob" 2 --asset GLD --chain gold --to-chain silver --key carol --timeout 60s
+has "$err" 'now in your own account on main'
+expect 0 vtchain move list --to-chain silver --json
+same "$(json length)" 1 'transfers to silver'
+
 echo "== finished transfers cause no transaction, not even at a start"
 eventually 60 is_idle
 idle=$(tx_counts)

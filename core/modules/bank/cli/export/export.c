@@ -350,7 +350,8 @@ static void find_stated(const struct vt_export *e, const struct vt_json *tx,
     const int is_recipient = e->account != NULL && !is_account(e, tx, "sender");
 
     if (!is_text(action, "kind", "invoice_create") &&
-        !(is_recipient && is_text(action, "kind", "move"))) {
+        !(is_recipient && (is_text(action, "kind", "move") ||
+                           is_text(action, "kind", "move_onward")))) {
         out->holder = action;
         (void)snprintf(out->amount, sizeof out->amount, "%s",
                        stated_amount(action));
