@@ -616,6 +616,15 @@ methods:
       next?: hash|null With paging, the value of `after` for the next page; null on the last.
       holds?: hold_page|null With `holds`, the first page of `account.holds`. No proof covers it, so a light node gives null.
       <<: *state_proof
+  account.identify:
+    help: Says which account an address means on this chain, and whether it can be paid.
+    params: address [caller] [asset]
+    compute: state
+    result:
+      address: address The account. It differs from the parameter if that is the Ethereum form of another account.
+      kind: (key|contract|burn|unlisted|retired|keyless) What it is. `unlisted` is a key of a scheme that the chain lacks.
+      accepts: bool Whether the ledger would deliver a plain payment of `caller` in `asset`, by default the token. An issuer's controls are not considered.
+      height: number The height of the state that was read.
   account.holds:
     help: >-
       Lists the funds that modules keep for an account, with the way to release each. A page reads at most `count`

@@ -7,6 +7,7 @@
 #include "api/forked.h"
 #include "api/methods.h"
 #include "api/methods/far.h"
+#include "api/methods/rpc_account.h"
 #include "api/own/own.h"
 #include "api/services/mount.h"
 #include "base/alloc.h"
@@ -255,6 +256,7 @@ static void run_with_params(struct vt_call *call,
 {
     struct vt_args args = {.method = method};
     struct vt_json *named = NULL;
+    struct vt_json *resolved = NULL;
     struct vt_param_error error;
     vt_status status = VT_OK;
 
@@ -271,10 +273,12 @@ static void run_with_params(struct vt_call *call,
     } else if (status != VT_OK) {
         vt_call_fail(call, VT_RPC_INTERNAL, "no memory for the parameters");
     } else if (!(may_wait && postpone(call, &args, params)) &&
-               authorize(call, &args)) {
+               authorize(call, &args) &&
+               vt_args_name_accounts(call, &args, &resolved)) {
         run_method(call, &args);
     }
     vt_args_fini(&args);
+    vt_json_free(resolved);
     vt_json_free(named);
 }
 

@@ -138,6 +138,22 @@ int vt_tx_is_action(const struct vt_rules *rules, const struct vt_tx *tx)
            vt_record_decode(type->record, tx->payload, &payload) == VT_OK;
 }
 
+static struct vt_amount gas_of_other_forms(struct vt_exec *x,
+                                           const struct vt_address *address)
+{
+    struct vt_amount sum = {0, 0};
+    struct vt_forms forms;
+
+    vt_forms_load(x->rules, x->store, address, &forms);
+    for (uint32_t i = 1; i < forms.count; i++) {
+        struct vt_account account;
+
+        vt_account_load(x->store, &forms.items[i], &account);
+        sum = vt_amount_add_or_max(sum, account.gas);
+    }
+    return sum;
+}
+
 static uint32_t find_payer(struct vt_exec *x, const struct vt_dispatch *d,
                            const struct vt_account *sender)
 {
@@ -148,10 +164,13 @@ static uint32_t find_payer(struct vt_exec *x, const struct vt_dispatch *d,
     if (d->is_decoded && d->type->choose_payer != NULL) {
         code = d->type->choose_payer(x, d->tx, &d->payload);
     }
-    if (vt_address_eq(&x->payer, &d->tx->sender)) {
-        payer.gas = vt_amount_add_or_max(payer.gas, x->arriving);
-    } else {
+    if (!vt_address_eq(&x->payer, &d->tx->sender)) {
         vt_account_load(x->store, &x->payer, &payer);
+    } else if (vt_amount_cmp(payer.gas, d->tx->fee) < 0) {
+        payer.gas = vt_amount_add_or_max(
+            payer.gas, x->rules->version < VT_RULES_ADDRESSES
+                           ? x->arriving
+                           : gas_of_other_forms(x, &x->payer));
     }
     return code == VT_TX_DONE && vt_amount_cmp(payer.gas, d->tx->fee) < 0
                ? VT_TX_NO_FEE_FUNDS
@@ -263,16 +282,53 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
     return code == VT_TX_DONE ? authorize(x, tx, sender) : code;
 }
 
+/* Returns the payload, or `copy` with each address replaced by the account that
+ * it means. A list is left alone, because its order is part of its encoding. */
+static const void *name_accounts(struct vt_exec *x, const struct vt_dispatch *d,
+                                 union vt_any_record *copy)
+{
+    const struct vt_record_type *record = d->type->record;
+    const void *payload = &d->payload;
+
+    for (uint32_t i = 0; (d->type->flags & VT_KIND_NAMES_ACCOUNTS) != 0 &&
+                         i < record->field_count;
+         i++) {
+        const struct vt_field_type *field = &record->fields[i];
+        struct vt_address named;
+        struct vt_address account;
+
+        if (field->layout != VT_LAYOUT_FIXED || field->size != sizeof named) {
+            continue;
+        }
+        memcpy(&named, d->payload.bytes + field->offset, sizeof named);
+        account = vt_exec_account(x, &named);
+        if (vt_address_eq(&account, &named)) {
+            continue;
+        }
+        if (payload != copy) {
+            *copy = d->payload;
+            payload = copy;
+        }
+        memcpy(copy->bytes + field->offset, &account, sizeof account);
+    }
+    return payload;
+}
+
 static uint32_t run_hook(struct vt_exec *x, const struct vt_dispatch *d,
                          vt_payload_hook *hook)
 {
+    const struct vt_address outer = x->sender;
+    union vt_any_record copy;
     uint32_t code =
         d->type->permit == NULL ? VT_TX_DONE : d->type->permit(x, d->tx);
 
     if (code != VT_TX_DONE) {
         return code;
     }
-    code = d->is_decoded ? hook(x, d->tx, &d->payload) : VT_TX_BAD_PAYLOAD;
+    x->sender = d->tx->sender;
+    code = d->is_decoded ? hook(x, d->tx, name_accounts(x, d, &copy))
+                         : VT_TX_BAD_PAYLOAD;
+    x->sender = outer;
     code = code == VT_TX_DONE ? x->refusal : code;
     x->refusal = VT_TX_DONE;
     return code;

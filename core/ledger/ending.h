@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * ending.h - addresses that are paused, have ended or can never spend, and the
- * notice with which modules learn of such a change. docs/endings.md has the
- * rules. Ownership, threads and errors are as in module.h.
+ * ending.h - contracts that are paused or have ended, and the notice with which
+ * modules learn of such a change. docs/endings.md has the rules. Ownership,
+ * threads and errors are as in module.h.
  */
 #ifndef VT_LEDGER_ENDING_H
 #define VT_LEDGER_ENDING_H
@@ -50,20 +50,6 @@ enum vt_standing vt_address_standing(struct vt_ledger_store *store,
 int vt_address_is_stopped(uint32_t version, struct vt_ledger_store *store,
                           const struct vt_address *address);
 
-/* Whether no chain can have a key or a contract with this address. */
-int vt_address_is_void(const struct vt_address *address);
-/* Whether a list as in [chain] signatures has a plugin whose scheme code this
- * release does not know. */
-int vt_schemes_have_other(const char *list);
-
-/* Whether addresses with this first byte can have a key under these rules. */
-int vt_scheme_may_sign(const struct vt_rules *rules, uint8_t scheme);
-
-/* Returns VT_TX_DEAD_RECIPIENT if nobody could spend a payment to this address,
- * and otherwise VT_TX_DONE. The burn address passes, and before
- * VT_RULES_ENDINGS every address does. */
-uint32_t vt_exec_check_recipient(struct vt_exec *x,
-                                 const struct vt_address *to);
 /* Tells every module the standing that the caller has just stored. Returns the
  * first refusal. It does nothing before VT_RULES_ENDINGS. */
 uint32_t vt_exec_announce(struct vt_exec *x, const struct vt_address *address);

@@ -122,6 +122,32 @@ static void announce_sender(struct vt_exec *x, const struct vt_tx *tx)
     }
 }
 
+/* Moves the gas asset of the account's other forms to this one. */
+static void gather_gas(struct vt_exec *x, const struct vt_address *address)
+{
+    struct vt_forms forms;
+
+    vt_forms_load(x->rules, x->store, address, &forms);
+    for (uint32_t i = 1; i < forms.count; i++) {
+        struct vt_account from;
+        struct vt_account to;
+        struct vt_amount amount;
+
+        vt_account_load(x->store, &forms.items[i], &from);
+        amount = from.gas;
+        if (vt_amount_is_zero(amount)) {
+            continue;
+        }
+        vt_account_load(x->store, address, &to);
+        from.gas = vt_amount_u64(0);
+        to.gas = vt_amount_add_or_max(to.gas, amount);
+        vt_account_save(x->store, &forms.items[i], &from);
+        vt_account_save(x->store, address, &to);
+        post_gas(x, vt_party_at(&forms.items[i], from.gas),
+                 vt_party_at(address, to.gas), amount, VT_REASON_TRANSFER);
+    }
+}
+
 uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
 {
     const struct vt_tx *tx = d->tx;
@@ -142,6 +168,12 @@ uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
         return code;
     }
     announce_sender(x, tx);
+    /* An Ethereum transaction pays a part of its fee after it has run. */
+    if ((vt_address_eq(&x->payer, &tx->sender) &&
+         vt_amount_cmp(account.gas, tx->fee) < 0) ||
+        tx->version == VT_TX_VERSION_ETHEREUM) {
+        gather_gas(x, &tx->sender);
+    }
     if (x->store->postings.len != posted) {
         posted = x->store->postings.len;
         vt_account_load(x->store, &tx->sender, &account);

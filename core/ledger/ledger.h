@@ -72,7 +72,8 @@ enum vt_kind_flag {
     VT_KIND_REHEARSED = 128,
     /* A limited key may sign it: it gives nobody a lasting authority. */
     VT_KIND_DELEGABLE = 256,
-    /* Its sender chooses its addresses, so each must be an account's own. */
+    /* Its sender chooses its addresses, so its hooks get the accounts that they
+     * mean. */
     VT_KIND_NAMES_ACCOUNTS = 512,
     /* Rules from before its `since` have it too, with VT_UPGRADE_VALID_UNTIL.
      */

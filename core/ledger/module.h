@@ -11,6 +11,7 @@
 #ifndef VT_LEDGER_MODULE_H
 #define VT_LEDGER_MODULE_H
 
+#include "ledger/address.h"
 #include "ledger/concern.h"
 #include "ledger/ending.h"
 #include "ledger/hold.h"
@@ -36,6 +37,8 @@ struct vt_exec {
      */
     struct vt_amount listed, spent;
     struct vt_address payer; /* of the current transaction's fee */
+    /* Of the transaction or action whose hook is running; otherwise zero. */
+    struct vt_address sender;
     /* Set by a `screen` hook: gas that its `on_signed` will give the sender. */
     struct vt_amount arriving;
     /* A failed transaction is rolled back to here, just after its fee. */
@@ -180,6 +183,9 @@ typedef void vt_arrived_hook(struct vt_exec *x,
 
 struct vt_refusal {
     const char *name, *message;
+    /* From VT_RULES_ADDRESSES on, a call that brings no funds runs anyway, and
+     * is refused only if it has paid its caller nothing. */
+    int spares_withdrawals;
 };
 /* Runs before a call that may change a package's state. Returns NULL, or a
  * static error for the caller. Its writes are undone if the call fails. */
@@ -212,6 +218,8 @@ struct vt_ledger_module {
     vt_standing_hook *standing; /* ending.h describes these three */
     vt_notice_hook *notice;
     vt_end_grants_hook *end_grants;
+    vt_identify_hook *identify; /* address.h describes these two */
+    vt_declines_hook *declines;
     vt_authorize_hook *authorize;
     vt_spend_hook *spend;
     vt_screen_hook *screen;

@@ -228,7 +228,7 @@ vt_status vt_rules_new(const struct vt_chain_config *config,
     }
     (void)snprintf(r->settlements, sizeof r->settlements, "%s",
                    config->settlement_list);
-    r->has_other_schemes = vt_schemes_have_other(config->scheme_list);
+    vt_rules_read_schemes(r, config->scheme_list);
     r->genesis = vt_alloc_array(config->genesis_count + 1, sizeof *r->genesis);
     status = r->genesis == NULL
                  ? vt_err_set(err, VT_E_NOMEM, "no memory for genesis rows")

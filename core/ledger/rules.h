@@ -41,7 +41,8 @@ struct vt_rules {
     uint32_t approvals; /* 0: more than half of the governors */
     int is_subchain;    /* nothing is registered below it */
     uint64_t freeze;    /* heights before the end where a switch is settled */
-    int has_other_schemes; /* see vt_schemes_have_other */
+    uint32_t bundled_schemes; /* a bit for the code of each that is listed */
+    int has_other_schemes;    /* whose codes this release does not know */
     char settlements[161]; /* [chain] settlements, as written */
     /* For the labels of assets; no rule may depend on them. */
     char chain_name[VT_CHAIN_NAME_MAX + 1], parent_name[VT_CHAIN_NAME_MAX + 1];

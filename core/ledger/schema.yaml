@@ -201,6 +201,8 @@ errors:
   too_large: {code: 23, text: transaction is too large}
   black_hole: {code: 24, text: sender is the black-hole address}
   dead_recipient: {code: 235, text: "the recipient has no key and no contract, or is a retired contract, so the payment would be lost; check the address"}
+  cannot_sign: {code: 400, text: "the address cannot sign on this chain, so it could never use this role; name a key of a scheme in chain.signatures"}
+  payment_declined: {code: 401, text: "the recipient is a contract that does not accept plain payments; pay it with a call of one of its payable methods"}
   block_gas: {code: 70, void: true, text: the block has no gas left for it}
   gas_limit: {code: 71, text: "gas limit is above what a block has; give at most contracts.block_gas, which `vtchain chain params` shows"}
   node_failure: {code: 80, void: true, text: this node failed to read its state or ran out of memory; try another node}

@@ -70,6 +70,7 @@ has "$err" 'Purchase "pen" for 0.01 YUAN'
 
 echo "== a recipient that cannot give the money back"
 on_subchain=$(vtchain key address bob --subchain)
+refused 1 payment_declined vtchain tx send "$desk" 1 --key bob
 expect 0 vtchain tx send "$desk" 1 --key alice
 has "$err" "warning: on chain main, the recipient is a contract"
 expect 0 vtchain tx send "$on_subchain" 1 --key alice

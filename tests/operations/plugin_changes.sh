@@ -104,7 +104,8 @@ ready 1 2
 
 echo "== refusals"
 require vtchain key new erin --scheme ed25519 --no-password
-require on_node 1 tx send "$(vtchain key address erin)" 10 --key alice
+expect 1 on_node 1 tx send "$(vtchain key address erin)" 10 --key alice
+has "$err" dead_recipient
 expect 1 pay_bob 1 1 erin
 has "$err" bad_scheme
 expect 1 on_node 1 settlement network anvil --key alice
@@ -128,6 +129,7 @@ change set chain.signatures=schnorr,ed25519 chain.engines=wasm \
     chain.settlements=bitcoin,ethereum publishers.org.vtchain.pow= \
     "publishers.org.vtchain.ed25519=any 1..9" "publishers.org.vtchain.wasm=any 1..9"
 expect 0 on_node 1 settlement network anvil --key alice
+require on_node 1 tx send "$(vtchain key address erin)" 10 --key alice --wait executed
 require pay_bob 1 1 erin
 eventually 60 logged 2 "next epoch cannot begin here.*ed25519"
 stop_node TERM 2

@@ -90,6 +90,7 @@ seeds 2 --workload +keep-timer,+award-payment --txs 10
 seeds 3 --workload +bundle-next,+enroll --consensus raft --txs 30
 same "$(json '.kinds.compound | .done > 0 and .failed > 0')" true 'enrollments as actions'
 seeds 2 --workload +upload --consensus raft --txs 20
+seeds 2 --workload +redeem-asset,+pay-till --consensus raft --txs 20
 seeds 2 --workload +set-read-policy --consensus raft --txs 30
 seeds 2 --workload +move-in,+appoint-known,+appoint-stale,+forge-succession --consensus raft --txs 20
 seeds 2 --workload +register-controlled,+move-controlled --consensus raft --txs 20

@@ -9,10 +9,14 @@
  */
 #include "api/methods/rpc_account.h"
 
+#include <vt/signature.h>
+
+#include "api/answer.h"
 #include "api/methods/holds.h"
 #include "api/methods/paging.h"
 #include "api/methods/past_state.h"
 #include "base/alloc.h"
+#include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/status.h"
 #include "modules/bank/controls.h"
@@ -69,11 +73,132 @@ void vt_show_state_proof(struct vt_json_maker *m, const struct vt_snap *snap,
     vt_buf_fini(&proof);
 }
 
+/* A proof covers one entry, so an answer with one leaves out the account's
+ * other forms. */
+static struct vt_forms forms_shown(const struct vt_rules *rules,
+                                   const struct vt_state *state,
+                                   const struct vt_address *address,
+                                   int wants_proof)
+{
+    struct vt_forms forms;
+
+    vt_forms_get(rules, state, address, &forms);
+    forms.count = wants_proof ? 1 : forms.count;
+    return forms;
+}
+
+/* ---- Ethereum addresses as parameters ------------------------------------ */
+
+/* A parameter `alias` names the Ethereum address itself. */
+static struct vt_address *ethereum_address(struct vt_args *args,
+                                           const struct vt_param *p)
+{
+    struct vt_address *address = (void *)((char *)args + p->offset);
+
+    return p->type == VT_PARAM_ADDRESS && strcmp(p->name, "alias") != 0 &&
+                   address->b[0] == VT_SCHEME_SECP256K1
+               ? address
+               : NULL;
+}
+
+/* Module queries read their key from the JSON, so that is replaced too. */
+static int replace_param(struct vt_args *args, const char *name,
+                         const struct vt_address *account,
+                         struct vt_json **json)
+{
+    struct vt_json *previous = *json;
+    struct vt_json_maker m;
+    vt_status status;
+
+    vt_json_begin(&m);
+    vt_json_put_members(&m, args->json);
+    vt_show_address(&m, name, args->chain->rules, account);
+    status = vt_json_end(&m, json);
+    args->json = *json;
+    vt_json_free(previous);
+    return status == VT_OK;
+}
+
+int vt_args_name_accounts(struct vt_call *call, struct vt_args *args,
+                          struct vt_json **json)
+{
+    for (const struct vt_param *p = args->method->params;
+         args->chain != NULL && p->name != NULL; p++) {
+        const char *text = vt_json_text_or(args->json, p->name, "");
+        struct vt_address *named = ethereum_address(args, p);
+        struct vt_address account;
+        struct vt_snap snap;
+
+        if (named == NULL || text[0] == '\0') {
+            continue;
+        }
+        vt_api_snap(args->chain, &snap);
+        account = snap.state == NULL
+                      ? *named
+                      : vt_identity_get(args->chain->rules, snap.state, named)
+                            .account;
+        vt_api_snap_fini(&snap);
+        if (vt_address_eq(&account, named)) {
+            continue;
+        }
+        /* A client would check the proof against the address that it gave. */
+        if (args->proof) {
+            char own[VT_BECH32_TEXT_MAX];
+
+            (void)vt_address_format("vt", &account, own);
+            vt_call_fail(call, VT_RPC_PARAMS,
+                         "'%s' is the Ethereum form of %s; ask for a proof "
+                         "under that address",
+                         p->name, own);
+            return 0;
+        }
+        /* The alias keeps a statement of its own from before its owner signed.
+         */
+        if (text[0] != '0') {
+            continue;
+        }
+        *named = account;
+        if (!replace_param(args, p->name, &account, json)) {
+            vt_call_fail(call, VT_RPC_INTERNAL, "no memory for the parameters");
+            return 0;
+        }
+    }
+    return 1;
+}
+
+/* ---- account.identify ---------------------------------------------------- */
+
+void vt_compute_account_identify(struct vt_answer *a,
+                                 const struct vt_args *args)
+{
+    struct vt_ledger_store *store = vt_answer_store(a);
+    const struct vt_identity identity =
+        vt_address_identify(a->d.rules, store, &args->address);
+    struct vt_hash id = vt_asset_token;
+    struct vt_asset asset;
+    uint32_t code;
+
+    if (args->has_asset &&
+        !vt_api_find_asset(a->call, args, a->d.state, &id, &asset)) {
+        return;
+    }
+    /* A module's address stands for a payer who owns no contract. */
+    code = vt_payment_check(a->d.rules, store,
+                            (struct vt_plain_payment){args->has_caller
+                                                          ? &args->caller
+                                                          : &vt_address_outside,
+                                                      &args->address, &id});
+    vt_describe_address(&a->d, "address", identity.account);
+    vt_describe_name(&a->d, "kind", vt_address_kind_name(identity.kind));
+    vt_describe_bool(&a->d, "accepts", code == VT_TX_DONE);
+}
+
 /* ---- account.get --------------------------------------------------------- */
 
 struct account_hop {
     struct vt_hop hop;
     struct vt_address address;
+    struct vt_forms forms;
     int wants_proof, wants_holds;
     const struct vt_hold_page *holds; /* while it is answered */
     int is_paged, is_past;
@@ -141,7 +266,7 @@ static void put_holdings(struct vt_json_maker *m, const struct account_hop *a,
     for (; i < count && room > 0; i++) {
         struct vt_amount amount;
 
-        if (vt_balance_get(state, &a->address, &ids[i], &amount) == VT_OK &&
+        if (vt_balance_sum(state, &a->forms, &ids[i], &amount) == VT_OK &&
             !vt_amount_is_zero(amount)) {
             put_balance(m, a, state, &ids[i], amount);
             room--;
@@ -163,7 +288,13 @@ static void put_balances(struct vt_json_maker *m, struct account_hop *a,
     struct vt_hash *ids = vt_alloc_array(VT_API_ASSETS_MAX, sizeof *ids);
     struct vt_account account;
 
-    if (ids == NULL || vt_account_get(state, &a->address, &account) != VT_OK) {
+    a->forms =
+        forms_shown(a->hop.chain->rules, state, &a->address, a->wants_proof);
+    if (ids == NULL || vt_account_get(state, &a->address, &account) != VT_OK ||
+        vt_balance_sum(state, &a->forms, &vt_asset_token, &account.token) !=
+            VT_OK ||
+        vt_balance_sum(state, &a->forms, &vt_asset_gas, &account.gas) !=
+            VT_OK) {
         vt_free(ids);
         vt_json_put_text(m, "balances", NULL); /* fails the making */
         return;
@@ -305,6 +436,7 @@ static void answer_balance(struct vt_call *call, struct vt_args *args)
     const struct vt_state *state =
         vt_api_choose_state(call, snap, args->proof, &height);
     struct vt_json_maker m;
+    struct vt_forms forms;
     struct vt_amount amount;
     struct vt_asset asset;
     struct vt_hash id;
@@ -313,7 +445,8 @@ static void answer_balance(struct vt_call *call, struct vt_args *args)
     if (state == NULL || !vt_api_find_asset(call, args, state, &id, &asset)) {
         return;
     }
-    if (vt_balance_get(state, &args->address, &id, &amount) != VT_OK) {
+    forms = forms_shown(args->chain->rules, state, &args->address, args->proof);
+    if (vt_balance_sum(state, &forms, &id, &amount) != VT_OK) {
         vt_call_fail(call, VT_RPC_INTERNAL, "the entry cannot be read");
         return;
     }

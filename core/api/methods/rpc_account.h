@@ -32,4 +32,10 @@ void vt_show_state_root(struct vt_json_maker *m, const struct vt_state *state,
 void vt_show_state_proof(struct vt_json_maker *m, const struct vt_snap *snap,
                          enum vt_ledger_kind ledger, const struct vt_hash *key);
 
+/* Replaces each 0x parameter by the account that it means. args may then borrow
+ * from *json, which must be NULL at first and which the caller frees. Returns 0
+ * after it has failed the call. */
+int vt_args_name_accounts(struct vt_call *call, struct vt_args *args,
+                          struct vt_json **json);
+
 #endif

@@ -304,7 +304,8 @@ static int find_shortage(struct vt_submission *s, const struct vt_state *state,
     } else if (s->code != VT_TX_NO_FEE_FUNDS) {
         return 0;
     }
-    return vt_balance_get(state, &tx.sender, &id, &out->have) == VT_OK &&
+    return vt_balance_total(chain->rules, state, &tx.sender, &id, &out->have) ==
+               VT_OK &&
            vt_api_asset(chain, state, &id, &out->asset);
 }
 

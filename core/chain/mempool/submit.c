@@ -140,6 +140,10 @@ static uint32_t check_funds(struct vt_intake *in, const struct vt_tx *tx,
                       &asset) != VT_OK ||
         vt_balance_get(in->ctx->tip.state, &tx->sender, &p.asset, &have) !=
             VT_OK ||
+        vt_amount_cmp(have, p.amount) >= 0 ||
+        /* Most transfers are covered without the account's other forms. */
+        vt_balance_total(vt_epochs_rules(in->epochs), in->ctx->tip.state,
+                         &tx->sender, &p.asset, &have) != VT_OK ||
         vt_amount_cmp(have, p.amount) >= 0) {
         return VT_TX_DONE; /* fine, or for the ledger to say */
     }

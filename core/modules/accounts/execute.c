@@ -201,6 +201,9 @@ uint32_t vt_guardians_set_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (!are_good_guardians(&tx->sender, p)) {
         return VT_TX_BAD_GUARDIANS;
     }
+    if (!vt_exec_can_all_sign(x, p->guardians)) {
+        return VT_TX_CANNOT_SIGN;
+    }
     vt_keys_of(x->store, &tx->sender, &keys);
     clear_approvals(x, &keys, &none);
     keys.threshold = p->threshold;

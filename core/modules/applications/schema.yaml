@@ -2,7 +2,8 @@
 help: >-
   Applications: named sets of contracts with a web bundle on the data nodes, and their use fees. Every version
   stays in the state. An application is suspended while its certificate is not valid, or its bundle is erased
-  or unpaid beyond the grace period. Its contracts then accept only views, its exit methods, and calls from one another.
+  or unpaid beyond the grace period. Its contracts then accept only views, its exit methods, calls from one another and,
+  from rule version 4, calls that bring no funds and pay their caller.
   A retired application has no contracts; they go on as plain contracts.
 ledger: application
 since: 2

@@ -171,14 +171,15 @@ const struct vt_refusal *vt_applications_guard_call(
     const struct vt_address *callee, struct vt_view method)
 {
     static const struct vt_refusal unpaid = {
-        "Suspended", "the application's rent is unpaid; anybody can pay it"};
+        "Suspended", "the application's rent is unpaid; anybody can pay it", 1};
     static const struct vt_refusal erased = {
-        "Suspended", "the application's owner has erased its bundle"};
+        "Suspended", "the application's owner has erased its bundle", 1};
     static const struct vt_refusal uncertified = {
-        "Suspended", "the application's certificate has expired or is revoked"};
+        "Suspended", "the application's certificate has expired or is revoked",
+        1};
     static const struct vt_refusal fee = {
         "UseFee",
-        "the application has a use fee, which the caller has not paid"};
+        "the application has a use fee, which the caller has not paid", 0};
     struct vt_view name;
     struct vt_view callers;
     enum vt_app_state state;

@@ -101,6 +101,33 @@ vt_status vt_balance_get(const struct vt_state *state,
     return status;
 }
 
+vt_status vt_balance_sum(const struct vt_state *state,
+                         const struct vt_forms *forms,
+                         const struct vt_hash *asset, struct vt_amount *out)
+{
+    vt_status status = VT_OK;
+
+    *out = vt_amount_u64(0);
+    for (uint32_t i = 0; i < forms->count && status == VT_OK; i++) {
+        struct vt_amount part;
+
+        status = vt_balance_get(state, &forms->items[i], asset, &part);
+        *out = vt_amount_add_or_max(*out, part);
+    }
+    return status;
+}
+
+vt_status vt_balance_total(const struct vt_rules *rules,
+                           const struct vt_state *state,
+                           const struct vt_address *address,
+                           const struct vt_hash *asset, struct vt_amount *out)
+{
+    struct vt_forms forms;
+
+    vt_forms_get(rules, state, address, &forms);
+    return vt_balance_sum(state, &forms, asset, out);
+}
+
 #define BALANCE_KEYS_MAX 3u
 
 /* Returns the number of keys. */
@@ -151,13 +178,29 @@ static struct vt_amount *load(struct vt_exec *x, const struct vt_address *owner,
     return amount_in(out, asset);
 }
 
+struct vt_amount vt_bank_total(struct vt_exec *x,
+                               const struct vt_address *owner,
+                               const struct vt_hash *asset)
+{
+    struct vt_amount sum = {0, 0};
+    struct vt_forms forms;
+    struct balance b;
+
+    vt_forms_load(x->rules, x->store, owner, &forms);
+    for (uint32_t i = 0; i < forms.count; i++) {
+        sum = vt_amount_add_or_max(sum, *load(x, &forms.items[i], asset, &b));
+    }
+    return sum;
+}
+
 struct vt_amount vt_bank_balance(struct vt_exec *x,
                                  const struct vt_address *owner,
                                  const struct vt_hash *asset)
 {
     struct balance b;
 
-    return *load(x, owner, asset, &b);
+    return vt_address_eq(owner, &x->sender) ? vt_bank_total(x, owner, asset)
+                                            : *load(x, owner, asset, &b);
 }
 
 /* Adds to a party's balance or subtracts from it, and notes the result in the
@@ -206,6 +249,43 @@ static uint32_t deliver(struct vt_exec *x, struct vt_posting *posting)
     return VT_TX_DONE;
 }
 
+/* Moves the balances of the sender's other forms to it. The holder stays the
+ * same, so no control stops this. */
+static void gather(struct vt_exec *x, const struct vt_hash *asset)
+{
+    struct vt_forms forms;
+
+    vt_forms_load(x->rules, x->store, &x->sender, &forms);
+    for (uint32_t i = 1; i < forms.count; i++) {
+        struct vt_posting p = {.from = party_of(&forms.items[i]),
+                               .to = party_of(&x->sender),
+                               .asset = *asset,
+                               .amount =
+                                   vt_bank_balance(x, &forms.items[i], asset),
+                               .cause = VT_CAUSE(TRANSFER)};
+
+        /* Both balances are parts of one supply, so their sum fits. */
+        if (!vt_amount_is_zero(p.amount) &&
+            adjust(x, &p.from, asset, p.amount, vt_amount_sub)) {
+            (void)deliver(x, &p);
+        }
+    }
+}
+
+/* Subtracts as adjust does. Most debits are covered, and read no other form. */
+static int withdraw(struct vt_exec *x, struct vt_party *party,
+                    const struct vt_hash *asset, struct vt_amount amount)
+{
+    if (adjust(x, party, asset, amount, vt_amount_sub)) {
+        return 1;
+    }
+    if (!vt_party_is(party, &x->sender)) {
+        return 0;
+    }
+    gather(x, asset);
+    return adjust(x, party, asset, amount, vt_amount_sub);
+}
+
 static uint32_t post(struct vt_exec *x, struct vt_party from,
                      struct vt_party to, const struct vt_hash *asset,
                      struct vt_amount amount, struct vt_posting_cause cause)
@@ -216,9 +296,8 @@ static uint32_t post(struct vt_exec *x, struct vt_party from,
                                  .amount = amount,
                                  .cause = cause};
 
-    return adjust(x, &posting.from, asset, amount, vt_amount_sub)
-               ? deliver(x, &posting)
-               : VT_TX_NO_FUNDS;
+    return withdraw(x, &posting.from, asset, amount) ? deliver(x, &posting)
+                                                     : VT_TX_NO_FUNDS;
 }
 
 uint32_t vt_bank_debit(struct vt_exec *x, const struct vt_address *from,
@@ -291,14 +370,24 @@ static int covers_twice(struct vt_amount balance, struct vt_amount amount,
            vt_amount_add(balance, amount, &sum);
 }
 
-uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
-                      const struct vt_address *to, const struct vt_hash *asset,
-                      struct vt_amount amount, struct vt_amount *burned,
-                      struct vt_posting_cause cause)
+static uint32_t check_payee(struct vt_exec *x, const struct vt_address *from,
+                            const struct vt_address *to,
+                            const struct vt_hash *asset, enum vt_reason reason)
+{
+    return reason == VT_REASON_CONTRACT
+               ? vt_exec_check_recipient(x, to)
+               : vt_exec_check_payment(x, from, to, asset);
+}
+
+static uint32_t send_to(struct vt_exec *x, const struct vt_address *from,
+                        const struct vt_address *to,
+                        const struct vt_hash *asset, struct vt_amount amount,
+                        struct vt_amount *burned, struct vt_posting_cause cause)
 {
     const int is_payment = burned != NULL;
-    const int is_dead =
-        is_payment && vt_exec_check_recipient(x, to) != VT_TX_DONE;
+    const uint32_t refusal =
+        is_payment ? check_payee(x, from, to, asset, cause.reason) : VT_TX_DONE;
+    const int is_dead = refusal != VT_TX_DONE;
     const int burns = is_payment && vt_hash_eq(asset, &vt_asset_token);
     const struct vt_amount burn =
         burns ? vt_economy_burn(x->rules, amount) : vt_amount_u64(0);
@@ -316,14 +405,14 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
     /* A contract pays addresses that its users chose, often in somebody else's
      * call. If that could fail, one user could stop the contract for all. */
     if (is_dead && vt_address_standing(x->store, from) == VT_STANDING_NONE) {
-        return VT_TX_DEAD_RECIPIENT;
+        return refusal;
     }
     if (is_to_itself && !adjust(x, &p.from, asset, amount, covers_twice)) {
         return VT_TX_OVERFLOW;
     }
     /* The sender pays both parts at once, but each posting shows the balances
      * as if the burn came second. */
-    if (!adjust(x, &p.from, asset, amount, vt_amount_sub)) {
+    if (!withdraw(x, &p.from, asset, amount)) {
         return VT_TX_NO_FUNDS;
     }
     rest = p.from.balance;
@@ -348,6 +437,16 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
     p.amount = burn;
     p.cause.reason = VT_REASON_BURN;
     return vt_amount_is_zero(burn) ? VT_TX_DONE : deliver(x, &p);
+}
+
+uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
+                      const struct vt_address *to, const struct vt_hash *asset,
+                      struct vt_amount amount, struct vt_amount *burned,
+                      struct vt_posting_cause cause)
+{
+    const struct vt_address account = vt_exec_account(x, to);
+
+    return send_to(x, from, &account, asset, amount, burned, cause);
 }
 
 void vt_bank_end_block(struct vt_exec *x)

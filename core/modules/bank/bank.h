@@ -11,7 +11,7 @@
 #ifndef VT_MODULES_BANK_BANK_H
 #define VT_MODULES_BANK_BANK_H
 
-#include "ledger/ledger.h"
+#include "ledger/address.h"
 #include "modules/bank/label.h"
 #include "modules/bank/schema.h"
 
@@ -35,6 +35,15 @@ vt_status vt_asset_find(const struct vt_rules *rules,
 vt_status vt_balance_get(const struct vt_state *state,
                          const struct vt_address *address,
                          const struct vt_hash *asset, struct vt_amount *out);
+/* The sum of such balances over the forms of one account. */
+vt_status vt_balance_sum(const struct vt_state *state,
+                         const struct vt_forms *forms,
+                         const struct vt_hash *asset, struct vt_amount *out);
+/* The same for the forms of this address: what its owner can spend. */
+vt_status vt_balance_total(const struct vt_rules *rules,
+                           const struct vt_state *state,
+                           const struct vt_address *address,
+                           const struct vt_hash *asset, struct vt_amount *out);
 /* The key of the entry that holds such a balance. */
 void vt_balance_key(const struct vt_address *address,
                     const struct vt_hash *asset, struct vt_hash *out);
@@ -42,6 +51,12 @@ void vt_balance_key(const struct vt_address *address,
 /* Reads a native or registered asset. Returns 0 if there is none. */
 int vt_bank_asset(struct vt_exec *x, const struct vt_hash *id,
                   struct vt_asset *out);
+/* The balance of all forms of an account (ledger/address.h), for display. */
+struct vt_amount vt_bank_total(struct vt_exec *x,
+                               const struct vt_address *owner,
+                               const struct vt_hash *asset);
+/* What a debit can take. Only the sender has shown that all its forms are its
+ * own, so for anybody else it is the balance of this address alone. */
 struct vt_amount vt_bank_balance(struct vt_exec *x,
                                  const struct vt_address *owner,
                                  const struct vt_hash *asset);
@@ -59,16 +74,18 @@ uint32_t vt_bank_pay_out(struct vt_exec *x, const struct vt_address *to,
                          const struct vt_hash *asset, struct vt_amount amount,
                          struct vt_posting_cause cause);
 /* With `burned` it is a payment: the recipient must pass
- * vt_exec_check_recipient unless a contract pays, the burn rate applies to the
- * token, and the burned amount is reported there. With NULL it is a refund or a
- * module's own booking, and the whole amount arrives at any address.
- * vt_controls_check says which controls apply. */
+ * vt_exec_check_payment unless a contract pays, the burn rate applies to the
+ * token, and the burned amount is reported there. The reason `contract` marks a
+ * payment that comes with a call, which no contract declines. With NULL it is a
+ * refund or a module's own booking, and the whole amount arrives at any
+ * address. vt_controls_check says which controls apply. */
 uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                       const struct vt_address *to, const struct vt_hash *asset,
                       struct vt_amount amount, struct vt_amount *burned,
                       struct vt_posting_cause cause);
 
-/* For vt_bank_send: records a contract's payment to a dead address. */
+/* For vt_bank_send: records a contract's payment to a dead address, unless that
+ * has an owner who can still collect it. */
 void vt_undelivered_add(struct vt_exec *x, const struct vt_posting *payment);
 /* Whether that much of such payments is still undelivered. */
 int vt_undelivered_covers(struct vt_exec *x, const struct vt_undelivered *part);

@@ -107,7 +107,8 @@ uint32_t vt_controls_may_receive(struct vt_exec *x, const struct vt_address *to,
 int vt_address_is_module_account(struct vt_exec *x,
                                  const struct vt_address *address)
 {
-    return vt_address_standing(x->store, address) == VT_STANDING_NONE &&
+    return !vt_scheme_may_sign(x->rules, address->b[0]) &&
+           vt_address_standing(x->store, address) == VT_STANDING_NONE &&
            vt_exec_check_recipient(x, address) != VT_TX_DONE;
 }
 

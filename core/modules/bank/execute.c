@@ -117,7 +117,7 @@ uint32_t vt_asset_issue_execute(struct vt_exec *x, const struct vt_tx *tx,
         !vt_asset_is_issuer(x, &p->asset, &asset, &tx->sender)) {
         return VT_TX_NOT_ISSUER;
     }
-    code = vt_exec_check_recipient(x, &p->to);
+    code = vt_exec_check_payment(x, &tx->sender, &p->to, &p->asset);
     if (code == VT_TX_DONE) {
         code = vt_controls_may_receive(x, &p->to, &p->asset);
     }

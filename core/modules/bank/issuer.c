@@ -285,6 +285,13 @@ static uint32_t load_own(struct vt_exec *x, const struct vt_tx *tx,
                                                   : VT_TX_NO_CONTROL;
 }
 
+/* All zero leaves a role to the issuer, or withdraws an offer. */
+static uint32_t check_officer(struct vt_exec *x, const struct vt_address *to)
+{
+    return vt_address_eq(to, &nobody) ? VT_TX_DONE
+                                      : vt_exec_check_signer(x, to);
+}
+
 uint32_t vt_asset_assign_execute(struct vt_exec *x, const struct vt_tx *tx,
                                  const struct vt_tx_asset_assign *p)
 {
@@ -300,7 +307,7 @@ uint32_t vt_asset_assign_execute(struct vt_exec *x, const struct vt_tx *tx,
         }
     }
     vt_controls_register(x, &p->asset, &c);
-    return vt_exec_check_recipient(x, &p->to);
+    return check_officer(x, &p->to);
 }
 
 uint32_t vt_asset_renounce_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -327,7 +334,7 @@ uint32_t vt_asset_offer_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     c.offered_to = p->to;
     vt_controls_register(x, &p->asset, &c);
-    return vt_exec_check_recipient(x, &p->to);
+    return check_officer(x, &p->to);
 }
 
 uint32_t vt_asset_accept_execute(struct vt_exec *x, const struct vt_tx *tx,

@@ -17,6 +17,12 @@ static const struct vt_hold_kind undelivered = {
     "The contract paid it to an address that cannot spend. The governors can "
     "name another recipient."};
 
+static int is_keyless(struct vt_exec *x, const struct vt_address *address)
+{
+    return vt_address_identify(x->rules, x->store, address).kind ==
+           VT_ADDRESS_KEYLESS;
+}
+
 void vt_undelivered_add(struct vt_exec *x, const struct vt_posting *payment)
 {
     const struct vt_address *from = &payment->from.address;
@@ -25,14 +31,23 @@ void vt_undelivered_add(struct vt_exec *x, const struct vt_posting *payment)
         .contract = *from, .paid_to = *to, .asset = payment->asset};
     struct vt_undelivered before;
 
-    /* The last owner of a retired contract collects its balance. */
-    if (vt_address_standing(x->store, to) != VT_STANDING_NONE ||
-        vt_amount_is_zero(payment->amount)) {
+    /* The last owner of a retired contract collects its balance, and a key can
+     * spend once the chain has its scheme. */
+    if (!is_keyless(x, to) || vt_amount_is_zero(payment->amount)) {
         return;
     }
     vt_undelivered_load(x->store, from, to, &u.asset, &before);
     u.amount = vt_amount_add_or_max(before.amount, payment->amount);
     vt_undelivered_save(x->store, from, to, &u.asset, &u);
+}
+
+/* Older rules kept no record of such payments, so the address stands in for
+ * their payer. Scheme 0 is left out, because escrows have such addresses. */
+static int names_whole_balance(const struct vt_exec *x,
+                               const struct vt_undelivered *part)
+{
+    return x->rules->version >= VT_RULES_ADDRESSES && part->paid_to.b[0] != 0 &&
+           vt_address_eq(&part->contract, &part->paid_to);
 }
 
 int vt_undelivered_covers(struct vt_exec *x, const struct vt_undelivered *part)
@@ -41,8 +56,13 @@ int vt_undelivered_covers(struct vt_exec *x, const struct vt_undelivered *part)
 
     vt_undelivered_load(x->store, &part->contract, &part->paid_to, &part->asset,
                         &u);
+    if (names_whole_balance(x, part)) {
+        u.amount = vt_bank_balance(x, &part->paid_to, &part->asset);
+    }
     return vt_amount_cmp(part->amount, u.amount) <= 0 &&
-           vt_address_is_module_account(x, &part->paid_to);
+           (x->rules->version < VT_RULES_ADDRESSES
+                ? vt_address_is_module_account(x, &part->paid_to)
+                : is_keyless(x, &part->paid_to));
 }
 
 uint32_t vt_undelivered_check(struct vt_exec *x,
@@ -58,7 +78,9 @@ uint32_t vt_undelivered_check(struct vt_exec *x,
         return VT_TX_NOT_UNDELIVERED;
     }
     code = vt_controls_check(x, &part->paid_to, recipient, &part->asset, 1);
-    return code != VT_TX_DONE ? code : vt_exec_check_recipient(x, recipient);
+    return code != VT_TX_DONE ? code
+                              : vt_exec_check_payment(x, &part->paid_to,
+                                                      recipient, &part->asset);
 }
 
 int vt_undelivered_lower(struct vt_exec *x, const struct vt_undelivered *part)
@@ -67,6 +89,10 @@ int vt_undelivered_lower(struct vt_exec *x, const struct vt_undelivered *part)
 
     vt_undelivered_load(x->store, &part->contract, &part->paid_to, &part->asset,
                         &u);
+    if (names_whole_balance(x, part)) {
+        return vt_amount_cmp(vt_bank_balance(x, &part->paid_to, &part->asset),
+                             part->amount) > 0;
+    }
     (void)!vt_amount_sub(u.amount, part->amount, &u.amount);
     if (vt_amount_is_zero(u.amount)) {
         vt_undelivered_delete(x->store, &u.contract, &u.paid_to, &u.asset);
@@ -86,7 +112,8 @@ uint32_t vt_undelivered_redirect(struct vt_exec *x,
                         part->amount, NULL, VT_CAUSE(CONTRACT));
 }
 
-/* A payment has arrived after all once a contract exists at its address. */
+/* A payment has arrived after all once a contract exists at its address, which
+ * can happen only under scheme 0. */
 void vt_bank_list_holds(struct vt_hold_search *search)
 {
     struct vt_undelivered u = {0};
@@ -102,8 +129,9 @@ void vt_bank_list_holds(struct vt_hold_search *search)
     while (has_room && vt_undelivered_next(search->store, &scan, &u)) {
         struct vt_holds holds = {0};
 
-        if (vt_address_standing(search->store, &u.paid_to) ==
-            VT_STANDING_NONE) {
+        if (u.paid_to.b[0] != 0 ||
+            vt_address_standing(search->store, &u.paid_to) ==
+                VT_STANDING_NONE) {
             vt_holds_add(&holds, (struct vt_hold){.kind = &undelivered,
                                                   .beneficiary = u.contract,
                                                   .asset = u.asset,

@@ -124,6 +124,36 @@ static uint32_t check_needs(struct vt_exec *x, const struct vt_package *package)
                : VT_TX_NO_FILE;
 }
 
+/* Every contract language can declare a payable method, under one of these two
+ * spellings, so none needs a keyword for this. */
+static int declares_payments(const struct vt_interface *interface)
+{
+    static const char *const names[] = {"acceptPayments", "accept_payments"};
+
+    for (size_t i = 0; interface != NULL && i < 2; i++) {
+        const struct vt_declaration *method =
+            vt_declaration_find(&interface->methods, vt_view_str(names[i]));
+
+        if (method != NULL && (method->flags & VT_METHOD_PAYABLE) != 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static void note_payments(struct vt_contract_job *job, const struct vt_hash *id,
+                          const struct vt_interface *interface)
+{
+    if (job->x->rules->version < VT_RULES_ADDRESSES) {
+        return;
+    }
+    if (declares_payments(interface)) {
+        vt_accepts_payments_save(job->x->store, &job->message.to, id);
+    } else {
+        vt_accepts_payments_delete(job->x->store, &job->message.to);
+    }
+}
+
 /* A new contract has no code and no runtime in *c and *d. */
 static uint32_t install(struct vt_contract_job *job, const struct vt_hash *id,
                         struct vt_contract *c, struct vt_deployment *d,
@@ -152,6 +182,7 @@ static uint32_t install(struct vt_contract_job *job, const struct vt_hash *id,
         /* This outlasts the ownership, so sealing gains no share. */
         vt_timers_set_owner(x, &job->message.to, &c->owner);
         vt_deployment_save(x->store, &job->message.to, d);
+        note_payments(job, id, next.interface);
         if (c->versions > 1) {
             vt_migration_start(x, &job->message.to);
         }

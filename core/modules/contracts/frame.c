@@ -190,10 +190,24 @@ static int admit_method(struct vt_frame *f, const char *required)
     return 1;
 }
 
+/* A user may name an account in any form. What a contract passes on, also to
+ * its own timers and converters, may be a key of its storage and must stay as
+ * it is.
+ */
+static int is_users_input(const struct vt_frame *f)
+{
+    return f->x->rules->version >= VT_RULES_ADDRESSES &&
+           f->context->parent == NULL && f->message->row == NULL &&
+           !vt_address_eq(&f->message->caller, &f->message->to);
+}
+
 static int check_input(struct vt_frame *f, struct vt_view input)
 {
     struct vt_err err = VT_ERR_INIT;
-    struct vt_checker c = {.rules = f->x->rules, .out = &f->input, .err = &err};
+    struct vt_checker c = {.rules = f->x->rules,
+                           .out = &f->input,
+                           .err = &err,
+                           .x = is_users_input(f) ? f->x : NULL};
     const struct vt_token *root = vt_frame_parse(f, input, &f->tokens, &err);
     int is_good;
 
@@ -233,6 +247,15 @@ static int admit_typed(struct vt_frame *f)
            check_input(f, input) && admit_method(f, required);
 }
 
+static int apply_guard(struct vt_frame *f, const struct vt_refusal *refusal)
+{
+    return obstruct(f,
+                    strcmp(refusal->name, "UseFee") == 0
+                        ? VT_OBSTACLE_USE_FEE
+                        : VT_OBSTACLE_SUSPENDED,
+                    refusal->name, refusal->message);
+}
+
 static int passes_guards(struct vt_frame *f)
 {
     const struct vt_run_message *m = f->message;
@@ -243,11 +266,13 @@ static int passes_guards(struct vt_frame *f)
                                  f->method == NULL ? vt_view_of(NULL, 0)
                                                    : f->method->name);
 
-    return refusal == NULL || obstruct(f,
-                                       strcmp(refusal->name, "UseFee") == 0
-                                           ? VT_OBSTACLE_USE_FEE
-                                           : VT_OBSTACLE_SUSPENDED,
-                                       refusal->name, refusal->message);
+    if (refusal != NULL && refusal->spares_withdrawals &&
+        f->x->rules->version >= VT_RULES_ADDRESSES &&
+        vt_amount_is_zero(m->amount)) {
+        f->deferred = refusal;
+        return 1;
+    }
+    return refusal == NULL || apply_guard(f, refusal);
 }
 
 static int admit(struct vt_frame *f, const struct vt_deployment *deployment)
@@ -318,6 +343,35 @@ static void execute(struct vt_frame *f, const struct vt_ready *ready)
     (void)vt_frame_host.finish(&f->shown, VT_OUT_DONE, vt_view_of(NULL, 0));
 }
 
+/* `start` is the length of the block's postings before the call. */
+static int has_paid_caller(const struct vt_frame *f, size_t start)
+{
+    const struct vt_buf *all = &f->x->store->postings;
+    struct vt_posting posting;
+    struct vt_view rest;
+
+    if (all->len <= start) {
+        return 0;
+    }
+    rest = vt_view_of(all->data + start, all->len - start);
+    while (vt_posting_take(&rest, &posting)) {
+        if (vt_party_is(&posting.to, &f->message->caller)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* Only the code knows which of its methods return deposits, so the effect of a
+ * call decides. A lack of gas or a trap keeps its own error. */
+static void judge_withdrawal(struct vt_frame *f, size_t start)
+{
+    if (f->outcome != VT_OUT_DONE || !has_paid_caller(f, start)) {
+        f->has_ended = f->outcome > VT_OUT_REVERTED;
+        (void)apply_guard(f, f->deferred);
+    }
+}
+
 static void release(struct vt_frame *f)
 {
     struct vt_buf *buffers[] = {&f->input,   &f->output, &f->answer,
@@ -347,6 +401,7 @@ void vt_frame_run(struct vt_xctx *context, const struct vt_contract *contract,
         .scratch = VT_BUF_INIT(VT_VM_TEXT_MAX),
         .tokens = VT_TOKENS_INIT,
         .stored_tokens = VT_TOKENS_INIT};
+    const size_t posted = x->store->postings.len;
     const struct vt_ready *ready;
     int is_admitted;
 
@@ -358,6 +413,9 @@ void vt_frame_run(struct vt_xctx *context, const struct vt_contract *contract,
     vt_trace_call(&f);
     if (is_admitted) {
         execute(&f, ready);
+    }
+    if (is_admitted && f.deferred != NULL) {
+        judge_withdrawal(&f, posted);
     }
     if (is_admitted && message->row != NULL && f.outcome == VT_OUT_DONE) {
         vt_frame_end_row(&f);
@@ -372,8 +430,9 @@ void vt_frame_run(struct vt_xctx *context, const struct vt_contract *contract,
     message->result.outcome = (int32_t)f.outcome;
     message->result.gas_left = f.shown.gas;
     message->is_json =
-        f.interface != NULL || (f.outcome != VT_OUT_DONE &&
-                                (!is_admitted || f.outcome > VT_OUT_REVERTED));
+        f.interface != NULL ||
+        (f.outcome != VT_OUT_DONE &&
+         (!is_admitted || f.deferred != NULL || f.outcome > VT_OUT_REVERTED));
     vt_trace_end(&f);
     vt_run_deliver(context, message, vt_buf_view(&f.output), output);
     if (ready != NULL) {

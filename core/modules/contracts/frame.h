@@ -24,6 +24,8 @@ struct vt_frame {
     const struct vt_interface *interface; /* NULL if it reads raw bytes */
     const struct vt_declaration *method;
     uint64_t load_gas; /* of its package and runtime, whether paid or not */
+    /* A guard's refusal that applies unless the call pays its caller. */
+    const struct vt_refusal *deferred;
     int has_ended;
     uint32_t outcome;
     struct vt_buf input, output, answer, scratch, tokens, stored_tokens;

@@ -235,7 +235,7 @@ static vt_status host_balance(struct vt_vm_frame *frame,
 
     memcpy(id.b, asset, sizeof id.b);
     if (read_account(f, account, &address) && touch_account(f, VT_GAS_READ)) {
-        vt_run_amount(vt_bank_balance(f->x, &address, &id), out_be);
+        vt_run_amount(vt_bank_total(f->x, &address, &id), out_be);
     }
     return proceed(f);
 }

@@ -23,6 +23,24 @@ enum vt_standing vt_contracts_standing(struct vt_ledger_store *store,
                                                         : VT_STANDING_ACTIVE;
 }
 
+/* The owner can always get its payment back, by an upgrade or by retiring. A
+ * contract that runs timers spends the gas asset without any method for it, and
+ * an immutable one would stop for good if nobody could refill it. */
+int vt_contracts_declines(struct vt_ledger_store *store,
+                          const struct vt_plain_payment *payment)
+{
+    struct vt_last_timer timer;
+    struct vt_contract c;
+    struct vt_hash code;
+
+    return vt_contract_load(store, payment->to, &c) &&
+           !vt_address_eq(&c.owner, payment->from) &&
+           !vt_accepts_payments_load(store, payment->to, &code) &&
+           !(payment->asset != NULL &&
+             vt_hash_eq(payment->asset, &vt_asset_gas) &&
+             vt_last_timer_load(store, payment->to, &timer));
+}
+
 uint32_t vt_manage_admit(struct vt_exec *x, const struct vt_tx *tx,
                          const struct vt_tx_manage *p)
 {
@@ -108,6 +126,9 @@ static uint32_t retire(struct vt_exec *x, const struct vt_tx *tx,
         vt_garbage_add(x, &item, 0);
     }
     vt_last_timer_delete(x->store, &p->contract);
+    if (x->rules->version >= VT_RULES_ADDRESSES) {
+        vt_accepts_payments_delete(x->store, &p->contract);
+    }
     if (vt_contract_is_migrating(x, &p->contract)) {
         vt_contract_migration_delete(x->store, &p->contract);
     }

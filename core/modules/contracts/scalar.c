@@ -2,10 +2,14 @@
  *
  * scalar.c - reads and writes the values that have no parts.
  */
+#include <vt/signature.h>
+
 #include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "ledger/address.h"
 #include "ledger/rules.h"
+#include "modules/contracts/prices.h"
 #include "modules/contracts/value.h"
 
 #define DIGITS_MAX 200u
@@ -308,12 +312,31 @@ int vt_read_bytes(struct vt_checker *c, const struct vt_token *token)
 
 /* ---- any of them --------------------------------------------------------- */
 
+/* What a contract stores under the wrong form of an address is lost. */
+static int check_account(struct vt_checker *c, const struct vt_token *token,
+                         const struct vt_address *address)
+{
+    const struct vt_address account = vt_exec_account(c->x, address);
+    uint32_t reads;
+    const int is_ambiguous = vt_exec_is_ambiguous(c->x, &account, &reads);
+
+    c->gas += (uint64_t)(1 + reads) * VT_GAS_READ;
+    vt_put_json_address(c->out, c->rules, &account);
+    return !is_ambiguous ||
+           vt_check_fail(c, token,
+                         "the account's own address, because no transaction "
+                         "has shown whose Ethereum address this is");
+}
+
 static int check_address(struct vt_checker *c, const struct vt_token *token)
 {
     struct vt_address address;
 
     if (!vt_read_address(c, token, &address)) {
         return 0;
+    }
+    if (c->x != NULL && address.b[0] == VT_SCHEME_SECP256K1) {
+        return check_account(c, token, &address);
     }
     /* A valid address has one case, so its prefix shows if it is canonical. */
     if (memcmp(token->text.ptr, address_prefix(c->rules), 2) == 0) {

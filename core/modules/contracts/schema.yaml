@@ -9,7 +9,7 @@ help: >-
   changes to undo, and bytes of output, of event data and of results. A failed call has no effect but its fee.
 ledger: contract
 uses: [bank, governance, certificates, permissions, ownership]
-hooks: [release, merge, end_block, standing, notice, check_rules]
+hooks: [release, merge, end_block, standing, declines, notice, check_rules]
 limits:
   VT_RUN_DEPTH_MAX: 16
   VT_RUN_SLOTS_MAX: 4096
@@ -247,6 +247,15 @@ state:
       paused_by_owner: {type: bool, help: Whether its owner has paused it.}
       paused_by_governors: {type: bool, help: Whether the governors have paused it.}
       is_retired: {type: bool, help: Whether it is retired.}
+  accepts_payments:
+    help: It exists while a contract's package declares that it accepts plain payments.
+    since: 4
+    ledger: log
+    tag: 232
+    domain: VTC/acceptspayments/1
+    key: {address: address}
+    fields:
+      code: {type: hash, help: The SHA-256 of that package.}
   storage:
     help: An entry of the storage of a package's contract.
     since: 2

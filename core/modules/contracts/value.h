@@ -15,6 +15,8 @@ struct vt_checker {
     struct vt_buf *out;
     struct vt_err *err;
     uint64_t gas; /* grows with the work done */
+    /* If it is set, each address becomes the account that it means. */
+    struct vt_exec *x;
 };
 
 /* The types that have no parts, by their kind. */

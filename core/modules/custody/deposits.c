@@ -13,9 +13,8 @@ static uint32_t load_for(struct vt_exec *x, uint32_t network,
     const uint32_t code = vt_custody_load(x, network, c);
 
     /* A credit cannot be refused, because the coins have arrived by then. */
-    return code == VT_TX_DONE &&
-                   vt_exec_check_recipient(x, account) != VT_TX_DONE
-               ? VT_TX_DEAD_RECIPIENT
+    return code == VT_TX_DONE
+               ? vt_exec_check_payment(x, &x->sender, account, NULL)
                : code;
 }
 

@@ -139,7 +139,8 @@ static uint32_t assign(struct vt_exec *x, const struct vt_tx_stray_assign *p)
 {
     struct vt_recent_deposit recent;
     struct vt_stray stray;
-    uint32_t code = vt_exec_check_recipient(x, &p->account);
+    uint32_t code =
+        vt_exec_check_payment(x, &vt_address_outside, &p->account, NULL);
 
     if (code == VT_TX_DONE && p->number == 0) {
         code = take_surplus(x, p, &stray);

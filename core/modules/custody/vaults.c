@@ -56,11 +56,12 @@ static uint32_t check_terms(struct vt_exec *x,
     if (has_duplicates(p) || is_locator_taken(x, p, number - 1)) {
         return VT_TX_BAD_TERMS;
     }
-    /* Each operator gets a share of the fees. */
+    /* Each operator reports, and gets a share of the fees. */
     for (uint32_t i = 0; i < p->operator_count; i++) {
-        if (vt_exec_check_recipient(x, &p->operators[i].account) !=
-            VT_TX_DONE) {
-            return VT_TX_DEAD_RECIPIENT;
+        const uint32_t code = vt_exec_check_signer(x, &p->operators[i].account);
+
+        if (code != VT_TX_DONE) {
+            return code;
         }
     }
     return number > VT_VAULTS_MAX ? VT_TX_CUSTODY_FULL : VT_TX_DONE;

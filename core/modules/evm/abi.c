@@ -293,6 +293,25 @@ static int read_integer(struct vt_abi *abi, enum vt_type_kind kind,
     return 1;
 }
 
+/* What a contract stores under the wrong form of an address is lost. */
+static int put_owner(struct vt_abi *abi, const struct vt_evm_place *place,
+                     struct vt_buf *out)
+{
+    uint32_t reads;
+    const int is_ambiguous =
+        vt_exec_is_ambiguous(abi->x, &place->owner, &reads);
+
+    if (!spend(abi, (uint64_t)reads * VT_GAS_READ)) {
+        return 0;
+    }
+    if (is_ambiguous) {
+        return misread(abi, "the owner of this address must first send any "
+                            "transaction, to show which account it means");
+    }
+    vt_put_json_address(out, abi->x->rules, &place->owner);
+    return 1;
+}
+
 static int read_address(struct vt_abi *abi, enum vt_type_kind kind,
                         const uint8_t word[VT_ABI_WORD], struct vt_buf *out)
 {
@@ -306,12 +325,12 @@ static int read_address(struct vt_abi *abi, enum vt_type_kind kind,
     }
     vt_evm_find(abi->x, word + ADDRESS_AT, &place);
     if (kind == VT_TYPE_ADDRESS) {
-        vt_put_json_address(out, abi->x->rules, &place.owner);
-    } else if (place.entry.role == VT_EVM_ROLE_TOKEN) {
-        vt_put_json_asset(out, abi->x->rules, &place.entry.id);
-    } else {
+        return put_owner(abi, &place, out);
+    }
+    if (place.entry.role != VT_EVM_ROLE_TOKEN) {
         return misread(abi, "no asset has its ERC-20 contract at this address");
     }
+    vt_put_json_asset(out, abi->x->rules, &place.entry.id);
     return 1;
 }
 

@@ -10,6 +10,12 @@
 
 #include "modules/compound/compound.h"
 #include "modules/evm/private.h"
+#include "modules/moves/schema.h"
+
+#define PRECOMPILE_MAX                                                         \
+    0x1ffu /* the end of the range that EIP-7587 reserves                      \
+            */
+#define ESCROW_NUMBER 0x1002u
 
 /* The ids of the two native assets end in zeros, so these are their contracts.
  */
@@ -35,7 +41,7 @@ void vt_evm_token_address(const struct vt_hash *asset, uint8_t out[20])
 }
 
 /* For an address whose entry says nothing about it. */
-static void recognise(struct vt_exec *x, const uint8_t address[20],
+static void recognise(struct vt_ledger_store *store, const uint8_t address[20],
                       struct vt_evm_place *place)
 {
     const int is_gas = memcmp(address, gas_contract, VT_ETH_ADDRESS_LEN) == 0;
@@ -46,21 +52,66 @@ static void recognise(struct vt_exec *x, const uint8_t address[20],
         place->entry.role = VT_EVM_ROLE_TOKEN;
         place->entry.id = is_gas ? vt_asset_gas : vt_asset_token;
     } else if (vt_address_eq(&keyless, &vt_address_black_hole) ||
-               vt_address_standing(x->store, &keyless) != VT_STANDING_NONE) {
+               vt_address_standing(store, &keyless) != VT_STANDING_NONE) {
         place->owner = keyless;
+    }
+}
+
+static void find(struct vt_ledger_store *store, const uint8_t address[20],
+                 struct vt_evm_place *out)
+{
+    out->owner = out->alias = vt_evm_alias(address);
+    vt_evm_address_load(store, &out->alias, &out->entry);
+    if (out->entry.role == VT_EVM_ROLE_LINKED) {
+        out->owner.b[0] = out->entry.scheme;
+    } else if (out->entry.role == VT_EVM_ROLE_PLAIN) {
+        recognise(store, address, out);
     }
 }
 
 void vt_evm_find(struct vt_exec *x, const uint8_t address[20],
                  struct vt_evm_place *out)
 {
-    out->owner = out->alias = vt_evm_alias(address);
-    vt_evm_address_load(x->store, &out->alias, &out->entry);
-    if (out->entry.role == VT_EVM_ROLE_LINKED) {
-        out->owner.b[0] = out->entry.scheme;
-    } else if (out->entry.role == VT_EVM_ROLE_PLAIN) {
-        recognise(x, address, out);
+    find(x->store, address, out);
+}
+
+/* The precompiles, the predeployed contracts, and the address that logs show
+ * for the modules' escrows. */
+static int is_reserved(const uint8_t address[20])
+{
+    static const uint8_t zeros[VT_ETH_ADDRESS_LEN - 2];
+    const uint32_t number = (uint32_t)address[18] << 8 | address[19];
+
+    return vt_evm_predeployed(address).len > 0 ||
+           (memcmp(address, zeros, sizeof zeros) == 0 && number != 0 &&
+            (number <= PRECOMPILE_MAX || number == ESCROW_NUMBER));
+}
+
+void vt_evm_identify(const struct vt_rules *rules,
+                     struct vt_ledger_store *store,
+                     struct vt_identity *identity)
+{
+    struct vt_evm_place place;
+
+    if (!vt_evm_is_on(rules)) {
+        return;
     }
+    find(store, vt_evm_shown(&identity->account), &place);
+    identity->account = place.owner;
+    if (place.entry.role == VT_EVM_ROLE_TOKEN ||
+        is_reserved(vt_evm_shown(&place.alias))) {
+        identity->kind = VT_ADDRESS_KEYLESS;
+    }
+}
+
+/* A Solidity contract accepts the gas asset by its code, which a plain payment
+ * would bypass. Other assets are ERC-20 tokens, whose recipient has no say. */
+int vt_evm_declines(struct vt_ledger_store *store,
+                    const struct vt_plain_payment *payment)
+{
+    return payment->asset != NULL &&
+           vt_hash_eq(payment->asset, &vt_asset_gas) &&
+           vt_evm_standing(store, payment->to) != VT_STANDING_NONE;
 }
 
 struct vt_address vt_evm_owner(struct vt_exec *x, const uint8_t address[20])
@@ -279,6 +330,16 @@ static int is_anothers_alias(struct vt_exec *x,
            vt_evm_owner(x, vt_evm_shown(address)).b[0] != VT_SCHEME_SECP256K1;
 }
 
+/* From VT_RULES_ADDRESSES on, the kernel replaces every alias outside of lists.
+ * Older rules accept one as the recipient of a move. */
+static int refuses_alias(const struct vt_exec *x, const struct vt_tx *tx,
+                         const struct vt_field_type *field)
+{
+    return x->rules->version >= VT_RULES_ADDRESSES
+               ? field->layout == VT_LAYOUT_LIST
+               : tx->kind != VT_TX_MOVE;
+}
+
 /* A right would stay unused at the alias, and a payment would avoid the checks
  * of its recipient. */
 static int names_alias(struct vt_exec *x, const struct vt_tx *tx,
@@ -294,10 +355,13 @@ static int names_alias(struct vt_exec *x, const struct vt_tx *tx,
         return 0;
     }
     for (uint32_t i = 0; i < type->record->field_count; i++) {
-        const struct vt_view list = addresses_in(
-            &type->record->fields[i], payload != NULL ? payload : &decoded);
+        const struct vt_field_type *field = &type->record->fields[i];
+        const struct vt_view list =
+            addresses_in(field, payload != NULL ? payload : &decoded);
 
-        for (size_t k = 0; k < list.len / VT_ADDRESS_LEN; k++) {
+        for (size_t k = 0;
+             refuses_alias(x, tx, field) && k < list.len / VT_ADDRESS_LEN;
+             k++) {
             found |= is_anothers_alias(x, &vt_address_list(list)[k]);
         }
     }

@@ -148,7 +148,10 @@ uint32_t vt_evm_pay(struct vt_exec *x, const uint8_t from[20],
     if (!vt_wei_take(x->rules, &balance, amount)) {
         return VT_TX_NO_FUNDS;
     }
-    code = vt_exec_check_recipient(x, &payee.owner);
+    /* The CREATE2 factory passes what it gets on to the new contract. */
+    code = vt_evm_predeployed(to).len > 0 && !vt_evm_is_history(to)
+               ? VT_TX_DONE
+               : vt_exec_check_recipient(x, &payee.owner);
     if (code != VT_TX_DONE || vt_address_eq(&payer.alias, &payee.alias)) {
         return code;
     }

@@ -69,7 +69,8 @@ static void read_account(struct vt_exec *x, const uint8_t address[20],
     vt_evm_find(x, address, &place);
     vt_account_load(x->store, &place.owner, &account);
     *out = (struct vt_evm_account){.size = sizeof *out, .nonce = account.nonce};
-    balance = (struct vt_wei){account.gas, place.entry.remainder};
+    balance = (struct vt_wei){vt_bank_total(x, &place.owner, &vt_asset_gas),
+                              place.entry.remainder};
     if (vt_wei_take(x->rules, &balance,
                     (struct vt_wei){.rest = reserved_wei})) {
         vt_wei_to_word(x->rules, balance, out->balance);

@@ -5,7 +5,7 @@ help: >-
 since: 3
 ledger: contract
 uses: [bank, compound, contracts, governance, moves, permissions]
-hooks: [screen, on_signed, run_code, standing, end_grants, end_block, release, merge, invariants]
+hooks: [screen, on_signed, run_code, standing, end_grants, identify, declines, end_block, release, merge, invariants]
 node: [follower]
 limits:
   VT_EVM_CODE_MAX: 24576

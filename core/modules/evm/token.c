@@ -77,7 +77,7 @@ void vt_evm_token_load(struct vt_exec *x, const struct vt_hash *asset,
     if (is_balance(slot)) {
         const struct vt_address holder = vt_evm_owner(x, slot + HOLDER_AT);
 
-        vt_run_amount(vt_bank_balance(x, &holder, asset), out);
+        vt_run_amount(vt_bank_total(x, &holder, asset), out);
     } else if (is_key_changes(slot)) {
         const struct vt_address holder = vt_evm_owner(x, slot + HOLDER_AT);
         uint64_t changes;
@@ -112,7 +112,12 @@ static const char *pay(struct vt_evm_session *s, const struct vt_hash *asset,
     struct vt_run *run = s->context.run;
     struct vt_amount burned = {0, 0};
     struct vt_evm_place holder;
-    uint32_t code = vt_exec_check_recipient(s->x, &recipient);
+    const struct vt_address caller = vt_evm_owner(s->x, frame->caller);
+    /* Solidity contracts expect ERC-20 tokens to arrive unannounced. */
+    uint32_t code =
+        recipient.b[0] == 0
+            ? vt_exec_check_payment(s->x, &caller, &recipient, asset)
+            : vt_exec_check_recipient(s->x, &recipient);
 
     vt_evm_find(s->x, from, &holder);
     if (memcmp(from, frame->caller, VT_ETH_ADDRESS_LEN) != 0 &&

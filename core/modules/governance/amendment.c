@@ -133,6 +133,37 @@ vt_status vt_amendment_add(struct vt_view assignment, struct vt_buf *out,
                             out->max);
 }
 
+struct office {
+    const struct vt_address *holders;
+    uint32_t count;
+};
+
+/* Those who hold the office already are not tested, so that they can be
+ * replaced one at a time. An Ethereum address must be its key's own, because
+ * offices are compared without a state. */
+static vt_status check_signers(const struct vt_rules *after,
+                               const struct vt_state *state, const char *office,
+                               struct office held, struct office named,
+                               struct vt_err *err)
+{
+    const struct vt_address *list = named.holders;
+
+    for (uint32_t i = 0; i < named.count; i++) {
+        const struct vt_identity is = vt_identity_get(after, state, &list[i]);
+
+        if ((is.kind != VT_ADDRESS_KEY ||
+             !vt_address_eq(&is.account, &list[i])) &&
+            vt_address_find(held.holders, held.count, &list[i]) == UINT32_MAX) {
+            return vt_err_set(
+                err, VT_E_INVALID,
+                "%s %u cannot sign on this chain; name the own "
+                "address of a key of a scheme in chain.signatures",
+                office, i + 1);
+        }
+    }
+    return VT_OK;
+}
+
 /* A new governor has shown that it holds its key once it has used it. */
 static vt_status check_governors(const struct vt_rules *before,
                                  const struct vt_rules *after,
@@ -194,8 +225,20 @@ vt_status vt_amendment_check(struct vt_rules_change *change,
 {
     const struct vt_rules *before = change->before;
     const struct vt_rules *after = change->after;
-    vt_status status = check_governors(before, after, change->now, state, err);
+    vt_status status = check_signers(
+        after, state, "governor",
+        (struct office){before->governors, before->governor_count},
+        (struct office){after->governors, after->governor_count}, err);
 
+    if (status == VT_OK) {
+        status = check_signers(
+            after, state, "registrar",
+            (struct office){before->registrars, before->registrar_count},
+            (struct office){after->registrars, after->registrar_count}, err);
+    }
+    if (status == VT_OK) {
+        status = check_governors(before, after, change->now, state, err);
+    }
     if (status == VT_OK && vt_amount_cmp(after->fee_min, before->fee_min) > 0) {
         status = check_fee(after, change->time_ms, err);
     }

@@ -173,7 +173,7 @@ static uint32_t check_claim(struct vt_exec *x, const struct vt_tx_move *p,
     if (x->block.time_ms > (int64_t)moved->until_ms) {
         return VT_TX_MOVE_LATE;
     }
-    if (vt_exec_check_recipient(x, &moved->to) != VT_TX_DONE) {
+    if (vt_moved_check_recipient(x, moved) != VT_TX_DONE) {
         return VT_TX_MOVE_UNDELIVERABLE;
     }
     code = (moved->flags & VT_MOVED_HOME) != 0

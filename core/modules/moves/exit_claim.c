@@ -41,6 +41,15 @@ static uint32_t check_escrow(struct vt_exec *x, const struct vt_tx_exit *p,
                : vt_copy_check_exit(x, p, root);
 }
 
+/* Tests the recipient that the governors name. */
+static uint32_t check_awardee(struct vt_exec *x, const struct vt_tx_exit *p)
+{
+    struct vt_address escrow;
+
+    vt_moved_escrow(&p->chain, &escrow);
+    return vt_exec_check_payment(x, &escrow, &p->to, &p->asset);
+}
+
 /* ---- transfers that were under way --------------------------------------- */
 
 int vt_exit_has_released(struct vt_exec *x, const struct vt_tx_move *p,
@@ -88,7 +97,7 @@ static uint32_t check_withdrawal(struct vt_exec *x, const struct vt_tx_move *p,
     if (vt_exit_has_released(x, p, moved)) {
         return VT_TX_EXIT_RELEASED;
     }
-    if (vt_exec_check_recipient(x, &moved->to) == VT_TX_DONE) {
+    if (vt_moved_check_recipient(x, moved) == VT_TX_DONE) {
         code = vt_key_check_arrival(x, &root->state, p, moved);
         code = code != VT_TX_DONE ? code
                                   : vt_copy_check_arrival(x, &p->chain, moved);
@@ -128,7 +137,7 @@ static uint32_t prepare_redirect(struct vt_exec *x, const struct vt_tx_exit *p,
         return code == VT_TX_DONE ? VT_TX_EXIT_HAS_KEY : code;
     }
     moved->to = p->to;
-    code = vt_exec_check_recipient(x, &p->to);
+    code = check_awardee(x, p);
     return code != VT_TX_DONE ? code
                               : vt_copy_check_arrival(x, &p->chain, moved);
 }
@@ -266,8 +275,9 @@ uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
     if (code != (is_award ? VT_TX_EXIT_KEYLESS : VT_TX_DONE)) {
         return code == VT_TX_DONE ? VT_TX_EXIT_HAS_KEY : code;
     }
-    if (is_award && vt_exec_check_recipient(x, &p->to) != VT_TX_DONE) {
-        return VT_TX_DEAD_RECIPIENT;
+    code = is_award ? check_awardee(x, p) : VT_TX_DONE;
+    if (code != VT_TX_DONE) {
+        return code;
     }
     return is_released(x, &p->chain, &p->asset)
                ? VT_TX_EXIT_RELEASED
@@ -295,6 +305,7 @@ uint32_t vt_exit_pay(struct vt_exec *x, const struct vt_tx_exit *p,
 /* One release for each recipient and asset, so that repeated votes pay once. */
 uint32_t vt_exit_check_release(struct vt_exec *x, const struct vt_tx_exit *p)
 {
+    const uint32_t code = check_awardee(x, p);
     struct vt_exit_payout payout;
 
     if (vt_amount_is_zero(p->amount)) {
@@ -304,9 +315,7 @@ uint32_t vt_exit_check_release(struct vt_exec *x, const struct vt_tx_exit *p)
                             &payout)) {
         return VT_TX_EXIT_PAID;
     }
-    return vt_exec_check_recipient(x, &p->to) != VT_TX_DONE
-               ? VT_TX_DEAD_RECIPIENT
-               : check_escrow(x, p, NULL, p->amount);
+    return code != VT_TX_DONE ? code : check_escrow(x, p, NULL, p->amount);
 }
 
 uint32_t vt_exit_release(struct vt_exec *x, const struct vt_tx_exit *p)

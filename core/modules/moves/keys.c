@@ -258,8 +258,7 @@ uint32_t vt_key_check_officer(struct vt_exec *x, const struct vt_hash *root,
  * there. */
 static int is_keyless(struct vt_exec *x, const struct vt_address *address)
 {
-    return address->b[0] == 0 ||
-           vt_exec_check_recipient(x, address) != VT_TX_DONE;
+    return address->b[0] == 0 || vt_exec_check_signer(x, address) != VT_TX_DONE;
 }
 
 /* The exit root never changes, so the owner may have replaced that key here

@@ -7,7 +7,7 @@
 #ifndef VT_MODULES_MOVES_MOVES_H
 #define VT_MODULES_MOVES_MOVES_H
 
-#include "ledger/ledger.h"
+#include "ledger/address.h"
 #include "modules/moves/schema.h"
 
 #define VT_RULES_KEYED_MOVES 3u
@@ -130,5 +130,14 @@ int vt_registration_is_genuine(const struct vt_state *parent,
                                const struct vt_subchain *s,
                                const struct vt_chain_config *genesis,
                                uint8_t quorum);
+
+/* Tests the recipient of a transfer that arrives, as vt_exec_check_payment. */
+static inline uint32_t vt_moved_check_recipient(struct vt_exec *x,
+                                                const struct vt_moved *moved)
+{
+    return vt_exec_check_payment(
+        x, &moved->sender, &moved->to,
+        (moved->flags & VT_MOVED_HOME) != 0 ? &moved->asset : NULL);
+}
 
 #endif

@@ -49,6 +49,7 @@ transactions:
       From rule version 4, the subchain's validators send the claims and returns, and their `show` is free.
     kind: 21
     hooks: [admit, waive_fee]
+    flags: [names_accounts]
     fields:
       act: {type: u8, enum: move_act, values: {send: 1, show: 2, vouch: 3, claim: 4, return: 5, send_any_key: 6}, help: The step.}
       chain: {type: hash, help: The id of the other chain.}

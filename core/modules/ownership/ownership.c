@@ -16,7 +16,7 @@ static uint32_t offer(struct vt_exec *x, uint16_t kind,
         return VT_TX_OFFER_TO_OWNER;
     }
     if (step->to.b[0] == 0 ||
-        vt_exec_check_recipient(x, &step->to) != VT_TX_DONE) {
+        vt_exec_check_signer(x, &step->to) != VT_TX_DONE) {
         return VT_TX_OFFER_WITHOUT_KEY;
     }
     vt_ownership_offer_save(x->store, kind, step->subject, &step->to);

@@ -112,7 +112,10 @@ const char *vt_permissions_exemption(struct vt_policy policy,
                                      const struct vt_address *account)
 {
     /* Without a key, it acts only in a permitted call or by its own timer. */
-    if (account->b[0] == 0) {
+    if (account->b[0] == 0 ||
+        (policy.rules->version >= VT_RULES_ADDRESSES &&
+         vt_address_identify(policy.rules, store, account).kind ==
+             VT_ADDRESS_CONTRACT)) {
         return "contract";
     }
     if (vt_governor_index(policy.rules, policy.now, account) != UINT32_MAX) {

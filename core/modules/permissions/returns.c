@@ -43,7 +43,7 @@ uint32_t vt_funds_return_admit(struct vt_exec *x, const struct vt_tx *tx,
     }
     return vt_address_eq(&p->to, &p->account)
                ? VT_TX_RETURN_TO_ITSELF
-               : vt_exec_check_recipient(x, &p->to);
+               : vt_exec_check_payment(x, &p->account, &p->to, NULL);
 }
 
 uint32_t vt_funds_return_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -89,9 +89,10 @@ static void release(struct vt_exec *x, const struct vt_address *owner,
 static uint32_t pay(struct vt_exec *x, const struct vt_tx_return_step *p,
                     const struct vt_return_order *order)
 {
-    const uint32_t code = vt_amount_is_zero(p->amount)
-                              ? VT_TX_BAD_AMOUNT
-                              : vt_exec_check_recipient(x, &order->to);
+    const uint32_t code =
+        vt_amount_is_zero(p->amount)
+            ? VT_TX_BAD_AMOUNT
+            : vt_exec_check_payment(x, &p->account, &order->to, &p->asset);
 
     return code != VT_TX_DONE
                ? code

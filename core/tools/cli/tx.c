@@ -31,11 +31,34 @@
 #include <string.h>
 #include <unistd.h>
 
+/* Only the chain knows the scheme of an Ethereum address's owner. Without its
+ * answer the address stays as it is, which the ledger understands too. */
+static void find_owner(struct vt_cli *cli, struct vt_address *address)
+{
+    SCOPED_JSON answer = NULL;
+    struct vt_address owner;
+
+    if (vt_options_index(cli->options, "chain") < 0) {
+        return;
+    }
+    if (vt_cli_query(cli, "account.identify", &answer,
+                     AS_ADDRESS("address", address)) != 0) {
+        vt_cli_forget_error(cli);
+    } else if (vt_address_parse(vt_json_text_or(answer, "address", ""), &owner,
+                                NULL) == VT_OK) {
+        address->b[0] = owner.b[0];
+    }
+}
+
 int vt_cli_address(struct vt_cli *cli, const char *text, struct vt_address *out)
 {
     struct vt_err err = VT_ERR_INIT;
+    const int code = vt_cli_check(cli, vt_read_account(text, out, &err), &err);
 
-    return vt_cli_check(cli, vt_read_account(text, out, &err), &err);
+    if (code == 0 && strncmp(text, "0x", 2) == 0) {
+        find_owner(cli, out);
+    }
+    return code;
 }
 
 static int by_bytes(const void *a, const void *b)

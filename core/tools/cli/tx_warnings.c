@@ -24,21 +24,6 @@
 #include <string.h>
 #include <strings.h>
 
-/* Copies "none" if there is no such contract, and "" if the node cannot say. */
-static void ask_status(struct vt_cli *cli, const char *chain,
-                       const struct vt_address *contract, char out[32])
-{
-    SCOPED_JSON answer = NULL;
-    const char *otherwise = "";
-
-    if (vt_cli_query(cli, "contract.get", &answer, AS_TEXT("chain", chain),
-                     AS_ADDRESS("address", contract)) != 0) {
-        otherwise = strstr(cli->message, "no contract") != NULL ? "none" : "";
-        vt_cli_forget_error(cli);
-    }
-    (void)snprintf(out, 32, "%s", vt_json_text_or(answer, "status", otherwise));
-}
-
 /* Not every command that sends has the options of an envelope. */
 static int has_option(const struct vt_cli *cli, const char *name)
 {
@@ -108,43 +93,20 @@ int vt_cli_unless_withheld(struct vt_cli *cli, int code)
 
 /* ---- recipients ---------------------------------------------------------- */
 
-static enum vt_cli_recipient judge_scheme(struct vt_cli *cli, const char *chain,
-                                          uint8_t scheme)
+/* `from` and `asset` may be NULL; a contract is then taken to accept. */
+static enum vt_cli_recipient judge(struct vt_cli *cli, const char *chain,
+                                   const struct vt_address *from,
+                                   const struct vt_address *to,
+                                   const struct vt_hash *asset)
 {
-    static const char *const stems[] = {
-        [VT_SCHEME_SCHNORR] = "schnorr",    [VT_SCHEME_ED25519] = "ed25519",
-        [VT_SCHEME_P256] = "p256",          [VT_SCHEME_SM2] = "sm2",
-        [VT_SCHEME_MLDSA] = "mldsa",        [VT_SCHEME_PASSKEY] = "passkey",
-        [VT_SCHEME_SECP256K1] = "secp256k1"};
-    const char *stem =
-        scheme < sizeof stems / sizeof stems[0] ? stems[scheme] : NULL;
+    static const enum vt_cli_recipient verdicts[] = {
+        [VT_ADDRESS_KEY] = VT_RECIPIENT_GOOD,
+        [VT_ADDRESS_CONTRACT] = VT_RECIPIENT_CONTRACT,
+        [VT_ADDRESS_BURN] = VT_RECIPIENT_BURNS,
+        [VT_ADDRESS_UNLISTED] = VT_RECIPIENT_UNLISTED,
+        [VT_ADDRESS_RETIRED] = VT_RECIPIENT_RETIRED,
+        [VT_ADDRESS_KEYLESS] = VT_RECIPIENT_KEYLESS};
     SCOPED_JSON answer = NULL;
-    const char *list = NULL;
-
-    if (vt_cli_query(cli, "chain.params", &answer, AS_TEXT("chain", chain)) !=
-        0) {
-        vt_cli_forget_error(cli);
-    }
-    VT_JSON_FOR (row, vt_json_at(answer, "parameters")) {
-        if (vt_json_text_is(row, "name", "chain.signatures")) {
-            list = vt_json_text_or(row, "value", NULL);
-        }
-    }
-    if (list == NULL) {
-        return VT_RECIPIENT_GOOD;
-    }
-    if (stem == NULL && !vt_schemes_have_other(list)) {
-        return VT_RECIPIENT_KEYLESS;
-    }
-    return stem == NULL || strstr(list, stem) != NULL ? VT_RECIPIENT_GOOD
-                                                      : VT_RECIPIENT_UNLISTED;
-}
-
-enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,
-                                             const char *chain,
-                                             const struct vt_address *to)
-{
-    char status[32];
 
     if (vt_address_eq(to, &vt_address_black_hole)) {
         return VT_RECIPIENT_BURNS;
@@ -152,16 +114,29 @@ enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,
     if (vt_address_is_void(to)) {
         return VT_RECIPIENT_KEYLESS;
     }
-    if (to->b[0] != 0) {
-        return to->b[0] == VT_SCHEME_LISTED
-                   ? VT_RECIPIENT_GOOD
-                   : judge_scheme(cli, chain, to->b[0]);
+    if (vt_cli_query(
+            cli, "account.identify", &answer, AS_TEXT("chain", chain),
+            AS_ADDRESS("address", to),
+            AS_ADDRESS("caller", from != NULL ? from : to),
+            AS_HASH("asset", asset != NULL ? asset : &vt_asset_token)) != 0) {
+        vt_cli_forget_error(cli);
     }
-    ask_status(cli, chain, to, status);
-    return strcmp(status, "none") == 0      ? VT_RECIPIENT_KEYLESS
-           : strcmp(status, "retired") == 0 ? VT_RECIPIENT_RETIRED
-           : status[0] != '\0'              ? VT_RECIPIENT_CONTRACT
-                                            : VT_RECIPIENT_GOOD;
+    for (enum vt_address_kind kind = 0; kind <= VT_ADDRESS_KEYLESS; kind++) {
+        if (vt_json_text_is(answer, "kind", vt_address_kind_name(kind))) {
+            return kind == VT_ADDRESS_CONTRACT &&
+                           !vt_json_bool_or(answer, "accepts", 1)
+                       ? VT_RECIPIENT_DECLINES
+                       : verdicts[kind];
+        }
+    }
+    return VT_RECIPIENT_GOOD;
+}
+
+enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,
+                                             const char *chain,
+                                             const struct vt_address *to)
+{
+    return judge(cli, chain, NULL, to, NULL);
 }
 
 const char *vt_cli_recipient_text(enum vt_cli_recipient verdict)
@@ -172,6 +147,9 @@ const char *vt_cli_recipient_text(enum vt_cli_recipient verdict)
         [VT_RECIPIENT_UNLISTED] =
             "the recipient cannot spend until the governors add its signature "
             "scheme to the chain",
+        [VT_RECIPIENT_DECLINES] =
+            "the recipient is a contract that does not accept plain payments; "
+            "call one of its payable methods instead",
         [VT_RECIPIENT_CONTRACT] =
             "the recipient is a contract, which is not told of a plain "
             "payment and may have no way to return it",
@@ -183,21 +161,20 @@ const char *vt_cli_recipient_text(enum vt_cli_recipient verdict)
     return texts[verdict];
 }
 
-static int check_recipient(struct vt_cli *cli, const char *chain,
-                           const struct vt_address *to, int may_stop)
+static int report(struct vt_cli *cli, const char *chain,
+                  enum vt_cli_recipient verdict, int may_stop)
 {
-    const enum vt_cli_recipient verdict =
-        vt_cli_judge_recipient(cli, chain, to);
     const char *text = vt_cli_recipient_text(verdict);
+    const char *code = vt_tx_code_name(verdict == VT_RECIPIENT_DECLINES
+                                           ? VT_TX_PAYMENT_DECLINED
+                                           : VT_TX_DEAD_RECIPIENT);
 
     /* A repeat must get the outcome of the first transaction. */
-    if (may_stop && verdict >= VT_RECIPIENT_RETIRED &&
+    if (may_stop && verdict >= VT_RECIPIENT_DECLINES &&
         !vt_cli_request_is_repeat(cli, chain)) {
-        return vt_cli_fail(cli, VT_EXIT_FAILED,
-                           vt_tx_code_name(VT_TX_DEAD_RECIPIENT),
-                           "nothing was sent, because it would fail: %s (%s)",
-                           vt_tx_code_text(VT_TX_DEAD_RECIPIENT),
-                           vt_tx_code_name(VT_TX_DEAD_RECIPIENT));
+        return vt_cli_fail(cli, VT_EXIT_FAILED, code,
+                           "nothing was sent, because on chain %s %s (%s)",
+                           chain, text, code);
     }
     if (text != NULL) {
         (void)fprintf(stderr, "warning: on chain %s, %s\n", chain, text);
@@ -208,7 +185,7 @@ static int check_recipient(struct vt_cli *cli, const char *chain,
 void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
                               const struct vt_address *to)
 {
-    (void)check_recipient(cli, chain, to, 0);
+    (void)report(cli, chain, vt_cli_judge_recipient(cli, chain, to), 0);
 }
 
 static int has_subchain_prefix(const char *typed)
@@ -245,32 +222,46 @@ void vt_cli_warn_of_prefix(struct vt_cli *cli, const char *typed)
     }
 }
 
-/* Every kind that pays on its own chain calls the recipient `to`. A move has
- * the recipient of another chain, which its command checks. */
+/* Returns 0 if the payload has no such field of this size. */
+static int read_field(const struct vt_record_type *record,
+                      const union vt_any_record *payload, const char *name,
+                      void *out, size_t size)
+{
+    for (uint32_t i = 0; i < record->field_count; i++) {
+        const struct vt_field_type *field = &record->fields[i];
+
+        if (strcmp(field->name, name) == 0 && field->size == size) {
+            memcpy(out, payload->bytes + field->offset, size);
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* Every kind that pays on its own chain has the fields `to` and `asset`. A move
+ * has the recipient of another chain, which its command checks. */
 static int check_payment(struct vt_cli *cli, const char *chain,
                          const struct vt_tx *tx, int may_stop)
 {
     const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
+    struct vt_hash asset = vt_asset_token;
     union vt_any_record payload;
     struct vt_address to;
 
     if (type == NULL || (type->flags & VT_KIND_ACTION) == 0 ||
-        vt_record_decode(type->record, tx->payload, &payload) != VT_OK) {
+        vt_record_decode(type->record, tx->payload, &payload) != VT_OK ||
+        !read_field(type->record, &payload, "to", &to, sizeof to)) {
         return 0;
     }
-    for (uint32_t i = 0; i < type->record->field_count; i++) {
-        const struct vt_field_type *field = &type->record->fields[i];
-
-        if (strcmp(field->name, "to") != 0 || field->size != sizeof to) {
-            continue;
-        }
-        memcpy(&to, payload.bytes + field->offset, sizeof to);
-        /* A payment within the sender's scheme needs no further request. */
-        if (to.b[0] != tx->sender.b[0]) {
-            return check_recipient(cli, chain, &to, may_stop);
-        }
+    /* The node refuses a rehearsed kind free of charge, and every address of
+     * the sender's native scheme is a key's. */
+    if ((type->flags & VT_KIND_REHEARSED) != 0 ||
+        (to.b[0] == tx->sender.b[0] && to.b[0] != VT_SCHEME_SECP256K1)) {
+        return 0;
     }
-    return 0;
+    (void)read_field(type->record, &payload, "asset", &asset, sizeof asset);
+    return report(cli, chain, judge(cli, chain, &tx->sender, &to, &asset),
+                  may_stop);
 }
 
 /* ---- retiring ------------------------------------------------------------ */
@@ -375,18 +366,6 @@ static void warn_if_not_frozen(struct vt_cli *cli, const char *chain,
     }
 }
 
-static void warn_of_keyless_role(const struct vt_tx *tx)
-{
-    struct vt_tx_asset_assign p;
-
-    if (tx->kind == VT_TX_ASSET_ASSIGN &&
-        vt_tx_asset_assign_decode(tx->payload, &p) == VT_OK && p.to.b[0] == 0) {
-        (void)fputs("warning: this address has no key, so nobody can sign for "
-                    "these roles until the issuer assigns them again\n",
-                    stderr);
-    }
-}
-
 /* Bytes that run later may find a contract at the address. A metered
  * transaction has been simulated, unless --gas sends it anyway. */
 static int runs_untried(const struct vt_cli *cli, const struct vt_tx *tx)
@@ -415,6 +394,5 @@ int vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
     }
     warn_of_empty_collection(cli, chain, tx);
     warn_if_not_frozen(cli, chain, tx);
-    warn_of_keyless_role(tx);
     return 0;
 }

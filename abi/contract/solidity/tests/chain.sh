@@ -26,8 +26,7 @@ start_all
 ready 1 || finish
 
 refused 1 "has no EVM" vtchain contract deploy store 5 --key alice --chain trade
-run vtchain tx send "$stranger" 1 --key alice --chain trade
-has "$err" "warning: chain trade has no EVM"
+refused 1 dead_recipient vtchain tx send "$stranger" 1 --key alice --chain trade
 
 chmod 600 secret
 expect 0 vtchain key import eth --scheme secp256k1 --secret-file secret --no-password
@@ -111,8 +110,15 @@ refused 1 frozen vtchain tx send "$stranger" 1 "$deposit" --key alice
 refused 1 frozen vtchain asset issue "$alice_0x" 1 "$deposit" --key bob
 expect 0 vtchain account show "$alice_0x" --json
 same "$(json .address)" "$alice" "the account behind a 0x address"
-expect 0 vtchain tx send "$gold" 1 --key alice
-has "$err" "the recipient is a Solidity contract"
+refused 1 dead_recipient vtchain tx send "$gold" 1 --key alice
+expect 0 vtchain tx send "$store" 1 --key alice
+has "$err" "the recipient is a contract"
+refused 1 payment_declined vtchain tx send "$store" 1 BVG --key alice
+expect 0 vtchain rpc balance.get "[\"main\", \"$alice_0x\", \"BVC\"]" --json
+by_0x=$(json .amount)
+expect 0 vtchain rpc balance.get "[\"main\", \"$alice\", \"BVC\"]" --json
+same "$by_0x" "$(json .amount)" "the API's balance of a 0x address"
+refused 4 "Ethereum form of $alice" vtchain rpc balance.get "[\"main\", \"$alice_0x\", \"BVC\", true]"
 
 expect 0 vtchain evm token BVC --json
 expect 0 vtchain contract query "$(json .ethereum_address)" symbol --json

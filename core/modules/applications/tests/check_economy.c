@@ -416,6 +416,33 @@ START_TEST(a_suspension_stops_all_but_the_exit_methods)
 }
 END_TEST
 
+START_TEST(a_depositor_leaves_a_suspended_application_from_version_4)
+{
+    begin_shop(0);
+    DONE(publish(terms(0)));
+    h.asset = vt_asset_gas;
+    h.amount = 50;
+    DONE(invoke(USER, VT_INVOKE_CALL, 0, NULL, "['pay',0]"));
+    DONE(submit(OWNER, VT_TX_FILE_ERASE, &file_id));
+    h.scripts[0] = "transfer [$2,'20','BVG']";
+    h.box.rules->version = 3;
+    REFUSED("Suspended");
+    h.box.rules->version = VT_RULES_ADDRESSES;
+    ck_assert_str_eq(use(), "");
+    ck_assert_uint_eq(GAS(USER), 1000000 - 30);
+    h.amount = 1;
+    ck_assert_uint_eq(invoke(USER, VT_INVOKE_CALL, 0, NULL, "['pay',0]"),
+                      VT_TX_RUN_REVERTED);
+    ck_assert_ptr_nonnull(strstr(output(), "Suspended"));
+    h.scripts[0] = "transfer [$1,'30','BVG']";
+    REFUSED("Suspended");
+    h.scripts[0] = "transfer [$2,'30','BVG']";
+    ck_assert_str_eq(use(), "");
+    ck_assert_uint_eq(GAS(USER), 1000000);
+    end();
+}
+END_TEST
+
 START_TEST(an_erased_bundle_is_named_as_the_reason)
 {
     begin_shop(0);
@@ -599,6 +626,7 @@ int main(void)
         a_use_fee_is_split_and_never_above_what_was_signed,
         calls_of_retired_contracts_are_not_sold_from_version_3,
         older_files_join_the_index_by_owner_even_between_pages,
+        a_depositor_leaves_a_suspended_application_from_version_4,
         an_erased_bundle_is_named_as_the_reason,
         a_sponsor_buys_a_period};
     Suite *suite = suite_create("economy");

@@ -8,7 +8,7 @@ stranger-issues:
   workload: +issue
 keyless-recipient:
   file: bank.c
-  old: is_payment && vt_exec_check_recipient(x, to) != VT_TX_DONE;
+  old: refusal != VT_TX_DONE;
   new: "0;"
   workload: +transfer,+pay-keyless
 burn-without-limit:

@@ -56,3 +56,8 @@ failed-call-hides-a-row:
   old: loops->last->is_undone = 1;
   new: ""
   workload: +loop-over-index
+plain-payment-accepted:
+  file: manage.c
+  old: "!vt_address_eq(&c.owner, payment->from) &&"
+  new: "0 &&"
+  workload: +pay-till

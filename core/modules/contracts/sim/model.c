@@ -197,13 +197,21 @@ int vt_till_is_immutable(struct vt_lsim_chain *c,
     return till != NULL && till->is_immutable;
 }
 
+/* A till declares nothing, so it takes only its owner's payments and, for its
+ * timers, the gas asset. */
 static void check_transfer(struct vt_lsim_chain *c,
+                           const struct vt_address *sender,
                            const struct vt_tx_transfer *p)
 {
     const struct vt_till *till = vt_till_find(c, &p->to);
 
     if (till != NULL && till->is_retired) {
         vt_lsim_violation(c, "paid into a retired contract: %s on %s",
+                          vt_lsim_account_name(c, &p->to), c->name);
+    } else if (till != NULL && !vt_hash_eq(&p->asset, &vt_asset_gas) &&
+               (till->is_immutable ||
+                !vt_address_eq(sender, &c->actors[till->owner]))) {
+        vt_lsim_violation(c, "plain payment stranded: in %s on %s",
                           vt_lsim_account_name(c, &p->to), c->name);
     }
 }
@@ -228,7 +236,7 @@ void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     if (o->kind == VT_TX_MANAGE) {
         predict_manage(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_TRANSFER) {
-        check_transfer(c, o->payload);
+        check_transfer(c, &o->tx->sender, o->payload);
     } else if (o->kind == VT_TX_TIMER_CONTROL) {
         predict_control(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_CONTRACT_AWARD) {

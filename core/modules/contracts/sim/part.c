@@ -101,6 +101,16 @@ static void deposit(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_INVOKE, &p);
 }
 
+/* An honest mistake: no method hears of this deposit. */
+static void pay_till(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_transfer p = {.to = chosen_till(c),
+                                     .asset = vt_lsim_asset(c, "asset"),
+                                     .amount = vt_lsim_amount(c, "amount")};
+
+    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_TRANSFER, &p);
+}
+
 static void post_withdrawals(struct vt_lsim_chain *c,
                              const struct vt_till *till,
                              enum vt_lsim_actor user)
@@ -257,6 +267,8 @@ const struct vt_lsim_generator vt_invoke_generators[] = {
     {"deploy", TILL, .run = deploy, .rarity = 5},
     {"upgrade", TILL " version:1|2", .run = upgrade, .rarity = 2},
     {"deposit", "by:user " TILL " asset:asset amount:amount", .run = deposit},
+    {"pay-till", "by:user " TILL " asset:asset amount:amount", .run = pay_till,
+     .rarity = 4},
     {"take-back", "by:user " TILL, .run = withdraw},
     {"call-at-once", TILL, .run = call_at_once, .rarity = 2},
     {"set-timer", TILL " ms:0|500|3000", .run = set_timer, .rarity = 1},

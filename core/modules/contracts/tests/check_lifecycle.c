@@ -476,9 +476,10 @@ START_TEST(only_an_address_that_can_spend_is_paid)
                           VT_TX_DONE);
     }
     ck_assert_uint_eq(pay(vt_address_black_hole), VT_TX_DONE);
-    ck_assert(
-        !vt_schemes_have_other("schnorr, ed25519, p256, sm2, mldsa, passkey"));
-    h.box.rules->has_other_schemes = vt_schemes_have_other("schnorr ed448");
+    vt_rules_read_schemes(h.box.rules,
+                          "schnorr, ed25519, p256, sm2, mldsa, passkey");
+    ck_assert(!h.box.rules->has_other_schemes);
+    vt_rules_read_schemes(h.box.rules, "schnorr ed448");
     ck_assert_uint_eq(pay((struct vt_address){{127, 7}}), VT_TX_DONE);
     ck_assert_uint_eq(pay((struct vt_address){{128, 7}}), dead);
     ck_assert_uint_eq(submit(0, VT_TX_ASSET_REGISTER, &gold), VT_TX_DONE);

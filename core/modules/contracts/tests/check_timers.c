@@ -397,8 +397,8 @@ END_TEST
 
 START_TEST(a_timer_waits_for_a_suspension_or_a_use_fee)
 {
-    static const struct vt_refusal refusals[] = {{"Suspended", ""},
-                                                 {"UseFee", ""}};
+    static const struct vt_refusal refusals[] = {{"Suspended", "", 0},
+                                                 {"UseFee", "", 0}};
 
     for (size_t i = 0; i < 2; i++) {
         begin_with_a_call_of_b();
@@ -539,7 +539,7 @@ END_TEST
 
 START_TEST(free_retries_end_and_anybody_can_pay_for_another)
 {
-    static const struct vt_refusal suspended = {"Suspended", ""};
+    static const struct vt_refusal suspended = {"Suspended", "", 0};
     uint64_t fee;
 
     begin_with_a_call_of_b();
@@ -624,7 +624,7 @@ static uint32_t say_retry(uint64_t id)
 
 START_TEST(a_stranger_cannot_reorder_the_timers_of_one_cause)
 {
-    static const struct vt_refusal suspended = {"Suspended", ""};
+    static const struct vt_refusal suspended = {"Suspended", "", 0};
 
     begin(3);
     h.raw = relay;
@@ -722,7 +722,7 @@ static uint32_t run_until_idle(void)
 
 START_TEST(an_idle_chain_checks_every_cause_after_a_transaction)
 {
-    static const struct vt_refusal suspended = {"Suspended", ""};
+    static const struct vt_refusal suspended = {"Suspended", "", 0};
     const uint32_t count = 2 * VT_TIMER_CAUSES_PER_BLOCK + 3;
 
     begin(3);

@@ -109,9 +109,10 @@ static int show_address(struct vt_cli *cli)
     (void)vt_address_format(strncmp(typed, "vs1", 3) == 0 ? "vs" : "vt",
                             &address, text);
     /* Only the chain knows whose address 20 bytes are. */
-    if (address.b[0] == VT_SCHEME_SECP256K1 && strstr(typed, "0x") != NULL &&
+    if (strncmp(typed, "0x", 2) == 0 &&
         (vt_cli_require_evm(cli) != 0 ||
-         vt_cli_evm_owner(cli, &address, &entry) != 0 ||
+         (address.b[0] == VT_SCHEME_SECP256K1 &&
+          vt_cli_evm_owner(cli, &address, &entry) != 0) ||
          vt_cli_evm_format(cli, &address, text) != 0)) {
         return cli->exit_code;
     }
@@ -188,98 +189,11 @@ const struct vt_cli_command vt_cli_evm_commands[] = {
 
 /* ---- other commands ------------------------------------------------------ */
 
-static int is_payment(const char *path)
-{
-    return strcmp(path, "tx send") == 0 || strcmp(path, "asset issue") == 0 ||
-           strcmp(path, "pay") == 0;
-}
-
-/* Elsewhere a 0x address may be one of another chain, or of an outside ledger.
- */
-static int names_accounts(const char *path)
-{
-    static const char *const starts[] = {"account ", "asset ", "certificates ",
-                                         "permissions ", "tx list"};
-    int found = is_payment(path);
-
-    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {
-        found |= strncmp(path, starts[i], strlen(starts[i])) == 0;
-    }
-    return found;
-}
-
-static void warn_of_recipient(const char *chain, int is_evm_on,
-                              const struct vt_json *entry)
-{
-    if (!is_evm_on) {
-        (void)fprintf(stderr,
-                      "warning: chain %s has no EVM, so a payment to an "
-                      "Ethereum address reaches neither a contract nor a "
-                      "native account\n",
-                      chain);
-    } else if (vt_json_text_is(entry, "role", "contract") ||
-               vt_json_text_is(entry, "role", "token")) {
-        (void)fprintf(stderr,
-                      "warning: the recipient is a Solidity contract; this "
-                      "payment runs none of its code, and it may have no way "
-                      "to return it\n");
-    }
-}
-
-/* Replaces a 0x argument with the account that it stands for. A freeze, a
- * payment or a statement would otherwise concern an alias that nobody uses. */
-static int resolve_argument(struct vt_cli *cli, size_t index,
-                            char text[VT_BECH32_TEXT_MAX])
-{
-    SCOPED_JSON status = NULL;
-    SCOPED_JSON entry = NULL;
-    struct vt_address address;
-
-    if (strncmp(cli->args[index], "0x", 2) != 0 ||
-        vt_read_account(cli->args[index], &address, NULL) != VT_OK) {
-        return 0;
-    }
-    if (vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0) {
-        vt_cli_forget_error(cli); /* The command may need no node. */
-        return 0;
-    }
-    if (has_evm(status)) {
-        if (vt_cli_evm_owner(cli, &address, &entry) != 0 ||
-            vt_cli_evm_format(cli, &address, text) != 0) {
-            return cli->exit_code;
-        }
-        cli->args[index] = text;
-    }
-    if (is_payment(cli->command->path)) {
-        warn_of_recipient(vt_cli_chain(cli), has_evm(status), entry);
-    }
-    return 0;
-}
-
-static int run_resolved(struct vt_cli *cli)
-{
-    char texts[VT_CLI_ARGS_MAX][VT_BECH32_TEXT_MAX];
-    const char *typed[VT_CLI_ARGS_MAX];
-    int code = 0;
-
-    memcpy((void *)typed, (const void *)cli->args, sizeof typed);
-    for (size_t i = 0; i < cli->arg_count && code == 0; i++) {
-        code = resolve_argument(cli, i, texts[i]);
-    }
-    code = code != 0 ? code : cli->command->run(cli);
-    memcpy((void *)cli->args, (const void *)typed, sizeof typed);
-    return code;
-}
-
 static int run(struct vt_cli *cli)
 {
     int is_done = 0;
-    int code;
+    const int code = vt_solidity_run(cli, &is_done);
 
-    if (names_accounts(cli->command->path)) {
-        return run_resolved(cli);
-    }
-    code = vt_solidity_run(cli, &is_done);
     return code != 0 || is_done ? code : cli->command->run(cli);
 }
 

@@ -110,6 +110,11 @@ same "$(json .result)" true "the Solidity contract as the caller"
 expect 0 vtchain contract call caller put --key "$key"
 expect 0 vtchain contract show "$vault" notes
 has "$out" "$(vtchain key address "$key")" -7 milk
+alice=$(vtchain key address "$key")
+expect 0 vtchain evm address "$alice" --json
+expect 0 vtchain contract query "$vault" echo --json \
+    "{\"to\": [\"$(json .ethereum_address)\"], \"text\": \"\", \"price\": \"1\", \"kind\": \"open\"}"
+same "$(json '.result.to[0]')" "$alice" "the account that a contract gets for a 0x address"
 expect 0 vtchain contract call caller refusal --key "$key" --json
 same "$(json .result)" "Refused: closed" "the error that Solidity catches"
 

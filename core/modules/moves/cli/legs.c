@@ -238,7 +238,7 @@ int vt_cli_move_check_recipient(struct vt_cli *cli, const char *chain,
     const enum vt_cli_recipient verdict =
         vt_cli_judge_recipient(cli, chain, to);
 
-    if (verdict == VT_RECIPIENT_KEYLESS || verdict == VT_RECIPIENT_RETIRED) {
+    if (verdict >= VT_RECIPIENT_DECLINES) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "dead_recipient",
                            "nothing was sent, because %s would refuse the "
                            "transfer: %s; give an address of that chain",

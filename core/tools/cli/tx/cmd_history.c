@@ -100,6 +100,12 @@ static int vt_cmd_tx_list(struct vt_cli *cli)
     } else {
         code = print_rows(rows);
     }
+    if (vt_cli_arg(cli, 0) != NULL) {
+        vt_cli_note(cli,
+                    "these transactions name the address; `vtchain account "
+                    "statement` also has what contracts, trades and "
+                    "ERC-20 transfers have paid it");
+    }
     if (next != NULL) {
         vt_cli_note(cli, "next page: --before %s", next);
     }

@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_addresses.c - under rule version 4, all forms of an address are one
+ * account, and an Ethereum address is judged by what it is.
+ */
+#include "base/status.h"
+#include "modules/accounts/schema.h"
+#include "modules/bank/controls.h"
+#include "modules/evm/abi.h"
+#include "modules/evm/private.h"
+#include "modules/evm/sim/puppet.h"
+#include "modules/evm/tests/fixture.h"
+#include "modules/permissions/permissions.h"
+
+#define DONE(code) ck_assert_uint_eq(code, VT_TX_DONE)
+#define NOTHING ((struct vt_view){NULL, 0})
+#define BALANCE_OF 0x70a08231u
+#define TRANSFER 0xa9059cbbu
+
+enum { GOVERNOR, DAVE };
+
+static const struct vt_address *dave;
+static struct vt_address daves_alias;
+static uint8_t token[VT_ETH_ADDRESS_LEN];
+
+static void begin(void)
+{
+    set_up();
+    f.box.rules->version = VT_RULES_ADDRESSES;
+    vt_rules_read_schemes(f.box.rules, "schnorr, secp256k1");
+    dave = &f.box.people[DAVE];
+    daves_alias = vt_evm_alias(vt_evm_shown(dave));
+    vt_evm_token_address(&vt_asset_token, token);
+}
+
+static uint32_t offer(uint32_t who, struct vt_address to, struct vt_hash asset,
+                      uint64_t units)
+{
+    const struct vt_tx_transfer p = {
+        .to = to, .asset = asset, .amount = {units, 0}};
+
+    return vt_box_send(&f.box, who, VT_TX_TRANSFER, &p, NULL);
+}
+
+static uint64_t total(const struct vt_address *owner)
+{
+    struct vt_amount amount;
+
+    ck_assert_int_eq(vt_balance_total(f.box.rules, f.box.state, owner,
+                                      &vt_asset_token, &amount),
+                     VT_OK);
+    return amount.lo;
+}
+
+static uint64_t balance_of(const uint8_t *holder)
+{
+    DONE(call(CAROL, token, BALANCE_OF, holder, NULL, 0));
+    return number_of(f.result.output.ptr);
+}
+
+static struct vt_address deploy_wallet(void)
+{
+    uint8_t address[VT_ETH_ADDRESS_LEN];
+
+    deploy("00", address);
+    return vt_evm_alias(address);
+}
+
+/* ---- one account --------------------------------------------------------- */
+
+START_TEST(both_forms_show_one_balance_from_the_first_credit)
+{
+    pay(dave, &vt_asset_gas, 3);
+    pay(&daves_alias, &vt_asset_gas, 4);
+    pay(dave, &vt_asset_token, 10);
+    pay(&daves_alias, &vt_asset_token, 20);
+    for (int has_signed = 0; has_signed < 2; has_signed++) {
+        ck_assert_uint_eq(total(dave), 30);
+        ck_assert_uint_eq(total(&daves_alias), 30);
+        ck_assert_uint_eq(balance_of(vt_evm_shown(dave)), 30);
+        ck_assert_uint_eq(wei_of(vt_evm_shown(dave)), 7 * UNIT);
+        DONE(offer(DAVE, daves_alias, vt_asset_token, 30));
+    }
+    pay(&daves_alias, &vt_asset_token, 5);
+    ck_assert_uint_eq(units_of(dave, &vt_asset_token), 35);
+}
+END_TEST
+
+START_TEST(a_role_goes_to_the_account_of_an_ethereum_address)
+{
+    const struct vt_tx_asset_register p = {.symbol = vt_view_str("EUR"),
+                                           .name = vt_view_str("Euro")};
+    struct vt_tx_asset_offer heir = {.to = daves_alias};
+
+    vt_asset_id(&f.box.people[GOVERNOR], p.symbol, &heir.asset);
+    DONE(vt_box_send(&f.box, GOVERNOR, VT_TX_ASSET_REGISTER, &p, NULL));
+    DONE(vt_box_send(&f.box, DAVE, VT_TX_EVM_TOKEN, &vt_asset_gas, NULL));
+    DONE(vt_box_send(&f.box, GOVERNOR, VT_TX_ASSET_OFFER, &heir, NULL));
+    DONE(vt_box_send(&f.box, DAVE, VT_TX_ASSET_ACCEPT, &heir.asset, NULL));
+}
+END_TEST
+
+/* Anybody can pay such an address, so it must neither take the key's bytes nor
+ * show funds that the key cannot spend. */
+START_TEST(an_ethereum_key_owns_a_made_up_form_of_its_address)
+{
+    struct vt_address made_up = vt_evm_alias(f.keys[BOB].address);
+
+    made_up.b[0] = VT_SCHEME_SCHNORR;
+    pay(&made_up, &vt_asset_token, 9);
+    pay(&made_up, &vt_asset_gas, 9);
+    ck_assert_uint_eq(balance_of(f.keys[BOB].address), 9);
+    DONE(call(BOB, token, TRANSFER, f.keys[ALICE].address, NULL, 9));
+    ck_assert_uint_eq(balance_of(f.keys[ALICE].address), 9);
+    ck_assert_uint_eq(balance_of(f.keys[BOB].address), 0);
+    ck_assert_uint_eq(units_of(&made_up, &vt_asset_gas), 0);
+    ck_assert_uint_eq(wei_of(f.keys[BOB].address), (FUNDS + 9) * UNIT);
+}
+END_TEST
+
+START_TEST(a_contract_has_no_other_form)
+{
+    const struct vt_address wallet = deploy_wallet();
+    struct vt_address made_up = wallet;
+
+    made_up.b[0] = VT_SCHEME_SCHNORR;
+    pay(&made_up, &vt_asset_token, 9);
+    pay(&wallet, &vt_asset_token, 5);
+    ck_assert_uint_eq(balance_of(vt_evm_shown(&wallet)), 5);
+    ck_assert_uint_eq(total(&made_up), 9);
+}
+END_TEST
+
+/* Whether a contract of another VM would get the address as an argument. */
+static int crosses(const struct vt_address *address)
+{
+    static const char text[] =
+        "{\"name\":\"T\",\"methods\":[{\"name\":\"f\",\"params\":"
+        "[{\"name\":\"to\",\"type\":\"address\"}]}]}";
+    struct vt_abi abi = {.gas_max = 1000000, .err = VT_ERR_INIT};
+    struct vt_buf data = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf json = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_interface *interface;
+    int is_good;
+
+    ck_assert_int_eq(
+        vt_interface_parse(vt_view_str(text), &interface, &abi.err), VT_OK);
+    vt_puppet_put_selector("f(address)", &data);
+    vt_puppet_put_address(vt_evm_shown(address), &data);
+    vt_box_open(&f.box);
+    abi.x = f.box.exec;
+    is_good = vt_abi_read_call(&abi, interface, vt_buf_view(&data), &json);
+    vt_box_close(&f.box);
+    vt_interface_free(interface);
+    vt_buf_fini(&data);
+    vt_buf_fini(&json);
+    return is_good;
+}
+
+START_TEST(no_contract_learns_the_wrong_form_of_an_account_in_use)
+{
+    ck_assert(crosses(dave));
+    pay(dave, &vt_asset_token, 1);
+    ck_assert(!crosses(dave));
+    DONE(offer(DAVE, *dave, vt_asset_token, 1));
+    ck_assert(crosses(dave));
+}
+END_TEST
+
+/* ---- who can spend ------------------------------------------------------- */
+
+START_TEST(the_ledgers_own_addresses_are_not_paid)
+{
+    static const uint16_t numbers[] = {0x1, 0x100, 0x1000, 0x1001, 0x1002};
+    const struct vt_address alice = vt_evm_alias(f.keys[ALICE].address);
+
+    pay(&alice, &vt_asset_token, 1);
+    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
+        const uint8_t address[VT_ETH_ADDRESS_LEN] = {
+            [18] = (uint8_t)(numbers[i] >> 8), (uint8_t)numbers[i]};
+
+        ck_assert_uint_eq(
+            offer(GOVERNOR, vt_evm_alias(address), vt_asset_token, 1),
+            VT_TX_DEAD_RECIPIENT);
+        ck_assert_uint_eq(call(ALICE, token, TRANSFER, address, NULL, 1),
+                          VT_TX_RUN_REVERTED);
+        ck_assert_uint_eq(submit(ALICE, draft(address, UNIT, NOTHING)),
+                          VT_TX_RUN_REVERTED);
+    }
+}
+END_TEST
+
+START_TEST(the_factory_passes_a_value_on_but_takes_no_plain_payment)
+{
+    const uint8_t *factory = (const uint8_t *)"\x4e\x59\xb4\x48\x47\xb3\x79\x57"
+                                              "\x85\x88\x92\x0c\xa7\x8f\xbf\x26"
+                                              "\xc0\xb4\x95\x6c";
+    const uint8_t input[32 + 4] = {[32] = 0x60, 0x01, 0x5f, 0xf3};
+
+    DONE(submit(BOB, draft(factory, UNIT, vt_view_of(input, sizeof input))));
+    ck_assert_uint_eq(wei_of(f.result.output.ptr), UNIT);
+    ck_assert_uint_eq(offer(GOVERNOR, vt_evm_alias(factory), vt_asset_token, 1),
+                      VT_TX_DEAD_RECIPIENT);
+}
+END_TEST
+
+START_TEST(a_solidity_contract_is_a_contract_in_every_role)
+{
+    static const struct vt_electorate nobody;
+    const struct vt_address wallet = deploy_wallet();
+    const struct vt_tx_guardians_set guardians = {
+        .threshold = 1,
+        .delay_ms = VT_RECOVERY_DELAY_MIN_MS,
+        .count = 1,
+        .guardians = {wallet.b, sizeof wallet.b}};
+
+    ck_assert_uint_eq(
+        vt_box_send(&f.box, DAVE, VT_TX_GUARDIANS_SET, &guardians, NULL),
+        VT_TX_CANNOT_SIGN);
+    ck_assert_uint_eq(offer(GOVERNOR, wallet, vt_asset_gas, 1),
+                      VT_TX_PAYMENT_DECLINED);
+    DONE(submit(BOB, draft(vt_evm_shown(&wallet), UNIT, NOTHING)));
+    vt_box_open(&f.box);
+    ck_assert_pstr_eq(
+        vt_permissions_exemption(
+            (struct vt_policy){.rules = f.box.rules, .now = &nobody},
+            f.box.exec->store, &wallet),
+        "contract");
+    vt_box_close(&f.box);
+}
+END_TEST
+
+static uint32_t award(struct vt_address from, uint64_t units)
+{
+    const struct vt_tx_contract_award p = {
+        .contract = from, .paid_to = from, .amount = {units, 0}, .to = *dave};
+
+    return vt_box_send(&f.box, GOVERNOR, VT_TX_CONTRACT_AWARD, &p, NULL);
+}
+
+START_TEST(the_governors_return_what_version_3_paid_to_a_token_contract)
+{
+    const struct vt_address stranded = vt_evm_alias(token);
+    const struct vt_address wallet = deploy_wallet();
+    const struct vt_address alice = vt_evm_alias(f.keys[ALICE].address);
+
+    f.box.rules->version = 3;
+    pay(&stranded, &vt_asset_token, 9);
+    pay(&wallet, &vt_asset_token, 9);
+    pay(&alice, &vt_asset_token, 9);
+    ck_assert_uint_eq(award(stranded, 9), VT_TX_NOT_UNDELIVERED);
+    f.box.rules->version = VT_RULES_ADDRESSES;
+    ck_assert_uint_eq(award(wallet, 9), VT_TX_NOT_UNDELIVERED);
+    ck_assert_uint_eq(award(alice, 9), VT_TX_NOT_UNDELIVERED);
+    ck_assert_uint_eq(award(stranded, 10), VT_TX_NOT_UNDELIVERED);
+    DONE(award(stranded, 5));
+    DONE(award(stranded, 4));
+    ck_assert_uint_eq(units_of(dave, &vt_asset_token), 9);
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        both_forms_show_one_balance_from_the_first_credit,
+        a_role_goes_to_the_account_of_an_ethereum_address,
+        an_ethereum_key_owns_a_made_up_form_of_its_address,
+        a_contract_has_no_other_form,
+        no_contract_learns_the_wrong_form_of_an_account_in_use,
+        the_ledgers_own_addresses_are_not_paid,
+        the_factory_passes_a_value_on_but_takes_no_plain_payment,
+        a_solidity_contract_is_a_contract_in_every_role,
+        the_governors_return_what_version_3_paid_to_a_token_contract};
+    Suite *suite = suite_create("addresses");
+    TCase *tcase = tcase_create("addresses");
+
+    tcase_set_timeout(tcase, 60);
+    tcase_add_checked_fixture(tcase, begin, tear_down);
+    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
+        tcase_add_test(tcase, tests[i]);
+    }
+    suite_add_tcase(suite, tcase);
+    return vt_suite_run(suite);
+}
