@@ -4,7 +4,10 @@
  */
 #include "internal.h"
 
+#include <vt/signature.h>
+
 #include <stdio.h>
+#include <string.h>
 
 #define DECIMALS_MAX 18u
 
@@ -47,7 +50,7 @@ int sdk_parse_address(const char *text, struct vt_address *out,
     struct vt_err why = VT_ERR_INIT;
 
     return sdk_given(text, "the address", error) &&
-           sdk_check(vt_address_parse(text, out, &why), VTC_INPUT, &why, error);
+           sdk_check(vt_address_read(text, out, &why), VTC_INPUT, &why, error);
 }
 
 static int check_decimals(uint64_t decimals, vtc_error *error)
@@ -151,4 +154,16 @@ vtc_text vtc_address_bytes(const char *address, vtc_error *error)
         vt_hex_encode(parsed.b, sizeof parsed.b, out.text);
     }
     return out;
+}
+
+int vtc_same_address(const char *first, const char *second, vtc_error *error)
+{
+    struct vt_address a;
+    struct vt_address b;
+
+    return sdk_parse_address(first, &a, error) &&
+           sdk_parse_address(second, &b, error) &&
+           memcmp(a.b + 1, b.b + 1, sizeof a.b - 1) == 0 &&
+           (a.b[0] == b.b[0] || a.b[0] == VT_SCHEME_SECP256K1 ||
+            b.b[0] == VT_SCHEME_SECP256K1);
 }

@@ -106,8 +106,10 @@ vtc_text vtc_amount_to_units(const char *amount, unsigned decimals,
                              vtc_error *error);
 vtc_text vtc_amount_from_units(const char *units, unsigned decimals,
                                vtc_error *error);
-/* Checks an address, and returns its 21 bytes. */
+/* Checks an address in any form, and returns its 21 bytes. */
 vtc_text vtc_address_bytes(const char *address, vtc_error *error);
+/* Returns 1 if both name one account, as vt1..., vs1... or 0x... */
+int vtc_same_address(const char *first, const char *second, vtc_error *error);
 
 /* Lists the records of the schemas as {name, kind, fields: [{name, type, of}]}.
  * Only a transaction has `kind`, and only a nested record or list has `of`. */

@@ -168,6 +168,18 @@ class Scenario:
                 same(self.sdk.ok("address", text=text), "0x" + row["address"])
         for row in WIRE["wrong_addresses"]:
             self.sdk.fails("InputError", "address", text=row["text"])
+        # An example of EIP-55.
+        cased = "5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed"
+        for digits in (cased, cased.lower(), cased.upper()):
+            same(self.sdk.ok("address", text=f"0x{digits}"), f"0x08{cased.lower()}")
+        same(self.sdk.ok("address", text="0x" + "00" * 20), "0x" + "00" * 21)
+        for digits in (cased[:-1] + "D", cased[:-2], cased + "00", "g" * 40):
+            self.sdk.fails("InputError", "address", text=f"0x{digits}")
+        for row in WIRE["addresses"]:
+            for text, is_same in [(row["subchain"], True), (f"0x{cased}", False),
+                                  ("0x" + row["address"][2:], True)]:
+                same(self.sdk.ok("same_address", text=text, address=row["main"]),
+                     is_same)
         for text, decimals, units, again in [
                 ("12.50", 4, "125000n", "12.5"), ("100", 0, "100n", "100"),
                 ("0.000", 2, "0n", "0"), ("0.01", 2, "1n", "0.01"),

@@ -83,6 +83,12 @@ static json_t *op_address(json_t *r, vtc_error *e)
     return json_sprintf("0x%s", vtc_address_bytes(text(r, "text"), e).text);
 }
 
+static json_t *op_same_address(json_t *r, vtc_error *e)
+{
+    return json_boolean(
+        vtc_same_address(text(r, "text"), text(r, "address"), e));
+}
+
 static json_t *op_amount(json_t *r, vtc_error *e)
 {
     const unsigned decimals = number(r, "decimals");
@@ -701,6 +707,7 @@ static const struct {
     json_t *(*run)(json_t *request, vtc_error *error);
 } operations[] = {{"record", op_record},
                   {"address", op_address},
+                  {"same_address", op_same_address},
                   {"amount", op_amount},
                   {"load_key", op_load_key},
                   {"new_key", op_new_key},

@@ -15,6 +15,7 @@ public static class Addresses
     // The bytes of an address and 2 bits of padding fill this many letters.
     private const int Letters = 34;
     private const int ChecksumLetters = 6;
+    private const byte EthereumScheme = 8;
 
     private static readonly int[] Generator =
         [0x3B6A57B2, 0x26508E6D, 0x1EA119FA, 0x3D4233DD, 0x2A1462B3];
@@ -31,10 +32,17 @@ public static class Addresses
         return $"{prefix}1{string.Concat(letters)}";
     }
 
-    /// <summary>Returns the bytes of an address in either form.</summary>
+    /// <summary>Returns the bytes of an address in either form, or in Ethereum's.</summary>
     /// <exception cref="InputException">The text is malformed, or its checksum is wrong.</exception>
     public static byte[] Parse(string text)
     {
+        if (text?.Length == 2 * Size && text.StartsWith("0x", StringComparison.Ordinal) &&
+            text[2..].All(char.IsAsciiHexDigit) && HasEthereumChecksum(text[2..]))
+        {
+            var bytes = Convert.FromHexString(text[2..]);
+            // Ethereum's zero address is the burn address.
+            return [bytes.Any(b => b != 0) ? EthereumScheme : (byte)0, .. bytes];
+        }
         if (text?.Length == "vt1".Length + Letters + ChecksumLetters && Ascii.IsValid(text))
         {
             var lower = text.ToLowerInvariant();
@@ -48,6 +56,15 @@ public static class Addresses
         }
         throw new InputException(
             $"'{text}' is not an address such as vt1...; look for a typing error");
+    }
+
+    /// <summary>Whether both name one account. An Ethereum address does not show the scheme.</summary>
+    /// <exception cref="InputException">One of them is no address.</exception>
+    public static bool Same(string first, string second)
+    {
+        var (a, b) = (Parse(first), Parse(second));
+        return a.AsSpan(1).SequenceEqual(b.AsSpan(1)) &&
+            (a[0] == b[0] || a[0] == EthereumScheme || b[0] == EthereumScheme);
     }
 
     /// <summary>Returns the address of a public key.</summary>
@@ -68,6 +85,15 @@ public static class Addresses
     /// <summary>Returns the address of the contract that a transaction with a request id has deployed.</summary>
     internal static string OfContract(string transactionId) =>
         Format([0, .. Wire.TaggedHash("VTC/contractaddress/2", Wire.FromHex(transactionId))[..(Size - 1)]]);
+
+    // By EIP-55. Digits in one case carry no checksum.
+    private static bool HasEthereumChecksum(string digits)
+    {
+        var (lower, upper) = (digits.ToLowerInvariant(), digits.ToUpperInvariant());
+        var nibbles = Convert.ToHexString(Keccak.Hash256(Encoding.ASCII.GetBytes(lower)));
+        var cased = lower.Select((digit, i) => nibbles[i] > '7' ? upper[i] : digit);
+        return digits == lower || digits == upper || digits.SequenceEqual(cased);
+    }
 
     private static IEnumerable<int> Groups(BigInteger number, int count) =>
         Enumerable.Range(1, count).Select(i => (int)(number >> 5 * (count - i) & 31));

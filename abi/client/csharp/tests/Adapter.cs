@@ -40,6 +40,7 @@ sealed class Adapter
         {
             "record" => Record(),
             "address" => Addresses.Parse(Text("text")),
+            "same_address" => Addresses.Same(Text("text"), Text("address")),
             "amount" => Amount((byte)request["decimals"]!),
             "load_key" => Key.Load(Text("file"), (string?)request["password"]).Address,
             "new_key" => NewKey(),

@@ -4,6 +4,7 @@ package client
 
 import (
 	"bytes"
+	"fmt"
 	"math/rand/v2"
 	"reflect"
 	"testing"
@@ -24,6 +25,7 @@ func checkParsers(t *testing.T, data []byte) {
 		}
 	}
 	if address, err := records.ParseAddress(string(data)); err == nil &&
+		!bytes.EqualFold(data, fmt.Appendf(nil, "0x%x", address[1:])) &&
 		!bytes.EqualFold(data, []byte(address.String())) && !bytes.EqualFold(data, []byte(address.SubchainString())) {
 		t.Errorf("%q became %v", data, address)
 	}

@@ -3,9 +3,13 @@ package vtchain.client;
 
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bouncycastle.crypto.digests.KeccakDigest;
 import org.bouncycastle.util.BigIntegers;
 
 /** Addresses in Bech32m (BIP 350): {@code vt1...} on a main chain, {@code vs1...} on a subchain. */
@@ -21,14 +25,23 @@ public final class Addresses {
     private static final int LETTERS = 34;
     private static final int CHECKSUM_LETTERS = 6;
     private static final Pattern SHAPE = Pattern.compile("(?i)(v[ts])1(\\w{34})\\w{6}");
+    private static final Pattern ETHEREUM_SHAPE = Pattern.compile("0x\\p{XDigit}{40}");
+    private static final byte ETHEREUM_SCHEME = 8;
 
     /** The address of zero bytes, which means "none" in a record. */
     public static final String NONE = format(new Bytes(new byte[SIZE]));
 
     private Addresses() {}
 
-    /** Returns the 21 bytes of an address in either form. Compare addresses by these. */
+    /** Returns the 21 bytes of an address in either form, or in Ethereum's. */
     public static Bytes parse(String text) {
+        if (ETHEREUM_SHAPE.matcher(String.valueOf(text)).matches()
+                && hasEthereumChecksum(text.substring(2))) {
+            byte[] data = HexFormat.of().parseHex("00" + text.substring(2));
+            // Ethereum's zero address is the burn address.
+            data[0] = Arrays.equals(data, new byte[SIZE]) ? 0 : ETHEREUM_SCHEME;
+            return new Bytes(data);
+        }
         Matcher match = SHAPE.matcher(String.valueOf(text).toLowerCase(Locale.ROOT));
         if (match.matches()) {
             BigInteger number = BigInteger.ZERO;
@@ -43,6 +56,14 @@ public final class Addresses {
         }
         throw new InputException(
                 "'" + text + "' is not an address such as vt1...; look for a typing error");
+    }
+
+    /** Whether both name one account. An Ethereum address does not show the scheme. */
+    public static boolean same(String first, String second) {
+        byte[] a = parse(first).data;
+        byte[] b = parse(second).data;
+        return Arrays.equals(a, 1, SIZE, b, 1, SIZE)
+                && (a[0] == b[0] || a[0] == ETHEREUM_SCHEME || b[0] == ETHEREUM_SCHEME);
     }
 
     /** Returns the {@code vt1...} form, which subchains accept too. */
@@ -84,6 +105,22 @@ public final class Addresses {
     private static String ofDigest(int scheme, Bytes digest) {
         var data = ByteBuffer.allocate(SIZE).put((byte) scheme).put(digest.data, 0, SIZE - 1);
         return format(new Bytes(data.array()));
+    }
+
+    /** By EIP-55. Digits in one case carry no checksum. */
+    private static boolean hasEthereumChecksum(String digits) {
+        String lower = digits.toLowerCase(Locale.ROOT);
+        String upper = digits.toUpperCase(Locale.ROOT);
+        var keccak = new KeccakDigest(256);
+        var hash = new byte[keccak.getDigestSize()];
+        keccak.update(lower.getBytes(StandardCharsets.US_ASCII), 0, lower.length());
+        keccak.doFinal(hash, 0);
+        String nibbles = HexFormat.of().formatHex(hash);
+        var cased = new StringBuilder();
+        for (int i = 0; i < digits.length(); i++) {
+            cased.append((nibbles.charAt(i) > '7' ? upper : lower).charAt(i));
+        }
+        return digits.equals(lower) || digits.equals(upper) || digits.contentEquals(cased);
     }
 
     private static String letters(BigInteger number, int count) {

@@ -187,6 +187,7 @@ public final class Adapter {
         return switch (args.text("op")) {
             case "record" -> record(args);
             case "address" -> Addresses.parse(args.text("text"));
+            case "same_address" -> Addresses.same(args.text("text"), args.text("address"));
             case "amount" -> amount(args.text("text"), (int) args.number("decimals"));
             case "load_key" -> Key.load(args.path("file"), args.password()).address();
             case "new_key" -> newKey(args);

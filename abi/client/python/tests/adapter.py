@@ -22,7 +22,8 @@ from vtchain_client.records import RECORDS, Account
 def from_neutral(value):
     match value:
         case dict():
-            return {key: from_neutral(item) for key, item in value.items()}
+            return {key: item if key == "text" else from_neutral(item)
+                    for key, item in value.items()}
         case list():
             return [from_neutral(item) for item in value]
         case str() if re.fullmatch(r"-?\d+n", value):
@@ -100,6 +101,9 @@ class Operations:
 
     def address(self, text):
         return vt.parse_address(text)
+
+    def same_address(self, text, address):
+        return vt.same_address(text, address)
 
     def amount(self, text, decimals):
         units = vt.parse_amount(text, decimals)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The VTChain client. `records` and `api` have the types of the schemas."""
-from .address import address_of, format_address, parse_address
+from .address import address_of, format_address, parse_address, same_address
 from .amount import GAS, TOKEN, format_amount, parse_amount
 from .asynchronous import AsyncClient, AsyncContract
 from .client import Client, Outcome, SendOptions
@@ -30,6 +30,6 @@ __all__ = [
     "TOKEN", "UnavailableError", "VTChainError", "address_of", "decode_header",
     "decode_record", "decode_transaction", "encode_record", "entry_key",
     "format_address", "format_amount", "load_signer", "parse_address", "parse_amount",
-    "sign_in", "sign_transaction", "upload", "verify_entry", "verify_inclusion",
-    "verify_transaction",
+    "same_address", "sign_in", "sign_transaction", "upload", "verify_entry",
+    "verify_inclusion", "verify_transaction",
 ]

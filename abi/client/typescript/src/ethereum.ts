@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Ethereum's addresses and transactions, on a chain with the EVM.
-import { keccak_256 } from '@noble/hashes/sha3.js';
-import { formatAddress, parseAddress, SECP256K1_SCHEME, type Prefix } from './address.js';
-import { concat, fromHex, Reader, toHex } from './bytes.js';
-import { InputError } from './errors.js';
+import {
+  formatAddress, formatEthereum, parseAddress, SECP256K1_SCHEME, type Prefix,
+} from './address.js';
+import { Reader, toHex } from './bytes.js';
 
 /** The fields of a signed Ethereum transaction that say what it does. */
 export interface EthereumTransaction {
@@ -14,13 +14,6 @@ export interface EthereumTransaction {
   /** In wei. */
   value: bigint;
   data: Uint8Array;
-}
-
-function checksum(bytes: Uint8Array): string {
-  const digits = toHex(bytes);
-  const hash = toHex(keccak_256(new TextEncoder().encode(digits)));
-  const cased = [...digits].map((digit, i) => (hash[i]! > '7' ? digit.toUpperCase() : digit));
-  return `0x${cased.join('')}`;
 }
 
 /** Whether it is the address of an Ethereum key or of a Solidity contract. */
@@ -34,7 +27,7 @@ export function isAlias(address: string): boolean {
 
 /** How Ethereum sees an account: its last 20 bytes, with the checksum of EIP-55. */
 export function ethereumAddress(address: string): string {
-  return checksum(parseAddress(address).subarray(1));
+  return formatEthereum(parseAddress(address).subarray(1));
 }
 
 /**
@@ -42,14 +35,7 @@ export function ethereumAddress(address: string): string {
  * the checksum. Text that does not start with 0x is returned as it is.
  */
 export function aliasOf(text: string, prefix?: Prefix): string {
-  if (!text.startsWith('0x')) return text;
-  const bytes = /^0x[0-9a-f]{40}$/i.test(text) && fromHex(text.slice(2).toLowerCase());
-  if (!bytes || (/[a-f]/.test(text) && /[A-F]/.test(text) && text !== checksum(bytes))) {
-    throw new InputError(`'${text}' is not an Ethereum address; look for a typing error`);
-  }
-  // The zero address is the burn address.
-  const scheme = bytes.some(Boolean) ? SECP256K1_SCHEME : 0;
-  return formatAddress(concat(Uint8Array.of(scheme), bytes), prefix);
+  return text.startsWith('0x') ? formatAddress(parseAddress(text), prefix) : text;
 }
 
 const toNumber = (bytes: Uint8Array) => BigInt(`0x0${toHex(bytes)}`);
@@ -72,5 +58,5 @@ export function decodeEthereum(raw: Uint8Array): EthereumTransaction {
   const nonce = toNumber(next());
   for (let prices = type > 1 ? 2 : 1; prices > 0; prices--) next();
   const [gasLimit, to, value, data] = [toNumber(next()), next(), toNumber(next()), next()];
-  return { nonce, gasLimit, to: to.length > 0 ? checksum(to) : null, value, data };
+  return { nonce, gasLimit, to: to.length > 0 ? formatEthereum(to) : null, value, data };
 }

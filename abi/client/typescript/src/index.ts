@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 export {
-  addressOf, formatAddress, parseAddress, SECP256K1_SCHEME, type Prefix,
+  addressOf, formatAddress, parseAddress, sameAddress, SECP256K1_SCHEME, type Prefix,
 } from './address.js';
 export { formatAmount, GAS, parseAmount, TOKEN } from './amount.js';
 export { fromHex, toHex } from './bytes.js';

@@ -9,8 +9,8 @@ let client, lastSigned, collected, token;
 const read = (path) => path && readFileSync(path);
 const onSigned = (transaction) => { lastSigned = transaction; };
 
-function fromNeutral(_, value) {
-  if (typeof value !== 'string') return value;
+function fromNeutral(key, value) {
+  if (typeof value !== 'string' || key === 'text') return value;
   if (/^-?\d+n$/.test(value)) return BigInt(value.slice(0, -1));
   return value.startsWith('0x') ? vt.fromHex(value.slice(2)) : value;
 }
@@ -89,6 +89,7 @@ const operations = {
     return { value, bytes: vt.encodeRecord(name, value) };
   },
   address: ({ text }) => vt.parseAddress(text),
+  same_address: ({ text, address }) => vt.sameAddress(text, address),
   amount({ text, decimals }) {
     const units = vt.parseAmount(text, decimals);
     return [units, vt.formatAmount(units, decimals)];

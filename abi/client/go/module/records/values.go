@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"math/big"
 	"strings"
+
+	"golang.org/x/crypto/sha3"
 )
 
 // An InputError means that a value, some bytes or a key file is malformed, or that a
@@ -53,10 +55,36 @@ const (
 	// The 21 bytes of an address and 2 bits of padding fill this many letters.
 	addressLetters  = 34
 	checksumLetters = 6
+	ethereumScheme  = 8
 )
 
-// ParseAddress reads an address with either prefix, and verifies its checksum.
+// hasEthereumChecksum follows EIP-55. Digits in one case carry no checksum.
+func hasEthereumChecksum(digits string) bool {
+	lower, upper := strings.ToLower(digits), strings.ToUpper(digits)
+	hash := sha3.NewLegacyKeccak256()
+	hash.Write([]byte(lower))
+	cased := []byte(lower)
+	for i, nibble := range hex.EncodeToString(hash.Sum(nil))[:len(cased)] {
+		if nibble > '7' {
+			cased[i] = upper[i]
+		}
+	}
+	return digits == lower || digits == upper || digits == string(cased)
+}
+
+// ParseAddress reads "vt1...", "vs1..." or Ethereum's "0x...", and verifies its checksum.
 func ParseAddress(text string) (Address, error) {
+	if digits, found := strings.CutPrefix(text, "0x"); found {
+		var address Address
+		data, err := hex.DecodeString(digits)
+		if err == nil && len(data) == len(address)-1 && hasEthereumChecksum(digits) {
+			// Ethereum's zero address is the burn address.
+			if copy(address[1:], data); address != (Address{}) {
+				address[0] = ethereumScheme
+			}
+			return address, nil
+		}
+	}
 	if len(text) == len("vt1")+addressLetters+checksumLetters {
 		number := new(big.Int)
 		for _, letter := range strings.ToLower(text[3 : 3+addressLetters]) {
@@ -72,6 +100,13 @@ func ParseAddress(text string) (Address, error) {
 		}
 	}
 	return Address{}, badInput("%q is not an address such as vt1...; look for a typing error", text)
+}
+
+// Same reports whether both name one account. Unlike ==, it allows for an Ethereum
+// address, which does not show the scheme.
+func (a Address) Same(b Address) bool {
+	return [20]byte(a[1:]) == [20]byte(b[1:]) &&
+		(a[0] == b[0] || a[0] == ethereumScheme || b[0] == ethereumScheme)
 }
 
 // String returns the form "vt1...".

@@ -133,6 +133,9 @@ var operations = map[string]func(request) any{
 		return object{{"value", record}, {"bytes", client.Must(records.Encode(record))}}
 	},
 	"address": func(r request) any { return [21]byte(client.Must(records.ParseAddress(r.Text))) },
+	"same_address": func(r request) any {
+		return client.Must(records.ParseAddress(r.Text)).Same(r.Address)
+	},
 	"amount": func(r request) any {
 		units := client.Must(client.ParseAmount(r.Text, r.Decimals))
 		return []any{units, client.FormatAmount(units, r.Decimals)}
