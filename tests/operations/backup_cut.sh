@@ -122,6 +122,13 @@ same "$found" '["arrival","attestation","anchor"]' "kinds"
 echo "== a running node whose subchain lags gives no backup"
 start_all
 eventually 60 on_node 1 chain status gold
+expect 1 on_node 1 backup create lagging
+has "$err" "has lost final blocks"
+# Without its vote record, only the parent knows what the subchain lacks.
+stop_all TERM
+rm -r "$net"/node1/*.votes
+start_all
+eventually 60 on_node 1 chain status gold
 expect 1 on_node 1 backup create lagging --timeout 200ms --json
 same "$(json .error.code)" inconsistent "code"
 has "$(json .error.message)" "main relies on block" "of gold"
