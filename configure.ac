@@ -45,8 +45,16 @@ AC_SUBST([VT_ABI_MINOR])
 AC_SUBST([CONFIG_STATUS_DEPENDENCIES], ['$(top_srcdir)/abi/vt/abi.h'])
 
 # ---- tools ---------------------------------------------------------------------
+# Debian 12 has clang 22, but its own GCC is too old.
+vt_compiler_test=$srcdir/packaging/autotools/compiler.c
+AS_IF([test -z "$CC$host_alias"],
+  [for vt_cc in gcc gcc-16 clang-22; do
+     $vt_cc -std=c23 -fsyntax-only "$vt_compiler_test" 2>/dev/null && CC=$vt_cc && break
+   done])
 AC_USE_SYSTEM_EXTENSIONS
 AC_PROG_CC
+AS_IF([$CC -std=c23 -fsyntax-only "$vt_compiler_test" 2>&AS_MESSAGE_LOG_FD], [],
+  [AC_MSG_ERROR([$CC is too old: install GCC 16 or clang 22, and name it with CC=])])
 AM_PROG_AR
 LT_INIT([dlopen disable-static])
 PKG_PROG_PKG_CONFIG([0.25])
@@ -119,7 +127,7 @@ AC_ARG_ENABLE([client-library],
 
 # ---- compiler flags ------------------------------------------------------------
 # CFLAGS belongs to the user; ours go into VT_CFLAGS before it.
-VT_CFLAGS="-std=c11"
+VT_CFLAGS="-std=c23"
 VT_CPPFLAGS="-D_GNU_SOURCE"
 # Most files do not include config.h, and all must agree on the size of off_t.
 AS_IF([grep '^#define _FILE_OFFSET_BITS 64' confdefs.h >/dev/null],

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -195,8 +196,8 @@ static vt_status magnitude(const char *text, uint64_t *out, struct vt_err *err)
     for (const char *p = is_hex ? text + 2 : plain; *p != '\0'; p++) {
         const int digit = hex_digit((uint8_t)*p);
 
-        if (digit < 0 || __builtin_mul_overflow(value, base, &value) ||
-            __builtin_add_overflow(value, digit, &value)) {
+        if (digit < 0 || ckd_mul(&value, value, base) ||
+            ckd_add(&value, value, digit)) {
             return VT_E_NOTFOUND;
         }
     }

@@ -8,6 +8,7 @@
 #include "base/status.h"
 #include "base/text.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -95,7 +96,7 @@ static vt_status add_term(const struct unit *units, const char **text,
     if (vt_amount_parse(plain, PLACES, &value, NULL) != VT_OK ||
         (unit->factor == 1 && strchr(plain, '.') != NULL) ||
         !vt_amount_mul_div(value, (uint64_t)unit->factor, ONE, &value) ||
-        value.hi != 0 || __builtin_add_overflow(*sum, value.lo, sum)) {
+        value.hi != 0 || ckd_add(sum, *sum, value.lo)) {
         return VT_E_NOTFOUND;
     }
     *text = name + name_len;

@@ -18,7 +18,7 @@ Summary:        Blockchains whose consensus is a plugin - command
 License:        Apache-2.0
 URL:            https://vtchain.example/
 Source0:        %{name}-%{version}.tar.xz
-BuildRequires:  gcc
+BuildRequires:  gcc >= 16
 BuildRequires:  gcc-c++
 BuildRequires:  make
 BuildRequires:  leveldb-devel

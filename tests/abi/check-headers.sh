@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Does each header of the ABI compile alone, as C11 and as C++17, without a
+# Does each header of the ABI compile alone, in C11 to C23 and C++17 to C++23, without a
 # warning, with every compiler there is?
 . "$(dirname "$0")/lib.sh"
 
@@ -12,11 +12,12 @@ for header in "$headers"/vt/*.h; do
     printf '#include <%s>\n#include <%s>\nextern int used;\n' "$name" "$name" \
         >"$tmp/alone.c"
     cp "$tmp/alone.c" "$tmp/alone.cc"
-    for compiler in gcc clang g++ clang++; do
-        have $compiler || continue
+    for choice in gcc:c11 gcc:c23 clang:c11 g++:c++17 g++:c++23 clang++:c++17; do
+        compiler=${choice%:*}
+        have "$compiler" || continue
         case $compiler in
-        *++) set -- -std=c++17 "$tmp/alone.cc" ;;
-        *) set -- -std=c11 "$tmp/alone.c" ;;
+        *++) set -- -std="${choice#*:}" "$tmp/alone.cc" ;;
+        *) set -- -std="${choice#*:}" "$tmp/alone.c" ;;
         esac
         tried=$((tried + 1))
         # shellcheck disable=SC2086

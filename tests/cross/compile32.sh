@@ -5,9 +5,9 @@
 # warnings. By default they are core/base, core/ledger and the files that name a
 # feature which differs there. `make check-cross` builds the whole tree.
 set -eu
-compiler=arm-linux-gnueabihf-gcc
+compiler="clang-22 --target=arm-linux-gnueabihf"
 if ! echo '#include <stdio.h>' | $compiler -E - >/dev/null 2>&1; then
-    echo "needs gcc-arm-linux-gnueabihf and libc6-dev-armhf-cross"
+    echo "needs clang-22, gcc-arm-linux-gnueabihf and libc6-dev-armhf-cross"
     exit 77
 fi
 cd "$VT_TEST_SRC_DIR"
@@ -23,7 +23,7 @@ fi
 
 # Only the C library's headers are those of armhf. The other libraries' headers
 # come from this machine, which is close enough to check our own code.
-$compiler -fsyntax-only -std=c11 -Werror -Wall -Wextra -Wpedantic -Wconversion \
+$compiler -fsyntax-only -std=c23 -Werror -Wall -Wextra -Wpedantic -Wconversion \
     -Wsign-conversion -Wcast-align -Wformat=2 -Wno-format-truncation \
     -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DVT_PLUGINDIR='""' -DVT_DOCDIR='""' \
     -DVT_LIBEXECDIR='""' -DVT_TRUSTDIR='""' -DVT_BINDIR='""' -DVT_KITDIR='""' \

@@ -16,7 +16,8 @@ i386) triplet=i686-linux-gnu processor=i386 ;;
 esac
 folder=$VT_TEST_BUILD_DIR/cross/$architecture
 sysroot=$folder/sysroot
-compiler="$triplet-gcc --sysroot=$sysroot"
+# Debian's cross GCC is too old, and gives only the linker and the start files.
+compiler="clang-22 --target=$triplet --gcc-toolchain=/usr --sysroot=$sysroot"
 
 say()
 {

@@ -11,7 +11,7 @@
 # shellcheck source=tests/lint/new-files.sh
 . "$lint_dir/new-files.sh"
 
-lint_need clang-tidy
+lint_need clang-tidy-22 clang-22
 build=$(cd "${VT_TEST_BUILD_DIR:-build}" && pwd)
 if [ ! -f "$build/lint-flags" ]; then
     MAKEFLAGS='' make -s -C "$build" lint-flags
@@ -24,7 +24,7 @@ grep -E '\.(c|h|cc)$' "$lint_tmp/new" |
 # The desktop IDE needs WebKitGTK, which is optional.
 grep -q webkit "$build/lint-flags-desktop" ||
     sed -i '\,^core/tools/desktop/,d' "$lint_tmp/list"
-sed 's/^-std=c11$/-std=gnu++17/' "$build/lint-flags" >"$lint_tmp/c++-flags"
+sed 's/^-std=c23$/-std=c++23/' "$build/lint-flags" >"$lint_tmp/c++-flags"
 
 # Contracts are WebAssembly and see nothing of the node.
 printf '%s\n' --target=wasm32-wasi -std=gnu17 -Iabi/contract/c/sdk \
@@ -36,7 +36,7 @@ mkdir -p "$passed" 2>/dev/null || passed=$lint_tmp
 find "$passed" -name '*.passed' -mtime +30 -delete
 # Paths are left out, so that all clones share the results.
 settings=$({
-    clang-tidy --version
+    clang-tidy-22 --version
     echo "$nodes"
     cat .clang-tidy "$lint_dir/clang-tidy.sh" "$lint_tmp/contract-flags"
     sed -e "s,$build,," -e "s,$lint_root,," "$build/lint-flags"
@@ -60,7 +60,7 @@ with_flags()
 # if they cannot be listed, and then nothing is remembered.
 fingerprint()
 {
-    with_flags clang -M -MT '' -x "$language" "$unit" >"$scratch.inputs" 2>/dev/null &&
+    with_flags clang-22 -M -MT '' -x "$language" "$unit" >"$scratch.inputs" 2>/dev/null &&
         sed 's/^://; s/\\$//' "$scratch.inputs" | xargs cat >"$scratch.text" &&
         echo "$settings $source" | cat - "$scratch.text" | sha256sum | cut -c 1-64
 }
@@ -81,7 +81,7 @@ analyse()
     if [ -n "$key" ] && [ -e "$passed/$key.passed" ]; then
         return
     fi
-    if ! with_flags clang-tidy --quiet --checks="$more_checks" --header-filter="$source" \
+    if ! with_flags clang-tidy-22 --quiet --checks="$more_checks" --header-filter="$source" \
         --line-filter="[{name: '$source'}]" "$unit" -- -x "$language" \
         -Xclang -analyzer-config -Xclang "max-nodes=$nodes" \
         >"$scratch.out" 2>&1; then

@@ -8,9 +8,9 @@
 . "$lint_dir/new-files.sh"
 
 lint_select '^abi/contract/[^/]*/runtime/.*\.[ch]$' "$@"
-lint_need clang-tidy
+lint_need clang-tidy-22
 # The C# translator defines these macros for each contract. Any values will do.
-xargs -I FILE clang-tidy --quiet FILE -- -x c --target=wasm32-wasi -std=gnu17 -Iabi/contract/gc \
+xargs -I FILE clang-tidy-22 --quiet FILE -- -x c --target=wasm32-wasi -std=gnu17 -Iabi/contract/gc \
     ${WASI_SYSROOT:+"--sysroot=$WASI_SYSROOT"} -DSTRING_ID=1 -DTYPE_WORDS=8 \
     -DDELEGATE_CODE=4 -DDELEGATE_TARGET=8 -DDELEGATE_LIST=12 -DEXCEPTION_LOCATION=4 \
     -DREFUSAL_ID=2 -DSATURATES=1 -DSTACK_SIZE=65536 -Iabi/contract/gc \

@@ -6,7 +6,7 @@
 # shellcheck source=tests/system/cli_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
 
-for tool in clang-tidy flake8 mypy shellcheck git; do
+for tool in clang-tidy-22 flake8 mypy shellcheck git; do
     command -v "$tool" >/dev/null || {
         echo "$tool is not installed: skipped"
         exit 77

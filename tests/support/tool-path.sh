@@ -3,7 +3,7 @@
 #
 # tool-path.sh - adds the programs that packaging/install-tools and
 # packaging/quickstart put into $VT_TEST_BUILD_DIR/servers to PATH.
-for vt_tools in go/bin dotnet/lib/dotnet ethereum/bin jq/bin; do
+for vt_tools in go/bin dotnet/lib/dotnet ethereum/bin jq/bin node/bin; do
     PATH=$VT_TEST_BUILD_DIR/servers/$vt_tools:$PATH
 done
 PATH=$PATH:/usr/sbin
