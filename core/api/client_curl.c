@@ -179,8 +179,8 @@ static const char *certificate_cure(const struct vt_client *c, CURLcode code)
 _Static_assert(sizeof((struct vt_client *)NULL)->detail >= CURL_ERROR_SIZE,
                "libcurl's message fits");
 
-static vt_status unreachable(struct vt_client *c, CURLcode code,
-                             struct vt_err *err)
+static vt_status fail_to_reach(struct vt_client *c, CURLcode code,
+                               struct vt_err *err)
 {
     char text[80];
     const char *cause;
@@ -271,7 +271,7 @@ static vt_status post(struct vt_client *c, const struct vt_request *request,
     if (answer->failed != VT_OK) {
         return vt_client_overlong(c, answer, err);
     }
-    return code == CURLE_OK ? VT_OK : unreachable(c, code, err);
+    return code == CURLE_OK ? VT_OK : fail_to_reach(c, code, err);
 }
 
 static void close_curl(struct vt_client *c)
@@ -512,7 +512,7 @@ static vt_status end_of_stream(struct stream *s, CURLcode code)
                           "from now",
                           c->endpoint);
     }
-    return unreachable(c, code, s->err);
+    return fail_to_reach(c, code, s->err);
 }
 
 vt_status vt_client_events(struct vt_client *c, const char *chain,
