@@ -174,6 +174,8 @@ START_TEST(no_revocation_takes_the_quorum_away)
 {
     static const char *const names[] = {"a", "b", "c", "d"};
     static const uint64_t weights[] = {1, 1, 1, 1};
+    const struct vt_tx_participant binding = {
+        {{1, 9}}, {{5}}, vt_view_str("staff")};
 
     vt_box_begin(&box, "registrars", 2);
     box.rules->version = VT_RULES_KEPT_QUORUM;
@@ -187,6 +189,12 @@ START_TEST(no_revocation_takes_the_quorum_away)
     ck_assert_uint_eq(set_node("b", 5, VT_CERTIFICATE_GOOD), VT_TX_DONE);
     REVOKES("b", 2, VT_TX_DONE);
     REVOKES("b", 5, VT_TX_QUORUM_NEEDS_NODE);
+    REVOKES("mistyped", 5, VT_TX_QUORUM_NEEDS_NODE);
+    ck_assert_uint_eq(vt_box_send(&box, 0, VT_TX_PARTICIPANT, &binding, NULL),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(
+        vt_box_send(&box, 0, VT_TX_ACCOUNT_REVOCATION, &binding.account, NULL),
+        VT_TX_QUORUM_NEEDS_NODE);
     ck_assert_uint_eq(set_node("a", 6, VT_CERTIFICATE_GOOD), VT_TX_DONE);
     box.now.count = 3;
     REVOKES("b", 5, VT_TX_QUORUM_NEEDS_NODE);

@@ -318,8 +318,9 @@ uint32_t vt_account_revocation_execute(struct vt_exec *x,
     vt_certificate_load(x->store, &revocation.id, &c);
     enrolled = enrollment_id(p, c.issued_at, c.not_after_ms);
     /* Nodes keep only so many revocations, and no peer can have this id. */
-    return set_state(x, tx, &revocation,
-                     !vt_hash_eq(&enrolled, &revocation.id));
+    return vt_hash_eq(&enrolled, &revocation.id)
+               ? set_state(x, tx, &revocation, 0)
+               : vt_certificate_execute(x, tx, &revocation);
 }
 
 int vt_account_set_revoked(struct vt_exec *x, const struct vt_address *account,
