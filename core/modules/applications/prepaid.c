@@ -60,7 +60,19 @@ static uint64_t time_left_ms(const struct vt_exec *x,
     return pass->until_ms > now_ms ? pass->until_ms - now_ms : 0;
 }
 
-/* Replaces its timer with one for the end of the pass, or for tomorrow. */
+/* Timers are free, so one purchase must not bring them for ever: beyond a year
+ * they are further apart than a day. */
+static uint64_t interval_ms(uint64_t left_ms)
+{
+    constexpr uint64_t days_in_year = 366;
+
+    if (left_ms / days_in_year > VT_DAY_MS) {
+        return left_ms / days_in_year;
+    }
+    return left_ms < VT_DAY_MS ? left_ms : VT_DAY_MS;
+}
+
+/* Replaces its timer with one for the next settlement. */
 static void set_timer(struct vt_exec *x, struct vt_prepaid_use *use,
                       uint64_t left_ms)
 {
@@ -73,8 +85,7 @@ static void set_timer(struct vt_exec *x, struct vt_prepaid_use *use,
     if (use->time_ms > 0) {
         vt_store_fail(x->store, vt_tx_app_refund_encode(use->name, &payload));
         timer.payload = vt_buf_view(&payload);
-        timer.due_ms = (uint64_t)x->block.time_ms +
-                       (left_ms < VT_DAY_MS ? left_ms : VT_DAY_MS);
+        timer.due_ms = (uint64_t)x->block.time_ms + interval_ms(left_ms);
         vt_timer_add(x, &timer);
     }
     use->timer_ms = timer.due_ms;
