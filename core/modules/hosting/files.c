@@ -384,6 +384,7 @@ static uint32_t check_grant(struct vt_exec *x, const struct vt_address *sender,
     const int is_owner = vt_address_eq(sender, &file->owner);
     struct vt_tx_read_grant old;
     struct vt_grant_keys known;
+    uint64_t changes;
 
     if (!vt_file_has_subject(file)) {
         return is_owner ? VT_TX_DONE : VT_TX_NOT_FILE_OWNER;
@@ -401,12 +402,15 @@ static uint32_t check_grant(struct vt_exec *x, const struct vt_address *sender,
         return is_owner ? VT_TX_DONE : VT_TX_NOT_FILE_OWNER;
     }
     vt_grant_keys_load(x->store, &p->file, &p->reader, &known);
-    if (known.reader_changes ==
-        current_keys(x, file, &p->reader).reader_changes) {
+    changes = current_keys(x, file, &p->reader).reader_changes;
+    /* The owner may have renewed it first, with a useless key. */
+    if (changes > 0 && vt_address_eq(sender, &p->reader)) {
+        return VT_TX_DONE;
+    }
+    if (known.reader_changes == changes) {
         return VT_TX_PERMANENT_READER;
     }
-    return is_owner || vt_address_eq(sender, &p->reader) ? VT_TX_DONE
-                                                         : VT_TX_NOT_FILE_OWNER;
+    return is_owner ? VT_TX_DONE : VT_TX_NOT_FILE_OWNER;
 }
 
 /* No key has a counted change before VT_RULES_GRANTS_END, so older rules store

@@ -288,6 +288,7 @@ START_TEST(a_grant_ends_with_either_key_from_version_4)
     ck_assert_uint_eq(grant(USER, ""), VT_TX_PERMANENT_READER);
     DONE(grant(USER, "new key"));
     ck_assert_uint_eq(grant(USER, "junk"), VT_TX_PERMANENT_READER);
+    DONE(grant_as(USER, USER, "its own choice"));
     end();
 }
 END_TEST
