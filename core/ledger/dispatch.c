@@ -290,9 +290,10 @@ static const void *name_accounts(struct vt_exec *x, const struct vt_dispatch *d,
     const struct vt_record_type *record = d->type->record;
     const void *payload = &d->payload;
 
-    for (uint32_t i = 0; (d->type->flags & VT_KIND_NAMES_ACCOUNTS) != 0 &&
-                         i < record->field_count;
-         i++) {
+    if (!d->is_decoded || (d->type->flags & VT_KIND_NAMES_ACCOUNTS) == 0) {
+        return payload;
+    }
+    for (uint32_t i = 0; i < record->field_count; i++) {
         const struct vt_field_type *field = &record->fields[i];
         struct vt_address named;
         struct vt_address account;
@@ -314,11 +315,10 @@ static const void *name_accounts(struct vt_exec *x, const struct vt_dispatch *d,
     return payload;
 }
 
-static uint32_t run_hook(struct vt_exec *x, const struct vt_dispatch *d,
-                         vt_payload_hook *hook)
+static uint32_t run_on(struct vt_exec *x, const struct vt_dispatch *d,
+                       vt_payload_hook *hook, const void *payload)
 {
     const struct vt_address outer = x->sender;
-    union vt_any_record copy;
     uint32_t code =
         d->type->permit == NULL ? VT_TX_DONE : d->type->permit(x, d->tx);
 
@@ -326,16 +326,25 @@ static uint32_t run_hook(struct vt_exec *x, const struct vt_dispatch *d,
         return code;
     }
     x->sender = d->tx->sender;
-    code = d->is_decoded ? hook(x, d->tx, name_accounts(x, d, &copy))
-                         : VT_TX_BAD_PAYLOAD;
+    code = d->is_decoded ? hook(x, d->tx, payload) : VT_TX_BAD_PAYLOAD;
     x->sender = outer;
     code = code == VT_TX_DONE ? x->refusal : code;
     x->refusal = VT_TX_DONE;
     return code;
 }
 
+static uint32_t run_hook(struct vt_exec *x, const struct vt_dispatch *d,
+                         vt_payload_hook *hook)
+{
+    union vt_any_record copy;
+
+    return run_on(x, d, hook, name_accounts(x, d, &copy));
+}
+
 static uint32_t execute(struct vt_exec *x, const struct vt_dispatch *d)
 {
+    union vt_any_record copy;
+    const void *payload;
     uint32_t code;
 
     if (d->type == NULL) {
@@ -348,10 +357,11 @@ static uint32_t execute(struct vt_exec *x, const struct vt_dispatch *d)
         x->listed =
             vt_amount_add_or_max(x->listed, d->type->charge(x->rules, d->tx));
     }
-    code = run_hook(x, d, d->type->execute);
+    payload = name_accounts(x, d, &copy);
+    code = run_on(x, d, d->type->execute, payload);
     for (size_t i = 0; i < vt_ledger_module_count && code == VT_TX_DONE; i++) {
         if (vt_ledger_modules[i].on_done != NULL) {
-            code = vt_ledger_modules[i].on_done(x, d->tx, &d->payload);
+            code = vt_ledger_modules[i].on_done(x, d->tx, payload);
         }
     }
     return code;

@@ -102,13 +102,18 @@ int vt_key_end_limited(struct vt_exec *x, const struct vt_address *account,
                        const struct vt_address *key)
 {
     struct vt_account_keys keys;
+    struct vt_forms forms;
+    bool has_ended = false;
 
     vt_keys_of(x->store, account, &keys);
-    if (!end_limited(x, account, &keys, *key)) {
-        return 0;
+    vt_forms_load(x->rules, x->store, key, &forms);
+    for (uint32_t i = 0; i < forms.count; i++) {
+        has_ended |= end_limited(x, account, &keys, forms.items[i]) != 0;
     }
-    vt_account_keys_save(x->store, account, &keys);
-    return 1;
+    if (has_ended) {
+        vt_account_keys_save(x->store, account, &keys);
+    }
+    return has_ended;
 }
 
 /* A main chain cannot know which limited keys its subchains have. */

@@ -11,6 +11,8 @@
 #include "modules/certificates/schema.h"
 #include "modules/compound/compound.h"
 
+#include <vt/signature.h>
+
 #define QUEUES_MAX 3u
 #define VOTE_HEAD_LEN (VT_HASH_LEN + 4u) /* the chain and the count */
 
@@ -152,14 +154,29 @@ static int lives_on_main(const struct vt_decision_party *parent,
 
 /* Whether the original key rules here although the main chain has replaced it.
  * No decision says so if that happened under rule version 3. */
-static int has_stale_key(const struct vt_decision_party *parent,
-                         const struct vt_decision_party *subchain,
-                         const struct vt_address *address)
+static bool is_stale(const struct vt_decision_party *parent,
+                     const struct vt_decision_party *subchain,
+                     const struct vt_address *address)
 {
     struct vt_account account;
 
     (void)vt_account_get(parent->state, address, &account);
     return account.is_rotated && vt_key_owns(subchain->state, address, address);
+}
+
+/* An Ethereum address may stand for an account of any scheme. */
+static bool has_stale_key(const struct vt_decision_party *parent,
+                          const struct vt_decision_party *subchain,
+                          const struct vt_address *address)
+{
+    struct vt_address form = *address;
+
+    while (!is_stale(parent, subchain, &form)) {
+        if (address->b[0] != VT_SCHEME_SECP256K1 || --form.b[0] == 0) {
+            return false;
+        }
+    }
+    return true;
 }
 
 /* The owner may need gas to replace the key here. */

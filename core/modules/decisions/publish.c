@@ -123,7 +123,12 @@ static void note_keys(struct vt_exec *x, const struct vt_tx *tx,
                                      .account = tx->sender,
                                      .key = *key});
     } else if (tx->kind == VT_TX_MOVE && vt_move_is_send(move)) {
-        restate_key(x, &move->to);
+        struct vt_forms forms;
+
+        vt_forms_load(x->rules, x->store, &move->to, &forms);
+        for (uint32_t i = 0; i < forms.count; i++) {
+            restate_key(x, &forms.items[i]);
+        }
     }
 }
 
@@ -238,6 +243,7 @@ static uint32_t note_asset(struct vt_exec *x, uint16_t kind,
     const struct vt_tx_asset_control *control = payload;
     const struct vt_tx_asset_renounce *renounce = payload;
     const struct vt_tx_asset_assign *assign = payload;
+    const struct vt_tx_move_onward *onward = payload;
     const struct vt_tx_move *move = payload;
 
     if (kind == VT_TX_ASSET_CONTROL) {
@@ -250,6 +256,8 @@ static uint32_t note_asset(struct vt_exec *x, uint16_t kind,
         (void)vt_decisions_share(x, payload, NULL);
     } else if (kind == VT_TX_MOVE && vt_move_is_send(move)) {
         (void)add_follower(x, &move->asset, &move->chain);
+    } else if (kind == VT_TX_MOVE_ONWARD) {
+        (void)add_follower(x, &onward->asset, &onward->parent);
     } else if (kind == VT_TX_ASSET_DESTINATION &&
                destination->act == VT_DESTINATION_APPROVE) {
         return approve_chain(x, destination);

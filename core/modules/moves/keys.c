@@ -81,6 +81,22 @@ int vt_key_has_ruled(struct vt_exec *x, const struct vt_address *account,
 
 /* ---- transfers ----------------------------------------------------------- */
 
+/* A form that has replaced its key has signed, so the address is its own. */
+static bool find_ruling_key(struct vt_exec *x, struct vt_address *account,
+                            struct vt_address *key)
+{
+    struct vt_forms forms;
+
+    vt_forms_load(x->rules, x->store, account, &forms);
+    for (uint32_t i = 0; i < forms.count; i++) {
+        if (vt_ruling_key_load(x->store, &forms.items[i], key)) {
+            *account = forms.items[i];
+            return true;
+        }
+    }
+    return false;
+}
+
 void vt_key_bind_move(struct vt_exec *x, const struct vt_tx_move *p,
                       uint64_t number, struct vt_moved *moved)
 {
@@ -89,7 +105,7 @@ void vt_key_bind_move(struct vt_exec *x, const struct vt_tx_move *p,
 
     if (x->rules->version < VT_RULES_KEYED_MOVES ||
         p->act == VT_MOVE_SEND_ANY_KEY ||
-        !vt_ruling_key_load(x->store, &p->to, &keyed.key)) {
+        !find_ruling_key(x, &moved->to, &keyed.key)) {
         return;
     }
     moved->flags |= VT_MOVED_KEYED;

@@ -9,6 +9,7 @@
  */
 #include "base/bytes.h"
 #include "modules/moves/check.h"
+#include "modules/moves/copies.h"
 #include "modules/moves/exit_rules.h"
 
 int vt_onward_is_good(struct vt_view bytes)
@@ -32,14 +33,19 @@ static struct vt_tx_move first_leg(const struct vt_tx *tx,
 uint32_t vt_move_onward_admit(struct vt_exec *x, const struct vt_tx *tx,
                               const struct vt_tx_move_onward *p)
 {
-    const struct vt_tx_move send = first_leg(tx, p);
+    struct vt_tx_move send = first_leg(tx, p);
+    uint32_t code;
 
     if (!x->rules->is_subchain || vt_hash_eq(&p->chain, &p->parent) ||
         vt_hash_eq(&p->chain, &x->block.chain_id)) {
         return VT_TX_MOVE_ROUTE;
     }
-    return vt_address_is_void(&p->to) ? VT_TX_DEAD_RECIPIENT
+    code = vt_address_is_void(&p->to) ? VT_TX_DEAD_RECIPIENT
                                       : vt_move_admit(x, tx, &send);
+    /* The controls of this chain also bind the final recipient. */
+    send.to = p->to;
+    return code != VT_TX_DONE ? code
+                              : vt_copy_check_send(x, &tx->sender, &send);
 }
 
 uint32_t vt_move_onward_execute(struct vt_exec *x, const struct vt_tx *tx,

@@ -100,6 +100,20 @@ START_TEST(a_role_goes_to_the_account_of_an_ethereum_address)
 }
 END_TEST
 
+START_TEST(a_limited_key_is_revoked_by_either_form)
+{
+    const struct vt_tx_key_limit terms = {.key = daves_alias,
+                                          .expires_ms = INT64_MAX};
+
+    DONE(vt_box_send(&f.box, DAVE, VT_TX_EVM_TOKEN, &vt_asset_gas, NULL));
+    DONE(vt_box_send(&f.box, GOVERNOR, VT_TX_KEY_LIMIT, &terms, NULL));
+    DONE(vt_box_send(&f.box, GOVERNOR, VT_TX_KEY_REVOKE, &daves_alias, NULL));
+    ck_assert_uint_eq(
+        vt_box_send(&f.box, GOVERNOR, VT_TX_KEY_REVOKE, dave, NULL),
+        VT_TX_NO_LIMITED_KEY);
+}
+END_TEST
+
 /* Anybody can pay such an address, so it must neither take the key's bytes nor
  * show funds that the key cannot spend. */
 START_TEST(an_ethereum_key_owns_a_made_up_form_of_its_address)
@@ -264,6 +278,7 @@ int main(void)
     const TTest *const tests[] = {
         both_forms_show_one_balance_from_the_first_credit,
         a_role_goes_to_the_account_of_an_ethereum_address,
+        a_limited_key_is_revoked_by_either_form,
         an_ethereum_key_owns_a_made_up_form_of_its_address,
         a_contract_has_no_other_form,
         no_contract_learns_the_wrong_form_of_an_account_in_use,
