@@ -10,12 +10,12 @@
 
 void challenge_init(struct challenge *c, int with_sha)
 {
-    static const char tag[17] = "BIP0340/challenge";
+    static const char tag[] = "BIP0340/challenge";
     struct sha256 h;
     uint8_t hash[32];
 
     sha256_init(&h);
-    sha256_add(&h, tag, sizeof tag);
+    sha256_add(&h, tag, sizeof tag - 1);
     sha256_end(&h, hash);
     sha256_init(&h);
     sha256_add(&h, hash, sizeof hash);
