@@ -416,6 +416,23 @@ export const termLabel = glossary<Term | (typeof HOMONYMS)[number]>({
   minimum: ['Minimum quantity', '最小数量'],
   rows: ['Rows', '行数'],
   raw: ['Signed bytes', '已签名的字节'],
+  decisions: ['Decisions', '决定'],
+  limited_key: ['End of a limited key', '受限密钥终止'],
+  revocation: ['Revocation', '吊销'],
+  control: ['Control of an asset', '资产管控'],
+  is_restated: ['Repeats an earlier decision', '重申先前的决定'],
+  previous_key: ['Previous key', '原密钥'],
+  is_revoked: ['Revoked', '已吊销'],
+  issuer: ['Issuer', '发行方'],
+  offered_to: ['Offered to', '拟接任的发行方'],
+  freeze_role: ['May freeze', '可冻结'],
+  clawback_role: ['May claw back', '可追回'],
+  allowlist_role: ['May change the allowlist', '可修改许可名单'],
+  pause_role: ['May pause', '可暂停'],
+  is_paused: ['Paused', '已暂停'],
+  pause_reason: ['Reason for pausing or resuming', '暂停或恢复的原因'],
+  issuer_key: ['Key of the issuer', '发行方的密钥'],
+  clawback_key: ['Key that may claw back', '可追回资产的密钥'],
 });
 
 export function fieldLabel(record: string, name: string): string {
