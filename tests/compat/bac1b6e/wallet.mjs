@@ -2,7 +2,6 @@
 // wallet.mjs create|open CHROMIUM URL ADDRESS: creates a wallet and saves the browser's storage
 // in wallet.json, or opens that wallet and pays 7 BVC to its contact, who has this address.
 // On localhost the wallet also has a passkey, which pays 1 BVC each time.
-/* global localStorage */
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { chromium } from 'playwright-core';

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Replaces the sandbox's document with the index.html of a bundle.
-import { init } from 'es-module-lexer';
+import { init } from 'es-module-lexer/minimal';
 import type { FrameRoute } from './frame-route.js';
 import type { Files } from './protocol.js';
 import { META, Resources, ROOT } from './resources.js';
@@ -116,7 +116,7 @@ function followLink(event: MouseEvent, route: FrameRoute): void {
 export async function openPage(
   files: Files, route: FrameRoute, adjust: (page: Document) => void,
 ): Promise<void> {
-  await init;
+  await init();
   const resources = new Resources(files);
   const text = new TextDecoder().decode(files.get('index.html'));
   const page = new DOMParser().parseFromString(text, 'text/html');

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A frame without an origin can have no service worker, so each file of a bundle becomes a blob.
 // Relative references do not work in a blob; scripts and style sheets get theirs rewritten.
-import { parse } from 'es-module-lexer';
+import { parse } from 'es-module-lexer/minimal';
 import type { Files } from './protocol.js';
 
 /** The page believes that its files are here. No request for them leaves the frame. */
@@ -93,13 +93,10 @@ export class Resources {
 
   rewriteScript(text: string, base = ROOT): string {
     const meta = `${META}(${JSON.stringify(base)})`;
-    const edits = importsOf(text).flatMap(({ s: start, e: end, d: kind }): Edit[] => {
+    const edits = importsOf(text).flatMap(({ s: start, e: end, d: kind, n: name }): Edit[] => {
       if (kind === IMPORT_META) return [[start, end, meta]];
       if (kind !== STATIC_IMPORT) return [[start, start, `${meta}.resolve(`], [end, end, ')']];
-      // The lexer would need `eval` to read the string. Bundlers escape only what is not ASCII.
-      const name = text.slice(start, end)
-        .replace(/\\u([0-9a-f]{4})/gi, (_, code) => String.fromCharCode(parseInt(code, 16)));
-      return [[start - 1, end + 1, JSON.stringify(this.specifier(name, base))]];
+      return [[start - 1, end + 1, JSON.stringify(this.specifier(name!, base))]];
     });
     let [done, position] = ['', 0];
     for (const [from, to, replacement] of edits.sort(([first], [second]) => first - second)) {

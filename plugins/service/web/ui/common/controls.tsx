@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { ComponentChildren, JSX } from 'preact';
+import type { ComponentChildren, JSX, LooseInputHTMLAttributes } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { Icon, type IconName } from './icons.js';
 import { t } from './strings.js';
@@ -65,8 +65,10 @@ interface FieldProps {
   rows?: number;
 }
 
+type InputProps = LooseInputHTMLAttributes & { list?: string };
+
 /** A labelled input. Other attributes, such as `type` and `required`, go to the element. */
-export function Field(props: FieldProps & Omit<JSX.IntrinsicElements['input'], keyof FieldProps>) {
+export function Field(props: FieldProps & Omit<InputProps, keyof FieldProps>) {
   const { label, value, onValue, help, error, options, rows, ...rest } = props;
   const id = useId();
   const shared = {

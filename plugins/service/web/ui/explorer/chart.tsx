@@ -53,7 +53,7 @@ interface ChartProps {
 
 export function Chart({ title, help, unit, points }: ChartProps) {
   const box = useRef<HTMLDivElement>(null);
-  const plot = useRef<uPlot>();
+  const plot = useRef<uPlot>(undefined);
   const [cursor, setCursor] = useState<number>();
   const hasLine = points.length > 1;
   useEffect(() => {

@@ -33,7 +33,7 @@ export function SearchBox({ chain }: ChainProps) {
       const isTyping = (event.target as Element).closest('input, textarea, select');
       if (event.key !== '/' || isTyping || event.ctrlKey || event.metaKey) return;
       event.preventDefault();
-      input.current!.focus();
+      input.current?.focus();
     };
     addEventListener('keydown', focus);
     return () => removeEventListener('keydown', focus);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 
 /** Handles Ctrl, or Command, with a key such as 's' or 'Shift+Enter', unless a dialog is open. */
 export function useShortcut(keys: string, action: () => unknown): void {
   const latest = useRef(action);
   latest.current = action;
-  useEffect(() => {
+  useLayoutEffect(() => {
     const handle = (event: KeyboardEvent) => {
       const pressed = `${event.shiftKey ? 'Shift+' : ''}${event.key}`;
       if (!(event.ctrlKey || event.metaKey) || pressed.toLowerCase() !== keys.toLowerCase()) return;

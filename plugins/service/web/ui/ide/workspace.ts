@@ -186,7 +186,7 @@ async function store(document: Document, version: string): Promise<void> {
     const { path } = document;
     if (!api.hasCode(error, 'changed', 'exists')) throw error;
     active.set(document);
-    throw new Error(t('notSaved', { path }));
+    throw new Error(t('notSaved', { path }), { cause: error });
   } finally {
     await scan();
     notify();

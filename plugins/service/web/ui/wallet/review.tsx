@@ -109,7 +109,7 @@ export function ReviewDialog({
     return loaded;
   }, []);
   // The review is built again when the node comes back, but what was signed must stay.
-  const signed = useRef<typeof review.data>();
+  const signed = useRef<typeof review.data>(undefined);
   useRenewal(() => signed.current || review.reload());
   const data = signed.current ?? review.data;
   const sending = useSending(data?.drafts[0]!.decoded.id);
@@ -117,13 +117,13 @@ export function ReviewDialog({
   const { entry } = sending;
   const wasSent = entry ? ['pending', 'final'].includes(entry.state) : sending.isBusy;
   // A dialog that is dropped after sending closes too, as a full form invites a second payment.
-  const onDrop = useRef<() => void>();
+  const onDrop = useRef<() => void>(undefined);
   const close = () => {
     onDrop.current = undefined;
     onClose(wasSent);
   };
   onDrop.current = wasSent ? close : undefined;
-  useEffect(() => () => onDrop.current?.(), []);
+  useLayoutEffect(() => () => onDrop.current?.(), []);
   if (entry) {
     const isFinal = entry.state === 'final';
     // The amount of a transfer between chains may still come back.
