@@ -10,7 +10,7 @@ unset NODE_OPTIONS NODE_PATH ESBUILD_BINARY_PATH
 need_node()
 {
     command -v node >/dev/null ||
-        fail 3 "$1 needs Node.js. Install it: sudo apt install nodejs"
+        fail 3 "$1 needs Node.js 26. Install it from https://nodejs.org"
 }
 
 find_esbuild()

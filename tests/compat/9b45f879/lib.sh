@@ -8,11 +8,11 @@
 wallet_host=localhost
 
 # use_mldsa BUILD: if that build lacks the plugin, compiles it from the build's
-# sources against the OpenSSL that comes with the tests' Node.js.
+# sources against the OpenSSL that packaging/install-tools fetches.
 use_mldsa()
 {
     [ ! -f "$1/plugins-built/mldsa.so" ] || return 0
-    openssl=$current/servers/node22
+    openssl=$current/servers/openssl
     if ! grep -qs ML_DSA "$openssl/include/openssl/obj_mac.h"; then
         echo "no OpenSSL 3.5 or later: skipped"
         exit 77

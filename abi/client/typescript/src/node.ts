@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // What only Node.js can do: files, tokens, private CAs and client certificates.
-import { webcrypto } from 'node:crypto';
 import { open, readFile, writeFile } from 'node:fs/promises';
 import { Agent, request, type AgentOptions } from 'node:https';
 import { Readable } from 'node:stream';
@@ -17,9 +16,6 @@ export { pkcs11Signer, type Pkcs11Module, type TokenSigner } from './pkcs11.js';
 
 /** A file of the scheme mldsa must fit, so that the error can name that scheme. */
 const KEY_FILE_MAX = 16_384;
-
-// Node.js 18 has no global for the source of random numbers.
-if (!globalThis.crypto) Object.assign(globalThis, { crypto: webcrypto });
 
 /** Returns the account that the command line has recorded beside a file, or else `own`. */
 async function recordedAccount(path: string, own: string): Promise<string> {

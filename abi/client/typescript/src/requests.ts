@@ -4,7 +4,6 @@ import { randomBytes } from '@noble/hashes/utils.js';
 import { formatAddress } from './address.js';
 import { concat, fromHex, taggedHash, toHex, uint, utf8 } from './bytes.js';
 import { InputError } from './errors.js';
-import { randomSalt } from './salt.js';
 import type { RequestId } from './transaction.js';
 
 export const EXPIRY_MS = 300_000;
@@ -46,9 +45,7 @@ export function keyedRequest(key: string, expiresMs: number | bigint): RequestId
 
 /** Returns a new `Envelope.requestId`. It may expire at most ten minutes after its block. */
 export function randomRequest(expiresMs: number | bigint): RequestId {
-  // Node.js 18 lacks this global. An id must be unique, but need not be secret.
-  const id = globalThis.crypto
-    ? randomBytes(32) : concat(...Array.from({ length: 4 }, () => uint(randomSalt(), 8)));
+  const id = randomBytes(32);
   // Beginning with the expiry saves the nodes work.
   id.set(uint(BigInt.asUintN(32, BigInt(expiresMs)), 4).reverse());
   return { id: toHex(id), isKeyed: false, expiresMs: BigInt(expiresMs) };

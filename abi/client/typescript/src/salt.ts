@@ -13,8 +13,6 @@ const GAS_AMPLE = 1 << 24;
 
 /** Returns 52 random bits. */
 export function randomSalt(): number {
-  // Node.js 18 lacks this global. A salt must be unique, but need not be secret.
-  if (!globalThis.crypto) return Math.floor(Math.random() * Number(SALT_MIN));
   return Number(new Reader(randomBytes(8)).bigint(8) % SALT_MIN);
 }
 

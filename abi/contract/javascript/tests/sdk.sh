@@ -172,7 +172,7 @@ expect 0 '' cmp "$tmp/out/code" "$tmp/a b/copy/deep/out/code"
 expect 0 'halves 1.2.3' cat "$tmp/out/tools"
 
 only_tools sh
-expect 3 'apt install nodejs' env PATH="$tmp/bin" "$sdk/build" "$tmp/bundled" "$tmp/out"
+expect 3 'needs Node.js 26' env PATH="$tmp/bin" "$sdk/build" "$tmp/bundled" "$tmp/out"
 only_tools node
 expect 3 'apt install esbuild' env PATH="$tmp/bin" "$sdk/build" "$tmp/bundled" "$tmp/out"
 refused 'contract.js:2: Could not resolve "node:fs"' <<'END'

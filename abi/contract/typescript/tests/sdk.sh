@@ -10,7 +10,7 @@ check_saved_forms
 check_everything
 
 only_tools sh
-expect 3 'apt install nodejs' env PATH="$tmp/bin" "$sdk/build" "$tmp/a b" "$tmp/out"
+expect 3 'needs Node.js 26' env PATH="$tmp/bin" "$sdk/build" "$tmp/a b" "$tmp/out"
 
 refused "contract.ts:3: Type 'number' is not assignable to type 'Amount'" <<'END'
 import type { Amount } from 'vtchain';

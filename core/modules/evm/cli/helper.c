@@ -60,8 +60,8 @@ static int start(struct vt_cli *cli, const char *dir)
     if (error != 0) {
         (void)close(ends[0]);
         return vt_cli_fail(cli, VT_EXIT_FAILED, "missing_tool",
-                           "Solidity needs Node.js (%s). Install it: sudo apt "
-                           "install nodejs",
+                           "Solidity needs Node.js 26 (%s). Install it from "
+                           "https://nodejs.org",
                            strerror(error));
     }
     channel = ends[0];
@@ -111,7 +111,7 @@ int vt_solidity_ask_with(struct vt_cli *cli, const char *dir,
     if (vt_buf_put_u8(&line, '\n') != VT_OK || !exchange(&line) ||
         vt_json_parse(vt_buf_view(&line), line.len, &answer, NULL) != VT_OK) {
         return vt_cli_failed(cli, "the Solidity SDK's helper.mjs gave no "
-                                  "answer; it needs Node.js 18 or later");
+                                  "answer; it needs Node.js 26 or later");
     }
     code = vt_json_text_or(answer, "code", NULL);
     if (code != NULL) {

@@ -7,7 +7,7 @@
 set -eu
 for tool in node wat2wasm "${WASM_CC:-cc}"; do
     if ! command -v "$tool" >/dev/null; then
-        echo "no $tool (Debian packages nodejs, wabt and gcc): skipped"
+        echo "no $tool (Node.js 26, and the Debian packages wabt and gcc): skipped"
         exit 77
     fi
 done
