@@ -82,7 +82,7 @@ function numbersOf(locale) {
     const [, digits, unit] = /^(\d+)(.*)$/.exec(short.format(2 * 10 ** magnitude));
     return [magnitude + 1 - digits.length, unit];
   });
-  return { forms: pairs.flat(), code, symbols, compact, isPrefixed: locale === 'en-US' };
+  return { forms: pairs.flat(), code, symbols, compact, nan: short.format(NaN), isPrefixed: locale === 'en-US' };
 }
 
 // ---- Words ----

@@ -102,6 +102,7 @@ class NumberFormat {
     const currency = style === 'currency' ? currencyOf(options, locale) : undefined;
     if (isCompact || options.currencyDisplay === 'name') choice(options, 'currencySign', ['standard']);
     if (isCompact) choice(options, 'currencyDisplay', ['symbol', 'narrowSymbol', 'code']);
+    const usual = isCompact ? undefined : currency?.digits;
     this.#symbol = currency?.symbol;
     this.#form = currency?.form ?? locale.forms[style === 'percent' ? 1 : 0];
     this.#options = {
@@ -112,7 +113,7 @@ class NumberFormat {
       ...style === 'unit' &&
         { unit: options.unit, unitDisplay: choice(options, 'unitDisplay', ['short', 'long', 'narrow']) },
       minimumIntegerDigits: count(options, 'minimumIntegerDigits', 1, 21) ?? 1,
-      ...digitsOf(options, currency?.digits ?? 0, currency?.digits ?? (style === 'percent' ? 0 : 3), isCompact),
+      ...digitsOf(options, usual ?? 0, usual ?? (style === 'percent' ? 0 : 3), isCompact),
       useGrouping: groupingOf(options, isCompact),
       notation,
       ...isCompact && { compactDisplay: choice(options, 'compactDisplay', ['short']) },
@@ -179,7 +180,7 @@ class NumberFormat {
     const plus = ['always', 'exceptZero'].includes(signDisplay) ? 2 : 0;
     const pattern = this.#form.patterns[isUnsigned ? 0 : isNegative ? 1 : plus];
     if (!size && (this.#symbol || this.#unit)) refuse(`${number} with a currency or a unit`);
-    const body = rounded ? this.#numberParts(...rounded) : [isZero ? ['nan', 'NaN'] : ['infinity', '∞']];
+    const body = rounded ? this.#numberParts(...rounded) : [isZero ? ['nan', this.#locale.nan] : ['infinity', '∞']];
     const parts = pattern.split(/([-−+%¤#])/).flatMap((piece) =>
       (piece === '#' ? body : [[PARTS[piece] ?? 'literal', piece === '¤' ? this.#symbol : piece]]));
     if (!this.#unit) return parts;

@@ -7,7 +7,7 @@ const PORTS = { 'http:': '80', 'https:': '443', 'ws:': '80', 'wss:': '443', 'ftp
 // What each part of a URL escapes.
 const IN_HASH = /[^!-~]|["<>`]/gu;
 const IN_QUERY = /[^!-~]|["#<>']/gu;
-const IN_PATH = /[^!-~]|["#<>?`{}]/gu;
+const IN_PATH = /[^!-~]|["#<>?^`{}]/gu;
 const IN_USER = /[^!-~]|["#<>?`{}/:;=@[\\\]^|]/gu;
 const IN_FORM = /[^\w*. -]/gu;
 
