@@ -149,7 +149,7 @@ test('wording: a recipient that cannot give the money back is named', async (ses
   const dialog = page.getByRole('dialog');
   await go(page, 'Send');
   for (const [to, warning] of [
-    [desk, 'is a contract'],
+    [desk, 'is a contract. A plain payment'],
     [formatAddress(new Uint8Array(21)), 'is the burn address'],
     [formatAddress(parseAddress(dave), 'vs'), 'is meant for a subchain'],
     [dave, undefined],
