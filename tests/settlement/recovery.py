@@ -47,7 +47,7 @@ class Recovery(Network):
 
     def rotate(self) -> str:
         """Returns an address of the retired vault."""
-        address = self.address("erin")
+        address = self.address("frank")
         self.add_vault(2, "op1", "op3", "op4")
         return address
 

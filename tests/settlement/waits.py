@@ -160,7 +160,7 @@ def lose_operators() -> None:
     assert [(row["kind"], row["reason"]) for row in rows] == [
         ("withdrawal", "too_few_operators"), ("deposit", "too_few_operators")], rows
     chain.refused("the number at work is 1", "settlement", "deposit", "COIN",
-                  "--for", chain.account("erin"), "--timeout=1s", key="alice")
+                  "--for", chain.account("frank"), "--timeout=1s", key="alice")
     network.start("op2")
     network.start("op3")
     await_payment("alice")

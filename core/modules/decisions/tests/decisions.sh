@@ -56,6 +56,7 @@ subchain_height()
 }
 
 # An empty block follows the last transaction and carries its results.
+# shellcheck disable=SC2317
 is_idle()
 {
     on_node "$1" block show "$(subchain_height "$1" "$2")" --chain "$2" |

@@ -107,12 +107,12 @@ require vtchain asset register PTS --controls freeze --chain fast --key alice
 require vtchain asset issue "$alice" 50 "$alice/PTS" --chain fast --key alice
 require vtchain asset approve-chain main "$alice/PTS" --chain fast --key alice
 ends_as arrived send "$bob" 20 --chain fast --to-chain main --asset "$alice/PTS"
-# The state that the main chain has accepted so far names the earlier officer.
+# The validators of a busy chain relay its decisions, too.
 expect 0 vtchain asset assign freeze "$bob" "$alice/PTS" --chain fast --key alice \
     --timeout 60s --json
-copy=$(json '.chains[] | select(.chain == "main").asset')
-expect 0 vtchain asset show "$copy" --json
-same "$(json .freeze_role)" "$bob" "the officer on the main chain"
+require vtchain account show "$bob" --json
+copy=$(json '.balances[] | select(.symbol == "PTS").asset')
+eventually 60 sh -c "vtchain asset show $copy --json | jq -e '.freeze_role == \"$bob\"'"
 
 # A claim that cannot succeed is refused at once for its cause, not for its fee.
 expect 0 traffic claim fast main

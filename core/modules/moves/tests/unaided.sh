@@ -114,9 +114,14 @@ require vtchain asset allow bob "$alice/TKT" --key alice
 sign gold main "$bob" 1 --asset "$alice/TKT"
 blocked=$signed
 sign gold main "$bob" 3 --asset "$alice/TKT" --within 15s
-require vtchain asset disallow bob "$alice/TKT" --reason Test --key alice
+# The two validators take turns, so that Bob is removed while both are under way.
+stop_node TERM 1
 require vtchain tx submit "$blocked" --chain gold
 require vtchain tx submit "$signed" --chain gold
+stop_node KILL 2
+start_node 1
+ready 1
+require on_node 1 asset disallow bob "$alice/TKT" --reason Test --key alice
 restart_all
 eventually 60 last_is gold main returned
 expect 0 vtchain move list --chain gold --to-chain main --json

@@ -230,7 +230,10 @@ timer|2"
 for reason in genesis transfer burn fee issue contract order trade move; do
     both "SELECT DISTINCT reason FROM postings WHERE reason = '$reason'" "$reason"
 done
-both "SELECT DISTINCT reference FROM postings WHERE reference IS NOT NULL" "$injection"
+both "SELECT DISTINCT reference FROM postings WHERE reference IS NOT NULL
+      AND reason <> 'move'" "$injection"
+both "SELECT count(*) FROM postings WHERE reason = 'move'
+      AND COALESCE(reference, '') NOT LIKE 'transfer % on branch'" 0
 both "SELECT DISTINCT reference_hex FROM postings WHERE reference_hex <> ''" 61fffe62
 both "SELECT address FROM balances JOIN assets ON id = asset
       WHERE symbol = 'GOLD' ORDER BY units DESC" "$alice

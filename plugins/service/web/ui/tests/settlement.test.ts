@@ -239,10 +239,10 @@ async function checksAndSurplus(session: Session): Promise<void> {
   const found = BigInt(await cast('balance', contract)) + 3n * 10n ** 18n;
   await cast('rpc', 'anvil_setBalance', contract, `0x${found.toString(16)}`);
 
-  // No contract has that address, and no operator runs for dave or erin.
+  // No contract has that address, and no operator runs for carol or dave.
   await govern('asset', 'TYPO', 'anvil', '--token', FRESH, ...terms);
   await govern('network', 'bitcoin-regtest');
-  const identities = await Promise.all(['dave', 'erin'].map(async (key) =>
+  const identities = await Promise.all(['carol', 'dave'].map(async (key) =>
     (await network.output('settlement', 'key', 'bitcoin-regtest', '--key', key)).trim()));
   await govern('vault', 'bitcoin-regtest', '2', ...identities);
   await govern('asset', 'BTC', 'bitcoin-regtest', ...terms);
