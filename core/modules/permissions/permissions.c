@@ -259,13 +259,16 @@ static int is_essential(struct vt_exec *x, const struct vt_tx *tx,
 static int needs_no_check(struct vt_exec *x, const struct vt_address *sender)
 {
     uint8_t chains;
+    vt_status status;
 
     if (x->rules->permissions.restricted != 0) {
         return 0;
     }
-    return x->is_admission ? vt_revoked_account_get(x->store->parent, sender,
-                                                    &chains) == VT_E_NOTFOUND
-                           : !is_revoked(vt_policy_of(x), x->store, sender);
+    if (!x->is_admission) {
+        return !is_revoked(vt_policy_of(x), x->store, sender);
+    }
+    status = vt_revoked_account_get(x->store->parent, sender, &chains);
+    return status == VT_E_NOTFOUND || vt_store_fail(x->store, status) != VT_OK;
 }
 
 uint32_t vt_permissions_screen(struct vt_exec *x, const struct vt_tx *tx,
