@@ -56,7 +56,7 @@ coordinator 1
 start_all
 ready 1 2 3 4
 bob=$(vtchain key address bob --keys "$net/keys")
-eve=$(vtchain key address erin --keys "$net/keys")
+eve=$(vtchain key address dave --keys "$net/keys")
 
 # others' transfers in between are not listed
 for i in $(seq 1 25); do

@@ -242,8 +242,8 @@ END_TEST
 START_TEST(an_offer_ends_with_the_sponsors_key_from_version_4)
 {
     begin();
-    h.box.rules->version = (uint32_t)_i;
     offer((struct vt_tx_sponsor){.budget = vt_amount_u64(FEE)}, FEE);
+    h.box.rules->version = (uint32_t)_i;
     vt_box_open(&h.box);
     vt_moves_note_key(h.box.exec, &h.box.people[SPONSOR], &h.box.people[3]);
     vt_box_close(&h.box);

@@ -66,9 +66,10 @@ static vt_status make_tx(struct vt_tx *tx, struct vt_buf *payload)
         return vt_tx_upload_encode(&upload, payload);
     }
     if (step == 3) {
-        tx->kind = VT_TX_SPONSOR;
-        return vt_tx_sponsor_encode(
-            &(struct vt_tx_sponsor){.budget = vt_amount_u64(UINT64_MAX)},
+        tx->kind = VT_TX_SPONSOR_OFFER;
+        return vt_tx_sponsor_offer_encode(
+            &(struct vt_tx_sponsor_offer){.budget = vt_amount_u64(UINT64_MAX),
+                                          .anybody = 1},
             payload);
     }
     if (step == CYCLE - 1) {

@@ -62,6 +62,7 @@ START_TEST(an_allowance_outlasts_the_upgrade_but_not_the_next_key)
     ck_assert_uint_eq(take_from(BOB, 10), VT_TX_DONE);
 
     f.box.rules->version = VT_RULES_GRANTS_END;
+    vt_rules_read_schemes(f.box.rules, "schnorr, secp256k1");
     expect_token_code(vt_evm_token_code);
     change_key(BOB, ALICE); /* That key rules already. */
     ck_assert_uint_eq(take_from(BOB, 10), VT_TX_DONE);

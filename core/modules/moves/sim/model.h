@@ -16,7 +16,7 @@ struct vt_lsim_move {
     uint64_t number, height, until_ms, amount;
     struct vt_address sender, to;
     const struct vt_lsim_asset *asset; /* on the chain that it leaves */
-    struct vt_address key; /* that must rule the recipient; zero for any */
+    struct vt_address key;   /* that must rule the recipient; zero for any */
     struct vt_onward onward; /* all zero unless the parent is to send it on */
     int is_open;
     int is_controlled; /* when it was sent */
