@@ -5,13 +5,13 @@
  */
 #include "modules/decisions/decisions.h"
 
+#include <vt/signature.h>
+
 #include "base/bytes.h"
 #include "ledger/posting_count.h"
 #include "modules/accounts/accounts.h"
 #include "modules/certificates/schema.h"
 #include "modules/compound/compound.h"
-
-#include <vt/signature.h>
 
 #define QUEUES_MAX 3u
 #define VOTE_HEAD_LEN (VT_HASH_LEN + 4u) /* the chain and the count */
