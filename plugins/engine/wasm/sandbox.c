@@ -124,7 +124,7 @@ int wasm_sandbox_files(const char *program, const char *folder)
     allow_prefix(rules, "");
     allow_prefix(rules, "/usr");
     allow_prefix(rules, "/usr/local");
-    allow_prefix(rules, "/opt/*"); /* `cc` may be a script that runs it there. */
+    allow_prefix(rules, "/opt/*"); /* `cc` may be a script for one there. */
     allow(rules, "/nix/store", BROWSE);
     allow(rules, "/gnu/store", BROWSE);
     allow(rules, "/etc/ld.so.cache", READ);
