@@ -261,7 +261,7 @@ void vt_forms_load(const struct vt_rules *rules, struct vt_ledger_store *store,
                owner.kind != VT_ADDRESS_UNLISTED) {
         return; /* A key whose hash collides with a contract's gains nothing. */
     } else if (!is_native) {
-        for (uint8_t scheme = 1; scheme < VT_SCHEME_SECP256K1; scheme++) {
+        for (uint8_t scheme = 1; scheme != VT_SCHEME_SECP256K1; scheme++) {
             if (is_listed(rules, scheme)) {
                 add_form(out, scheme);
             }

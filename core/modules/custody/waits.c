@@ -606,7 +606,8 @@ static int step_slots(struct survey *s, struct vt_scan *scan)
 
 /* Those that anybody can fill cheaply come last, so that they hide nothing from
  * a search that stops early. */
-enum { PAYOUTS, BATCH_NOTES, NOTES, DELAYED, STRAYS, SLOTS, SOURCES };
+enum { PAYOUTS, BATCH_NOTES, NOTES, DELAYED, STRAYS, SLOTS };
+static constexpr uint8_t SOURCES = SLOTS + 1;
 
 /* Returns 0 if the search has no use for this source. */
 static int seek(const struct survey *s, uint8_t source, struct vt_scan *scan)

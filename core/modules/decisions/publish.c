@@ -247,7 +247,9 @@ static uint32_t note_asset(struct vt_exec *x, uint16_t kind,
     const struct vt_tx_move *move = payload;
 
     if (kind == VT_TX_ASSET_CONTROL) {
-        (void)vt_decisions_share(x, &control->asset, control);
+        const struct vt_hash asset = control->asset;
+
+        (void)vt_decisions_share(x, &asset, control);
     } else if (kind == VT_TX_ASSET_ASSIGN) {
         (void)vt_decisions_share(x, &assign->asset, NULL);
     } else if (kind == VT_TX_ASSET_RENOUNCE) {

@@ -52,7 +52,8 @@ static struct vt_view take_contents(struct vt_rlp *r, uint32_t kind)
         return take(r, code);
     }
     length = take(r, code - SHORT_MAX);
-    return number_of(length) <= SHORT_MAX || length.ptr[0] == 0
+    return length.len == 0 || length.ptr[0] == 0 ||
+                   number_of(length) <= SHORT_MAX
                ? fail(r)
                : take(r, number_of(length));
 }

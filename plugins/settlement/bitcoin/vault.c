@@ -196,6 +196,7 @@ static void add_filler(struct btc_vault *vault)
 
     for (uint32_t i = 0; i < vault->key_count; i++) {
         parts[i] = (struct vt_view){vault->keys[i], BTC_KEY_SIZE};
+        /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): all are read. */
         has_fixed |= (vault->keys[i][0] & BTC_KEY_FIXED) != 0;
     }
     if (has_fixed) {

@@ -224,6 +224,7 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
     j->until_ms = p.until_ms;
     p.chain = j->to_id;
     p.asset = leg->asset;
+    /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): a route has one. */
     p.to = j->is_midway ? *j->sender : p.to;
     /* If the parent has refused to send it on, this command learns the cause by
      * trying that itself. */

@@ -600,7 +600,7 @@ START_TEST(a_proof_of_origin_cannot_omit_the_issuer)
     const struct chain *c = &chains[SILVER];
     struct vt_asset_label label;
     struct vt_hash on_main, id, root;
-    struct vt_state *proven;
+    struct vt_state *proven = nullptr;
     struct vt_asset asset;
 
     begin(3, "silver");
