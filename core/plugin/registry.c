@@ -262,7 +262,7 @@ static vt_status load_path(struct vt_registry *r, const char *path,
                            const struct vt_module **out, struct vt_err *err)
 {
     char stem[VT_STEM_MAX + 1];
-    const struct vt_plugin *raw;
+    const struct vt_plugin *raw = NULL;
     struct vt_module known = {.file = path};
     char *copy = NULL;
     vt_status status;
@@ -340,7 +340,7 @@ static vt_status check_stem(const char *stem, struct vt_err *err)
 static vt_status load_stem(struct vt_registry *r, const char *stem,
                            const struct vt_module **out, struct vt_err *err)
 {
-    const struct vt_plugin *raw;
+    const struct vt_plugin *raw = NULL;
     char path[FOUND_MAX];
     vt_status status = check_stem(stem, err);
 

@@ -563,7 +563,7 @@ vt_status vt_interface_parse_under(uint32_t rule_version, struct vt_view text,
                        .check.err = err,
                        .allows_data = rule_version >= VT_RULES_CONTRACT_DATA};
     struct vt_buf tokens = VT_TOKENS_INIT;
-    const struct vt_token *root;
+    const struct vt_token *root = nullptr;
     vt_status status;
 
     *out = NULL;

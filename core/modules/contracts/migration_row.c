@@ -22,10 +22,11 @@ int vt_frame_waits_for(const struct vt_frame *f, const struct vt_declaration *d)
 static void index_row(struct vt_frame *f, const struct vt_declaration *storage)
 {
     const struct vt_migration_row *row = f->message->row;
-    struct vt_request r = {.f = f,
-                           .check = {f->x->rules, &f->scratch, &r.err, 0},
-                           .err = VT_ERR_INIT,
-                           .error = "TypeError"};
+    struct vt_request r = {
+        .f = f,
+        .check = {.rules = f->x->rules, .out = &f->scratch, .err = &r.err},
+        .err = VT_ERR_INIT,
+        .error = "TypeError"};
     const int is_good = vt_index_add_row(
         &r, storage, vt_storage_find_index(storage, row->index), row->key,
         row->value);

@@ -564,10 +564,11 @@ vt_status vt_frame_request(struct vt_vm_frame *frame, uint32_t operation,
                            struct vt_view *answer)
 {
     struct vt_frame *f = (struct vt_frame *)frame;
-    struct vt_request r = {.f = f,
-                           .check = {f->x->rules, &f->scratch, &r.err, 0},
-                           .err = VT_ERR_INIT,
-                           .error = "TypeError"};
+    struct vt_request r = {
+        .f = f,
+        .check = {.rules = f->x->rules, .out = &f->scratch, .err = &r.err},
+        .err = VT_ERR_INIT,
+        .error = "TypeError"};
     struct vt_trace_step step = {.gas = frame->gas, .request = request};
 
     *verdict = VT_BAD;

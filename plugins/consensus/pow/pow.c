@@ -174,7 +174,7 @@ static void on_recv(struct vt_cs *cs, const struct vt_ev_recv *ev)
         return;
     }
     if (ev->proto >= POW_PROTO_BOUNDARY &&
-        ev->proto < POW_PROTO_BOUNDARY + BFT_PROTOS &&
+        ev->proto < POW_PROTO_BOUNDARY + (uint32_t)BFT_PROTOS &&
         cs->boundary.core != NULL) {
         pow_boundary_recv(cs, ev);
         return;

@@ -358,7 +358,7 @@ static void on_recv(struct vt_cs *cs, const struct vt_ev_recv *ev)
         break;
     default:
         if (ev->proto >= UNI_PROTO_BFT &&
-            ev->proto < UNI_PROTO_BFT + BFT_PROTOS) {
+            ev->proto < UNI_PROTO_BFT + (uint32_t)BFT_PROTOS) {
             bft_recv(cs->bft, ev->from, ev->proto - UNI_PROTO_BFT, ev->msg);
         } else {
             uni_penalize(cs, ev->from, "unknown message number");
@@ -491,7 +491,8 @@ static int is_repetition(const struct vt_ev *ev)
     if ((ev->type & ~VT_EV_CRITICAL) == VT_EV_TIMER) {
         const uint64_t id = CS_AS(struct vt_ev_timer, ev)->timer;
 
-        return id == UNI_TIMER_TICK || id == UNI_TIMER_BFT + BFT_TIMER_TICK;
+        return id == UNI_TIMER_TICK ||
+               id == UNI_TIMER_BFT + (uint32_t)BFT_TIMER_TICK;
     }
     return is_from_core(ev, BFT_CERT) || is_from_core(ev, BFT_VOTE);
 }
