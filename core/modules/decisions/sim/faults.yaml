@@ -8,8 +8,8 @@ rotation-stays-at-home:
   workload: +rotate-key,+catch-up
 freeze-stays-at-home:
   file: publish.c
-  old: (void)vt_decisions_share(x, &control->asset, control);
-  new: (void)control;
+  old: (void)vt_decisions_share(x, &asset, control);
+  new: (void)asset;
   workload: +register-controlled,+choose-destination,+control-asset,+catch-up
 late-chain-misses-the-allowlist:
   file: publish.c
