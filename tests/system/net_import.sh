@@ -281,10 +281,15 @@ expect 0 elsewhere sixth slash.csv --request-id 2027/01 --json
 same "$(json .done_before)" 1 "a key that is no file name"
 
 echo "== rows that expire are signed again, also in a later run"
+python3 "$VT_TEST_SRC_DIR/tests/system/relay.py" "$VTCHAIN_NODE" relay &
+until_true 30 test -s relay || fail "no relay"
+# A fast node can include a row within its millisecond, so none reaches it.
+echo stall >relay.mode
 payments "$eve" 3 >slow.csv
 for batch in --batch=slow --request-id=keyed; do
     [ $batch = --batch=slow ] || set -- --new-batch
-    refused 5 "same command again" import slow.csv $batch "$@" --request-expiry 1ms --timeout 1ms
+    refused 5 "same command again" import slow.csv $batch "$@" --request-expiry 1ms --timeout 1ms \
+        --node "$(cat relay)"
     expect 0 import slow.csv $batch
 done
 same "$(held "$eve")" 0.000012 "two batches that expired"
@@ -345,8 +350,6 @@ END
 refused 4 "either '54' or '4'" import struck.xlsx --hidden-rows pay
 
 echo "== a refusal that nothing proves does not make a row be paid again"
-python3 "$VT_TEST_SRC_DIR/tests/system/relay.py" "$VTCHAIN_NODE" relay &
-until_true 30 test -s relay || fail "no relay"
 payments "$(address cat)" 1 >killed.csv
 expect 0 import killed.csv
 sed -i '2,$d' "$(journal killed)"

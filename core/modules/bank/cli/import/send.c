@@ -323,8 +323,14 @@ static void submit_again(struct vt_import *im)
     }
 }
 
-static int give_up(struct vt_cli *cli)
+/* A row that was signed may run, whatever has kept its answer away. */
+static int give_up(const struct vt_import *im)
 {
+    struct vt_cli *cli = im->cli;
+
+    if (cli->exit_code != 0 && im->pending_count > 0) {
+        cli->exit_code = VT_EXIT_PENDING;
+    }
     return cli->exit_code != 0
                ? cli->exit_code
                : vt_cli_time_over(
@@ -348,7 +354,7 @@ static int run_rounds(struct sender *s, struct vt_progress *progress)
         if (im->final_count > before) {
             advanced_ns = submitted_ns = now_ns;
         } else if (now_ns - advanced_ns > vt_cli_u64(im->cli, "timeout")) {
-            return give_up(im->cli);
+            return give_up(im);
         }
         if (im->cli->exit_code == VT_EXIT_UNREACHABLE ||
             now_ns - submitted_ns > RESUBMIT_NS) {
