@@ -273,7 +273,6 @@ def check_ways_around():
 def check_transfer_proofs():
     """She chooses neither the place of a proof nor a state that nobody attests."""
     absent, tip = "ab" * 32, result(STAFF, "chain.status")["executed_height"]
-    assert is_denied(EVES, "move.prove_controls", id=absent)
     attested = result(STAFF, "move.prove_controls", id=absent)["height"]
     assert attested < tip
     for method, params in (
@@ -295,7 +294,7 @@ def check_transfer_proofs():
 
 
 def check_asset_proofs():
-    """She gets no proof of an asset whose id she could have chosen."""
+    """She moves assets without their proofs, whose places she could choose."""
     def send():
         return vtchain("move", "send", EVE, "1", "--asset", f"{ALICE}/GOLD",
                        "--to-chain", "gold", "--key", "eve", token=EVES)
@@ -310,8 +309,7 @@ def check_asset_proofs():
 
     command("chain", "set", "main", "permissions.register_assets=operator",
             "--key", "alice")
-    while is_denied(EVES, "move.prove_controls", id=ASSETS[1]):
-        time.sleep(0.2)
+    assert is_denied(EVES, "move.prove_controls", id=ASSETS[1])
     # She does not see the newest transfer, here and on the way home.
     command("move", "send", ALICE, "1", "--to-chain", "gold", "--key", "alice")
     sent = send()
@@ -319,10 +317,6 @@ def check_asset_proofs():
     # She may not learn whether another recipient is frozen, but can pay it.
     command("move", "send", ALICE, "1", "--asset", f"{ALICE}/GOLD",
             "--to-chain", "gold", "--key", "eve", token=EVES)
-    command("tx", "send", EVE, "1", "--key", "alice")
-    tip = result(STAFF, "chain.status")["executed_height"]
-    assert result(EVES, "move.prove_controls", id=ASSETS[1], destination=GOLD,
-                  height=tip)["height"] < tip
 
     # The way home needs no proof, even if the issuer has approved it needlessly.
     on_gold = ("--chain", "gold", "--key", "eve")

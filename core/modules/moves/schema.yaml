@@ -418,7 +418,6 @@ api:
     move.list: trim:moves
     moves.account: public
     move.proof: check:move
-    move.prove_controls: check:controls
     exit.proofs: address check:exit
     moves.free_sends: account
     moves.payout: owner

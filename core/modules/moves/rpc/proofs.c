@@ -8,7 +8,6 @@
  * chain learns that state's height from the client.
  */
 #include "api/methods.h"
-#include "api/own/own.h"
 #include "base/bytes.h"
 #include "chain/attest.h"
 #include "modules/bank/bank.h"
@@ -154,49 +153,6 @@ void vt_compute_move_proof(struct vt_answer *a, const struct vt_args *args)
     }
     put_proof(a, "proof", state, VT_LEDGER_LOG, &key);
     vt_state_unref(state);
-}
-
-/* Whoever registers an asset chooses its id. This chain's permissions say
- * nothing about who has registered an asset of another chain. */
-static int has_trusted_id(const struct vt_rules *rules,
-                          const struct vt_state *state,
-                          const struct vt_hash *id)
-{
-    struct vt_asset_origin origin;
-
-    return strcmp(rules->permissions.register_assets, "anybody") != 0 &&
-           vt_asset_origin_get(state, id, &origin) == VT_E_NOTFOUND;
-}
-
-/* With an asset's id or a destination of her choice, a customer could choose
- * whose hashes the proof contains. An asset's entry lies among the balances. */
-const char *vt_own_check_controls(const struct vt_own *own,
-                                  struct vt_args *args)
-{
-    const struct vt_rules *rules = args->chain->rules;
-    struct vt_asset asset;
-
-    if (own->config->api_own_proofs) {
-        return NULL;
-    }
-    if (args->has_destination) {
-        struct vt_state *there =
-            vt_api_state_of(args->chain->node, &args->destination);
-
-        if (there == NULL) {
-            return "this node does not run the destination; ask one that runs "
-                   "both chains ([api] own_proofs)";
-        }
-        vt_state_unref(there);
-    }
-    if (vt_asset_find(rules, own->state, &args->id, &asset) != VT_OK) {
-        return "there is no such asset, and this node gives no proofs of "
-               "absence ([api] own_proofs)";
-    }
-    return has_trusted_id(rules, own->state, &args->id)
-               ? NULL
-               : "the asset is a voucher, or anybody may register assets here "
-                 "([api] own_proofs)";
 }
 
 void vt_compute_move_prove_controls(struct vt_answer *a,
