@@ -154,8 +154,8 @@ static const struct vt_setting api_keys[] = {
         "those of publishers.",
         "0.3"),
     KEY(api_own_proofs, "own_proofs", VT_T_BOOL, 0, "off", NULL,
-        "Give signed-in accounts proofs of their state, from whose hashes "
-        "other balances can be guessed.",
+        "Give signed-in accounts proofs of their state, which show whether "
+        "other accounts exist and how many postings they have.",
         "0.3"),
     KEY(api_oidc_issuer, "oidc_issuer", VT_T_STRING, 0, "", "0..400",
         "URL of the OpenID Connect provider whose tokens are accepted; empty "

@@ -11,6 +11,7 @@
 #include "ledger/lookahead.h"
 #include "ledger/posting_tree.h"
 #include "ledger/request.h"
+#include "ledger/salt.h"
 #include "ledger/timer.h"
 
 #define MEMORY_MAX ((size_t)1 << 30)
@@ -34,6 +35,7 @@ struct execution {
     struct vt_arena arena;
     struct vt_state_change *changes[VT_LEDGER_COUNT];
     size_t change_count[VT_LEDGER_COUNT];
+    struct vt_hash entropy; /* for salts */
     int has_step;
     struct vt_posting_step step;
 };
@@ -296,6 +298,7 @@ vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
         if (vt_tx_has_request_id(tx)) {
             vt_request_remember(x, tx, (uint32_t)e->count);
         }
+        vt_salt_absorb(&e->entropy, tx->raw);
         counted.txs++;
         counted.gas += x->receipt.gas_used;
         add_receipt(e);
@@ -324,19 +327,37 @@ static vt_status receipts_root(struct execution *e, struct vt_hash *out)
 }
 
 /* Returns NULL if the store fails. */
+static struct vt_state *update_ledger(struct execution *e,
+                                      struct vt_state *state,
+                                      enum vt_ledger_kind ledger)
+{
+    const size_t count =
+        vt_store_changes(&e->store, ledger, &e->changes[ledger]);
+    struct vt_state *next = NULL;
+
+    e->change_count[ledger] = count;
+    if (e->store.failed != VT_OK) {
+        return NULL;
+    }
+    if (ledger == VT_LEDGER_ASSET &&
+        e->context.rules->version >= VT_RULES_SALTS) {
+        return vt_salt_update(&e->context, &e->entropy, state,
+                              e->changes[ledger], count);
+    }
+    vt_store_fail(&e->store, vt_state_update(state, ledger, e->changes[ledger],
+                                             count, &next));
+    return next;
+}
+
+static_assert(VT_LEDGER_ASSET < VT_LEDGER_LOG, "salting writes to the log");
+
 static struct vt_state *next_state(struct execution *e)
 {
     struct vt_state *state = vt_state_ref(e->parent);
 
     for (enum vt_ledger_kind i = 0; i < VT_LEDGER_COUNT && state != NULL; i++) {
-        struct vt_state *next = NULL;
+        struct vt_state *next = update_ledger(e, state, i);
 
-        e->change_count[i] = vt_store_changes(&e->store, i, &e->changes[i]);
-        if (e->store.failed == VT_OK) {
-            vt_store_fail(&e->store,
-                          vt_state_update(state, i, e->changes[i],
-                                          e->change_count[i], &next));
-        }
         vt_state_unref(state);
         state = next;
     }

@@ -162,6 +162,16 @@ state:
       since_ms: {type: u64, help: It has all postings from this time on.}
       blocks: {type: u64, help: How many leaves it has.}
       peaks: {type: array, of: tree_peak, count: peak_count, length: u8, max: 64, help: "One for each set bit of `blocks`, the largest subtree first."}
+  salt_source:
+    help: The secret from which the asset ledger's salts are derived, and the progress of salting older entries.
+    since: 4
+    tag: 114
+    domain: VTC/saltsource/1
+    default_zero: true
+    fields:
+      secret: {type: hash, json: false, help: The secret of the last block that changed the asset ledger.}
+      next_key: {type: hash, help: The first key whose entry may still lack a salt.}
+      is_swept: {type: bool, help: Whether every entry has a salt.}
   counter_bucket:
     help: A node of the trie of posting counters. It lies among the balances whose postings it counts; core/ledger/README.md defines its `id`.
     since: 3

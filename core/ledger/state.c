@@ -183,6 +183,9 @@ vt_status vt_state_lease(const struct vt_state *state,
     if (reads_until_failure == 0 || --reads_until_failure > 0) {
         status = vt_tree_get(tree_of(state, ledger), key, value, lease);
     }
+    if (status == VT_OK) {
+        *value = vt_without_salt(*value);
+    }
     return status == VT_E_NOTFOUND ? status : vt_state_fail(state, status);
 }
 
@@ -305,13 +308,22 @@ struct walk {
     const struct vt_state *state;
     vt_state_walk_fn fn;
     void *ctx;
+    uint64_t bytes, most_bytes;
+    struct vt_hash end; /* the key at which it has ended */
+    int has_ended;
 };
 
-static int walk_one(void *ctx, const struct vt_hash *key, struct vt_view value)
+static int walk_one(void *ctx, const struct vt_hash *key, struct vt_view stored)
 {
-    const struct walk *w = ctx;
+    const struct vt_view value = vt_without_salt(stored);
+    struct walk *w = ctx;
 
-    return atomic_load(&w->state->is_cancelled) || w->fn(w->ctx, key, value);
+    w->has_ended = w->bytes >= w->most_bytes ||
+                   atomic_load(&w->state->is_cancelled) ||
+                   w->fn(w->ctx, key, value);
+    w->end = *key;
+    w->bytes += sizeof *key + value.len;
+    return w->has_ended;
 }
 
 void vt_state_cancel(struct vt_state *reader)
@@ -319,13 +331,27 @@ void vt_state_cancel(struct vt_state *reader)
     atomic_store(&reader->is_cancelled, reader->origin != reader);
 }
 
+int vt_state_scan(const struct vt_state *state, enum vt_ledger_kind ledger,
+                  struct vt_hash *from, uint64_t most_bytes,
+                  vt_state_walk_fn fn, void *ctx)
+{
+    struct walk w = {
+        .state = state, .fn = fn, .ctx = ctx, .most_bytes = most_bytes};
+
+    (void)vt_state_fail(
+        state, vt_tree_walk(tree_of(state, ledger), from, walk_one, &w));
+    if (w.has_ended) {
+        *from = w.end;
+    }
+    return w.has_ended;
+}
+
 void vt_state_walk(const struct vt_state *state, enum vt_ledger_kind ledger,
                    vt_state_walk_fn fn, void *ctx)
 {
-    struct walk w = {state, fn, ctx};
+    struct vt_hash first = {};
 
-    (void)vt_state_fail(state,
-                        vt_tree_walk(tree_of(state, ledger), walk_one, &w));
+    (void)vt_state_scan(state, ledger, &first, UINT64_MAX, fn, ctx);
 }
 
 static int count_one(void *ctx, const struct vt_hash *key, struct vt_view value)
@@ -381,10 +407,10 @@ vt_status vt_state_prove(const struct vt_state *state,
                       out);
 }
 
-vt_status vt_state_check_proof(const struct vt_hash *state_root,
-                               enum vt_ledger_kind ledger,
-                               const struct vt_hash *key, struct vt_view proof,
-                               int *present, struct vt_view *value)
+vt_status vt_state_check_stored(const struct vt_hash *state_root,
+                                enum vt_ledger_kind ledger,
+                                const struct vt_hash *key, struct vt_view proof,
+                                int *present, struct vt_view *value)
 {
     struct vt_hash roots[VT_LEDGER_COUNT];
     struct vt_rd rd;
@@ -400,6 +426,20 @@ vt_status vt_state_check_proof(const struct vt_hash *state_root,
     *present = is_there;
     *value = found;
     return VT_OK;
+}
+
+vt_status vt_state_check_proof(const struct vt_hash *state_root,
+                               enum vt_ledger_kind ledger,
+                               const struct vt_hash *key, struct vt_view proof,
+                               int *present, struct vt_view *value)
+{
+    const vt_status status =
+        vt_state_check_stored(state_root, ledger, key, proof, present, value);
+
+    if (status == VT_OK) {
+        *value = vt_without_salt(*value);
+    }
+    return status;
 }
 
 vt_status vt_state_proof_root(struct vt_view proof, struct vt_hash *out)

@@ -15,6 +15,7 @@
 #ifndef VT_LEDGER_STATE_H
 #define VT_LEDGER_STATE_H
 
+#include "base/bytes.h"
 #include "base/hash.h"
 #include "config/chain_config.h"
 #include "wire/tx.h"
@@ -31,6 +32,18 @@ struct vt_state *vt_state_reader(struct vt_state *state);
 /* Ends the walks through such a handle early, and makes its vt_state_failure()
  * VT_E_STATE. Other handles are not affected. Thread: any. */
 void vt_state_cancel(struct vt_state *reader);
+
+/* A stored value may begin with a zero byte, which is no entry's tag, and a
+ * salt; see salt.h. Updates and parts carry stored values. Lookups, walks and
+ * vt_state_check_proof() give the value without that prefix. */
+#define VT_SALTED_PREFIX_LEN 13u
+static inline struct vt_view vt_without_salt(struct vt_view stored)
+{
+    return stored.len > VT_SALTED_PREFIX_LEN && stored.ptr[0] == 0
+               ? vt_view_of(stored.ptr + VT_SALTED_PREFIX_LEN,
+                            stored.len - VT_SALTED_PREFIX_LEN)
+               : stored;
+}
 
 /* One change; value.len 0 deletes. key is hashed by the caller. */
 struct vt_state_change {
@@ -93,6 +106,12 @@ typedef int (*vt_state_walk_fn)(void *ctx, const struct vt_hash *key,
                                 struct vt_view value);
 void vt_state_walk(const struct vt_state *state, enum vt_ledger_kind ledger,
                    vt_state_walk_fn fn, void *ctx);
+/* One page of such a walk: from the key *from on, until the keys and values
+ * have reached `most_bytes`, or fn declines an entry by returning non-zero.
+ * Returns 1 if entries are left, and *from is then the first of them. */
+int vt_state_scan(const struct vt_state *state, enum vt_ledger_kind ledger,
+                  struct vt_hash *from, uint64_t most_bytes,
+                  vt_state_walk_fn fn, void *ctx);
 
 /* Proof that key has this value, or that it is absent, under the state root.
  * Encoded byte by byte in README.md; at most VT_PROOF_MAX bytes. */
@@ -107,6 +126,11 @@ vt_status vt_state_check_proof(const struct vt_hash *state_root,
                                enum vt_ledger_kind ledger,
                                const struct vt_hash *key, struct vt_view proof,
                                int *present, struct vt_view *value);
+/* The same, but *value is the stored one. */
+vt_status vt_state_check_stored(const struct vt_hash *state_root,
+                                enum vt_ledger_kind ledger,
+                                const struct vt_hash *key, struct vt_view proof,
+                                int *present, struct vt_view *value);
 
 /* The root a proof is for, by its own word. Returns VT_OK, VT_E_CORRUPT. Pure.
  */

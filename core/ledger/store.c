@@ -363,6 +363,11 @@ static int is_changed(const struct vt_cached *entry)
            (entry->before.len > 0 && entry->value.bytes.len == 0);
 }
 
+static int differs(const struct vt_cached *entry)
+{
+    return is_changed(entry) && !vt_view_eq(entry->before, entry->value.bytes);
+}
+
 void vt_store_fork(struct vt_ledger_store *fork,
                    const struct vt_ledger_store *base)
 {
@@ -457,8 +462,7 @@ void vt_store_visit_writes(const struct vt_ledger_store *store,
            vt_map_next(store->cache, &position, NULL, &next)) {
         const struct vt_cached *entry = next;
 
-        if (entry->type->record == record && is_changed(entry) &&
-            !vt_view_eq(entry->before, entry->value.bytes)) {
+        if (entry->type->record == record && differs(entry)) {
             visit(ctx, key_of(entry), entry->value.bytes, entry->value.writer);
         }
     }
@@ -493,7 +497,8 @@ size_t vt_store_changes(struct vt_ledger_store *store,
            vt_map_next(store->cache, &position, NULL, &next)) {
         const struct vt_cached *entry = next;
 
-        if (entry->type->ledger != ledger || !is_changed(entry)) {
+        /* An equal value keeps its salt, so that only values decide a root. */
+        if (entry->type->ledger != ledger || !differs(entry)) {
             continue;
         }
         if (*out == NULL) {

@@ -69,10 +69,46 @@ static vt_status walk(struct vt_cache *cache, const struct vt_node *root,
     return status;
 }
 
-vt_status vt_tree_walk(struct vt_tree tree, vt_state_walk_fn fn, void *ctx)
+/* Descends along `from`, and walks all that lies to the right of its path. */
+static vt_status walk_from(struct vt_tree tree, const struct vt_hash *from,
+                           unsigned depth, vt_state_walk_fn fn, void *ctx)
 {
-    const vt_status status =
-        tree.root == NULL ? VT_OK : walk(tree.cache, tree.root, fn, ctx);
+    const struct vt_node *node = tree.root;
+    const struct vt_node *right;
+    struct vt_page *page;
+    vt_status status;
+
+    if (node == NULL) {
+        return VT_OK;
+    }
+    if (vt_node_link(node) != NULL) {
+        status = vt_cache_open(tree.cache, vt_node_link(node), 1, &page);
+        if (status == VT_OK) {
+            tree.root = page->root;
+            status = walk_from(tree, from, depth, fn, ctx);
+            vt_page_unref(page);
+        }
+        return status;
+    }
+    if (!vt_node_is_inner(node)) {
+        return memcmp(vt_node_key(node), from, sizeof *from) < 0
+                   ? VT_OK
+                   : walk(tree.cache, node, fn, ctx);
+    }
+    if (depth == VT_DEPTH_MAX) {
+        return VT_E_CORRUPT;
+    }
+    tree.root = vt_node_child(node, vt_key_bit(from, depth));
+    right = vt_key_bit(from, depth) ? NULL : vt_node_child(node, 1);
+    status = walk_from(tree, from, depth + 1, fn, ctx);
+    return status == VT_OK && right != NULL ? walk(tree.cache, right, fn, ctx)
+                                            : status;
+}
+
+vt_status vt_tree_walk(struct vt_tree tree, const struct vt_hash *from,
+                       vt_state_walk_fn fn, void *ctx)
+{
+    const vt_status status = walk_from(tree, from, 0, fn, ctx);
 
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }

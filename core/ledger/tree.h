@@ -53,8 +53,10 @@ vt_status vt_tree_get(struct vt_tree tree, const struct vt_hash *key,
 /* See vt_state_read_ahead(). The tree is a stored one. */
 vt_status vt_tree_read_ahead(struct vt_tree tree, const struct vt_hash *keys,
                              size_t count);
-/* Returns VT_OK also if fn ended the walk. */
-vt_status vt_tree_walk(struct vt_tree tree, vt_state_walk_fn fn, void *ctx);
+/* Visits the stored values from a key on. Only zeros make sense for a subtree.
+ * Returns VT_OK also if fn ended the walk. */
+vt_status vt_tree_walk(struct vt_tree tree, const struct vt_hash *from,
+                       vt_state_walk_fn fn, void *ctx);
 
 /* Proof of one tree; encoding in README.md. An error of `out` stays there, here
  * and in vt_tree_part(). */

@@ -48,7 +48,7 @@ static int put_part(const struct vt_path *path, struct vt_tree tree,
     vt_path_put(path, out);
     count_at = out->len;
     (void)vt_buf_put_u32(out, 0);
-    *status = vt_tree_walk(tree, put_one, &f);
+    *status = vt_tree_walk(tree, &(struct vt_hash){}, put_one, &f);
     if (out->failed != VT_OK || *status != VT_OK) {
         return 1;
     }

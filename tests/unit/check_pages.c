@@ -155,10 +155,14 @@ static struct twin change(struct world *w, const struct twin *parent)
 
     for (size_t i = 0; i < count; i++) {
         const size_t len = 1 + below(w, below(w, 40) == 0 ? VALUE_MAX : 90);
+        const uint8_t *value = noise + below(w, VALUE_MAX);
 
+        /* An entry begins with its tag; a zero would announce a salt. */
+        while (*value == 0) {
+            value = value == noise ? noise + VALUE_MAX : value - 1;
+        }
         changes[i].key = w->keys[(start + 7 * i) % KEYS];
-        changes[i].value = vt_view_of(noise + below(w, VALUE_MAX),
-                                      below(w, 10) < deletes ? 0 : len);
+        changes[i].value = vt_view_of(value, below(w, 10) < deletes ? 0 : len);
     }
     REQUIRE(vt_state_update(parent->stored, ledger, changes, count,
                             &next.stored) == VT_OK);

@@ -44,6 +44,7 @@ static struct vt_state *apply(struct vt_state *state, struct model *m,
         m->len[i] =
             vt_rng_chance(rng, 1, 3) ? 0 : 1 + (size_t)vt_rng_below(rng, 40);
         vt_rng_fill(rng, m->value[i], m->len[i]);
+        m->value[i][0] |= 1; /* a tag is never zero */
         changes[used].key = m->key[i];
         changes[used++].value = vt_view_of(m->value[i], m->len[i]);
     }
@@ -112,6 +113,57 @@ START_TEST(content_and_root_follow_a_model)
         vt_state_root(state, &root);
         rebuild_root(&m, &rng, &again);
         ck_assert(vt_hash_eq(&root, &again));
+    }
+    vt_state_unref(state);
+}
+END_TEST
+
+struct scan {
+    const struct model *model;
+    struct vt_hash from, last;
+    size_t count;
+};
+
+static int check_scanned(void *ctx, const struct vt_hash *key,
+                         struct vt_view value)
+{
+    struct scan *s = ctx;
+    size_t i = 0;
+
+    while (!vt_hash_eq(&s->model->key[i], key)) {
+        i++;
+    }
+    ck_assert(
+        vt_view_eq(value, vt_view_of(s->model->value[i], s->model->len[i])));
+    ck_assert_int_ge(memcmp(key, &s->from, sizeof *key), 0);
+    ck_assert(s->count++ == 0 || memcmp(key, &s->last, sizeof *key) > 0);
+    s->last = *key;
+    return 0;
+}
+
+START_TEST(the_pages_of_a_scan_have_each_later_entry_once)
+{
+    struct model m;
+    struct vt_rng rng;
+    struct vt_state *state = vt_state_new();
+
+    vt_rng_init(&rng, 11);
+    make_keys(&m, &rng);
+    state = apply(state, &m, &rng, KEYS);
+    for (size_t start = 0; start < KEYS; start += 7) {
+        struct scan s = {.model = &m, .from = m.key[start]};
+        const uint64_t page_bytes = 1 + vt_rng_below(&rng, 2000);
+        struct vt_hash next = s.from;
+        size_t later = 0;
+
+        for (size_t i = 0; i < KEYS; i++) {
+            later += m.len[i] > 0 && memcmp(&m.key[i], &next, sizeof next) >= 0;
+        }
+        while (vt_state_scan(state, VT_LEDGER_ASSET, &next, page_bytes,
+                             check_scanned, &s)) {
+            s.from = next;
+        }
+        ck_assert_uint_eq(s.count, later);
     }
     vt_state_unref(state);
 }
@@ -312,12 +364,14 @@ END_TEST
 
 int main(void)
 {
-    const TTest *const tests[] = {content_and_root_follow_a_model,
-                                  old_versions_stay_as_they_were,
-                                  proofs_hold_and_no_bit_of_them_may_change,
-                                  a_proof_does_not_serve_another_ledger,
-                                  a_state_in_parts_is_the_same_state,
-                                  a_part_without_an_entry_is_refused};
+    const TTest *const tests[] = {
+        content_and_root_follow_a_model,
+        the_pages_of_a_scan_have_each_later_entry_once,
+        old_versions_stay_as_they_were,
+        proofs_hold_and_no_bit_of_them_may_change,
+        a_proof_does_not_serve_another_ledger,
+        a_state_in_parts_is_the_same_state,
+        a_part_without_an_entry_is_refused};
     Suite *suite = suite_create("state");
 
     VT_SUITE_ADD(suite, "tree", tests);

@@ -4,75 +4,48 @@
  */
 #include "api/methods.h"
 
-#include "base/alloc.h"
 #include "base/status.h"
 #include "ledger/state.h"
 
-#include <string.h>
-
 /* Bounds the time for which a call occupies the event loop. */
-#define PART_BYTES (256u << 10)
+#define PAGE_BYTES (256u << 10)
 
 struct page {
-    struct vt_buf part;
-    struct vt_state_change *entries; /* borrow from `part` */
-    size_t count;
-    struct vt_hash next;
-    int is_last;
+    struct vt_json_maker *json;
+    uint64_t tag;
 };
 
-static vt_status read_page(const struct vt_args *args, struct page *page)
+static int put_item(void *ctx, const struct vt_hash *key, struct vt_view value)
 {
-    const enum vt_ledger_kind ledger = (enum vt_ledger_kind)args->ledger;
-    const vt_status status = vt_state_part(
-        args->snap->state, ledger, &args->start, PART_BYTES, &page->part);
-    struct vt_hash root;
+    const struct page *page = ctx;
 
-    if (status != VT_OK) {
-        return status;
+    if (value.ptr[0] == page->tag) {
+        vt_json_open_object(page->json, NULL);
+        vt_json_put_hash(page->json, "key", key);
+        vt_json_put_hex(page->json, "value", value);
+        vt_json_close(page->json);
     }
-    vt_state_root(args->snap->state, &root);
-    page->next = args->start;
-    return vt_state_check_part(&root, ledger, vt_buf_view(&page->part),
-                               &page->next, &page->entries, &page->count,
-                               &page->is_last);
-}
-
-static void put_page(struct vt_json_maker *m, const struct vt_args *args,
-                     const struct page *page)
-{
-    vt_json_open_array(m, "items");
-    for (size_t i = 0; i < page->count; i++) {
-        const struct vt_state_change *entry = &page->entries[i];
-
-        /* The subtree may begin before `start` if the state has shrunk. */
-        if (entry->value.len > 0 && entry->value.ptr[0] == args->tag &&
-            memcmp(entry->key.b, args->start.b, VT_HASH_LEN) >= 0) {
-            vt_json_open_object(m, NULL);
-            vt_json_put_hash(m, "key", &entry->key);
-            vt_json_put_hex(m, "value", entry->value);
-            vt_json_close(m);
-        }
-    }
-    vt_json_close(m);
-    if (page->is_last) {
-        vt_json_put_null(m, "next");
-    } else {
-        vt_json_put_hash(m, "next", &page->next);
-    }
+    return 0;
 }
 
 void vt_compute_state_scan(struct vt_answer *a, const struct vt_args *args)
 {
-    struct page page = {.part = VT_BUF_INIT(PART_BYTES + VT_PART_EXTRA)};
-    const vt_status status = read_page(args, &page);
+    const struct vt_state *state = args->snap->state;
+    struct page page = {&a->json, args->tag};
+    struct vt_hash next = args->start;
+    int has_more;
 
-    if (status == VT_OK) {
-        put_page(&a->json, args, &page);
+    vt_json_open_array(&a->json, "items");
+    has_more = vt_state_scan(state, (enum vt_ledger_kind)args->ledger, &next,
+                             PAGE_BYTES, put_item, &page);
+    vt_json_close(&a->json);
+    if (has_more) {
+        vt_json_put_hash(&a->json, "next", &next);
     } else {
-        vt_answer_fail(a, VT_RPC_INTERNAL, "the state cannot be read: %s",
-                       vt_status_text(status));
+        vt_json_put_null(&a->json, "next");
     }
-    vt_free(page.entries);
-    vt_buf_fini(&page.part);
+    if (vt_state_failure(state) != VT_OK) {
+        vt_answer_fail(a, VT_RPC_INTERNAL, "the state cannot be read: %s",
+                       vt_status_text(vt_state_failure(state)));
+    }
 }

@@ -52,8 +52,8 @@ static int names_her(const struct vt_own *own, const struct vt_args *args)
                 : vt_own_is_at(own, args->json, rule->param));
 }
 
-/* The hashes in a proof stand for other entries, and a balance or a payment is
- * easily guessed from its hash. */
+/* A proof shows which other entries exist, and those outside the asset ledger
+ * can be guessed from their hashes. */
 static int reveals_hashes(const struct vt_own *own, const struct vt_args *args)
 {
     const enum vt_own_proofs proofs = args->method->own->proofs;

@@ -42,7 +42,7 @@ static vt_status count_chunk(struct vt_loading *l)
     struct vt_census census = {.on_asset = vt_census_put_asset, .ctx = &w};
 
     for (size_t i = 0; i < l->count && l->kind == VT_LEDGER_ASSET; i++) {
-        vt_census_count(&census, l->changes[i].value);
+        vt_census_count(&census, vt_without_salt(l->changes[i].value));
     }
     return vt_writer_commit(&w, 0);
 }
@@ -116,7 +116,8 @@ void vt_loading_put(struct vt_loading *l, enum vt_ledger_kind kind,
         fail(l, VT_E_CORRUPT);
     }
     if (l->status == VT_OK) {
-        l->status = vt_missing_check_entry(kind, value, l->err);
+        l->status =
+            vt_missing_check_entry(kind, vt_without_salt(value), l->err);
     }
     if (l->status != VT_OK) {
         return;

@@ -4,6 +4,7 @@
  */
 #include "modules/moves/copies.h"
 
+#include "ledger/salt.h"
 #include "base/bytes.h"
 #include "modules/moves/attesters.h"
 #include "modules/moves/keys.h"
@@ -280,10 +281,10 @@ static uint32_t read_proofs(struct vt_exec *x,
     out->root = there.state;
     vt_asset_key(&p->asset, &keys[0]);
     vt_asset_controls_key(&p->asset, &keys[1]);
-    return vt_is_proven(&there.state, VT_LEDGER_ASSET, &keys[0], p->asset_proof,
-                        &asset) &&
-                   vt_is_proven(&there.state, VT_LEDGER_LOG, &keys[1],
-                                p->controls_proof, &controls) &&
+    return vt_salt_read_proof(x->rules, &there.state, &keys[0], p->asset_proof,
+                              &asset) &&
+                   vt_is_proven(&there.state, &keys[1], p->controls_proof,
+                                &controls) &&
                    vt_asset_decode(asset, &out->asset) == VT_OK &&
                    vt_asset_controls_decode(controls, &out->controls) == VT_OK
                ? VT_TX_DONE
@@ -336,8 +337,7 @@ static uint32_t check_approval(struct vt_exec *x, const struct update *u,
 
     vt_destination_key(&p->asset, &x->block.chain_id, &key);
     return !u->is_first || u->controls.controls == 0 ||
-                   vt_is_proven(&u->root, VT_LEDGER_LOG, &key,
-                                p->destination_proof, &value)
+                   vt_is_proven(&u->root, &key, p->destination_proof, &value)
                ? VT_TX_DONE
                : VT_TX_CHAIN_NOT_APPROVED;
 }

@@ -10,6 +10,7 @@
  */
 #include "ledger/hold.h"
 #include "ledger/missing.h"
+#include "ledger/salt.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/check.h"
 #include "modules/moves/copies.h"
@@ -220,11 +221,9 @@ static struct vt_amount proven_amount(struct vt_exec *x,
     struct vt_amount sum = {0, 0};
     struct vt_hash voucher;
     struct vt_holds holds;
-    int is_present = 0;
 
-    if (vt_state_check_proof(root, entry.ledger, entry.key, p->proof,
-                             &is_present, &entry.value) != VT_OK ||
-        !is_present ||
+    if (!vt_salt_read_proof(x->rules, root, entry.key, p->proof,
+                            &entry.value) ||
         vt_exec_lacks(x, vt_missing_entry(entry.ledger, entry.value))) {
         return sum;
     }
@@ -252,6 +251,16 @@ static int names_an_owner(const struct vt_exec *x, const struct vt_tx_exit *p)
     return !vt_address_eq(&p->owner, &nobody) || vt_hash_eq(&p->entry, &key);
 }
 
+/* Whether the subchain has newer rules than this chain can read. */
+static int needs_salts(const struct vt_exec *x, const struct vt_tx_exit *p,
+                       const struct vt_hash *root)
+{
+    struct vt_view value;
+
+    return vt_salt_read_proof(x->rules, root, &p->entry, p->proof, &value) &&
+           vt_without_salt(value).len < value.len;
+}
+
 uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
                              struct vt_amount *out)
 {
@@ -265,7 +274,9 @@ uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
     }
     *out = proven_amount(x, p, &root.state);
     if (vt_amount_is_zero(*out) || !names_an_owner(x, p)) {
-        return VT_TX_EXIT_BAD_PROOF;
+        return x->is_admission && needs_salts(x, p, &root.state)
+                   ? VT_TX_NEEDS_UPGRADE
+                   : VT_TX_EXIT_BAD_PROOF;
     }
     if (vt_exit_payout_load(x->store, &p->chain, &p->entry, &p->owner,
                             &p->asset, &payout)) {

@@ -3,7 +3,6 @@
  * exit_proofs.c - finds and proves what an account can claim from a state of a
  * subchain. The pages cover the asset ledger first, and then the withdrawals.
  */
-#include "base/alloc.h"
 #include "base/bytes.h"
 #include "ledger/hold.h"
 #include "modules/moves/exit.h"
@@ -78,50 +77,31 @@ static void put_hold(struct page *page, const struct vt_hash *key,
     vt_json_close(d->json);
 }
 
-static void put_entry(struct page *page, const struct vt_state_change *found)
+static int put_entry(void *ctx, const struct vt_hash *key, struct vt_view value)
 {
-    const struct vt_stored_entry entry = {VT_LEDGER_ASSET, found->value,
-                                          &found->key, &page->query->owner};
+    struct page *page = ctx;
+    const struct vt_stored_entry entry = {VT_LEDGER_ASSET, value, key,
+                                          &page->query->owner};
     struct vt_holds holds;
 
+    if (page->proof_count >= PAGE_PROOFS) {
+        return 1;
+    }
     vt_entry_holds(&entry, &holds);
     for (size_t i = 0; i < holds.count; i++) {
-        put_hold(page, &found->key, &holds.items[i]);
+        put_hold(page, key, &holds.items[i]);
     }
+    return 0;
 }
 
-static void put_entries(struct page *page, const struct vt_hash *root,
-                        const struct vt_hash *start)
+static void put_entries(struct page *page, struct vt_hash next)
 {
-    struct vt_buf part = VT_BUF_INIT(PAGE_BYTES + VT_PART_EXTRA);
-    struct vt_state_change *entries = NULL;
-    struct vt_hash next = *start;
-    size_t count = 0;
-    int is_last = 0;
-
-    page->status =
-        vt_state_part(page->d.state, VT_LEDGER_ASSET, start, PAGE_BYTES, &part);
-    if (page->status == VT_OK) {
-        page->status =
-            vt_state_check_part(root, VT_LEDGER_ASSET, vt_buf_view(&part),
-                                &next, &entries, &count, &is_last);
-    }
-    for (size_t i = 0; page->status == VT_OK && i < count; i++) {
-        if (page->proof_count >= PAGE_PROOFS) {
-            next = entries[i].key;
-            is_last = 0;
-            break;
-        }
-        if (memcmp(entries[i].key.b, start->b, VT_HASH_LEN) >= 0) {
-            put_entry(page, &entries[i]);
-        }
-    }
-    page->next_len = is_last ? NUMBER_LEN : VT_HASH_LEN;
-    if (!is_last) {
+    page->next_len = NUMBER_LEN;
+    if (vt_state_scan(page->d.state, VT_LEDGER_ASSET, &next, PAGE_BYTES,
+                      put_entry, page)) {
+        page->next_len = VT_HASH_LEN;
         memcpy(page->next, next.b, VT_HASH_LEN);
     }
-    vt_free(entries);
-    vt_buf_fini(&part);
 }
 
 static void put_withdrawal(struct page *page, uint64_t number)
@@ -198,7 +178,7 @@ vt_status vt_exit_put_proofs(struct vt_json_maker *m,
         if (after.len > 0) {
             memcpy(start.b, after.ptr, VT_HASH_LEN);
         }
-        put_entries(&page, &root, &start);
+        put_entries(&page, start);
     }
     vt_json_close(m);
     if (page.next_len == 0) {

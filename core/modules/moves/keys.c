@@ -126,14 +126,13 @@ void vt_moved_claim_key(const struct vt_state *state,
          : vt_moved_key)(chain, number, out);
 }
 
-int vt_is_proven(const struct vt_hash *root, enum vt_ledger_kind ledger,
-                 const struct vt_hash *key, struct vt_view proof,
-                 struct vt_view *out)
+int vt_is_proven(const struct vt_hash *root, const struct vt_hash *key,
+                 struct vt_view proof, struct vt_view *out)
 {
     int is_present = 0;
 
-    return vt_state_check_proof(root, ledger, key, proof, &is_present, out) ==
-               VT_OK &&
+    return vt_state_check_proof(root, VT_LEDGER_LOG, key, proof, &is_present,
+                                out) == VT_OK &&
            is_present;
 }
 
@@ -145,7 +144,7 @@ static int proves_keyed(const struct vt_hash *root, const struct vt_hash *own,
     struct vt_hash key;
 
     vt_keyed_move_key(own, claim->number, &key);
-    return vt_is_proven(root, VT_LEDGER_LOG, &key, claim->proof, &value) &&
+    return vt_is_proven(root, &key, claim->proof, &value) &&
            vt_keyed_move_decode(value, out) == VT_OK;
 }
 
@@ -158,7 +157,7 @@ vt_status vt_moved_claimed(const struct vt_hash *root,
     struct vt_hash key;
 
     vt_moved_key(own, claim->number, &key);
-    if (vt_is_proven(root, VT_LEDGER_LOG, &key, claim->proof, &value)) {
+    if (vt_is_proven(root, &key, claim->proof, &value)) {
         return vt_moved_decode(value, out);
     }
     return proves_keyed(root, own, claim, &keyed) &&

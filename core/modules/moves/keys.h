@@ -13,10 +13,9 @@
 
 #include "modules/moves/internal.h"
 
-/* Whether the proof shows an entry under this root. *out borrows from it. */
-int vt_is_proven(const struct vt_hash *root, enum vt_ledger_kind ledger,
-                 const struct vt_hash *key, struct vt_view proof,
-                 struct vt_view *out);
+/* Whether the proof shows this entry of a log ledger. *out borrows from it. */
+int vt_is_proven(const struct vt_hash *root, const struct vt_hash *key,
+                 struct vt_view proof, struct vt_view *out);
 /* Call it before a new transfer is saved, because it may add a flag. */
 void vt_key_bind_move(struct vt_exec *x, const struct vt_tx_move *p,
                       uint64_t number, struct vt_moved *moved);

@@ -170,6 +170,9 @@ public static class Proofs
     private static IEnumerable<bool> Bits(byte[] data, int count) =>
         Enumerable.Range(0, count).Select(i => (data[i / 8] & 0x80 >> i % 8) != 0);
 
+    // A salted value begins with a zero byte and 12 bytes of salt.
+    private static byte[] WithoutSalt(byte[] stored) => stored.Length > 13 && stored[0] == 0 ? stored[13..] : stored;
+
     // The path ends at nothing (0), at the entry (1) or at another entry (2).
     private static (byte[] Leaf, byte[]? Value) ReadLeaf(Reader r, byte[] path, int depth)
     {
@@ -179,7 +182,7 @@ public static class Proofs
         if (end == 1)
         {
             var value = r.Bytes(Layout.Sized);
-            return (Wire.TaggedHash("VTC/leaf/1", [.. path, .. Wire.TaggedHash("VTC/value/1", value)]), value);
+            return (Wire.TaggedHash("VTC/leaf/1", [.. path, .. Wire.TaggedHash("VTC/value/1", value)]), WithoutSalt(value));
         }
         var other = r.Fixed(Hash);
         Check(!other.SequenceEqual(path) && Bits(other, depth).SequenceEqual(Bits(path, depth)),

@@ -74,6 +74,14 @@ func readSiblings(r *wire.Reader) ([]Hash, error) {
 	return siblings, nil
 }
 
+// withoutSalt drops the zero byte and the 12 bytes that begin a salted value.
+func withoutSalt(stored []byte) []byte {
+	if len(stored) > 13 && stored[0] == 0 {
+		return stored[13:]
+	}
+	return stored
+}
+
 // readLeaf returns the hash at the end of the path, and the entry's bytes or nil.
 func readLeaf(r *wire.Reader, path Hash, depth int) (Hash, []byte, error) {
 	switch r.Uint(1) {
@@ -82,7 +90,7 @@ func readLeaf(r *wire.Reader, path Hash, depth int) (Hash, []byte, error) {
 	case endsAtEntry:
 		value := r.Sized()
 		digest := wire.TaggedHash("VTC/value/1", value)
-		return wire.TaggedHash("VTC/leaf/1", path[:], digest[:]), value, nil
+		return wire.TaggedHash("VTC/leaf/1", path[:], digest[:]), withoutSalt(value), nil
 	case endsAtOther:
 		other, digest := r.Hash(), r.Hash()
 		isNeighbor := other != path

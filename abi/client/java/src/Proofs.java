@@ -143,6 +143,12 @@ public final class Proofs {
         return leaf.value();
     }
 
+    // A salted value begins with a zero byte and 12 bytes of salt.
+    private static Bytes withoutSalt(Bytes stored) {
+        return stored.size() > 13 && stored.toArray()[0] == 0
+                ? stored.slice(13, stored.size()) : stored;
+    }
+
     private static Leaf readLeaf(Reader in, Bytes path, int depth) {
         long end = in.number(1);
         if (end == END_EMPTY) {
@@ -151,7 +157,7 @@ public final class Proofs {
         if (end == END_ENTRY) {
             Bytes value = in.bytes(Limits.SIZED);
             return new Leaf(Hashes.tagged("VTC/leaf/1", path, Hashes.tagged("VTC/value/1", value)),
-                    Optional.of(value));
+                    Optional.of(withoutSalt(value)));
         }
         Bytes other = in.fixed(Hashes.SIZE);
         boolean isAbsent = end == END_OTHER && !other.equals(path);

@@ -189,6 +189,11 @@ def _bits(data: bytes, count: int) -> list[int]:
     return [data[i // 8] >> 7 - i % 8 & 1 for i in range(count)]
 
 
+def _without_salt(stored: bytes) -> bytes:
+    """A salted value begins with a zero byte and 12 bytes of salt."""
+    return stored[13:] if len(stored) > 13 and stored[0] == 0 else stored
+
+
 def _read_leaf(reader: Reader, place: bytes, depth: int) -> tuple[bytes, bytes | None]:
     """The path ends at nothing (0), at the entry (1) or at another entry (2)."""
     end = reader.number(1)
@@ -197,7 +202,7 @@ def _read_leaf(reader: Reader, place: bytes, depth: int) -> tuple[bytes, bytes |
     if end == 1:
         value = reader.sized()
         digest = tagged_hash("VTC/value/1", value)
-        return tagged_hash("VTC/leaf/1", place, digest), value
+        return tagged_hash("VTC/leaf/1", place, digest), _without_salt(value)
     other = reader.take(32)
     _check(end == 2 and other != place and _bits(other, depth) == _bits(place, depth),
            "the proof does not show absence")

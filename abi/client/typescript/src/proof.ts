@@ -211,13 +211,21 @@ function readSiblings(reader: Reader): Uint8Array[] {
     bit(map, i) ? reader.bytes(32) : new Uint8Array(32));
 }
 
+/** A salted value begins with a zero byte and 12 bytes of salt. */
+function withoutSalt(stored: Uint8Array): Uint8Array {
+  return stored.length > 13 && stored[0] === 0 ? stored.subarray(13) : stored;
+}
+
 /** The path ends at nothing (0), at the entry (1) or at another entry (2). */
 function readLeaf(reader: Reader, place: Uint8Array, depth: number) {
   const end = reader.number(1);
   if (end === 0) return { leaf: new Uint8Array(32) };
   if (end === 1) {
-    const value = reader.sized();
-    return { value, leaf: taggedHash('VTC/leaf/1', place, taggedHash('VTC/value/1', value)) };
+    const stored = reader.sized();
+    return {
+      value: withoutSalt(stored),
+      leaf: taggedHash('VTC/leaf/1', place, taggedHash('VTC/value/1', stored)),
+    };
   }
   const other = reader.bytes(32);
   checkProof(end === 2 && !equalBytes(other, place), 'the proof does not show absence');

@@ -318,8 +318,8 @@ void vt_compute_exit_get(struct vt_answer *a, const struct vt_args *args)
     put_funds(a, args, &s.what.chain);
 }
 
-/* These proofs have the hashes of others' balances, so she gets them only when
- * she needs them. A request to exit does not count, since anybody can make one.
+/* These proofs show which other balances exist, so she gets them only when she
+ * needs them. A request to exit does not count, since anybody can make one.
  */
 const char *vt_own_check_exit(const struct vt_own *own, struct vt_args *args)
 {

@@ -388,6 +388,23 @@ START_TEST(nothing_is_paid_to_a_key_that_the_parent_cannot_use)
 }
 END_TEST
 
+/* Validators of release 0.3.0 cannot read a salt, and must get the same
+ * receipt.
+ */
+START_TEST(a_salted_balance_is_paid_once_the_parent_has_rule_version_4)
+{
+    deposit();
+    set_rules(&gold, 4, 0);
+    bob_pays(&people[CAROL], 50);
+    ck_done(attest(&gold));
+    let_die();
+    ck_code(claim(CAROL), EXIT_BAD_PROOF);
+    set_rules(&parent, 4, 0);
+    ck_done(claim(CAROL));
+    ck_assert_uint_eq(tokens(CAROL), 50);
+}
+END_TEST
+
 START_TEST(a_false_root_gets_no_more_than_the_escrow)
 {
     const struct vt_holding forged = {voucher, {301, 0}};
@@ -775,6 +792,8 @@ int main(void)
     tcase_add_test(tc, a_withdrawal_to_a_dead_address_goes_to_its_sender);
     tcase_add_test(tc, the_own_assets_of_a_subchain_are_settled_too);
     tcase_add_test(tc, governors_award_only_the_funds_of_keyless_accounts);
+    tcase_add_test(tc,
+                   a_salted_balance_is_paid_once_the_parent_has_rule_version_4);
     tcase_add_test(tc, a_false_root_gets_no_more_than_the_escrow);
     tcase_add_test(tc, a_deposit_to_a_closed_subchain_names_the_exit_claim);
     tcase_add_test(tc, a_holder_needs_no_gas);
