@@ -29,6 +29,17 @@ same "$(json '"\(.passed) \(.failed) \(.tests[0].steps[0].gas_used > 0)"')" \
     "6 0 true" "the report: $out"
 same "$(json '.tests[1].steps[1].logs[0]')" "about to refuse" "a step's logs"
 
+echo "== assets with controls"
+cp -R "$VT_TEST_SRC_DIR/tests/contracts/till" .
+chmod -R u+w till
+expect 0 vtchain contract test till
+has "$out" "6 tests passed"
+printf '%s\n' '["asset",{},"USD","freeze"]' '["issue",{},"USD","bob",5]' \
+    '["control",{},"USD","freeze","bob"]' '["send",{"as":"bob","asset":"USD"},"carol",1]' >requests
+expect 0 sh -c 'vtchain contract test till --serve <requests'
+same "$(echo "$out" | jq -c '.error // (.result | length)' | xargs)" "64 0 0 sender_frozen" \
+    "the replies"
+
 echo "== every step can fail"
 # The step, then what is reported as got.
 cat >cases <<'END'
@@ -77,6 +88,11 @@ storage vault nope => x|there is no storage 'nope'
 balance vault|write this step as `balance NAME => AMOUNT`
 send bob 1 --asset GOLD|the test chain has the assets BVC and BVG
 roles bob Admin|a role consists of
+asset usd|symbol 'usd': use 1 to 16 of A-Z
+asset USD thaw|controls 'thaw': name some of
+control BVC freeze|after the asset, write freeze
+control BVC melt bob|after the asset, write freeze
+issue USD bob 5|the test chain has the assets BVC and BVG; register 'USD'
 END
 printf '\357\273\277deploy vault\r\n\task vault who => alice # me\r\n' >dos.test
 expect 0 vtchain contract test vault dos.test

@@ -26,7 +26,7 @@ static int find_nothing(void *ctx, const char *name, struct vt_address *out)
 
 static void check_word(const char *word)
 {
-    const struct vt_word_reader shell = {find_nothing, NULL, 0};
+    const struct vt_word_reader shell = {find_nothing, NULL, 0, NULL};
     struct vt_buf json = VT_BUF_INIT(8 * (size_t)VT_SCRIPT_MAX);
     struct vt_buf checked = VT_BUF_INIT(8 * (size_t)VT_SCRIPT_MAX);
     struct vt_err err = VT_ERR_INIT;

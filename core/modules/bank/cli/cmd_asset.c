@@ -10,11 +10,12 @@
 #include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "modules/bank/cli/asset_words.h"
 #include "modules/bank/controls.h"
 
 #include <string.h>
 
-static int check_symbol(struct vt_cli *cli, const char *symbol)
+int vt_cli_check_symbol(struct vt_cli *cli, const char *symbol)
 {
     size_t len = strlen(symbol);
 
@@ -28,7 +29,7 @@ static int check_symbol(struct vt_cli *cli, const char *symbol)
     return 0;
 }
 
-static int parse_controls(struct vt_cli *cli, const char *text, uint8_t *out)
+int vt_cli_parse_controls(struct vt_cli *cli, const char *text, uint8_t *out)
 {
     const char *rest = text;
     const char *item;
@@ -56,7 +57,7 @@ static int parse_controls(struct vt_cli *cli, const char *text, uint8_t *out)
 
 int vt_cli_read_controls(struct vt_cli_form *form, const char *text, void *out)
 {
-    return parse_controls(form->cli, text, out);
+    return vt_cli_parse_controls(form->cli, text, out);
 }
 
 int vt_cli_read_reason(struct vt_cli_form *form, const char *text, void *out)
@@ -79,7 +80,7 @@ static int send_controlled(struct vt_cli *cli,
     struct vt_tx_asset_register_controlled p = {
         plain->symbol, plain->name, plain->decimals, plain->supply_max, 0};
     const int code =
-        parse_controls(cli, vt_cli_text(cli, "controls"), &p.controls);
+        vt_cli_parse_controls(cli, vt_cli_text(cli, "controls"), &p.controls);
 
     return code != 0 ? code
                      : vt_cli_send(cli, VT_TX_ASSET_REGISTER_CONTROLLED, &p);
@@ -92,7 +93,7 @@ static int vt_cmd_asset_register(struct vt_cli *cli)
     struct vt_cli_asset asset = {.decimals =
                                      (uint32_t)vt_cli_u64(cli, "decimals")};
     struct vt_tx_asset_register reg = {.decimals = (uint8_t)asset.decimals};
-    int code = check_symbol(cli, symbol);
+    int code = vt_cli_check_symbol(cli, symbol);
 
     name = name[0] == '\0' ? symbol : name;
     if (code == 0 && strlen(name) > VT_ASSET_NAME_MAX) {

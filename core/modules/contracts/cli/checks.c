@@ -33,9 +33,16 @@ static int find_name(void *ctx, const char *name, struct vt_address *out)
            t->target->ops->find_account(t->target, name, out);
 }
 
+static const struct vt_hash *find_symbol(void *ctx, const char *symbol)
+{
+    const struct vt_cli_asset *asset = vt_tester_own_asset(ctx, symbol);
+
+    return asset == NULL ? NULL : &asset->id;
+}
+
 struct vt_word_reader vt_tester_reader(struct vt_tester *t)
 {
-    return (struct vt_word_reader){find_name, t, 1};
+    return (struct vt_word_reader){find_name, t, 1, find_symbol};
 }
 
 int vt_tester_address(struct vt_tester *t, const char *word,
@@ -347,7 +354,7 @@ static int check_balance(struct vt_tester *t, const struct vt_step *step)
     struct vt_amount amount;
 
     if (vt_tester_address(t, step->words[0], &owner) != 0 ||
-        ops->find_asset(t->target, step->option[VT_STEP_ASSET], &asset) != 0 ||
+        vt_tester_asset(t, step->option[VT_STEP_ASSET], &asset) != 0 ||
         ops->balance(t->target, &owner, &asset, &amount) != 0) {
         return t->target->cli->exit_code;
     }

@@ -73,8 +73,10 @@ static int find_asset(struct vt_target *t, const char *name,
             return 0;
         }
     }
-    return vt_cli_bad_input(
-        t->cli, "the test chain has the assets BVC and BVG, not '%.40s'", name);
+    return vt_cli_bad_input(t->cli,
+                            "the test chain has the assets BVC and BVG; "
+                            "register '%.40s' with the step `asset`",
+                            name);
 }
 
 /* ---- outcomes ------------------------------------------------------------ */

@@ -37,7 +37,7 @@ static int find_name(void *t, const char *name, struct vt_address *out)
 
 struct vt_word_reader vt_remote_reader(struct vt_target *t)
 {
-    return (struct vt_word_reader){find_name, t, 0};
+    return (struct vt_word_reader){find_name, t, 0, NULL};
 }
 
 int vt_remote_address(struct vt_target *t, const char *word,

@@ -17,6 +17,7 @@
 #define MAY_FAIL 0x100u
 #define MAY_RETURN 0x200u
 #define MUST_RETURN (0x400u | MAY_RETURN)
+#define ACTS (OPTION(AS) | MAY_FAIL)
 #define RUNS (SENDS | MAY_FAIL | MAY_RETURN)
 #define ANY VT_STEP_WORDS_MAX
 
@@ -31,11 +32,10 @@ static const struct form {
                          RUNS | OPTION(FROM) | OPTION(RUN_MIGRATE)},
     [VT_VERB_CALL] = {"call", "NAME METHOD [ARG...]", 2, ANY, RUNS},
     [VT_VERB_ASK] = {"ask", "NAME METHOD [ARG...]", 2, ANY, RUNS | OPTION(ALL)},
-    [VT_VERB_PAUSE] = {"pause", "NAME", 1, 1, OPTION(AS) | MAY_FAIL},
-    [VT_VERB_RESUME] = {"resume", "NAME", 1, 1, OPTION(AS) | MAY_FAIL},
-    [VT_VERB_RETIRE] = {"retire", "NAME", 1, 1, OPTION(AS) | MAY_FAIL},
-    [VT_VERB_SEND] = {"send", "NAME AMOUNT", 2, 2,
-                      OPTION(AS) | OPTION(ASSET) | MAY_FAIL},
+    [VT_VERB_PAUSE] = {"pause", "NAME", 1, 1, ACTS},
+    [VT_VERB_RESUME] = {"resume", "NAME", 1, 1, ACTS},
+    [VT_VERB_RETIRE] = {"retire", "NAME", 1, 1, ACTS},
+    [VT_VERB_SEND] = {"send", "NAME AMOUNT", 2, 2, ACTS | OPTION(ASSET)},
     [VT_VERB_EVENT] = {"event", "EVENT [FIELD...]", 1, ANY, 0},
     [VT_VERB_EVENTS] = {"events", "=> COUNT", 0, 0, MUST_RETURN},
     [VT_VERB_LOG] = {"log", "TEXT", 1, ANY, 0},
@@ -44,7 +44,11 @@ static const struct form {
     [VT_VERB_BALANCE] = {"balance", "NAME => AMOUNT", 1, 1,
                          OPTION(ASSET) | MUST_RETURN},
     [VT_VERB_WAIT] = {"wait", "TIME", 1, 1, MAY_FAIL},
-    [VT_VERB_ROLES] = {"roles", "NAME [ROLE...]", 1, ANY, 0}};
+    [VT_VERB_ROLES] = {"roles", "NAME [ROLE...]", 1, ANY, 0},
+    [VT_VERB_ASSET] = {"asset", "SYMBOL [CONTROLS]", 1, 2, ACTS},
+    [VT_VERB_ISSUE] = {"issue", "ASSET NAME AMOUNT", 3, 3, ACTS},
+    [VT_VERB_CONTROL] = {"control", "ASSET ACT [NAME]", 2, 3, ACTS},
+    [VT_VERB_CLAWBACK] = {"clawback", "ASSET NAME AMOUNT", 3, 3, ACTS}};
 
 static const char *const option_names[VT_STEP_OPTIONS] = {
     "--as", "--from", "--value", "--asset", "--gas", "--all", "--run-migrate"};
@@ -247,7 +251,8 @@ static vt_status read_step(struct line *l, struct vt_step *step)
             l->err, VT_E_INVALID,
             "unknown step '%.40s'; the steps are test, deploy, "
             "upgrade, call, ask, pause, resume, retire, send, "
-            "event, events, log, storage, balance, wait and roles",
+            "event, events, log, storage, balance, wait, roles, asset, "
+            "issue, control and clawback",
             keep(l, l->word[0]));
     }
     step->verb = (enum vt_verb)verb;

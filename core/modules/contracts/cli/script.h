@@ -27,6 +27,10 @@ enum vt_verb {
     VT_VERB_BALANCE,
     VT_VERB_WAIT,
     VT_VERB_ROLES,
+    VT_VERB_ASSET,
+    VT_VERB_ISSUE,
+    VT_VERB_CONTROL,
+    VT_VERB_CLAWBACK,
     VT_VERBS
 };
 

@@ -23,6 +23,7 @@ struct server {
 
 static int act(struct server *s, const struct vt_step *step);
 static int deploy(struct server *s, const struct vt_step *step);
+static int register_asset(struct server *s, const struct vt_step *step);
 static int tell_address(struct server *s, const struct vt_step *step);
 static int tell_balance(struct server *s, const struct vt_step *step);
 static int tell_events(struct server *s, const struct vt_step *step);
@@ -46,6 +47,10 @@ static const struct request {
                 {"send", VT_VERB_SEND, 2, 2, 2, act},
                 {"wait", VT_VERB_WAIT, 1, 1, 1, act},
                 {"roles", VT_VERB_ROLES, 1, ANY, ANY, act},
+                {"asset", VT_VERB_ASSET, 1, 2, 2, register_asset},
+                {"issue", VT_VERB_ISSUE, 3, 3, 3, act},
+                {"control", VT_VERB_CONTROL, 2, 3, 3, act},
+                {"clawback", VT_VERB_CLAWBACK, 3, 3, 3, act},
                 {"address", VT_VERBS, 1, 1, 1, tell_address},
                 {"balance", VT_VERBS, 1, 1, 1, tell_balance},
                 {"events", VT_VERBS, 0, 0, 0, tell_events},
@@ -93,6 +98,16 @@ static int deploy(struct server *s, const struct vt_step *step)
     return code;
 }
 
+static int register_asset(struct server *s, const struct vt_step *step)
+{
+    const struct vt_word_reader reader = vt_tester_reader(s->tester);
+    const int code = act(s, step);
+
+    vt_word_to_json(&reader, &vt_plain_types[VT_TYPE_ASSET], step->words[0],
+                    &s->result);
+    return code;
+}
+
 static int tell_address(struct server *s, const struct vt_step *step)
 {
     const struct vt_word_reader reader = vt_tester_reader(s->tester);
@@ -113,8 +128,7 @@ static int tell_balance(struct server *s, const struct vt_step *step)
     char text[64];
 
     if (vt_tester_address(s->tester, step->words[0], &owner) != 0 ||
-        chain->ops->find_asset(chain, step->option[VT_STEP_ASSET], &asset) !=
-            0 ||
+        vt_tester_asset(s->tester, step->option[VT_STEP_ASSET], &asset) != 0 ||
         chain->ops->balance(chain, &owner, &asset, &amount) != 0) {
         return s->cli->exit_code;
     }

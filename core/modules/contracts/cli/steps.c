@@ -25,7 +25,7 @@ int vt_tester_begin(struct vt_tester *t, const char *file)
     vt_buf_init(&t->expected, VT_TEST_TEXT_MAX);
     vt_buf_init(&t->got, VT_TEST_TEXT_MAX);
     t->file = file;
-    t->contract_count = 0;
+    t->contract_count = t->asset_count = 0;
     return t->target->ops->reset == NULL ? 0 : t->target->ops->reset(t->target);
 }
 
@@ -82,8 +82,8 @@ static const char *sender_of(const struct vt_step *step)
                                             : "alice";
 }
 
-static int find_sender(struct vt_tester *t, const struct vt_step *step,
-                       struct vt_address *out)
+int vt_tester_sender(struct vt_tester *t, const struct vt_step *step,
+                     struct vt_address *out)
 {
     return t->target->ops->find_account(t->target, sender_of(step), out)
                ? 0
@@ -96,8 +96,7 @@ static int read_amount(struct vt_tester *t, const struct vt_step *step,
                        struct vt_amount *out)
 {
     struct vt_cli_asset asset;
-    const int code = t->target->ops->find_asset(
-        t->target, step->option[VT_STEP_ASSET], &asset);
+    const int code = vt_tester_asset(t, step->option[VT_STEP_ASSET], &asset);
 
     if (code != 0) {
         return code;
@@ -220,7 +219,7 @@ static int invoke(struct vt_tester *t, const struct vt_step *step,
     struct vt_json *outcome = NULL;
     int code;
 
-    if (find_sender(t, step, &call.caller) != 0 ||
+    if (vt_tester_sender(t, step, &call.caller) != 0 ||
         read_gas(t, step->option[VT_STEP_GAS], &call.gas) != 0 ||
         read_amount(t, step, step->option[VT_STEP_VALUE], &call.payload.asset,
                     &call.payload.amount) != 0) {
@@ -259,7 +258,7 @@ static const struct vt_cli_package *upload(struct vt_tester *t,
     const struct vt_cli_package *package = NULL;
     struct vt_address sender;
 
-    return find_sender(t, step, &sender) == 0 &&
+    return vt_tester_sender(t, step, &sender) == 0 &&
                    find_package(t, step, &package) == 0 &&
                    t->target->ops->upload(t->target, sender_of(step),
                                           package) == 0
@@ -313,25 +312,24 @@ static int upgrade(struct vt_tester *t, const struct vt_step *step,
                                         .contract = contract->address});
 }
 
-/* Frees the payload. */
-static int send(struct vt_tester *t, const struct vt_step *step, uint16_t kind,
-                struct vt_buf *payload)
+int vt_tester_send(struct vt_tester *t, const struct vt_step *step,
+                   uint16_t kind, const void *record)
 {
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_json *outcome = NULL;
     struct vt_address sender;
-    int code = find_sender(t, step, &sender);
+    int code = vt_tester_sender(t, step, &sender);
 
+    (void)vt_record_encode(vt_tx_type_find(kind)->record, record, &payload);
     if (code == 0) {
         code = t->target->ops->send(t->target, sender_of(step), kind,
-                                    vt_buf_view(payload), &outcome);
+                                    vt_buf_view(&payload), &outcome);
     }
-    vt_buf_fini(payload);
     return conclude(t, step, code, NULL, outcome);
 }
 
 static int act_on_contract(struct vt_tester *t, const struct vt_step *step)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_test_contract *contract = NULL;
     struct vt_tx_manage manage = {
         .act = step->verb == VT_VERB_PAUSE    ? VT_MANAGE_PAUSE
@@ -348,13 +346,11 @@ static int act_on_contract(struct vt_tester *t, const struct vt_step *step)
                                             .contract = contract->address});
     }
     manage.contract = contract->address;
-    (void)vt_tx_manage_encode(&manage, &payload);
-    return send(t, step, VT_TX_MANAGE, &payload);
+    return vt_tester_send(t, step, VT_TX_MANAGE, &manage);
 }
 
 static int pay(struct vt_tester *t, const struct vt_step *step)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_transfer transfer = {.amount = {0, 0}};
 
     if (vt_tester_address(t, step->words[0], &transfer.to) != 0 ||
@@ -362,8 +358,7 @@ static int pay(struct vt_tester *t, const struct vt_step *step)
                     &transfer.amount) != 0) {
         return t->target->cli->exit_code;
     }
-    (void)vt_tx_transfer_encode(&transfer, &payload);
-    return send(t, step, VT_TX_TRANSFER, &payload);
+    return vt_tester_send(t, step, VT_TX_TRANSFER, &transfer);
 }
 
 static int let_time_pass(struct vt_tester *t, const struct vt_step *step)
@@ -424,6 +419,11 @@ int vt_tester_step(struct vt_tester *t, const struct vt_step *step)
         return let_time_pass(t, step);
     case VT_VERB_ROLES:
         return grant(t, step);
+    case VT_VERB_ASSET:
+    case VT_VERB_ISSUE:
+    case VT_VERB_CONTROL:
+    case VT_VERB_CLAWBACK:
+        return vt_asset_step(t, step);
     default:
         return vt_check_step(t, step);
     }

@@ -10,6 +10,7 @@
 #include "modules/contracts/cli/values.h"
 
 #define VT_TEST_CONTRACTS_MAX 32u
+#define VT_TEST_ASSETS_MAX 16u
 #define VT_TEST_PACKAGES_MAX 64u /* of all files together */
 #define VT_TEST_TEXT_MAX (2 * (size_t)VT_SCRIPT_MAX)
 
@@ -34,6 +35,8 @@ struct vt_tester {
     const char *file;
     struct vt_test_contract contracts[VT_TEST_CONTRACTS_MAX];
     size_t contract_count;
+    struct vt_cli_asset assets[VT_TEST_ASSETS_MAX]; /* that it has registered */
+    size_t asset_count;
     struct vt_json *last_tx, *last_run; /* outcomes, or NULL */
 
     /* The last step. After a mismatch, `got` is not empty. */
@@ -70,5 +73,18 @@ int vt_check_outcome(struct vt_tester *t, const struct vt_step *step,
 /* Runs one of the steps that only look: event, events, log, storage, balance.
  */
 int vt_check_step(struct vt_tester *t, const struct vt_step *step);
+int vt_tester_sender(struct vt_tester *t, const struct vt_step *step,
+                     struct vt_address *out);
+/* Sends a transaction whose payload is this record of its kind, and compares
+ * the outcome with what the step expects. */
+int vt_tester_send(struct vt_tester *t, const struct vt_step *step,
+                   uint16_t kind, const void *record);
+/* Returns NULL unless the current test has registered this symbol. */
+const struct vt_cli_asset *vt_tester_own_asset(const struct vt_tester *t,
+                                               const char *symbol);
+/* Finds such an asset or one of the chain. A NULL name means the default. */
+int vt_tester_asset(struct vt_tester *t, const char *name,
+                    struct vt_cli_asset *out);
+int vt_asset_step(struct vt_tester *t, const struct vt_step *step);
 
 #endif

@@ -43,8 +43,24 @@ static void put_string(const char *text, struct vt_buf *out)
     (void)vt_buf_put_u8(out, '"');
 }
 
-/* Returns 0 and writes nothing if the text is not a name. */
-static int put_named(const struct vt_word_reader *reader, struct vt_view text,
+static int put_asset(const struct vt_word_reader *reader, const char *symbol,
+                     struct vt_buf *out)
+{
+    const struct vt_hash *id = reader->find_asset == NULL
+                                   ? NULL
+                                   : reader->find_asset(reader->ctx, symbol);
+    char hex[2 * VT_HASH_LEN + 1];
+
+    if (id != NULL) {
+        vt_hex_encode(id->b, VT_HASH_LEN, hex);
+        put_string(hex, out);
+    }
+    return id != NULL;
+}
+
+/* Returns 0 and writes nothing unless the text names a value of this type. */
+static int put_named(const struct vt_word_reader *reader,
+                     const struct vt_type *type, struct vt_view text,
                      struct vt_buf *out)
 {
     char name[NAME_MAX_BYTES + 1];
@@ -52,8 +68,11 @@ static int put_named(const struct vt_word_reader *reader, struct vt_view text,
     struct vt_address address;
 
     (void)snprintf(name, sizeof name, "%.*s", VT_VIEW_ARGS(text));
+    if (is_kind(type, VT_TYPE_ASSET)) {
+        return put_asset(reader, name, out);
+    }
     /* An address always means itself, even if a key has it as its name. */
-    if (text.len > NAME_MAX_BYTES ||
+    if (!is_kind(type, VT_TYPE_ADDRESS) || text.len > NAME_MAX_BYTES ||
         vt_address_parse(name, &address, NULL) == VT_OK ||
         (vt_address_read(name, &address, NULL) != VT_OK &&
          !reader->find(reader->ctx, name, &address))) {
@@ -89,7 +108,8 @@ static struct vt_view string_at(const char *text)
     return vt_view_of(text + 1, len - 1);
 }
 
-/* Copies JSON, and replaces names where the type expects an address. */
+/* Copies JSON, and replaces names where the type expects an address or asset.
+ */
 static void put_json(const struct vt_word_reader *reader,
                      const struct vt_type *type, const char *text,
                      struct vt_buf *out)
@@ -104,8 +124,7 @@ static void put_json(const struct vt_word_reader *reader,
             len = content.len + 1 + (text[content.len + 1] == '"');
             if (text[len + strspn(text + len, " \t\r\n")] == ':') {
                 type = field_type(open[depth], content);
-            } else if (is_kind(type, VT_TYPE_ADDRESS) &&
-                       put_named(reader, content, out)) {
+            } else if (put_named(reader, type, content, out)) {
                 continue;
             }
         } else if ((*text == '[' || *text == '{') &&
@@ -182,8 +201,7 @@ void vt_word_to_json(const struct vt_word_reader *reader,
 
     if (is_null || is_bool || is_json) {
         put_json(reader, inner, word, out);
-    } else if (!is_kind(inner, VT_TYPE_ADDRESS) ||
-               !put_named(reader, vt_view_str(word), out)) {
+    } else if (!put_named(reader, inner, vt_view_str(word), out)) {
         put_string(word, out); /* Every kind of number accepts a string. */
     }
 }

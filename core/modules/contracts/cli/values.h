@@ -20,6 +20,8 @@ struct vt_word_reader {
     void *ctx;
     /* A string may be in JSON's quotes. A shell has removed quotes already. */
     int has_quotes;
+    /* NULL, or returns the id that a symbol stands for, if there is one. */
+    const struct vt_hash *(*find_asset)(void *ctx, const char *symbol);
 };
 
 /* A NULL type stands for a value that the interface does not expect. */

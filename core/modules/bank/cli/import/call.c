@@ -21,7 +21,7 @@ static int find_no_key(void *ctx, const char *name, struct vt_address *out)
     return 0;
 }
 
-static const struct vt_word_reader reader = {find_no_key, NULL, 0};
+static const struct vt_word_reader reader = {.find = find_no_key};
 
 static int is_number(enum vt_type_kind kind)
 {
