@@ -21,7 +21,11 @@ const maxDepth = 32
 type role int
 
 const (
+	// asValue is the form in storage. It has all fields and ignores their tags, so
+	// that no change of a tag affects stored data.
 	asValue role = iota
+	// asMessage is the form in arguments, results and the fields of events.
+	asMessage
 	asKey
 	asEvent
 )
@@ -98,9 +102,12 @@ func (g *generator) declare(c codec, value string) codec {
 }
 
 // value returns the codec of a type, or blames the line at for using it.
-func (g *generator) value(t types.Type, at token.Pos) codec {
+func (g *generator) value(t types.Type, r role, at token.Pos) codec {
 	t = types.Unalias(t)
-	if c, ok := g.find(t, asValue); ok {
+	if !g.includes(t, g.hasTags) && !g.includes(t, isTime) {
+		r = asValue
+	}
+	if c, ok := g.find(t, r); ok {
 		return c
 	}
 	if named, ok := t.(*types.Named); ok && named.Obj().Pkg() != nil && !g.reaches(named.Obj()) {
@@ -116,6 +123,9 @@ func (g *generator) value(t types.Type, at token.Pos) codec {
 			return g.declare(codec{goType: t, name: strings.ToLower(name), isKey: true}, value)
 		}
 	}
+	if g.isText(t) {
+		return g.text(t, r)
+	}
 	switch u := t.Underlying().(type) {
 	case *types.Basic:
 		if c, ok := g.enum(t, at); ok {
@@ -124,17 +134,17 @@ func (g *generator) value(t types.Type, at token.Pos) codec {
 		return g.basic(t, u, at)
 	case *types.Pointer:
 		if t == u {
-			return g.pointer(u, at)
+			return g.pointer(u, r, at)
 		}
 	case *types.Slice:
 		if types.Identical(u.Elem(), types.Typ[types.Byte]) {
 			return g.declare(codec{goType: t, name: "bytes", isKey: true}, "_vtwire.Bytes["+g.spell(t)+"]()")
 		}
-		item := g.value(u.Elem(), at)
+		item := g.value(u.Elem(), r, at)
 		value := fmt.Sprintf("_vtwire.List[%s](&%s)", g.spell(t), item.variable)
-		return g.declare(codec{goType: t, name: item.name + "[]"}, value)
+		return g.declare(codec{goType: t, role: r, name: item.name + "[]"}, value)
 	case *types.Struct:
-		return g.record(t, u, at)
+		return g.record(t, u, r, at)
 	}
 	g.fail(at, "the type %s cannot be used on the chain; use a slice, a struct or a basic type", g.show(t))
 	return codec{}
@@ -161,15 +171,28 @@ func (g *generator) basic(t types.Type, u *types.Basic, at token.Pos) codec {
 	return g.declare(codec{goType: t, name: name, isKey: name != "decimal"}, value)
 }
 
-func (g *generator) pointer(t *types.Pointer, at token.Pos) codec {
+// text returns the codec of a type that has a text marshaler. Only arrays, such as
+// UUIDs, can be keys: the texts of times and numbers do not sort by value.
+func (g *generator) text(t types.Type, r role) codec {
+	c := codec{goType: t, role: r, name: "string", isKey: isArray(t)}
+	if t.(*types.Named).Obj().Name() == "Decimal" {
+		c.name, c.isKey = "decimal", false
+	}
+	if isTime(t) && r == asValue {
+		return g.declare(c, g.qualifier(types.NewPackage("vtchain/wire/zoned", "zoned"))+".Codec")
+	}
+	return g.declare(c, "_vtwire.Text["+g.spell(t)+"]()")
+}
+
+func (g *generator) pointer(t *types.Pointer, r role, at token.Pos) codec {
 	if isNamed(t.Elem(), "math/big", "Int") {
 		return g.declare(codec{goType: t, name: "bigint"}, "_vtwire.BigInt["+g.spell(t.Elem())+"]()")
 	}
-	item := g.value(t.Elem(), at)
+	item := g.value(t.Elem(), r, at)
 	if strings.HasSuffix(item.name, "?") {
 		g.fail(at, "the type %s is optional twice; remove a *", g.show(t))
 	}
-	return g.declare(codec{goType: t, name: item.name + "?"}, "_vtwire.Optional(&"+item.variable+")")
+	return g.declare(codec{goType: t, role: r, name: item.name + "?"}, "_vtwire.Optional(&"+item.variable+")")
 }
 
 // isOwn reports whether the package is part of the contract's module.
@@ -219,44 +242,69 @@ type field struct {
 func (g *generator) structName(t types.Type, at token.Pos) string {
 	named, ok := t.(*types.Named)
 	if !ok || !g.isOwn(named.Obj().Pkg()) || named.TypeArgs() != nil || !g.reaches(named.Obj()) {
-		g.fail(at, "the type %s cannot be used on the chain; declare a struct at the top level of this module, without type parameters", g.show(t))
+		g.fail(at, "the type %s cannot be used on the chain; declare a struct at the top level of this module, without type parameters, or use a type with MarshalText and UnmarshalText", g.show(t))
 	}
 	return named.Obj().Name()
 }
 
-func (g *generator) fields(s *types.Struct, at token.Pos) (fields []field, entries []entry) {
+func (g *generator) fields(s *types.Struct, r role, at token.Pos) (fields []field, entries []entry) {
 	entries = []entry{}
-	for f := range s.Fields() {
+	for i := range s.NumFields() {
+		f, name := s.Field(i), taggedName(s, i)
+		if r == asValue {
+			name = camelCase(f.Name())
+		} else if name == "-" {
+			continue
+		} else if !validName.MatchString(name) && name != camelCase(f.Name()) {
+			g.fail(f.Pos(), "the tag's %q is no name for the chain, which takes letters, digits and underscores; add a tag such as `vt:%q`", name, camelCase(f.Name()))
+		}
 		if f.Name() == "_" || !f.Exported() && f.Pkg() != g.pkg {
 			g.fail(at, "the field %s is out of reach; export it", f.Name())
 		}
-		c := g.value(f.Type(), f.Pos())
-		fields = append(fields, field{"_vtit." + f.Name(), c})
-		g.add(&entries, entry{Name: camelCase(f.Name()), Type: c.name}, f.Pos())
+		c := g.value(f.Type(), r, f.Pos())
+		fields = append(fields, field{"." + f.Name(), c})
+		g.add(&entries, entry{Name: name, Type: c.name}, f.Pos())
 	}
 	return fields, entries
 }
 
 // record reads fields by name, because another contract or an earlier version
 // of this one may have written more or fewer of them.
-func (g *generator) record(t types.Type, s *types.Struct, at token.Pos) codec {
+func (g *generator) record(t types.Type, s *types.Struct, r role, at token.Pos) codec {
+	name := g.structName(t, at)
+	if r == asMessage && g.includes(t, g.hasTags) {
+		name += "JSON"
+	}
+	isDescribed := slices.ContainsFunc(g.codecs, func(c codec) bool {
+		return c.name == name && c.role != asEvent && types.Identical(c.goType, t)
+	})
 	// It is declared before its fields, which may refer to it.
-	c := g.declare(codec{goType: t, name: g.structName(t, at)}, "")
-	fields, entries := g.fields(s, at)
-	g.add(&g.description.Types, entry{Name: c.name, Fields: entries}, at)
+	c := g.declare(codec{goType: t, role: r, name: name}, "")
+	fields, entries := g.fields(s, r, at)
+	if !isDescribed {
+		g.add(&g.description.Types, entry{Name: name, Fields: entries}, at)
+	}
 
 	g.write("%s.Read = func() (_vtit %s) {", c.variable, g.spell(t))
 	g.write("for _vtwire.Open('{'); _vtwire.More('}'); { switch _vtwire.ReadString() {")
 	for i, f := range fields {
-		g.write("case %q: %s = %s.Read()", entries[i].Name, f.selector, f.variable)
+		g.write("case %q: _vtit%s = %s.Read()", entries[i].Name, f.selector, f.variable)
 	}
 	g.write("default: _vtwire.Skip() } }; return }")
 
 	g.write("%s.Write = func(_vtit %s) { _vtwire.WriteRaw(`{`)", c.variable, g.spell(t))
 	for i, f := range fields {
-		g.write("_vtwire.WriteRaw(`%q:`); %s.Write(%s)", entries[i].Name, f.variable, f.selector)
+		g.write("_vtwire.WriteRaw(`%q:`); %s.Write(_vtit%s)", entries[i].Name, f.variable, f.selector)
 	}
 	g.write("_vtwire.Close('}') }")
+
+	if r == asValue && g.isShared(t) {
+		g.write("%s.Update = func(_vtold *%[2]s, _vtit %[2]s) {", c.variable, g.spell(t))
+		for _, f := range fields {
+			g.write("%s.Assign(&_vtold%[2]s, _vtit%[2]s)", f.variable, f.selector)
+		}
+		g.write("}")
+	}
 	return c
 }
 
@@ -266,12 +314,12 @@ func (g *generator) key(t types.Type, at token.Pos) codec {
 		return c
 	}
 	s, ok := t.Underlying().(*types.Struct)
-	if !ok || isNamed(t, sdk, "Address") || isNamed(t, sdk, "Amount") {
-		c := g.value(t, at)
+	if !ok || isNamed(t, sdk, "Address") || isNamed(t, sdk, "Amount") || g.isText(t) {
+		c := g.value(t, asValue, at)
 		c.parts = []string{g.keyPart(c, at)}
 		return c
 	}
-	fields, _ := g.fields(s, at)
+	fields, _ := g.fields(s, asValue, at)
 	if len(fields) < 1 || len(fields) > 4 {
 		g.fail(at, "a key has one to four parts, but %s has %d fields", g.show(t), len(fields))
 	}
@@ -282,11 +330,11 @@ func (g *generator) key(t types.Type, at token.Pos) codec {
 	c = g.declare(c, "")
 	g.write("%s.Read = func() (_vtit %s) {", c.variable, g.spell(t))
 	for _, f := range fields {
-		g.write("%s = %s.Read()", f.selector, f.variable)
+		g.write("_vtit%s = %s.Read()", f.selector, f.variable)
 	}
 	g.write("return }\n%s.WriteParts = func(_vtit %s, _vtcount int) {", c.variable, g.spell(t))
 	for i, f := range fields {
-		g.write("if _vtcount > %d { %s.Write(%s) }", i, f.variable, f.selector)
+		g.write("if _vtcount > %d { %s.Write(_vtit%s) }", i, f.variable, f.selector)
 	}
 	g.write("}\n%[1]s.Write = func(_vtit %[2]s) { %[1]s.WriteParts(_vtit, 4) }", c.variable, g.spell(t))
 	return c
@@ -294,7 +342,7 @@ func (g *generator) key(t types.Type, at token.Pos) codec {
 
 func (g *generator) keyPart(c codec, at token.Pos) string {
 	if !c.isKey {
-		g.fail(at, "a part of a key is a bool, an integer, an amount, a string, bytes, an address, an asset or an enum, but not %s", g.show(c.goType))
+		g.fail(at, "a part of a key or an index is a bool, an integer, an amount, a string, bytes, an address, an asset or an enum, but not %s", g.show(c.goType))
 	}
 	return c.name
 }
@@ -310,11 +358,11 @@ func (g *generator) event(t types.Type, at token.Pos) {
 		g.fail(at, "an event is a struct, but not %s", g.show(t))
 	}
 	c := g.declare(codec{goType: t, role: asEvent, name: g.structName(t, at)}, "")
-	fields, entries := g.fields(s, at)
+	fields, entries := g.fields(s, asMessage, at)
 	g.add(&g.description.Events, entry{Name: c.name, Fields: entries}, at)
 	g.write("%s.Write = func(_vtit %s) { _vtwire.WriteQuoted(%q)", c.variable, g.spell(t), c.name)
 	for _, f := range fields {
-		g.write("%s.Write(%s)", f.variable, f.selector)
+		g.write("%s.Write(_vtit%s)", f.variable, f.selector)
 	}
 	g.write("}\n_vtwire.Events = append(_vtwire.Events, &%s)", c.variable)
 }

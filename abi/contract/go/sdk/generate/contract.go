@@ -10,9 +10,13 @@ import (
 	"go/token"
 	"go/types"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 )
+
+// converter matches the name of a method that converts stored values.
+var converter = regexp.MustCompile(`(?i)^Migrate.+V_*[0-9]+$`)
 
 // directives returns the words after "//vt:" in a comment, and marks them as used.
 func (g *generator) directives(comment *ast.CommentGroup) (words []string) {
@@ -108,11 +112,9 @@ func (g *generator) storage(field *types.Var) {
 		g.fail(at, "the field %s would be lost after each call; make it a vt.Cell or a vt.Map", field.Name())
 	}
 	arguments := types.Unalias(field.Type()).(*types.Named).TypeArgs()
-	value := g.value(arguments.At(arguments.Len()-1), at)
-	if strings.HasSuffix(value.name, "?") {
-		g.fail(at, "a stored value cannot be a pointer; Lookup tells whether it is present")
-	}
-	e, codecs := entry{Name: camelCase(field.Name()), Value: value.name}, "&"+value.variable
+	value := g.value(arguments.At(arguments.Len()-1), asValue, at)
+	// A stored pointer is never nil, so it has the form of what it points to.
+	e, codecs := entry{Name: camelCase(field.Name()), Value: strings.TrimSuffix(value.name, "?")}, "&"+value.variable
 	if isMap {
 		key := g.key(arguments.At(0), at)
 		e.Key, codecs = key.parts, "&"+key.variable+", "+codecs
@@ -150,17 +152,27 @@ func (g *generator) index(contract *types.Struct, i int) {
 		g.fail(field.Pos(), "the contract has no Map %s with the key and the value of this Index", words[1])
 	}
 	x := index{Name: camelCase(field.Name()), Unique: words[0] == "unique"}
+	value := types.Unalias(arguments[1])
+	isShared := isReference(value)
+	checkPart := func(t types.Type) {
+		g.keyPart(g.value(pointee(types.Unalias(t)), asValue, field.Pos()), field.Pos())
+		isShared = isShared || g.isShared(t)
+	}
+	if len(words) == 2 {
+		checkPart(value)
+	}
 	for _, name := range words[2:] {
-		if fieldOf(arguments[1], name) == nil {
-			g.fail(field.Pos(), "%s has no field %s", g.show(arguments[1]), name)
+		part := fieldOf(pointee(value), name)
+		if part == nil {
+			g.fail(field.Pos(), "%s has no field %s", g.show(value), name)
 		}
+		checkPart(part.Type())
 		x.Fields = append(x.Fields, camelCase(name))
 	}
 	storage := g.description.Storage
 	e := &storage[slices.IndexFunc(storage, func(e entry) bool { return e.Name == camelCase(words[1]) })]
 	e.Indexes = append(e.Indexes, x)
-	g.indexed[field.Name()] = words[1]
-	g.write("_vtcontract.%s.Bind(%q, &_vtcontract.%s)", field.Name(), x.Name, words[1])
+	g.write("_vtcontract.%s.Bind(%q, &_vtcontract.%s, %t)", field.Name(), x.Name, words[1], isShared)
 }
 
 func (g *generator) method(function *ast.FuncDecl, signature *types.Signature) {
@@ -174,9 +186,19 @@ func (g *generator) method(function *ast.FuncDecl, signature *types.Signature) {
 		*flags[word] = true
 	}
 	g.isView[function] = e.View
+	if e.Reentrant {
+		g.write("_vtwire.CallsBackRead = true")
+	}
+	if e.Reentrant && !e.View {
+		g.write("_vtwire.CallsBackWrite = true")
+	}
+	r := asMessage
+	if e.Internal && converter.MatchString(function.Name.Name) {
+		r = asValue
+	}
 	var arguments []string
 	for parameter := range signature.Params().Variables() {
-		c := g.value(parameter.Type(), parameter.Pos())
+		c := g.value(parameter.Type(), r, parameter.Pos())
 		g.add(&e.Params, entry{Name: camelCase(parameter.Name()), Type: c.name}, parameter.Pos())
 		arguments = append(arguments, c.variable+".Read()")
 	}
@@ -184,14 +206,14 @@ func (g *generator) method(function *ast.FuncDecl, signature *types.Signature) {
 	if signature.Variadic() {
 		call += "..."
 	}
-	body := g.body(call+")", signature.Results(), &e, at)
+	body := g.body(call+")", signature.Results(), r, &e, at)
 	g.add(&g.description.Methods, e, at)
 	g.write("_vtwire.Methods = append(_vtwire.Methods, _vtwire.Method{Name: %q, Place: %q,", e.Name, g.place(at))
 	g.write("Run: func() (_vterr error) { %s; return }})", body)
 }
 
 // body returns the statements that make a call and deliver its results.
-func (g *generator) body(call string, results *types.Tuple, e *entry, at token.Pos) string {
+func (g *generator) body(call string, results *types.Tuple, r role, e *entry, at token.Pos) string {
 	count := results.Len()
 	fails := count > 0 && types.Identical(results.At(count-1).Type(), types.Universe.Lookup("error").Type())
 	switch {
@@ -202,7 +224,7 @@ func (g *generator) body(call string, results *types.Tuple, e *entry, at token.P
 	case count > 2 || count == 2 && !fails:
 		g.fail(at, "a method returns at most one value, and then an error; put several values into a struct")
 	}
-	c := g.value(results.At(0).Type(), at)
+	c := g.value(results.At(0).Type(), r, at)
 	e.Returns = c.name
 	if !fails {
 		return fmt.Sprintf("_vtwire.Finish(&%s, %s)", c.variable, call)
@@ -267,7 +289,7 @@ func (g *generator) call(call *ast.CallExpr) {
 
 // exchange lets calls to other contracts find the codec of a type.
 func (g *generator) exchange(t types.Type, at token.Pos) {
-	line := fmt.Sprintf("_vtwire.Values = append(_vtwire.Values, &%s)", g.value(t, at).variable)
+	line := fmt.Sprintf("_vtwire.Values = append(_vtwire.Values, &%s)", g.value(t, asMessage, at).variable)
 	if !strings.Contains(g.setup.String(), line) {
 		g.write("%s", line)
 	}

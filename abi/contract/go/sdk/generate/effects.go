@@ -10,30 +10,23 @@ import (
 	"go/types"
 	"os"
 	"slices"
-	"strings"
 )
-
-const wayOut = "`stored_values = copies` under [contract] in contract.ini turns this check off."
 
 // effects finds code whose effect would be lost at the end of a call.
 type effects struct {
 	*generator
-	isChecked bool
 	functions []*ast.FuncDecl
 	// named finds functions by name alone, which covers calls through interfaces.
 	named map[string][]*ast.FuncDecl
 	// changes has the variables that a function changes a part of.
-	changes  map[types.Object]bool
-	flows    map[*ast.BlockStmt]*flow
-	refusals []string
-	warnings []string
+	changes   map[types.Object]bool
+	reported  map[string]bool
+	isRefused bool
 }
 
 func (g *generator) checkEffects() {
-	e := &effects{generator: g, isChecked: os.Getenv("VTCHAIN_STORED_VALUES") != "copies"}
-	e.named, e.changes = map[string][]*ast.FuncDecl{}, map[types.Object]bool{}
-	e.flows = map[*ast.BlockStmt]*flow{}
-	g.write("_vtwire.IsChecked = %t", e.isChecked)
+	e := &effects{generator: g, named: map[string][]*ast.FuncDecl{}}
+	e.changes, e.reported = map[types.Object]bool{}, map[string]bool{}
 	for _, file := range g.files {
 		for _, declaration := range file.Decls {
 			if f, ok := declaration.(*ast.FuncDecl); ok && f.Body != nil {
@@ -56,36 +49,28 @@ func (g *generator) checkEffects() {
 			}
 		}
 	}
-	e.checkVariables()
 	for _, f := range e.functions {
-		if e.isChecked && !g.isView[f] {
-			e.checkCopies(f)
+		if isView, isMethod := g.isView[f]; isMethod {
+			e.checkVariables(f)
+			if !isView && !converter.MatchString(f.Name.Name) {
+				e.checkCopies(f)
+			}
 		}
 	}
-	if len(e.refusals) > 0 {
-		exit(strings.Join(e.refusals, "\n"))
+	if e.isRefused {
+		os.Exit(1)
 	}
 }
 
-func (e *effects) refuse(at token.Pos, format string, arguments ...any) {
-	if line := e.place(at) + ": " + fmt.Sprintf(format, arguments...); !slices.Contains(e.refusals, line) {
-		e.refusals = append(e.refusals, line)
+// report prints an error or a warning, once.
+func (e *effects) report(isError bool, at token.Pos, text string) {
+	out := os.Stderr
+	if !isError {
+		out, text = os.Stdout, "warning: "+text
 	}
-}
-
-func (e *effects) warn(at token.Pos, text string) {
-	if line := e.place(at) + ": warning: " + text; !slices.Contains(e.warnings, line) {
-		e.warnings = append(e.warnings, line)
-		fmt.Println(line)
-	}
-}
-
-// object refuses a statement, or only warns under `stored_values = copies`.
-func (e *effects) object(at token.Pos, text string) {
-	if e.isChecked {
-		e.refuse(at, "%s", text)
-	} else {
-		e.warn(at, text)
+	if line := e.place(at) + ": " + text; !e.reported[line] {
+		e.reported[line], e.isRefused = true, e.isRefused || isError
+		fmt.Fprintln(out, line)
 	}
 }
 
@@ -199,72 +184,17 @@ var inPlace = []string{
 	"sort.Ints", "sort.Slice", "sort.SliceStable", "sort.Strings",
 }
 
-// variable returns the package variable that x is a part of, or nil.
-func (e *effects) variable(x ast.Expr) types.Object {
-	id, _ := base(x).(*ast.Ident)
-	if v, ok := e.info.Uses[id].(*types.Var); ok && v.Parent() == e.pkg.Scope() {
-		return v
-	}
-	return nil
-}
-
-// mayChange returns the package variables that a node changes or lends.
-func (e *effects) mayChange(node ast.Node) (variables []types.Object) {
-	targets := slices.Clone(assigned(node))
-	switch node := node.(type) {
-	case *ast.UnaryExpr:
-		if node.Op == token.AND {
-			targets = append(targets, node.X)
-		}
-	case *ast.CallExpr:
-		if _, receiver := e.callee(node); receiver != nil {
-			targets = append(targets, receiver)
-		}
-		targets = append(targets, e.changed(node)...)
-	}
-	for _, target := range targets {
-		variables = append(variables, e.variable(target))
-	}
-	return variables
-}
-
-// checkVariables refuses a package variable that one method changes for another
-// to read. Any other change may be meant for one call, and gets a warning.
-func (e *effects) checkVariables() {
-	var order []types.Object
-	changedAt := map[types.Object]token.Pos{}
-	methods := slices.DeleteFunc(slices.Clone(e.functions), func(f *ast.FuncDecl) bool { return !e.isMethod(f) })
-	mayChange := make([]map[types.Object]bool, len(methods))
-	for i, method := range methods {
-		mayChange[i] = map[types.Object]bool{}
-		for _, node := range e.reach(method.Body) {
-			for _, v := range e.mayChange(node) {
-				mayChange[i][v] = true
-			}
-			for _, target := range slices.Concat(assigned(node), e.changed(node)) {
-				if v := e.variable(target); v != nil && changedAt[v] == token.NoPos {
-					order, changedAt[v] = append(order, v), target.Pos()
-				}
+// checkVariables refuses a method that changes a package variable.
+func (e *effects) checkVariables(method *ast.FuncDecl) {
+	for _, node := range e.reach(method.Body) {
+		for _, target := range slices.Concat(assigned(node), e.changed(node)) {
+			id, _ := base(target).(*ast.Ident)
+			if v, ok := e.info.Uses[id].(*types.Var); ok && v.Parent() == e.pkg.Scope() {
+				e.report(true, target.Pos(), v.Name()+" is reset for every call, so this change would be lost; "+
+					"keep it in a vt.Cell or a vt.Map, or use a local variable")
 			}
 		}
 	}
-	for i, method := range methods {
-		for node := range ast.Preorder(method.Body) {
-			id, _ := node.(*ast.Ident)
-			if v := e.info.Uses[id]; e.isChecked && changedAt[v] != token.NoPos && !mayChange[i][v] {
-				e.refuse(changedAt[v], "%s is reset for every call, so %s at %s never sees this change. Keep it in a vt.Cell or a vt.Map. %s",
-					v.Name(), method.Name, e.place(id.Pos()), wayOut)
-			}
-		}
-	}
-	for _, v := range order {
-		e.warn(changedAt[v], v.Name()+" is reset for every call; only storage lasts")
-	}
-}
-
-func (e *effects) isMethod(f *ast.FuncDecl) bool {
-	_, ok := e.isView[f]
-	return ok
 }
 
 // checkDropped finds calls that do nothing.
@@ -281,13 +211,13 @@ func (e *effects) checkDropped(node ast.Node) bool {
 	switch t := cmp.Or(e.info.TypeOf(call), types.Type(types.Typ[types.Invalid])); {
 	case f == nil:
 	case f.FullName() == "time.AfterFunc":
-		e.object(call.Pos(), "no time passes in a call, so this function would never run; use vt.Schedule")
+		e.report(true, call.Pos(), "no time passes in a call, so this function would never run; use vt.Schedule")
 	case isDropped && f.FullName() == "(*vtchain/wire.Error).With":
-		e.object(call.Pos(), "this error is dropped; return it")
+		e.report(true, call.Pos(), "this error is dropped; return it")
 	case isDropped && (isNamed(t, sdk, "Query") || isNamed(t, "iter", "Seq2") && f.Pkg().Path() == sdk):
-		e.object(call.Pos(), f.Name()+" changes nothing; use its result")
+		e.report(true, call.Pos(), f.Name()+" changes nothing; use its result")
 	case isDropped && isNamed(t, sdk, "Amount") && f.Pkg().Path() == sdk && f.Name() != "Get":
-		e.warn(call.Pos(), f.Name()+" returns a new amount, which is dropped here")
+		e.report(false, call.Pos(), f.Name()+" returns a new amount, which is dropped here")
 	}
 	return true
 }

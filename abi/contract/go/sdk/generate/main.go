@@ -60,9 +60,8 @@ type generator struct {
 	info      types.Info
 
 	usedDirectives map[*ast.Comment]bool
-	// isView has every method on the chain, and indexed the Map of every Index.
-	isView  map[*ast.FuncDecl]bool
-	indexed map[string]string
+	// isView has every method on the chain.
+	isView map[*ast.FuncDecl]bool
 
 	description description
 	codecs      []codec
@@ -81,7 +80,7 @@ func load(module, exports string, names []string) *generator {
 		Instances: map[*ast.Ident]types.Instance{},
 	}}
 	g.usedDirectives = map[*ast.Comment]bool{}
-	g.isView, g.indexed = map[*ast.FuncDecl]bool{}, map[string]string{}
+	g.isView = map[*ast.FuncDecl]bool{}
 	for _, name := range names {
 		file, err := parser.ParseFile(g.positions, name, nil, parser.ParseComments)
 		must(err)

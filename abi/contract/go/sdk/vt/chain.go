@@ -119,6 +119,9 @@ func writeInput(method string, arguments []any) {
 // CallWith calls another contract. It returns the result, or the callee's error
 // after undoing its effects. The method has its name on the chain, in camelCase.
 func CallWith[R any](options CallOptions, method string, arguments ...any) (result R, err error) {
+	if wire.CallsBackRead {
+		saveRows()
+	}
 	wire.Begin()
 	writeAddress(options.To)
 	writeInput(method, arguments)
@@ -128,7 +131,9 @@ func CallWith[R any](options CallOptions, method string, arguments ...any) (resu
 		wire.WriteInt(options.Gas)
 	}
 	calls++
-	err = wire.TryRequest(wire.Call)
+	if err = wire.TryRequest(wire.Call); err == nil && wire.CallsBackWrite {
+		reloadRows()
+	}
 	if _, ignored := any(&result).(*Nothing); err != nil || ignored {
 		return result, err
 	}

@@ -17,14 +17,18 @@ import (
 type Index[K, V any] struct {
 	entries Map[K, V]
 	name    string
+	// isShared is true if the fields can be changed through a copy of the value.
+	isShared bool
 }
 
 // Bind is for generated code.
-func (x *Index[K, V]) Bind(name string, entries *Map[K, V]) { *x = Index[K, V]{*entries, name} }
+func (x *Index[K, V]) Bind(name string, entries *Map[K, V], isShared bool) {
+	*x = Index[K, V]{*entries, name, isShared}
+}
 
 // Select starts a query for at most limit entries, in the order of the fields.
 func (x *Index[K, V]) Select(limit int) Query[K, V] {
-	return Query[K, V]{entries: &x.entries, index: x.name, limit: limit}
+	return Query[K, V]{entries: &x.entries, index: x.name, isShared: x.isShared, limit: limit}
 }
 
 // Select starts a query for at most limit entries, in the order of the keys.
@@ -37,6 +41,7 @@ type Query[K, V any] struct {
 	index            string
 	prefix, from, to []any
 	reverse          bool
+	isShared         bool
 	limit            int
 }
 
@@ -106,11 +111,30 @@ func (q Query[K, V]) visit(cursor string, yield func(K, V) bool) string {
 		writeUnlessEmpty(cursor)
 		wire.Bool[bool]().Write(q.reverse)
 	}
+	t := q.entries.table
+	if q.index != "" {
+		t.isQueried = true
+		q.updateIndex(t.rows)
+	}
 	q.entries.visit(wire.Range, q.limit, where, func(key K, value V, next string) bool {
 		cursor = next
-		return yield(key, value)
+		// Comparing all held rows in each round would take quadratic time, so only
+		// this row, which was used last, and those that the round uses are compared.
+		first := max(len(t.used)-1, 0)
+		goesOn := yield(key, value)
+		if goesOn {
+			q.updateIndex(t.used[first:])
+		}
+		return goesOn
 	})
 	return cursor
+}
+
+// updateIndex stores the changes to these rows, if they can affect the order.
+func (q Query[K, V]) updateIndex(rows []*row[V]) {
+	if t := q.entries.table; q.index != "" && (q.isShared || t.hasEntries) {
+		t.save(rows, "")
+	}
 }
 
 func writeUnlessEmpty(text string) {

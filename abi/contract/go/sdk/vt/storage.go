@@ -14,113 +14,99 @@ const pageSize = 32
 // calls counts the calls to other contracts, which may call back and write.
 var calls int
 
-// A Cell is one stored value. It works only as a field of the contract.
-type Cell[V any] struct {
-	name  string
-	value *wire.Codec[V]
-}
+// A Cell is one stored value. It works only as a field of the contract, and
+// behaves like a Map with one key.
+type Cell[V any] struct{ table *table[V] }
 
 // Bind is for generated code.
-func (c *Cell[V]) Bind(name string, value *wire.Codec[V]) { *c = Cell[V]{name, value} }
+func (c *Cell[V]) Bind(name string, value *wire.Codec[V]) { c.table = newTable(name, value) }
 
-func begin(name string) {
-	if name == "" {
-		wire.Abort("TypeError", "a Cell or a Map must be a field of the contract")
-	}
-	wire.Begin()
-	wire.WriteQuoted(name)
-}
-
-func get[V any](codec *wire.Codec[V]) (value V, ok bool) {
-	wire.Request(wire.Get)
-	if wire.ReadNull() {
-		return value, false
-	}
-	return codec.Read(), true
-}
-
-func remove() {
-	wire.WriteRaw("null,")
-	wire.Request(wire.Put)
-}
-
-// Lookup returns the value, and whether one is stored.
+// Lookup returns a shallow copy of the value, and whether one is stored.
 func (c *Cell[V]) Lookup() (V, bool) {
-	begin(c.name)
-	return get(c.value)
+	c.table.begin()
+	return c.table.lookup()
 }
 
-// Get returns the value, or the zero value if none is stored.
+// Get returns a shallow copy of the value, or the zero value if none is stored.
 func (c *Cell[V]) Get() V {
 	value, _ := c.Lookup()
 	return value
 }
 
+// Entry returns the address of the stored value, or nil if there is none.
+// Changes through it last.
+func (c *Cell[V]) Entry() *V {
+	c.table.begin()
+	c.table.isHolding = true
+	return c.table.entry()
+}
+
 // Set stores the value.
 func (c *Cell[V]) Set(value V) {
-	begin(c.name)
-	c.value.Write(value)
-	wire.Request(wire.Put)
+	c.table.begin()
+	wire.Check(c.table.set(value))
 }
 
 // Delete removes the value.
 func (c *Cell[V]) Delete() {
-	begin(c.name)
-	remove()
+	c.table.begin()
+	c.table.remove()
 }
 
-// A Map stores values in the order of their keys. A key of several parts is a
-// struct with up to four fields. A Map works only as a field of the contract.
+// A Map behaves like a map[K]V that lasts, and is sorted by its keys. A key of
+// several parts is a struct with up to four fields. A Map works only as a field
+// of the contract.
+//
+// As with a map, reading gives a shallow copy of the value. So a Map[K, *T] gives
+// one object for each key, and changes to it last. With a Map[K, T], they need
+// Set or Entry, unless they go through a pointer or a slice in T.
 type Map[K, V any] struct {
-	name  string
+	table *table[V]
 	key   *wire.Codec[K]
-	value *wire.Codec[V]
-	// writes counts the changes. Copies of the Map and its indexes share it.
-	writes *int
 }
 
 // Bind is for generated code.
 func (m *Map[K, V]) Bind(name string, key *wire.Codec[K], value *wire.Codec[V]) {
-	*m = Map[K, V]{name, key, value, new(int)}
+	*m = Map[K, V]{newTable(name, value), key}
 }
 
-// Lookup returns the value, and whether one is stored under the key.
+// Lookup returns a shallow copy of the value, and whether the key has one.
 func (m *Map[K, V]) Lookup(key K) (V, bool) {
-	begin(m.name)
+	m.table.begin()
 	m.key.Write(key)
-	return get(m.value)
+	return m.table.lookup()
 }
 
-// Get returns the value, or the zero value if none is stored under the key.
+// Get returns a shallow copy of the value, or the zero value if the key has none.
 func (m *Map[K, V]) Get(key K) V {
 	value, _ := m.Lookup(key)
 	return value
 }
 
-// Set stores the value under the key.
-func (m *Map[K, V]) Set(key K, value V) {
-	m.beginWrite(key)
-	m.value.Write(value)
-	wire.Request(wire.Put)
+// Entry returns the address of the stored value, or nil if the key has none.
+// Changes through it last until the key is deleted, and it sees a later Set.
+func (m *Map[K, V]) Entry(key K) *V {
+	m.table.begin()
+	m.key.Write(key)
+	m.table.isHolding, m.table.hasEntries = true, true
+	return m.table.entry()
 }
+
+// Set stores the value under the key.
+func (m *Map[K, V]) Set(key K, value V) { wire.Check(m.TrySet(key, value)) }
 
 // TrySet is like Set, but returns the node's error, such as Duplicate.
 func (m *Map[K, V]) TrySet(key K, value V) error {
-	m.beginWrite(key)
-	m.value.Write(value)
-	return wire.TryRequest(wire.Put)
-}
-
-func (m *Map[K, V]) beginWrite(key K) {
-	begin(m.name)
-	*m.writes++
+	m.table.begin()
 	m.key.Write(key)
+	return m.table.set(value)
 }
 
 // Delete removes the entry, if there is one.
 func (m *Map[K, V]) Delete(key K) {
-	m.beginWrite(key)
-	remove()
+	m.table.begin()
+	m.key.Write(key)
+	m.table.remove()
 }
 
 // A Range selects entries of a Map.
@@ -164,11 +150,21 @@ func (m *Map[K, V]) Scan(selection Range[K]) iter.Seq2[K, V] {
 	}
 }
 
+// readValue consumes the value of an entry in a page.
+func (m *Map[K, V]) readValue(key K) V {
+	if !m.table.isHolding {
+		return m.table.codec.Read()
+	}
+	m.table.begin()
+	m.key.Write(key)
+	return m.table.read(string(wire.Written())).value
+}
+
 // visit requests pages of entries. The function where writes the arguments that
 // select the entries after the last one that yield has got.
 func (m *Map[K, V]) visit(operation wire.Operation, limit int, where func(), yield func(K, V, string) bool) {
 	for size := pageSize; limit > 0; {
-		begin(m.name)
+		m.table.begin()
 		where()
 		wire.WriteInt(int64(min(limit, size)))
 		wire.Request(operation)
@@ -176,9 +172,10 @@ func (m *Map[K, V]) visit(operation wire.Operation, limit int, where func(), yie
 			return
 		}
 		size = min(2*size, pageSize)
-		for changes := *m.writes + calls; wire.More(']'); {
+		for changes := m.table.writes + calls; wire.More(']'); {
 			wire.Open('[')
-			key, value, cursor := m.key.Read(), m.value.Read(), ""
+			key := m.key.Read()
+			value, cursor := m.readValue(key), ""
 			if operation == wire.Range {
 				cursor = wire.ReadString()
 			}
@@ -187,7 +184,7 @@ func (m *Map[K, V]) visit(operation wire.Operation, limit int, where func(), yie
 			if limit--; !yield(key, value, cursor) {
 				return
 			}
-			if *m.writes+calls != changes {
+			if m.table.writes+calls != changes {
 				// A loop that has written will write again, so reading ahead is wasted.
 				size = 1
 				break

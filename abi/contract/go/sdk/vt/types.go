@@ -32,8 +32,7 @@ func ParseAddress(text string) (Address, error) {
 
 func readAddress() Address {
 	// Without its escapes resolved, any string is safe to write back unchecked.
-	text, _ := wire.ReadQuoted()
-	return Address{text}
+	return Address{wire.ReadQuoted()}
 }
 
 func writeAddress(a Address) { wire.WriteQuoted(a.text) }

@@ -9,6 +9,41 @@ type Codec[T any] struct {
 	Write func(T)
 	// WriteParts writes the first fields of a struct that is a key.
 	WriteParts func(key T, count int)
+	// Update assigns a value and keeps the memory that the old one refers to. It
+	// is nil if copies of a T share no memory.
+	Update func(old *T, value T)
+}
+
+// Assign makes *old equal to the value, so that pointers into it stay valid.
+func (c *Codec[T]) Assign(old *T, value T) {
+	if c.Update == nil {
+		*old = value
+	} else {
+		c.Update(old, value)
+	}
+}
+
+// ReadWithText reads a value, and also returns its JSON.
+func (c *Codec[T]) ReadWithText() (T, string) {
+	start := at
+	value := c.Read()
+	if in[at-1] == ',' {
+		return value, in[start : at-1]
+	}
+	return value, in[start:at]
+}
+
+// Encode returns the JSON of a value. It overwrites the request.
+func (c *Codec[T]) Encode(value T) []byte {
+	Begin()
+	c.Write(value)
+	return out[1 : len(out)-1]
+}
+
+// Decode returns the value of a JSON text. It replaces the answer.
+func (c *Codec[T]) Decode(text string) T {
+	Resume(text + "\x00")
+	return c.Read()
 }
 
 func (c *Codec[T]) writeAny(value any) bool {
@@ -81,6 +116,13 @@ func Bytes[T ~[]byte]() Codec[T] {
 	return Codec[T]{
 		Read:  func() T { return ReadBytes() },
 		Write: func(value T) { WriteBytes(value) },
+		Update: func(old *T, value T) {
+			if len(*old) == len(value) {
+				copy(*old, value)
+			} else {
+				*old = value
+			}
+		},
 	}
 }
 
@@ -105,6 +147,13 @@ func BigInt[T any, P interface {
 			}
 			WriteQuoted(value.Text(10))
 		},
+		Update: func(old *P, value P) {
+			if *old == nil {
+				*old = value
+			} else {
+				**old = *value
+			}
+		},
 	}
 }
 
@@ -128,7 +177,8 @@ func Enum[T comparable](name string, names []string, values []T) Codec[T] {
 					return
 				}
 			}
-			Mismatch("a value of " + name)
+			// The node refuses this. A value that is only compared must not fail.
+			WriteQuoted("no constant of " + name)
 		},
 	}
 }
@@ -150,6 +200,13 @@ func Optional[T any](item *Codec[T]) Codec[*T] {
 				item.Write(*value)
 			}
 		},
+		Update: func(old **T, value *T) {
+			if *old == nil || value == nil {
+				*old = value
+			} else {
+				item.Assign(*old, *value)
+			}
+		},
 	}
 }
 
@@ -160,7 +217,8 @@ func List[S ~[]T, T any](item *Codec[T]) Codec[S] {
 			for Open('['); More(']'); {
 				items = append(items, item.Read())
 			}
-			return items
+			// Without spare capacity, appending to two copies gives two lists.
+			return items[:len(items):len(items)]
 		},
 		Write: func(items S) {
 			WriteRaw("[")
@@ -169,5 +227,43 @@ func List[S ~[]T, T any](item *Codec[T]) Codec[S] {
 			}
 			Close(']')
 		},
+		Update: func(old *S, items S) {
+			kept := len(*old)
+			// If items were removed, their positions do not tell which ones are left.
+			if len(items) < kept {
+				kept = 0
+			}
+			for i := range kept {
+				item.Assign(&(*old)[i], items[i])
+			}
+			*old = append((*old)[:kept:kept], items[kept:]...)
+		},
+	}
+}
+
+// Text returns the codec of a type that has the methods of encoding.TextMarshaler
+// and encoding.TextUnmarshaler.
+func Text[T any, P interface {
+	*T
+	MarshalText() ([]byte, error)
+	UnmarshalText([]byte) error
+}]() Codec[T] {
+	return Codec[T]{
+		Read: func() (value T) {
+			CheckText(P(&value).UnmarshalText([]byte(ReadString())))
+			return value
+		},
+		Write: func(value T) {
+			text, err := P(&value).MarshalText()
+			CheckText(err)
+			WriteString(string(text))
+		},
+	}
+}
+
+// CheckText fails the call if a marshaler has returned an error.
+func CheckText(err error) {
+	if err != nil {
+		Abort("TypeError", err.Error())
 	}
 }

@@ -5,6 +5,7 @@ package wire
 import (
 	"errors"
 	"runtime"
+	"strings"
 )
 
 // GeneratedFile is the name of the generated code in the contract's package.
@@ -24,7 +25,7 @@ func NamedError(name string) *Error {
 
 // NewError returns an error that remembers which line of the contract caused it.
 func NewError(name, message string) *Error {
-	stack := make([]uintptr, 16)
+	stack := make([]uintptr, 24)
 	return &Error{name, message, stack[:runtime.Callers(2, stack)]}
 }
 
@@ -50,27 +51,36 @@ func (e *Error) Is(target error) bool {
 	return ok && other.name == e.name
 }
 
-// place returns the innermost line of the contract's own code.
-func (e *Error) place(fallback string) string {
-	prefix := Module + "/"
+// place returns the innermost line of the contract's own code, or else that of
+// the running method.
+func (e *Error) place() string {
 	frames := runtime.CallersFrames(e.stack)
 	for more := len(e.stack) > 0; more; {
 		var frame runtime.Frame
 		frame, more = frames.Next()
-		file := frame.File
-		if len(file) > len(prefix) && file[:len(prefix)] == prefix && file != prefix+GeneratedFile {
-			return file[len(prefix):] + ":" + Digits(0, uint64(frame.Line))
+		if file, ok := strings.CutPrefix(frame.File, Module+"/"); ok && file != GeneratedFile {
+			return file + ":" + Digits(0, uint64(frame.Line))
 		}
 	}
-	return fallback
+	if running == nil {
+		return ""
+	}
+	return running.Place
 }
 
 // Abort fails the call at the innermost line of the contract.
 func Abort(name, message string) {
-	abort(NewError(name, message), "")
+	abort(NewError(name, message))
 }
 
-func abort(err error, fallback string) {
+// Check fails the call if there is an error.
+func Check(err error) {
+	if err != nil {
+		abort(err)
+	}
+}
+
+func abort(err error) {
 	named, direct := err.(*Error)
 	var message string
 	if direct {
@@ -78,7 +88,7 @@ func abort(err error, fallback string) {
 	} else if message = err.Error(); !errors.As(err, &named) {
 		named = NamedError("Error")
 	}
-	place := named.place(fallback)
+	place := named.place()
 	Begin()
 	WriteString(named.name)
 	WriteString(message)

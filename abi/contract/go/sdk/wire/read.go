@@ -2,7 +2,10 @@
 
 package wire
 
-import "math/bits"
+import (
+	"math/bits"
+	"strings"
+)
 
 // The answer, with a zero byte after it, and the position in it. The node sends
 // only canonical JSON, but another contract's result may have any type, so
@@ -128,21 +131,22 @@ func ReadInt(maximum uint64) int64 {
 }
 
 // ReadQuoted reads a string and leaves its escapes in place.
-func ReadQuoted() (text string, hasEscapes bool) {
-	answer, start := in, at+1
-	if answer[at] != '"' {
+func ReadQuoted() string {
+	if in[at] != '"' {
 		Mismatch("a string")
 	}
-	end := start
-	for c := answer[end]; c != '"'; c = answer[end] {
-		if c == '\\' {
-			hasEscapes = true
-			end++
+	start := at + 1
+	end := start + strings.IndexByte(in[start:], '"')
+	if in[end-1] == '\\' {
+		// That quotation mark may be escaped, which only the slower way tells.
+		for end = start; in[end] != '"'; end++ {
+			if in[end] == '\\' {
+				end++
+			}
 		}
-		end++
 	}
 	finish(end + 1)
-	return answer[start:end], hasEscapes
+	return in[start:end]
 }
 
 func hexByte(text string) (value byte) {
@@ -161,8 +165,8 @@ func hexByte(text string) (value byte) {
 
 // ReadString reads a string, or the name of a field.
 func ReadString() string {
-	text, hasEscapes := ReadQuoted()
-	if !hasEscapes {
+	text := ReadQuoted()
+	if strings.IndexByte(text, '\\') < 0 {
 		return text
 	}
 	plain := make([]byte, 0, len(text))

@@ -3,8 +3,8 @@
 // Package wire connects package vt and generated code to the node. Contracts do
 // not use it, and it may change in any release.
 //
-// There is one request being written and one answer being read. No code of the
-// contract runs in between, so both are global.
+// There is one request being written and one answer being read. Only text
+// marshalers run in between, so both are global.
 package wire
 
 import "unsafe"
@@ -47,6 +47,9 @@ func Begin() {
 	out = out[:1]
 }
 
+// Written returns the request so far. The next one overwrites it.
+func Written() []byte { return out[1:] }
+
 func send(operation Operation) int {
 	Close(']')
 	return int(hostRequest(int32(operation), &out[0], int32(len(out)-1)))
@@ -74,8 +77,4 @@ func TryRequest(operation Operation) error {
 }
 
 // Request is like TryRequest, but an error fails the call.
-func Request(operation Operation) {
-	if err := TryRequest(operation); err != nil {
-		abort(err, "")
-	}
-}
+func Request(operation Operation) { Check(TryRequest(operation)) }

@@ -2,7 +2,10 @@
 
 package wire
 
-import "runtime"
+import (
+	"runtime"
+	"strings"
+)
 
 // A Method of the contract.
 type Method struct {
@@ -22,9 +25,14 @@ var (
 	// or exchanges with other contracts.
 	Events []any
 	Values []interface{ writeAny(any) bool }
-	// IsChecked is false under `stored_values = copies`.
-	IsChecked bool
+	// CallsBackRead is true if the contract has a reentrant method, and
+	// CallsBackWrite if such a method is no view.
+	CallsBackRead, CallsBackWrite bool
 )
+
+// Save stores the values that were changed in place. It is nil while there can
+// be none.
+var Save func()
 
 // Finish ends the call with a result.
 func Finish[T any](codec *Codec[T], result T) {
@@ -47,9 +55,7 @@ func run() {
 		if method := &Methods[i]; method.Name == name {
 			running, goroutines = method, runtime.NumGoroutine()
 			defer reportPanic()
-			if err := method.Run(); err != nil {
-				abort(err, method.Place)
-			}
+			Check(method.Run())
 			settle()
 			return
 		}
@@ -66,9 +72,19 @@ var (
 // ownGoroutines is the number of goroutines in a call if no library has started one.
 const ownGoroutines = 1
 
-// settle runs the goroutines that libraries have started, in this call or while
-// the contract was loaded, until none can go on. No time passes in a call.
+// settle completes the work of a method that has succeeded.
 func settle() {
+	if runtime.NumGoroutine() > ownGoroutines {
+		runGoroutines()
+	}
+	if Save != nil {
+		Save()
+	}
+}
+
+// runGoroutines runs the goroutines that libraries have started, in this call or
+// while the contract was loaded, until none can go on. No time passes in a call.
+func runGoroutines() {
 	var stacks []byte
 	for runtime.NumGoroutine() > ownGoroutines {
 		if runtime.Gosched(); runtime.NumGoroutine() <= ownGoroutines {
@@ -78,35 +94,15 @@ func settle() {
 			stacks = make([]byte, 1<<16)
 		}
 		size := runtime.Stack(stacks, true)
-		if size < len(stacks) && hasState(stacks[:size], "runnable") {
+		states := string(stacks[:size])
+		if size < len(stacks) && strings.Contains(states, "[runnable") {
 			continue
 		}
-		reportUnfinished(runtime.NumGoroutine() > goroutines, size == len(stacks) || hasState(stacks[:size], "sleep"))
+		if runtime.NumGoroutine() > goroutines || size == len(stacks) || strings.Contains(states, "[sleep") {
+			Abort("Unfinished", "goroutines outlast the method; wait for them")
+		}
 		return
 	}
-}
-
-// reportUnfinished fails the call if work is sure to be lost. A goroutine that
-// waits for a timer looks like one that waits for a job, and an old one may sleep
-// between rounds of housekeeping, so `stored_values = copies` only warns of them.
-func reportUnfinished(hasNew, hasSleeper bool) {
-	const message = "goroutines outlast the method; wait for them"
-	if hasNew && hasSleeper || IsChecked && (hasNew || hasSleeper) {
-		abort(&Error{name: "Unfinished", message: message}, running.Place)
-	} else if hasNew || hasSleeper {
-		Begin()
-		WriteString(running.Place + ": warning: " + message)
-		Request(Log)
-	}
-}
-
-func hasState(stacks []byte, state string) bool {
-	for i := range len(stacks) - len(state) {
-		if stacks[i] == '[' && string(stacks[i+1:i+1+len(state)]) == state {
-			return true
-		}
-	}
-	return false
 }
 
 func reportPanic() {

@@ -29,15 +29,14 @@ func WriteQuoted(text string) {
 
 // WriteString writes any string. The node refuses it unless it is UTF-8.
 func WriteString(text string) {
-	b := append(out, '"')
+	b, start := append(out, '"'), 0
 	for i := range len(text) {
 		if c := text[i]; c < ' ' || c == '"' || c == '\\' {
-			b = append(b, '\\', 'u', '0', '0', hexDigits[c>>4], hexDigits[c&15])
-		} else {
-			b = append(b, c)
+			b = append(append(b, text[start:i]...), '\\', 'u', '0', '0', hexDigits[c>>4], hexDigits[c&15])
+			start = i + 1
 		}
 	}
-	out = append(b, '"', ',')
+	out = append(append(b, text[start:]...), '"', ',')
 }
 
 // WriteBytes writes bytes in hexadecimal.
@@ -86,11 +85,19 @@ func WriteNumber(negative bool, high, low uint64) {
 	out = append(append(append(out, '"'), text[start:]...), '"', ',')
 }
 
-// WriteInt writes an integer.
+// WriteInt writes an integer as the node does, which quotes only large ones.
 func WriteInt(value int64) {
+	magnitude := uint64(value)
 	if value < 0 {
-		WriteNumber(true, 0, -uint64(value))
-	} else {
-		WriteNumber(false, 0, uint64(value))
+		magnitude = -magnitude
 	}
+	if magnitude >= 1<<53 {
+		WriteNumber(value < 0, 0, magnitude)
+		return
+	}
+	if value < 0 {
+		out = append(out, '-')
+	}
+	var text [40]byte
+	out = append(append(out, text[formatDigits(&text, 0, magnitude):]...), ',')
 }

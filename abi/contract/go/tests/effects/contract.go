@@ -1,204 +1,102 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package effects has marked lines that the build must refuse, and no others.
-// See check_effects.
+// Package effects marks the lines that the build must refuse or warn about.
 package effects
 
 import (
 	"slices"
 	"time"
 
-	_ "contract/library"
 	"vtchain/vt"
 )
 
 var (
-	errClosed     = vt.NewError("Closed")
-	visits, steps int
+	errClosed = vt.NewError("Closed")
+	visits    int
+	recent    = []int{2, 1}
+	last      Order
 )
 
-type Line struct{ Count int }
+func init() { visits = 1 }
+
+type Place struct{ City string }
 
 type Order struct {
 	Paid  bool
-	Total int
+	To    Place
 	Lines []Line
-	Note  *string
+	Note  *Line
 }
 
-func (o *Order) mark() { o.Paid = true }
+type Line struct{ Count int }
 
-func empty(lines []Line) { clear(lines) }
+func (o *Order) mark() { o.To.City = "paid" } // refused
 
 //vt:contract
 type Shop struct {
-	orders, archive vt.Map[int, Order]
-	ids             vt.Cell[[]int]
-	revenue         vt.Cell[int]
+	orders  vt.Map[int, Order]
+	lines   vt.Map[int, *Line]
+	revenue vt.Cell[int]
 }
 
-func (s *Shop) load(id int) (Order, error) {
-	if order, ok := s.orders.Lookup(id); ok {
-		return order, nil
-	}
-	return Order{}, errClosed
+func (s *Shop) Drops() {
+	errClosed.With("closed")               // refused
+	time.AfterFunc(time.Second, func() {}) // refused
+	vt.AmountOf(1).Add(vt.AmountOf(1))     // warned
 }
 
-func (s *Shop) save(id int, order Order) { s.orders.Set(id, order) }
-
-func (s *Shop) Forgets(id int) Order {
-	s.orders.Get(id).Lines[0].Count++ // lost
-	*s.orders.Get(id).Note = "paid"   // lost
-	order := s.orders.Get(id)
-	order.Paid = true // lost
-	s.revenue.Set(order.Total)
-	ids := s.ids.Get()
-	slices.Sort(ids)      // lost
-	ids = append(ids, id) // lost
-	other, _ := s.load(id)
-	other.mark()       // lost
-	empty(other.Lines) // lost
-	lines := s.orders.Get(id).Lines
-	lines[0] = Line{} // lost
-	for _, each := range s.orders.Scan(vt.Range[int]{Limit: 9}) {
-		each.Total = 0 // lost
-	}
-	errClosed.With("closed")               // dropped
-	time.AfterFunc(time.Second, func() {}) // dropped
-	visits++                               // dropped
-	result := s.orders.Get(id)
-	result.Paid = true // lost
-	return result
+func (s *Shop) ChangesVariables() int {
+	visits++            // refused
+	slices.Sort(recent) // refused
+	last.mark()         // refused
+	return visits
 }
 
-func (s *Shop) Branches(id int) error {
-	order := s.orders.Get(id)
-	if id > 9 {
-		order.Total = 0 // lost
-		return nil
+func (s *Shop) all() (orders []*Order) {
+	for _, order := range s.orders.Scan(vt.Range[int]{Limit: 9}) {
+		orders = append(orders, &order)
 	}
-	if id < 0 {
-		order.Total = 0
-		return errClosed
-	}
-	if id > 0 {
-		order.Total = 1 // lost
-	} else {
+	return orders
+}
+
+func (s *Shop) ChangesOnlyCopies() {
+	for _, order := range s.all() {
+		order.Paid = true // refused
 		order.mark()
-		s.save(id, order)
 	}
-	return nil
 }
 
-func (s *Shop) Defers(id int) {
+func (s *Shop) StoresSomethingElse(id int) {
 	order := s.orders.Get(id)
-	defer func() { s.save(id, order) }()
+	order.Paid = true // warned
+	s.revenue.Set(1)
+}
+
+func (s *Shop) Sets(id int) {
+	order := s.orders.Get(id)
 	order.Paid = true
+	save(&s.orders, id, order)
 }
 
-func (s *Shop) Remembers(id int) int {
-	order := s.orders.Get(id)
-	scratch := order
-	scratch.Total *= 2
-	sum := s.revenue.Get()
-	sum += scratch.Total
-	pointer := &order
-	pointer.Paid = true
-	s.archive.Set(id, order)
-	steps++
-	return sum + steps
+func save[V any](m *vt.Map[int, V], id int, value V) { m.Set(id, value) }
+
+func (s *Shop) UsesEntry(id int) { s.orders.Entry(id).Paid = true }
+
+func (s *Shop) UsesReferences(id int) {
+	s.lines.Get(id).Count++
+	s.orders.Get(id).Lines[0].Count++
+	s.orders.Get(id).Note.Count++
 }
 
 //vt:view
-func (s *Shop) Preview(id int) int {
+func (s *Shop) Preview(id int) Order {
 	order := s.orders.Get(id)
-	order.Total += visits
-	return order.Total
-}
-
-func (s *Shop) Debits(from, to int) error {
-	order, other := s.orders.Get(from), s.orders.Get(to)
-	order.Total-- // lost
-	if order.Total < 0 {
-		return errClosed
-	}
-	other.Total++
-	s.orders.Set(to, other)
-	return nil
-}
-
-func closed() error { return errClosed.With("closed") }
-
-func (s *Shop) Paths(id int) error {
-	order, ok := s.orders.Lookup(id)
-	if !ok {
-		order = Order{}
-	}
-	order.Total = 1
-	if _, err := s.load(-id); err != nil {
-		return err
-	}
-	switch id {
-	case 0:
-		return closed()
-	case 1:
-		panic("one")
-	case 2:
-		goto store
-	default:
-		s.save(id, order)
-	}
-	order.Total = 2 // lost
-	if id > 9 {
-		return nil
-	}
-store:
-	return s.orders.TrySet(id, order)
-}
-
-func (s *Shop) Loops(id int) {
-	for key, order := range s.orders.Scan(vt.Range[int]{Limit: 9}) {
-		order.Total++ // lost
-		if key == id {
-			continue
-		}
-		s.orders.Set(key, order)
-	}
-	var changed []Order
-	for _, order := range s.archive.Select(9).All() {
-		order.Total++
-		changed = append(changed, order)
-	}
-	for key, order := range changed {
-		s.archive.Set(key, order)
-	}
-}
-
-func (s *Shop) DefersTooEarly(id int) {
-	order := s.orders.Get(id)
-	defer s.save(id, order)
-	order.Paid = true // lost
-}
-
-func (s *Shop) Closes(id int) {
-	order := s.orders.Get(id)
-	s.orders.Delete(id)
-	order.Total--
-	s.revenue.Set(order.Total)
-}
-
-func (s *Shop) Creates(id int) {
-	var order Order
-	for i := range 3 {
-		order.Total = i
-		s.orders.Set(id+i, order)
-	}
-	order.Paid = true // lost
+	order.Paid = true
+	return order
 }
 
 //vt:internal
-func (s *Shop) MigrateArchiveV2(id, old int) Order {
-	order := s.orders.Get(id)
-	order.Total = old
-	return order
+func (s *Shop) MigrateLinesV2(id int, old Order) Line {
+	old.Paid = s.orders.Get(id).Paid
+	return old.Lines[0]
 }

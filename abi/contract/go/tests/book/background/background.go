@@ -37,3 +37,6 @@ func init() {
 		}
 	}()
 }
+
+// Soon would run the work after a second, which the build must warn about.
+func Soon(work func()) { time.AfterFunc(time.Second, work) }

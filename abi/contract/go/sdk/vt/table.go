@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package vt
+
+import (
+	"slices"
+	"strings"
+
+	"vtchain/wire"
+)
+
+// A table is the state of one Cell or Map during a call. Set and Delete go to the
+// node at once. If the contract can reach a value through a pointer or a slice,
+// the table also holds that value, so that one key gives one object and changes
+// to it can be stored later.
+//
+// The methods that take no key use the one in the request that is being written.
+type table[V any] struct {
+	// isHolding is false as long as the contract has got only plain copies.
+	isHolding bool
+	// writes counts the changes, after which a scan must read again.
+	writes int
+	name   string
+	codec  *wire.Codec[V]
+	// rows is sorted by key. For a few rows, that costs less gas than a map.
+	rows []*row[V]
+	// used lists every use of a row since the first query of an index.
+	used                  []*row[V]
+	isQueried, hasEntries bool
+}
+
+// A row is a value that the contract may change in place.
+type row[V any] struct {
+	value V
+	// key is the start of a request, and stored is the value that the node has.
+	// isExact is true if the codec has spelled it, and false if the node has.
+	key, stored        string
+	isExact, isDeleted bool
+}
+
+// holders are the tables that have rows.
+var holders []interface {
+	saveAll()
+	reload()
+	separate()
+}
+
+func newTable[V any](name string, codec *wire.Codec[V]) *table[V] {
+	return &table[V]{isHolding: codec.Update != nil, name: name, codec: codec}
+}
+
+func (t *table[V]) begin() {
+	if t == nil {
+		wire.Abort("TypeError", "a Cell or a Map must be a field of the contract")
+	}
+	wire.Begin()
+	wire.WriteQuoted(t.name)
+}
+
+func (t *table[V]) find(key string) (position int, isHeld bool) {
+	return slices.BinarySearchFunc(t.rows, key, func(r *row[V], key string) int { return strings.Compare(r.key, key) })
+}
+
+// hold returns the row of a key, and adds one if there is none.
+func (t *table[V]) hold(key string) *row[V] {
+	i, isHeld := t.find(key)
+	if !isHeld {
+		if t.rows == nil {
+			holders, wire.Save = append(holders, t), saveRows
+		}
+		t.rows = slices.Insert(t.rows, i, &row[V]{key: key})
+	}
+	if t.isQueried {
+		t.used = append(t.used, t.rows[i])
+	}
+	return t.rows[i]
+}
+
+func (t *table[V]) drop(key string) {
+	if i, isHeld := t.find(key); isHeld {
+		t.rows[i].isDeleted = true
+		t.rows = slices.Delete(t.rows, i, i+1)
+	}
+}
+
+// read consumes a value of the answer, and returns the row of its key.
+func (t *table[V]) read(key string) *row[V] {
+	r := t.hold(key)
+	if r.stored == "" {
+		r.value, r.stored = t.codec.ReadWithText()
+	} else {
+		wire.Skip()
+	}
+	return r
+}
+
+// entry returns the address of the held value, or nil if none is stored.
+func (t *table[V]) entry() *V {
+	key := string(wire.Written())
+	if _, isHeld := t.find(key); isHeld {
+		return &t.hold(key).value
+	}
+	if wire.Request(wire.Get); wire.ReadNull() {
+		return nil
+	}
+	return &t.read(key).value
+}
+
+func (t *table[V]) lookup() (value V, ok bool) {
+	if !t.isHolding {
+		if wire.Request(wire.Get); !wire.ReadNull() {
+			return t.codec.Read(), true
+		}
+	} else if held := t.entry(); held != nil {
+		return *held, true
+	}
+	return value, false
+}
+
+func (t *table[V]) set(value V) error {
+	if t.isHolding {
+		return t.setAndHold(string(wire.Written()), value)
+	}
+	t.writes++
+	t.codec.Write(value)
+	return wire.TryRequest(wire.Put)
+}
+
+func (t *table[V]) setAndHold(key string, value V) error {
+	text := string(t.codec.Encode(value))
+	err := t.put(key, text)
+	if err != nil && isDuplicate(err) {
+		// A change that is not stored yet may have released the unique fields.
+		t.save(t.rows, key)
+		err = t.put(key, text)
+	}
+	if err == nil {
+		r := t.hold(key)
+		r.value, r.stored, r.isExact = value, text, true
+	}
+	return err
+}
+
+func isDuplicate(err error) bool { return err.(*Error).Name() == "Duplicate" }
+
+func (t *table[V]) put(key, text string) error {
+	if text == "null" {
+		wire.Abort("TypeError", "nil cannot be stored in "+t.name+"; use Delete")
+	}
+	t.writes++
+	wire.Begin()
+	wire.WriteRaw(key)
+	wire.WriteRaw(text)
+	return wire.TryRequest(wire.Put)
+}
+
+// erase deletes the node's value.
+func erase() {
+	wire.WriteRaw("null,")
+	wire.Request(wire.Put)
+}
+
+func (t *table[V]) remove() {
+	if t.writes++; t.isHolding {
+		t.drop(string(wire.Written()))
+	}
+	erase()
+}
+
+// change returns the text of a row that differs from the node's, or "".
+func (t *table[V]) change(r *row[V]) string {
+	if r.isDeleted {
+		return ""
+	}
+	encoded := t.codec.Encode(r.value)
+	if string(encoded) == r.stored {
+		return ""
+	}
+	text := string(encoded)
+	if !r.isExact && string(t.codec.Encode(t.codec.Decode(r.stored))) == text {
+		r.stored, r.isExact = text, true
+		return ""
+	}
+	return text
+}
+
+// save stores those of the rows that have changed, except for one key.
+func (t *table[V]) save(rows []*row[V], except string) {
+	var blocked []*row[V]
+	for _, r := range rows {
+		text := t.change(r)
+		if text == "" || r.key == except {
+			continue
+		}
+		r.stored, r.isExact = text, true
+		if err := t.put(r.key, text); err != nil && isDuplicate(err) {
+			// Rows may have exchanged their unique fields, so this one makes way.
+			wire.Begin()
+			wire.WriteRaw(r.key)
+			erase()
+			blocked = append(blocked, r)
+		} else {
+			t.check(err)
+		}
+	}
+	for _, r := range blocked {
+		t.check(t.put(r.key, r.stored))
+	}
+}
+
+func (t *table[V]) check(err error) {
+	if refusal, ok := err.(*Error); ok {
+		wire.Abort(refusal.Name(), "a value of "+t.name+" was changed in place and cannot be stored: "+
+			refusal.Message()+"; if the change is not meant to last, make it in a deep copy")
+	}
+}
+
+func (t *table[V]) saveAll() { t.save(t.rows, "") }
+
+// reload updates the rows in place with what a call back has stored.
+func (t *table[V]) reload() {
+	for _, r := range slices.Clone(t.rows) {
+		wire.Begin()
+		wire.WriteRaw(r.key)
+		if wire.Request(wire.Get); wire.ReadNull() {
+			t.drop(r.key)
+		} else if value, text := t.codec.ReadWithText(); text != r.stored {
+			t.codec.Assign(&r.value, value)
+			r.stored, r.isExact = text, false
+		}
+	}
+}
+
+// separate gives a new object to each row that reload has changed by mistake,
+// because it shared memory with another.
+func (t *table[V]) separate() {
+	for _, r := range t.rows {
+		if t.change(r) != "" {
+			r.value = t.codec.Decode(r.stored)
+		}
+	}
+}
+
+func saveRows() {
+	for _, t := range holders {
+		t.saveAll()
+	}
+}
+
+func reloadRows() {
+	answer := wire.Suspend()
+	for _, t := range holders {
+		t.reload()
+	}
+	for _, t := range holders {
+		t.separate()
+	}
+	wire.Resume(answer)
+}
