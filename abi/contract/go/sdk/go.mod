@@ -2,4 +2,7 @@ module vtchain
 
 go 1.24
 
-tool vtchain/generate
+tool (
+	vtchain/generate
+	vtchain/shrink
+)
