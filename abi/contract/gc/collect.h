@@ -266,15 +266,32 @@ static void gc_set_pace(gc_time used)
     gc_heap.horizon = gc_work.frame - gc_heap.share;
 }
 
+static GC_COLD int gc_is_reachable(const void *object)
+{
+    uintptr_t offset = (uintptr_t)object - (uintptr_t)gc_memory_start();
+
+    return offset < gc_heap.extent && !gc_is_condemned(offset / GC_GRANULE);
+}
+
+static GC_COLD void gc_complete_marking(void)
+{
+    gc_drain();
+    while (gc_work.overflowed) {
+        gc_work.overflowed = 0;
+        gc_scan_older(INT32_MAX);
+    }
+}
+
 static GC_COLD void gc_finish(void)
 {
     gc_keep_globals();
     gc_drain();
     gc_scan_older(gc_work.frame);
-    while (gc_work.overflowed) {
-        gc_work.overflowed = 0;
-        gc_scan_older(INT32_MAX);
-    }
+    gc_complete_marking();
+#ifdef GC_HIDDEN_REFERENCES
+    gc_keep_hidden();
+    gc_complete_marking();
+#endif
     gc_time used = gc_sweep();
 
     gc_heap.next = gc_heap.end = NULL;

@@ -63,6 +63,32 @@ static GC_COLD void gc_keep(const void *address);
 static GC_COLD void gc_keep_range(const void *start, size_t size);
 static GC_COLD void gc_finish(void);
 
+/* A program can learn which objects it no longer uses without losing them. It
+ * hides its references to them, defines GC_HIDDEN_REFERENCES, and keeps them in
+ * gc_keep_hidden, which runs after everything else has been marked. */
+#ifdef GC_HIDDEN_REFERENCES
+static void gc_keep_hidden(void);
+#endif
+#define gc_hide(address) ((int32_t) ~(uintptr_t)(address))
+#define gc_reveal(hidden) ((char *)(uintptr_t) ~(uint32_t)(hidden))
+/* For gc_keep_hidden: whether an object of the heap has been marked. What a
+ * hidden reference leads to is marked only after that function has returned. */
+static GC_COLD int gc_is_reachable(const void *object);
+
+/* Compares two objects of one size. Their padding is zero. */
+static inline int gc_have_same_bytes(const void *a, const void *b, size_t size)
+{
+    typedef uint64_t __attribute__((may_alias)) granule;
+    const granule *left = a, *right = b;
+
+    for (size_t i = 0; i * sizeof *left < size; i++) {
+        if (left[i] != right[i]) {
+            return 0;
+        }
+    }
+    return 1;
+}
+
 /* The platform. Only a native test defines these itself. */
 
 /* The start of the heap, which is aligned to 8 bytes and zero. */

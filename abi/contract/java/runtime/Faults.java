@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.runtime;
 
-import vtchain.ChainException;
 import vtchain.runtime.LangPatches.ThrowablePatch;
 
 /** Throws the exceptions that the JVM itself would throw, with the same messages. */
@@ -16,10 +15,8 @@ public final class Faults {
 
     private Faults() {}
 
-    /** The error for a change that the end of the call would lose. */
-    public static ChainException unstoredChange(String text, String file, int line) {
-        ChainException error = new ChainException("UnstoredChange",
-                text + ". stored_values = copies in contract.ini turns this check off");
+    /** Gives an error a place in the user's source, unless it has one. */
+    public static RuntimeException at(String file, int line, RuntimeException error) {
         setLocation((ThrowablePatch) (Object) error, file, line);
         return error;
     }

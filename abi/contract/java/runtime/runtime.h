@@ -13,6 +13,7 @@
 /* The translator lists the roots. The C stack has none, because Java has no
  * pointers to local variables. */
 #define GC_OWN_GLOBALS
+#define GC_HIDDEN_REFERENCES
 #include "gc.h"
 
 #include <math.h>
@@ -68,6 +69,7 @@ IMPORT("answer") void vt_answer(void *target);
 
 static void contract_create(void);
 static void contract_call(void);
+static void keep_held_rows(void);
 static ref class_object(i32 number);
 static u32 class_shape(i32 number);
 static COLD void set_location(ref thrown, ref file, i32 line);
@@ -157,6 +159,11 @@ static int gc_has_references(const char *object)
     return (class_shape(CLASS_OF(object)) & SHAPE(0, 0, 1)) != 0;
 }
 
+static void gc_keep_hidden(void)
+{
+    keep_held_rows();
+}
+
 static _Noreturn void gc_out_of_memory(void)
 {
     static const char failure[] =
@@ -233,6 +240,9 @@ static ref copy_array(ref array, i32 element_size)
 {
     return copy_object(array, ARRAY_HEADER + LENGTH(array) * element_size);
 }
+
+#define copy_bytes(object) copy_object(object, (i32)gc_size_of(object))
+#define have_same_bytes(a, b) gc_have_same_bytes(a, b, gc_size_of(a))
 
 static ref get_class(ref object)
 {

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import vtchain.internal.Rows;
+import vtchain.internal.Selection;
 import vtchain.internal.Storage;
 
 /**
  * Stored values in the order of their keys. Declare it as a final field of the contract. A record
- * as the key type gives a key of up to four parts. Values are copies: to change one, put it back.
+ * as the key type gives a key of up to four parts. A key gives one object during a call, and
+ * changes to that object are stored.
  */
 public final class StorageMap<K, V> extends Storage<K, V> {
     /** Creates a map whose absent keys read as null. */
@@ -48,13 +50,9 @@ public final class StorageMap<K, V> extends Storage<K, V> {
      * it is null. {@code prefix} holds the first parts that the keys must have.
      */
     public List<Map.Entry<K, V>> page(K after, int limit, Object... prefix) {
-        List<Map.Entry<K, V>> entries = new ArrayList<>();
-        K last = after;
-        while (entries.size() < limit && scan(prefix, last,
-                Math.min(limit - entries.size(), MAX_BATCH), entries, site())) {
-            last = entries.get(entries.size() - 1).getKey();
-        }
-        return entries;
+        Selection<K, V> selection = select(null);
+        selection.prefix = prefix;
+        return new Rows<>(selection, limit).after(after).take(limit);
     }
 
     /** All entries whose keys start with {@code prefix}. They are read as the loop needs them. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain;
 
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,7 @@ import vtchain.internal.Selection;
 
 /**
  * Rows of a {@link StorageMap} in the order of its keys or of an index. They are read as they are
- * needed, and show what the call has written so far. A range is immutable.
+ * needed, and show what the call has changed so far. A range is immutable.
  *
  * <p>The parts of an index are its fields, followed by the parts of the map's key.
  */
@@ -68,10 +67,7 @@ public final class StorageRange<K, V> implements Iterable<Map.Entry<K, V>> {
                     + size);
         }
         Rows<K, V> rows = new Rows<>(selection, size).withCursors(after.orElse(null));
-        List<Map.Entry<K, V>> items = new ArrayList<>();
-        while (items.size() < size && rows.hasNext()) {
-            items.add(rows.next());
-        }
+        List<Map.Entry<K, V>> items = rows.take(size);
         return new StoragePage<>(items,
                 items.size() < size ? Optional.empty() : Optional.of(rows.cursor()));
     }

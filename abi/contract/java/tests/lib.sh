@@ -53,7 +53,7 @@ scenario() {
     project=$(mktemp -d "$work/project.XXXXXX")
     cp -R "$1/." "$project"
     chmod -R u+w "$project"
-    printf '[contract]\nname = test\nlanguage = java\nstored_values = checked\n' >"$project/contract.ini"
+    printf '[contract]\nname = test\nlanguage = java\n' >"$project/contract.ini"
     "$vtchain" contract test "$project" "$2"
 }
 

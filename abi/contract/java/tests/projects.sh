@@ -114,22 +114,6 @@ find_jdk 17 || fail "there is no JDK 17"
 PATH=$newer/bin:$PATH JAVA_HOME=$jdk "$sdk/build" plain out
 grep -q '^jdk 21' out/tools || fail "$(cat out/tools)"
 
-echo "Without stored_values, lost changes are errors."
-mkdir till
-printf '[contract]\nlanguage = java\n' >till/contract.ini
-cat >till/Till.java <<'END'
-import java.util.*; import vtchain.*; @Contract public class Till {
-    final Cell<Amount> cash = new Cell<>(Amount.of(1));
-    final Cell<List<Long>> sales = new Cell<>();
-    public void reuse(List<Long> list) { sales.set(list); list.clear(); }
-    public void cover(Amount due) { cash.get().subtract(due); }
-}
-END
-printf '%s\n' 'deploy till' 'call till reuse [1] => error UnstoredChange Till.java:4' >till/till.test
-expect 4 "Till.java:5: subtract" "$vtchain" contract test till
-sed -i /cover/d till/Till.java
-expect 0 "passed" "$vtchain" contract test till
-
 echo "Maven compiles a template, as an editor would."
 "$vtchain" contract new token --language java --template token
 "$vtchain" contract build token

@@ -25,6 +25,7 @@ import vtchain.View;
 import vtchain.internal.Codec;
 import vtchain.internal.Codecs;
 import vtchain.internal.Dispatcher;
+import vtchain.internal.Dispatcher.Reentry;
 import vtchain.internal.Signature;
 import vtchain.internal.Storage;
 import vtchain.translator.Declarations.Declaration;
@@ -40,19 +41,17 @@ final class ContractReader {
     private final Description description;
     private final List<Signature> signatures = new ArrayList<>();
     private final List<Dispatcher.EventType> events = new ArrayList<>();
+    private Reentry reentry = new Reentry(false, false);
 
-    ContractReader(Sources sources, Classes classes, boolean checksChanges)
-            throws ClassNotFoundException {
+    ContractReader(Sources sources, Classes classes) throws ClassNotFoundException {
         List<Class<?>> all = sources.reflect();
         declarations = sources.declarations();
         glue = new Glue(classes);
         types = new Types(declarations, glue);
-        storage = new StorageReader(declarations, types, glue, checksChanges);
+        storage = new StorageReader(declarations, types, glue);
         contract = findContract(all, sources.start());
         FieldWatch fields = new FieldWatch(all, declarations, classes);
-        if (checksChanges) {
-            fields.instrument(contract);
-        }
+        fields.instrument(contract);
         Declaration where = declarations.of(contract);
         description = new Description(contract.getSimpleName(), where)
                 .with("help", where.help())
@@ -62,11 +61,11 @@ final class ContractReader {
                 .with("events", concrete(all, Event.class).map(this::event).toList())
                 .with("errors", concrete(all, Throwable.class).map(this::named).toList())
                 .with("types", types.descriptions());
-        if (storage.changes() != null) {
+        if (storage.hasChangeableValues()) {
             classes.usersDefinitions().forEach(Comparisons::rewrite);
         }
         glue.finish(new Dispatcher(glue.construct(contract), signatures.toArray(Signature[]::new),
-                storage.bindings(), storage.changes(), events.toArray(Dispatcher.EventType[]::new),
+                storage.bindings(), reentry, events.toArray(Dispatcher.EventType[]::new),
                 all.stream().filter(type -> type.isAnnotationPresent(Remote.class))
                         .map(this::remote).toArray(Dispatcher.RemoteType[]::new)),
                 fields.fieldAdder());
@@ -192,6 +191,9 @@ final class ContractReader {
         Declaration where = declarations.of(method);
         if (method.isAnnotationPresent(View.class) && method.isAnnotationPresent(Payable.class)) {
             throw where.error("a method cannot be both @View and @Payable; remove one");
+        }
+        if (method.isAnnotationPresent(Reentrant.class)) {
+            reentry = new Reentry(true, reentry.writes() || !method.isAnnotationPresent(View.class));
         }
         signatures.add(signature(method, glue.call(contract, method)));
         List<Description> parameters = Arrays.stream(method.getParameters())

@@ -105,10 +105,16 @@ final class Glue {
         classes.define(node, null);
     }
 
-    /** As in Java's serialisation, no constructor of the class runs. */
+    /** As in Java's serialisation, no constructor runs. A target is filled in place. */
     private int allocate(Class<?> owner, List<Field> fields) {
         return addCase(OBJECT, () -> {
+            Label fill = code.newLabel();
+            code.loadArg(1);
+            code.dup();
+            code.ifNonNull(fill);
+            code.pop();
             code.newInstance(Type.getType(owner));
+            code.mark(fill);
             for (Field field : fields) {
                 Type type = Type.getType(field.getType());
                 code.dup();

@@ -29,21 +29,15 @@ final class LostEffects extends TreePathScanner<Void, Void> {
     private final Map<Element, Place> unusedEvents = new HashMap<>();
     private final JavacTask task;
     private final Trees trees;
-    private final boolean checksChanges;
 
-    LostEffects(JavacTask task, boolean checksChanges) {
+    LostEffects(JavacTask task) {
         this.task = task;
-        this.checksChanges = checksChanges;
         trees = Trees.instance(task);
     }
 
     void check(Iterable<? extends CompilationUnitTree> units) {
         units.forEach(unit -> scan(unit, null));
         unusedEvents.values().forEach(place -> errors.put(place, NOT_EMITTED));
-        if (!checksChanges) {
-            errors.forEach((place, text) -> System.err.println(place + ": warning: " + text));
-            errors.clear();
-        }
         BuildError.throwIfAny(errors);
     }
 
@@ -53,17 +47,11 @@ final class LostEffects extends TreePathScanner<Void, Void> {
         if (isNewEvent(dropped)) {
             errors.put(place(statement), NOT_EMITTED);
         } else if (dropped instanceof MethodInvocationTree call
-                && call.getMethodSelect() instanceof MemberSelectTree method) {
-            if (is(call, "java.util.stream.BaseStream") && method.getIdentifier().toString()
-                    .matches("peek|filter|map.*|flatMap.*")) {
-                errors.put(place(statement), "this stream never runs, because it has no terminal"
-                        + " operation; use forEach");
-            } else if (checksChanges && isNumber(call) && isStoredNumber(method.getExpression())) {
-                errors.put(place(statement), method.getIdentifier()
-                        + " returns a new value and does not change the stored one; store the"
-                        + " result with put or set, or allow this with stored_values = copies in"
-                        + " contract.ini");
-            }
+                && call.getMethodSelect() instanceof MemberSelectTree method
+                && is(call, "java.util.stream.BaseStream")
+                && method.getIdentifier().toString().matches("peek|filter|map.*|flatMap.*")) {
+            errors.put(place(statement),
+                    "this stream never runs, because it has no terminal operation; use forEach");
         }
         return super.visitExpressionStatement(statement, null);
     }
@@ -88,17 +76,6 @@ final class LostEffects extends TreePathScanner<Void, Void> {
 
     private boolean isNewEvent(Tree tree) {
         return tree instanceof NewClassTree && is(tree, "vtchain.Event");
-    }
-
-    private boolean isNumber(Tree tree) {
-        return is(tree, "vtchain.Amount") || is(tree, "java.math.BigDecimal")
-                || is(tree, "java.math.BigInteger");
-    }
-
-    private boolean isStoredNumber(Tree tree) {
-        return isNumber(tree) && tree instanceof MethodInvocationTree call
-                && call.getMethodSelect() instanceof MemberSelectTree method
-                && is(method.getExpression(), "vtchain.internal.Storage");
     }
 
     private boolean is(Tree tree, String className) {

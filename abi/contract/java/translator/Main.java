@@ -35,11 +35,10 @@ public final class Main {
 
     private static void translate(Project project, Path out, Path sdk, Path rules)
             throws IOException, ClassNotFoundException {
-        boolean checksChanges = !"copies".equals(System.getenv("VTCHAIN_STORED_VALUES"));
-        Sources sources = new Sources(project, sdk, checksChanges);
+        Sources sources = new Sources(project, sdk);
         Classes classes = new Classes(sources, project.jars, sdk);
         try {
-            ContractReader contract = new ContractReader(sources, classes, checksChanges);
+            ContractReader contract = new ContractReader(sources, classes);
             Files.writeString(out.resolve("interface.json"), contract.interfaceJson() + "\n");
             Library library = new Library(classes, project.jars, rules);
             Program program = new Program(classes, library, contract.place());
@@ -53,9 +52,6 @@ public final class Main {
         List<String> tools = new ArrayList<>(List.of("jdk " + Runtime.version(),
                 "asm " + ClassReader.class.getPackage().getImplementationVersion()));
         tools.addAll(project.jars.versions());
-        if (!checksChanges) {
-            tools.add("stored_values copies");
-        }
         Files.write(out.resolve("tools"), tools);
     }
 }

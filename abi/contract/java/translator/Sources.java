@@ -48,7 +48,7 @@ final class Sources extends ClassLoader {
     private final Jars jars;
 
     /** Compiles the project against the SDK's classes and its libraries. */
-    Sources(Project project, Path sdk, boolean checksChanges) throws IOException {
+    Sources(Project project, Path sdk) throws IOException {
         super(Sources.class.getClassLoader());
         List<JavaFileObject> inputs = read(project);
         List<String> options = new ArrayList<>(OPTIONS);
@@ -71,7 +71,7 @@ final class Sources extends ClassLoader {
             task.analyze();
             check(diagnostics);
             units.forEach(unit -> declarations.scan(unit, null));
-            new LostEffects(task, checksChanges).check(units);
+            new LostEffects(task).check(units);
             task.generate();
             check(diagnostics);
         }

@@ -10,9 +10,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import vtchain.StorageIndex;
-import vtchain.internal.Changes;
 import vtchain.internal.Codec;
 import vtchain.internal.Codecs;
+import vtchain.internal.HeldRows;
 import vtchain.internal.Storage;
 import vtchain.translator.Declarations.Declaration;
 import vtchain.translator.Types.Mapped;
@@ -26,23 +26,20 @@ final class StorageReader {
     private final Declarations declarations;
     private final Types types;
     private final Glue glue;
-    private final Changes changes;
     private final List<Storage.Binding> bindings = new ArrayList<>();
 
-    StorageReader(Declarations declarations, Types types, Glue glue, boolean checksChanges) {
+    StorageReader(Declarations declarations, Types types, Glue glue) {
         this.declarations = declarations;
         this.types = types;
         this.glue = glue;
-        changes = new Changes(checksChanges);
     }
 
     Storage.Binding[] bindings() {
         return bindings.toArray(Storage.Binding[]::new);
     }
 
-    /** Null if no stored value can be changed, so that the contract has none of its code. */
-    Changes changes() {
-        return bindings.stream().anyMatch(binding -> binding.changes() != null) ? changes : null;
+    boolean hasChangeableValues() {
+        return bindings.stream().anyMatch(binding -> binding.value().changeable);
     }
 
     Description read(Field field, Declaration where) {
@@ -71,8 +68,10 @@ final class StorageReader {
                     "a key must be " + KEY_TYPES + ", or a record of one to four of these");
         }
         List<StorageIndex> indexes = List.of(field.getAnnotationsByType(StorageIndex.class));
+        boolean isHeld =
+                Types.markChangeable(value.codec()) || value.codec() instanceof Codecs.OfRecord;
         bindings.add(new Storage.Binding(glue.read(field), field.getName(), codecs(key.stream()),
-                composite, value.codec(), Types.markChangeable(value.codec()) ? changes : null,
+                composite, value.codec(), isHeld ? new HeldRows() : null,
                 indexes.stream().map(index -> bind(index, key, valueType, where))
                         .toArray(Storage.Index[]::new)));
         return new Description(field.getName(), where).with("help", where.help())

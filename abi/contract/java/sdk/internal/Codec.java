@@ -32,9 +32,54 @@ public abstract class Codec {
         return false;
     }
 
-    /** A new array of the values that one directly consists of. */
+    /** A new array of the values that one directly consists of, or null for a scalar. */
     Object[] parts(Object value) {
-        return new Object[0];
+        return null;
+    }
+
+    /** Whether a value would be stored like another, or like a snapshot. */
+    boolean matches(Object value, Object other) {
+        if (value == other || value == null || other == null) {
+            return value == other;
+        }
+        Object[] parts = parts(value);
+        if (parts == null) {
+            return value.equals(other);
+        }
+        Object[] others = other instanceof Snapshot snapshot ? snapshot.parts : parts(other);
+        boolean same = parts.length == others.length;
+        for (int i = 0; same && i < parts.length; i++) {
+            same = partCodec(i).matches(parts[i], others[i]);
+        }
+        return same;
+    }
+
+    /** Gives a value the contents of a newer one. The result is another object only if need be. */
+    final Object merge(Object old, Object fresh) {
+        if (matches(old, fresh)) {
+            return old;
+        }
+        if (!changeable || old == null || fresh == null) {
+            return fresh;
+        }
+        Object[] olds = parts(old);
+        Object[] parts = parts(fresh);
+        boolean keepsParts = olds.length == parts.length;
+        for (int i = 0, from = 0; i < parts.length && from < olds.length; i++, from++) {
+            // If a list has become shorter, the elements that differ are taken to be removed.
+            while (olds.length - from > parts.length - i
+                    && !partCodec(i).matches(olds[from], parts[i])) {
+                from++;
+            }
+            parts[i] = partCodec(i).merge(olds[from], parts[i]);
+            keepsParts &= parts[i] == olds[from];
+        }
+        return keepsParts ? old : assign(old, fresh, parts);
+    }
+
+    /** Gives a value these parts, or returns a new one like the model if it cannot change. */
+    Object assign(Object value, Object model, Object[] parts) {
+        return rebuild(model, parts);
     }
 
     /** An equal value that shares nothing changeable with the given one, which may contain null. */

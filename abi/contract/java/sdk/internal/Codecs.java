@@ -17,6 +17,16 @@ import vtchain.StoragePage;
 public final class Codecs {
     private Codecs() {}
 
+    /** Copies one array into another and returns that, unless their lengths differ. */
+    private static Object overwrite(Object target, Object source) {
+        int length = Array.getLength(source);
+        if (Array.getLength(target) != length) {
+            return source;
+        }
+        System.arraycopy(source, 0, target, 0, length);
+        return target;
+    }
+
     /** A type whose JSON is the result of {@code toString}. */
     private abstract static class OfText extends Codec {
         @Override
@@ -144,6 +154,11 @@ public final class Codecs {
         }
 
         @Override
+        Object assign(Object value, Object model, Object[] parts) {
+            return overwrite(value, model);
+        }
+
+        @Override
         public Codec[] partCodecs() {
             return text;
         }
@@ -259,6 +274,28 @@ public final class Codecs {
         }
 
         @Override
+        @SuppressWarnings("unchecked")
+        Object assign(Object value, Object model, Object[] parts) {
+            if (!(value instanceof List)) {
+                return overwrite(value, rebuild(model, parts));
+            }
+            try {
+                List<Object> list = (List<Object>) value;
+                // A loop over the list survives this unless the size changes, as in memory.
+                if (list.size() != parts.length) {
+                    list.clear();
+                    Collections.addAll(list, parts);
+                }
+                for (int i = 0; i < parts.length; i++) {
+                    list.set(i, parts[i]);
+                }
+                return list;
+            } catch (UnsupportedOperationException e) {
+                return rebuild(model, parts);
+            }
+        }
+
+        @Override
         public Codec[] partCodecs() {
             return new Codec[] {element};
         }
@@ -327,7 +364,7 @@ public final class Codecs {
         public final Codec[] codecs;
         final String[] names;
         /** The number of the constructor in {@link Generated}. The fields follow it. */
-        private final int constructor;
+        final int constructor;
 
         public OfRecord(String[] names, int constructor) {
             this.names = names;
@@ -423,6 +460,16 @@ public final class Codecs {
         Object rebuild(Object model, Object[] parts) {
             requireExactClass(model);
             return super.rebuild(model, parts);
+        }
+
+        @Override
+        Object assign(Object value, Object model, Object[] parts) {
+            return Generated.invoke(constructor, mutable ? value : null, parts);
+        }
+
+        @Override
+        boolean matches(Object value, Object other) {
+            return (value == null || value.getClass() == type) && super.matches(value, other);
         }
 
         @Override

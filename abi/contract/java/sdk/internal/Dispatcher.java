@@ -14,8 +14,8 @@ import vtchain.runtime.Faults;
 public final class Dispatcher {
     private final Signature[] methods;
     private final Storage.Binding[] storage;
-    /** Null if all stored values are immutable. */
-    private final Changes changes;
+    /** The methods that can run during a call to another contract. */
+    private final Reentry reentry;
     private final EventType[] events;
     private final RemoteType[] remotes;
     private final int constructor;
@@ -23,16 +23,18 @@ public final class Dispatcher {
     /** What the constructor threw. Every call then fails with it, starting with the deployment. */
     private Throwable broken;
 
+    public record Reentry(boolean reads, boolean writes) {}
+
     public record EventType(Class<?> type, String name, Codecs.OfRecord codec) {}
 
     public record RemoteType(Class<?> type, int constructor, Signature[] methods) {}
 
     public Dispatcher(int constructor, Signature[] methods, Storage.Binding[] storage,
-            Changes changes, EventType[] events, RemoteType[] remotes) {
+            Reentry reentry, EventType[] events, RemoteType[] remotes) {
         this.constructor = constructor;
         this.methods = methods;
         this.storage = storage;
-        this.changes = changes;
+        this.reentry = reentry;
         this.events = events;
         this.remotes = remotes;
     }
@@ -68,6 +70,34 @@ public final class Dispatcher {
             }
         }
         throw new IllegalArgumentException(type.getName() + " is not marked @Remote");
+    }
+
+    /** Calls another contract, which may call back. */
+    JsonReader callOut(JsonWriter request) {
+        if (reentry.reads) {
+            writeBack();
+        }
+        JsonReader answer = Host.send(Operation.CALL, request);
+        if (reentry.writes && !WatchedField.idle) {
+            Storage.remoteCalls++;
+            for (HeldRows rows = HeldRows.first; rows != null; rows = rows.next) {
+                rows.refresh();
+            }
+        }
+        return answer;
+    }
+
+    private static void writeBack() {
+        for (HeldRows rows = HeldRows.first; rows != null; rows = rows.next) {
+            rows.writeBack(null);
+        }
+    }
+
+    @Export("keep_held_rows")
+    private static void keepHeldRows() {
+        for (HeldRows rows = HeldRows.first; rows != null; rows = rows.next) {
+            rows.survive();
+        }
     }
 
     @Export("contract_create")
@@ -106,13 +136,9 @@ public final class Dispatcher {
             return;
         }
         Signature method = method(input.text());
-        if (method.view()) {
-            WatchedField.idle = true;
-        } else if (changes != null) {
-            changes.start();
-        }
+        WatchedField.idle = method.view();
         Object result = Generated.invoke(method.member(), contract, method.readArguments(input));
-        checkNothingIsLost();
+        finish();
         if (method.result() != null) {
             JsonWriter request = Host.request();
             method.result().write(request, result);
@@ -120,16 +146,14 @@ public final class Dispatcher {
         }
     }
 
-    private void checkNothingIsLost() throws Throwable {
+    private void finish() throws Throwable {
         if (Faults.fatal != null) {
             throw Faults.fatal;
-        }
-        if (changes != null) {
-            changes.check();
         }
         if (WatchedField.first != null && !WatchedField.idle) {
             WatchedField.first.checkAll();
         }
+        writeBack();
     }
 
     private static void fail(Throwable error) {

@@ -4,7 +4,7 @@ package vtchain.internal;
 import java.util.IdentityHashMap;
 
 /**
- * Each read of an absent key gets its own copy of the fallback, so no change reaches another key.
+ * Each absent key gets its own copy of the fallback, so no change reaches another key.
  * A copy has the identity of the fallback, so that {@code orders.get(id) == NONE} holds, and that
  * of another copy while neither is changed. The same goes for the parts of a copy.
  */
@@ -24,6 +24,16 @@ public final class Fallbacks {
         // A record's constructor may replace its arguments, so only now are the parts known.
         noteOrigins(codec, copy, fallback);
         return copy;
+    }
+
+    /** The copy has become its key's value, so it and its parts are objects of their own. */
+    static void forget(Snapshot copy) {
+        if (copy != null) {
+            origins.remove(copy.value);
+            for (Object part : copy.parts) {
+                forget(part instanceof Snapshot inner ? inner : null);
+            }
+        }
     }
 
     /** The object whose identity this one has. */
@@ -51,7 +61,7 @@ public final class Fallbacks {
 
     private static boolean isUnchanged(Object object) {
         Origin origin = origins.get(object);
-        return origin == null || haveEqualParts(origin.codec, object, origin.original);
+        return origin == null || origin.codec.matches(object, origin.original);
     }
 
     private static void noteOrigins(Codec codec, Object copy, Object original) {
@@ -64,21 +74,5 @@ public final class Fallbacks {
         for (int i = 0; i < Math.min(copies.length, originals.length); i++) {
             noteOrigins(codec.partCodec(i), copies[i], originals[i]);
         }
-    }
-
-    private static boolean haveEqualParts(Codec codec, Object a, Object b) {
-        if (a == null || b == null) {
-            return a == b;
-        }
-        if (!codec.changeable) {
-            return a.equals(b);
-        }
-        Object[] left = codec.parts(a);
-        Object[] right = codec.parts(b);
-        boolean equal = left.length == right.length;
-        for (int i = 0; equal && i < left.length; i++) {
-            equal = haveEqualParts(codec.partCodec(i), left[i], right[i]);
-        }
-        return equal;
     }
 }

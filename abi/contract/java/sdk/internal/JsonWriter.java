@@ -16,6 +16,15 @@ public final class JsonWriter {
     int depth;
     private boolean needsComma;
 
+    /** Continues a request from the result of its {@link #toString}. */
+    static JsonWriter resume(String start) {
+        JsonWriter out = new JsonWriter();
+        byte[] text = start.getBytes(StandardCharsets.UTF_8);
+        out.append(text, 0, text.length);
+        out.needsComma = true;
+        return out;
+    }
+
     public JsonWriter open(char bracket) {
         startValue(1);
         buffer[length++] = (byte) bracket;

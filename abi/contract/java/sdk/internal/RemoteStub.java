@@ -13,8 +13,7 @@ public abstract class RemoteStub {
         JsonWriter request = Host.request().string(call.target().text());
         method.writeCall(request, arguments);
         request.string(call.amount().toString()).nullable(call.asset());
-        Storage.remoteCalls++;
-        JsonReader answer = Host.send(Operation.CALL,
+        JsonReader answer = Generated.dispatcher().callOut(
                 call.gas() == null ? request : request.number(call.gas()));
         return method.result() == null ? null : method.result().read(answer);
     }

@@ -19,6 +19,9 @@ public final class Rows<K, V> implements Iterator<Map.Entry<K, V>> {
     private int batchSize;
     private int position;
     private int revision;
+    /** Held rows with higher numbers than this were passed by the loop, and never come again. */
+    private int lastAhead;
+    private int heldCount;
     private K lastKey;
     private String cursor;
 
@@ -38,6 +41,21 @@ public final class Rows<K, V> implements Iterator<Map.Entry<K, V>> {
         return this;
     }
 
+    /** Starts behind a key, which may be null. */
+    public Rows<K, V> after(K key) {
+        lastKey = key;
+        return this;
+    }
+
+    /** The next rows, up to a limit. */
+    public List<Map.Entry<K, V>> take(int limit) {
+        List<Map.Entry<K, V>> rows = new ArrayList<>();
+        while (rows.size() < limit && hasNext()) {
+            rows.add(next());
+        }
+        return rows;
+    }
+
     /** The cursor of the row that was returned last. */
     public String cursor() {
         return cursor;
@@ -45,6 +63,11 @@ public final class Rows<K, V> implements Iterator<Map.Entry<K, V>> {
 
     @Override
     public boolean hasNext() {
+        HeldRows held = storage.binding().held();
+        if (held != null) {
+            lastAhead = held.count == heldCount ? lastAhead : held.count;
+            held.prepareScan(lastAhead, selection.index != null);
+        }
         if (revision != storage.revision()) {
             // A loop that has written once will probably write for each row.
             revision = storage.revision();
@@ -58,7 +81,7 @@ public final class Rows<K, V> implements Iterator<Map.Entry<K, V>> {
             if (usesCursors) {
                 readRange();
             } else {
-                storage.scan(selection.prefix, lastKey, batchSize, batch, selection.site);
+                storage.scan(selection.prefix, lastKey, batchSize, batch);
             }
             batchSize = Math.min(2 * batchSize, largestBatch);
         }
@@ -66,13 +89,21 @@ public final class Rows<K, V> implements Iterator<Map.Entry<K, V>> {
     }
 
     @Override
+    @SuppressWarnings("unchecked")
     public Map.Entry<K, V> next() {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
         lastKey = batch.get(position).getKey();
         cursor = usesCursors ? cursors.get(position) : null;
-        return batch.get(position++);
+        Map.Entry<K, V> row = batch.get(position++);
+        HeldRows held = storage.binding().held();
+        if (held != null) {
+            row = Map.entry(lastKey,
+                    (V) held.adopt(storage.requestFor(lastKey), row.getValue(), selection.site));
+            heldCount = held.count;
+        }
+        return row;
     }
 
     private void readRange() {
@@ -84,7 +115,7 @@ public final class Rows<K, V> implements Iterator<Map.Entry<K, V>> {
         JsonReader in = Host.send(Operation.RANGE,
                 request.nullable(cursor).bool(selection.reverse).number(batchSize));
         for (in.open(); in.hasNext(); in.hasNext()) {
-            batch.add(storage.readRow(in, selection.site));
+            batch.add(storage.readRow(in));
             cursors.add(in.text());
         }
     }

@@ -10,10 +10,10 @@ public final class Selection<K, V> {
     final Storage<K, V> storage;
     /** Null for the order of the keys. */
     final Storage.Index index;
-    /** Where the user's code asked for the rows, if changes to them are looked for. */
-    final Changes.Site site;
+    /** Where the user's code asked for the rows. */
+    final Storage.Site site;
 
-    Selection(Storage<K, V> storage, Storage.Index index, Changes.Site site) {
+    Selection(Storage<K, V> storage, Storage.Index index, Storage.Site site) {
         this.storage = storage;
         this.index = index;
         this.site = site;

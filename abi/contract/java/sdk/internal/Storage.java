@@ -3,10 +3,11 @@ package vtchain.internal;
 
 import java.util.List;
 import java.util.Map;
+import vtchain.runtime.Intrinsic;
 
 /** The requests behind cells and maps. A cell is storage whose key has no parts. */
 public abstract class Storage<K, V> {
-    protected static final int MAX_BATCH = 256;
+    static final int MAX_BATCH = 256;
 
     /** Counts the calls of other contracts, which may call back and write. */
     static int remoteCalls;
@@ -17,13 +18,16 @@ public abstract class Storage<K, V> {
 
     /**
      * A field of the contract. {@code composite} is null unless the key is a record, and
-     * {@code changes} is null if the values are immutable.
+     * {@code held} is null if the values are scalars.
      */
     public record Binding(int member, String name, Codec[] keyParts, Codecs.OfRecord composite,
-            Codec value, Changes changes, Index[] indexes) {}
+            Codec value, HeldRows held, Index[] indexes) {}
 
     /** The parts are the indexed fields, and then those of the key. */
     public record Index(String name, Codec[] parts) {}
+
+    /** A line of the user's source. */
+    public record Site(String file, int line) {}
 
     protected Storage(V fallback) {
         this.fallback = fallback;
@@ -31,44 +35,48 @@ public abstract class Storage<K, V> {
 
     final void bind(Binding field) {
         binding = field;
+        if (field.held != null) {
+            field.held.bind(this);
+        }
     }
 
     protected final boolean exists(K key) {
-        return !Host.send(Operation.GET, requestFor(key)).takeNull();
+        return binding().held != null ? load(key, false) != null
+                : !Host.send(Operation.GET, requestFor(key)).takeNull();
     }
 
     /** The stored value; or else the fallback, if that is wanted; or null. */
     @SuppressWarnings("unchecked")
     protected final V load(K key, boolean usesFallback) {
-        JsonReader answer = Host.send(Operation.GET, requestFor(key));
-        Changes changes = binding.changes;
-        Object value;
-        if (!answer.takeNull()) {
-            value = binding.value.read(answer);
-        } else if (usesFallback && fallback != null) {
-            value = changes == null ? fallback : changes.copy(binding.value, fallback);
-        } else {
-            return null;
+        JsonWriter request = requestFor(key);
+        V absent = usesFallback ? fallback : null;
+        if (binding.held != null) {
+            return (V) binding.held.get(request, absent);
         }
-        if (changes != null) {
-            changes.noteRead(this, key, value, changes.site());
-        }
-        return (V) value;
+        JsonReader answer = Host.send(Operation.GET, request);
+        return answer.takeNull() ? absent : (V) binding.value.read(answer);
     }
 
     protected final void store(K key, V value) {
         JsonWriter request = requestFor(key);
-        binding.value.write(request, value);
-        put(request, key, value);
+        if (binding.held != null) {
+            binding.held.put(request, value);
+        } else {
+            binding.value.write(request, value);
+            send(request);
+        }
     }
 
     protected final void delete(K key) {
-        put(requestFor(key).nullable(null), key, null);
+        if (binding().held != null) {
+            binding.held.remove(requestFor(key));
+        } else {
+            send(requestFor(key).nullable(null));
+        }
     }
 
-    /** Appends the next entries to a list, and tells whether there were any. */
-    protected final boolean scan(Object[] prefix, K after, int limit, List<Map.Entry<K, V>> found,
-            Changes.Site site) {
+    /** Appends the next entries to a list. */
+    final void scan(Object[] prefix, K after, int limit, List<Map.Entry<K, V>> found) {
         JsonWriter request = request();
         writeParts(request, null, 0, prefix);
         if (after == null) {
@@ -76,12 +84,10 @@ public abstract class Storage<K, V> {
         } else {
             writeKey(request.open('['), after).close(']');
         }
-        int before = found.size();
         JsonReader in = Host.send(Operation.SCAN, request.number(limit));
         for (in.open(); in.hasNext(); in.hasNext()) {
-            found.add(readRow(in, site));
+            found.add(readRow(in));
         }
-        return found.size() > before;
     }
 
     /** All rows, in the order of an index, or of the keys if its name is null. */
@@ -98,8 +104,9 @@ public abstract class Storage<K, V> {
                 binding.name + " has no index " + indexName + "; declare it with @StorageIndex");
     }
 
-    protected final Changes.Site site() {
-        return binding == null || binding.changes == null ? null : binding.changes.site();
+    /** Where the user's code last called a cell or a map. Only held rows need it. */
+    final Site site() {
+        return binding().held == null ? null : new Site(callSiteFile(), callSiteLine());
     }
 
     /** A number that changes whenever the rows may have. */
@@ -143,22 +150,15 @@ public abstract class Storage<K, V> {
 
     /** Enters a row's array, and reads its key and value. */
     @SuppressWarnings("unchecked")
-    final Map.Entry<K, V> readRow(JsonReader in, Changes.Site site) {
+    final Map.Entry<K, V> readRow(JsonReader in) {
         K key = (K) (binding.composite != null ? binding.composite.readFields(in.open())
                 : binding.keyParts[0].read(in.open()));
-        V value = (V) binding.value.read(in);
-        if (binding.changes != null) {
-            binding.changes.noteRead(this, key, value, site);
-        }
-        return Map.entry(key, value);
+        return Map.entry(key, (V) binding.value.read(in));
     }
 
-    private void put(JsonWriter request, K key, V value) {
+    final void send(JsonWriter request) {
         Host.send(Operation.PUT, request);
         writes++;
-        if (binding.changes != null) {
-            binding.changes.noteWrite(this, key, value);
-        }
     }
 
     private JsonWriter writeKey(JsonWriter out, K key) {
@@ -169,4 +169,10 @@ public abstract class Storage<K, V> {
         }
         return out;
     }
+
+    @Intrinsic("call_site_file")
+    private static native String callSiteFile();
+
+    @Intrinsic("call_site_line")
+    private static native int callSiteLine();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
+import vtchain.ChainException;
 import vtchain.runtime.Faults;
 
 /**
@@ -48,7 +49,7 @@ public abstract class WatchedField {
                 String text = "the field " + field.name + " was changed, but only storage lasts"
                         + " beyond a call; keep state in a Cell or a StorageMap, or mark the field"
                         + " transient";
-                throw Faults.unstoredChange(text, field.file, field.line);
+                throw Faults.at(field.file, field.line, new ChainException("UnstoredChange", text));
             }
         }
     }

@@ -19,8 +19,6 @@ public class Lost {
         Paid forgotten = new Paid(amount); // Chain.emit
         Paid emitted = new Paid(amount);
         Chain.emit(emitted);
-        total.get().add(amount); // store the result
-        amount.subtract(Amount.of(1));
         more.stream().peek(total::set); // never runs
         more.stream().peek(total::set).toList();
     }

@@ -172,7 +172,6 @@ public class Market {
             throw new Refusal.Underfunded("send the amount of the loan with the quote");
         }
         list.add(new Quote(lender, rate, feeRate, cost, funds));
-        quotes.put(id, list);
         shelves.put(new Filed(Shelf.QUOTED, lender, -id), true);
         Chain.emit(new Quoted(id, lender, cost.annualRate()));
         Chain.emit(new Notices.QuoteReceived(id, request.borrower(), lender, cost.annualRate()));
@@ -187,7 +186,6 @@ public class Market {
             throw new Refusal.NotAllowed("you have no quote for request " + id);
         }
         vault.send(Chain.caller(), list.remove(index).funds());
-        quotes.put(id, list);
         shelves.remove(new Filed(Shelf.QUOTED, Chain.caller(), -id));
         Chain.emit(new Notices.QuoteWithdrawn(id, requestOf(id).borrower(), Chain.caller()));
     }
@@ -495,7 +493,7 @@ public class Market {
     }
 
     private List<Quote> quotesOf(long id) {
-        return new ArrayList<>(quotes.find(id).orElseThrow(() -> new Refusal.NotOpen(id)));
+        return quotes.find(id).orElseThrow(() -> new Refusal.NotOpen(id));
     }
 
     private List<Quote> quotesBeforeClosing(Request request) {

@@ -10,7 +10,7 @@ import vtchain.Cell;
 import vtchain.StorageMap;
 import vtchain.View;
 
-/** Plain classes in storage, and the ways to lose a change. */
+/** Plain classes in storage, and the ways to change them. */
 abstract class Orders extends Owned {
     abstract static class Document {
         private final String number;
@@ -39,7 +39,6 @@ abstract class Orders extends Owned {
 
     private final StorageMap<String, Order> orders = new StorageMap<>();
     private final StorageMap<Integer, List<String>> tags = new StorageMap<>(new ArrayList<>());
-    private final Cell<List<Line>> archive = new Cell<>();
     private final Cell<byte[]> seal = new Cell<>(new byte[1]);
     private final Line sample = new Line("tea", new int[] {1});
     private final transient Map<String, Long> cache = new HashMap<>();
@@ -55,18 +54,10 @@ abstract class Orders extends Owned {
         switch (how) {
             case "field" -> order.paid = true;
             case "deep" -> order.lines.get(0).counts()[0]++;
-            case "same" -> order.paid = false;
+            case "spoiled" -> order.replaces = Optional.of(new Order("b") {});
             case "stored" -> {
                 order.paid = true;
                 orders.put("a", order);
-            }
-            case "late" -> {
-                orders.put("a", order);
-                order.paid = true;
-            }
-            case "moved" -> {
-                order.lines.add(sample);
-                archive.set(order.lines);
             }
             case "deleted" -> {
                 order.paid = true;
@@ -190,31 +181,28 @@ abstract class Orders extends Owned {
     public List<Boolean> compare(String owner) {
         Account account = accounts.get(owner);
         Account none = Account.none();
-        boolean wasEqual = account.equals(none);
-        account.balance++;
-        return List.of(account == none, none != account, wasEqual, account.equals(none),
+        return List.of(account == none, none != account, account.equals(none),
                 account == accounts.get("other"));
+    }
+
+    public List<Boolean> isAbsentAfterChange(String owner) {
+        boolean wasAbsent = accounts.get(owner) == NOBODY && !accounts.containsKey(owner);
+        accounts.get(owner).owner = owner;
+        return List.of(wasAbsent, accounts.get(owner) == NOBODY, accounts.containsKey(owner));
     }
 
     /** Changes a list after its key was written. */
     public void changeAfter(String how) {
-        tags.put(1, List.of("a", "b"));
+        tags.put(1, new ArrayList<>(List.of("a", "b")));
         List<String> list = tags.get(1);
         switch (how) {
             case "delete" -> tags.remove(1);
             case "replace" -> tags.put(1, List.copyOf(list));
             case "sublist" -> tags.put(1, list.subList(0, 1));
-            case "move" -> {
+            default -> {
                 tags.put(2, list);
                 tags.remove(1);
             }
-            case "reads" -> {
-                for (int i = 0; i < 20; i++) {
-                    tags.get(1);
-                    tags.put(2, List.of());
-                }
-            }
-            default -> tags.put(2, list = new ArrayList<>(list));
         }
         list.remove(0);
     }

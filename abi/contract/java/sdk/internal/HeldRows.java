@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.internal;
+
+import java.util.HashMap;
+import java.util.Map;
+import vtchain.ChainException;
+import vtchain.runtime.Faults;
+
+/**
+ * Gives each key of a cell or a map one object during a call, and writes back those that change.
+ * The class is not final, so a contract that stores only scalars has none of its code.
+ */
+public class HeldRows {
+    /** The start of the list of all instances. */
+    static HeldRows first;
+
+    HeldRows next;
+    /** The number of the newest row. */
+    int count;
+    private Storage<?, ?> storage;
+    private Codec codec;
+    private Map<String, HeldRow> byKey;
+    private HeldRow oldest;
+    private HeldRow newest;
+    private boolean keepsImages;
+    private boolean holdsFallbacks;
+    private boolean wasCollected;
+
+    void bind(Storage<?, ?> owner) {
+        storage = owner;
+        codec = owner.binding().value();
+        byKey = new HashMap<>();
+        next = first;
+        first = this;
+        keepsImages = codec.changeable && owner.binding().indexes().length > 0;
+        for (Storage.Index index : owner.binding().indexes()) {
+            for (Codec part : index.parts()) {
+                // A byte[] changes without an assignment to its field.
+                keepsImages &= !part.changeable;
+            }
+        }
+    }
+
+    /** The key's object. An absent key gets its own copy of the fallback, which may be null. */
+    Object get(JsonWriter request, Object fallback) {
+        HeldRow row = find(request);
+        if (row.snapshot() == null) {
+            JsonReader answer = Host.send(Operation.GET, request);
+            boolean exists = !answer.takeNull();
+            if (!exists && (fallback == null || !codec.changeable)) {
+                return fallback;
+            }
+            holdsFallbacks |= !exists;
+            row.site = storage.site();
+            hold(row, exists ? codec.read(answer) : Fallbacks.copy(codec, fallback), exists);
+        } else if (!row.exists && row.hasChanged()) {
+            Fallbacks.forget(row.snapshot());
+        } else if (!row.exists && fallback == null) {
+            return null;
+        }
+        return row.snapshot().value;
+    }
+
+    /** The key's object, given the value that a scan has found there. */
+    Object adopt(JsonWriter request, Object value, Storage.Site site) {
+        HeldRow row = find(request);
+        if (row.snapshot() == null) {
+            row.site = site;
+            hold(row, value, true);
+        }
+        return row.snapshot().value;
+    }
+
+    void put(JsonWriter request, Object value) {
+        HeldRow row = find(request);
+        if (row.isWritten && row.exists && !row.isDisplaced && row.snapshot().matches(value)) {
+            hold(row, value, true);
+        } else if (!write(row, value, false)) {
+            // The row that is in the way may have changed already.
+            writeBack(row);
+            write(row, value, true);
+        }
+        row.site = storage.site();
+    }
+
+    void remove(JsonWriter request) {
+        HeldRow row = find(request);
+        storage.send(request.nullable(null));
+        row.hold(null, false);
+    }
+
+    /** Writes those changes to the rows up to a number that decide which rows a scan finds. */
+    void prepareScan(int last, boolean usesIndex) {
+        if (codec.changeable && (usesIndex || holdsFallbacks)) {
+            for (HeldRow row = oldest; row != null && row.number <= last; row = row.next) {
+                if ((!row.exists || usesIndex && row.mayHaveMoved()) && row.hasChanged()
+                        && !writeChange(row, false)) {
+                    writeBack(null);
+                }
+            }
+        }
+    }
+
+    /** Writes all changed rows but one, in the order of their first use. */
+    void writeBack(HeldRow except) {
+        boolean isComplete = true;
+        for (HeldRow row = oldest; codec.changeable && row != null; row = row.next) {
+            if (row != except && row.hasChanged() && !writeChange(row, false)) {
+                // Rows may exchange the values of a unique index, so this one waits for the rest.
+                storage.send(JsonWriter.resume(row.key).nullable(null));
+                row.isDisplaced = true;
+                isComplete = false;
+            }
+        }
+        for (HeldRow row = oldest; !isComplete && row != null; row = row.next) {
+            if (row != except && row.isDisplaced) {
+                writeChange(row, true);
+            }
+        }
+    }
+
+    /** Brings the objects up to date after another call of this contract may have run. */
+    void refresh() {
+        for (HeldRow row = oldest; row != null; row = row.next) {
+            Snapshot old = row.snapshot();
+            JsonReader answer = old == null || !codec.changeable ? null
+                    : Host.send(Operation.GET, JsonWriter.resume(row.key));
+            if (answer != null && !answer.takeNull()) {
+                Object fresh = codec.read(answer);
+                if (!row.exists || !old.matches(fresh)) {
+                    hold(row, codec.merge(old.value, fresh), true);
+                }
+            } else if (row.exists) {
+                row.hold(null, false);
+            }
+        }
+    }
+
+    /** Runs inside a collection, so it must not allocate. */
+    void survive() {
+        wasCollected = true;
+        for (HeldRow row = oldest; row != null; row = row.next) {
+            row.survive();
+        }
+    }
+
+    private HeldRow find(JsonWriter request) {
+        if (wasCollected) {
+            releaseUnused();
+        }
+        String key = request.toString();
+        HeldRow row = byKey.get(key);
+        if (row == null) {
+            row = new HeldRow(key, ++count);
+            byKey.put(key, row);
+            newest = newest == null ? (oldest = row) : (newest.next = row);
+        }
+        row.isUnused = false;
+        row.timesUnused = 0;
+        return row;
+    }
+
+    /**
+     * Bounds the memory of a long scan. A row must be found unused twice, because the first
+     * collection does not see that a changed row, which is pinned only now, refers to it.
+     */
+    private void releaseUnused() {
+        wasCollected = false;
+        newest = null;
+        for (HeldRow row = oldest; row != null; row = row.next) {
+            row.timesUnused += row.isUnused ? 1 : 0;
+            row.isUnused = false;
+            if (row.pinned == null && row.hasChanged()) {
+                row.pinned = row.snapshot();
+            }
+            if (row.pinned != null || row.timesUnused < 2) {
+                newest = row;
+            } else if (byKey.remove(row.key) == oldest) {
+                oldest = row.next;
+            } else {
+                newest.next = row.next;
+            }
+        }
+    }
+
+    private void hold(HeldRow row, Object value, boolean exists) {
+        Snapshot snapshot = new Snapshot(codec, value);
+        snapshot.image = keepsImages ? HeldRow.copyBytes(value) : null;
+        row.hold(snapshot, exists);
+    }
+
+    /** Returns false if a unique index refuses the value, unless this is the last attempt. */
+    private boolean write(HeldRow row, Object value, boolean isLastAttempt) {
+        JsonWriter request = JsonWriter.resume(row.key);
+        codec.write(request, value);
+        try {
+            storage.send(request);
+        } catch (ChainException e) {
+            if (isLastAttempt || !e.name().equals("Duplicate")) {
+                throw e;
+            }
+            return false;
+        }
+        row.isWritten = true;
+        hold(row, value, true);
+        return true;
+    }
+
+    /** No line of the contract asks for this write, so an error names where the row came from. */
+    private boolean writeChange(HeldRow row, boolean isLastAttempt) {
+        try {
+            return write(row, row.snapshot().value, isLastAttempt);
+        } catch (RuntimeException e) {
+            boolean isView = e instanceof ChainException named && named.name().equals("ReadOnly");
+            throw Faults.at(row.site.file(), row.site.line(), !isView ? e : new ChainException(
+                    "ReadOnly", "a view cannot change " + row + "; change a copy of it"));
+        }
+    }
+}

@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import vtchain.Call;
+import vtchain.Chain;
+import vtchain.Contract;
+import vtchain.Internal;
+import vtchain.Reentrant;
+import vtchain.Remote;
+import vtchain.StorageIndex;
+import vtchain.StorageMap;
+import vtchain.View;
+
+/** Compares storage with collections in memory. */
+@Contract
+public class Bank {
+    static class Seat {
+        int number;
+    }
+
+    @Remote
+    interface Self {
+        void deposit(int id, int count);
+
+        void dropFirstLine(int id);
+    }
+
+    @StorageIndex(name = "byBalance", fields = "balance")
+    private final StorageMap<Integer, Account> accounts = new StorageMap<>();
+    private final StorageMap<Integer, List<Integer>> notes = new StorageMap<>(List.of());
+    @StorageIndex(name = "byNumber", fields = "number", unique = true)
+    private final StorageMap<Integer, Seat> seats = new StorageMap<>(new Seat());
+
+    /** Memory does not last, so it first repeats the earlier rounds. */
+    public void compare(int seed, int round) {
+        Program.Memory memory = new Program.Memory();
+        List<String> expected = List.of();
+        for (int i = 0; i <= round; i++) {
+            memory.endCall();
+            expected = new Program(memory, 100L * seed + i).run();
+        }
+        List<String> actual = new Program(new Stored(), 100L * seed + round).run();
+        for (int i = 0; i < expected.size(); i++) {
+            if (!expected.get(i).equals(actual.get(i))) {
+                throw new AssertionError(expected.get(i) + " in memory, but " + actual.get(i));
+            }
+        }
+    }
+
+    @Reentrant
+    public void deposit(int id, int count) {
+        accounts.get(id).balance += count;
+        accounts.get(id).addLine(count);
+    }
+
+    public void open(int first, int count) {
+        for (int id = first; id < first + count; id++) {
+            accounts.put(id, new Account(100));
+        }
+    }
+
+    public void move(int payer, int payee) {
+        Account source = accounts.get(payer);
+        Account target = accounts.get(payee);
+        source.balance -= 30;
+        target.balance += 30;
+        accounts.put(payer, source);
+        accounts.put(payee, target);
+    }
+
+    @View
+    public String show(int id) {
+        return accounts.get(id).toString();
+    }
+
+    public void changeAndFail() {
+        accounts.get(1).balance = 0;
+        throw new IllegalStateException();
+    }
+
+    public void scheduleInterest() {
+        Chain.schedule(Chain.time() + 1000, 50_000_000, "payInterest");
+    }
+
+    @Internal
+    public void payInterest() {
+        accounts.get(1).balance++;
+    }
+
+    @Reentrant
+    public void dropFirstLine(int id) {
+        accounts.get(id).lines.remove(0);
+    }
+
+    public void keepLineAcrossCall() {
+        accounts.get(1).addLine(1);
+        accounts.get(1).addLine(2);
+        Account.Line second = accounts.get(1).lines.get(1);
+        Call.to(Chain.self()).as(Self.class).dropFirstLine(1);
+        second.count += 5;
+    }
+
+    /** The second row moves to the end before the loop gets there. */
+    public List<Integer> overtake() {
+        Account second = accounts.get(2);
+        List<Integer> ids = new ArrayList<>();
+        for (var row : accounts.index("byBalance")) {
+            ids.add(row.getKey());
+            row.getValue().balance += 1000;
+            second.balance = 500;
+        }
+        return ids;
+    }
+
+    /** The rows together take far more memory than a contract has. */
+    public void scanLargeRows() {
+        int[] limits = accounts.get(0).limits.daily();
+        for (var row : accounts.entries()) {
+            if (row.getKey() % 100 == 1) {
+                row.getValue().balance++;
+            } else {
+                row.getValue().ballast = new byte[120_000];
+            }
+        }
+        limits[0] = 7;
+    }
+
+    public void seat(int first, int second) {
+        seats.get(1).number = first;
+        seats.get(2).number = second;
+    }
+
+    public void takeOverSeat() {
+        Seat seat = new Seat();
+        seat.number = seats.get(1).number;
+        seats.get(1).number = 99;
+        seats.put(3, seat);
+    }
+
+    private final class Stored implements Program.Store {
+        public Account get(int key) {
+            return accounts.get(key);
+        }
+
+        public void put(int key, Account account) {
+            accounts.put(key, account);
+        }
+
+        public void remove(int key) {
+            accounts.remove(key);
+        }
+
+        public boolean containsKey(int key) {
+            return accounts.containsKey(key);
+        }
+
+        public void scan(BiConsumer<Integer, Account> visitor) {
+            accounts.entries().forEach(row -> visitor.accept(row.getKey(), row.getValue()));
+        }
+
+        public List<Integer> keysByBalance() {
+            List<Integer> keys = new ArrayList<>();
+            accounts.index("byBalance").forEach(row -> keys.add(row.getKey()));
+            return keys;
+        }
+
+        public List<Integer> notes(int key) {
+            return notes.get(key);
+        }
+
+        public List<String> allNotes() {
+            List<String> all = new ArrayList<>();
+            notes.entries().forEach(row -> all.add(row.getKey() + "=" + row.getValue()));
+            return all;
+        }
+
+        public void deposit(int key, int count) {
+            Call.to(Chain.self()).as(Self.class).deposit(key, count);
+        }
+    }
+}
