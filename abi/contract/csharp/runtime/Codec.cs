@@ -109,8 +109,6 @@ namespace VTChain.Runtime
             var reader = new FieldReader { Json = json.Open('{'), First = json.Position };
             Raw.VisitFields(ref record, ref reader);
             json.Close();
-            if (Raw.HasOrigin<T>())
-                Origins.Set(ref record, json.Origin);
             return record;
         }
 
@@ -118,7 +116,7 @@ namespace VTChain.Runtime
         static void WriteInt32(JsonWriter json, int value) => json.Number(value);
         static void WriteInt(JsonWriter json, long value) => json.Number(value);
         static void WriteString(JsonWriter json, string value) => json.Text(value);
-        static void WriteBytes(JsonWriter json, byte[] value) => Copies.Writing(json, value).Bytes(value);
+        static void WriteBytes(JsonWriter json, byte[] value) => json.Note(value, true).Bytes(value);
         static void WriteAmount(JsonWriter json, Amount value) => json.Text(value.ToString());
         static void WriteBigint(JsonWriter json, BigInteger value) => json.Text(value.ToString());
         static void WriteDecimal(JsonWriter json, decimal value) => json.Text(value.ToString());
@@ -147,10 +145,10 @@ namespace VTChain.Runtime
             }
             if (json.IsComparing && !(items is ICollection<T>) && !(items is IReadOnlyCollection<T>))
             {
-                json.Number((long)Raw.Address(items));
+                json.Number((long)Raw.Address(items)).OmitsSequence = true;
                 return;
             }
-            Copies.Writing(json, items).Open('[');
+            json.Note(items).Open('[');
             foreach (T item in items)
                 Write(json, item);
             json.Close(']');
@@ -164,9 +162,7 @@ namespace VTChain.Runtime
                 return;
             }
             if (Raw.HasSetters<T>())
-                Copies.Writing(json, record);
-            if (Raw.HasOrigin<T>())
-                Origins.Writing(json, ref record);
+                json.Note(record);
             WriteFields(json.Open('{'), record, true);
             json.Close('}');
         }

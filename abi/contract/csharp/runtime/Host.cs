@@ -25,6 +25,20 @@ namespace VTChain.Runtime
 
         public static T Ask<T>(Operation operation, JsonWriter request) => Codec.Read<T>(Ask(operation, request));
 
+        /// <summary>Calls another contract, which may call back.</summary>
+        public static JsonReader CallOut(JsonWriter request)
+        {
+            if (Raw.ReentryReads())
+                HeldRows.WriteBackAll();
+            JsonReader answer = Ask(Operation.Call, request);
+            if (Raw.ReentryWrites() && TransientField.IsWatching())
+            {
+                Table.Calls++;
+                HeldRows.RefreshAll();
+            }
+            return answer;
+        }
+
         public static JsonWriter With<T>(this JsonWriter json, T value)
         {
             Codec.Write(json, value);
@@ -63,16 +77,14 @@ namespace VTChain.Runtime
             }
         }
 
-        /// <summary>Ends a method that has returned, and throws if one of its effects would be lost.</summary>
+        /// <summary>Ends a method that has returned: stores its changes, or throws if one would be lost.</summary>
         public static void Settle()
         {
             Unfinished?.Invoke();
             if (Refusal() != null)
                 throw Refusal();
-            Copies.Check();
-            if (Raw.UsesOrigins())
-                Origins.Check();
             TransientField.Check();
+            HeldRows.WriteBackAll();
         }
 
         [C("refusal")] static extern Exception Refusal();

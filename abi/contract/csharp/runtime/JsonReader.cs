@@ -16,9 +16,6 @@ namespace VTChain.Runtime
             next = Raw.Data(text);
         }
 
-        /// <summary>The number that Origins has given to the stored value which is being read, or 0.</summary>
-        public int Origin { get; set; }
-
         public bool AtEnd => *next == ']' || *next == '}' || *next == 0;
 
         public static ContractException Mismatch(string expected) =>

@@ -20,14 +20,31 @@ namespace VTChain.Runtime
         public byte* Start => Raw.Data(bytes);
         public int Length => length;
 
-        /// <summary>What is written now goes into storage.</summary>
-        public bool IsStoring { get; set; }
-
-        /// <summary>The watched objects that are part of what is being stored.</summary>
-        public Copies.Link Contents { get; set; }
-
         /// <summary>What is written is only compared, so writing it must not run the user's code.</summary>
         public bool IsComparing { get; set; }
+
+        /// <summary>A lazy sequence was left out, because it is only compared.</summary>
+        public bool OmitsSequence { get; set; }
+
+        /// <summary>The objects in what is compared, and those of them that an index can look into.</summary>
+        public Part Parts { get; private set; }
+        public Part Images { get; private set; }
+
+        /// <summary>The codecs call this for each object that can change.</summary>
+        public JsonWriter Note(object value, bool isBytes = false)
+        {
+            if (IsComparing && value != null)
+            {
+                Parts = new Part { Value = value, Next = Parts };
+                if (depth == 1 || (isBytes && depth == 2))
+                    Images = new Part { Value = value, Image = Part.CopyBytes(value), Next = Images };
+            }
+            return this;
+        }
+
+        /// <summary>Null is equal to nothing.</summary>
+        public static bool AreEqual(JsonWriter a, JsonWriter b) =>
+            a != null && b != null && a.length == b.length && a.StartsLike(b, a.length);
 
         /// <summary>Tells whether the first bytes of two writers are the same.</summary>
         public bool StartsLike(JsonWriter other, int count)

@@ -79,12 +79,12 @@ namespace VTChain.Runtime
         public static extern object NewInternal<T>(string name);
         public static extern object NewInternal<T1, T2>(string name);
 
-        /// <summary>Constants; see translator/Changes.cs. All are false if changes are not checked.</summary>
+        /// <summary>Constants; see translator/Changes.cs.</summary>
         public static extern bool CanChange<T>();
         public static extern bool HasSetters<T>();
-        public static extern bool HasOrigin<T>();
-        public static extern bool HoldsOrigins<T>();
-        public static extern bool UsesOrigins();
+        public static extern bool IsHeld<T>();
+        public static extern bool ReentryReads();
+        public static extern bool ReentryWrites();
 
         /// <summary>Does what <c>new T()</c> does.</summary>
         public static extern T Construct<T>();

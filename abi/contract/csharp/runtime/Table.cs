@@ -14,6 +14,7 @@ namespace VTChain.Runtime
         // What a scan needs to notice that the rows which it has fetched may be stale.
         int writes, lastKeyLength;
         JsonWriter lastWrite;
+        HeldRows held;
 
         public Table(string name)
         {
@@ -23,46 +24,52 @@ namespace VTChain.Runtime
         /// <summary>Counts the calls of other contracts, which may call back and write.</summary>
         public static int Calls { get; set; }
 
+        HeldRows Held => held ?? (held = new HeldRows(this));
+
+        /// <summary>The user's line that is using storage whose rows are held.</summary>
+        [C("reading_at")] public static extern string Line();
+
         public JsonWriter Request() => new JsonWriter().Text(name);
         public JsonWriter Request<TKey>(TKey key) => Codec.WriteKey(Request(), key);
 
-        public static bool TryGet<T>(JsonWriter request, out T value)
+        public bool Contains<T>(JsonWriter key) =>
+            Raw.IsHeld<T>() ? Held.Load<T>(key, Line()).HasValue : !Get(key).SkipNull();
+
+        public bool TryGet<T>(JsonWriter key, out T value)
         {
-            bool isWatching = Copies.IsWatching<T>() || (Raw.HoldsOrigins<T>() && Copies.Watching());
-            JsonWriter key = isWatching ? new JsonWriter().Values(request) : null;
-            JsonReader json = Host.Ask(Operation.Get, request);
-            if (Raw.HoldsOrigins<T>() && key != null)
-                json.Origin = Origins.Add(key, Copies.Line());
+            if (Raw.IsHeld<T>())
+            {
+                HeldRow row = Held.Load<T>(key, Line());
+                value = ValueOf<T>(row);
+                return row.HasValue;
+            }
+            JsonReader json = Get(key);
             bool found = !json.SkipNull();
             value = found ? Codec.Read<T>(json) : default(T);
-            if (Raw.HasOrigin<T>() && !found)
-                Origins.Set(ref value, json.Origin);
-            if (Raw.CanChange<T>() && key != null)
-                Copies.Read(value, key, Copies.Line());
             return found;
         }
 
-        public void Put<T>(JsonWriter request, T value)
+        public ref T Entry<T>(JsonWriter key) => ref Held.Entry<T>(key);
+
+        public void Put<T>(JsonWriter key, T value)
         {
-            int keyLength = request.Length;
-            JsonWriter key = Copies.IsWatching<T>() ? new JsonWriter().Values(request) : null;
-            string line = Copies.Line();
-            request.IsStoring = true;
-            Copies.Link released = Send(request.With(value), keyLength);
-            if (Raw.CanChange<T>() && key != null)
-                Copies.Stored(value, key, line, released);
+            if (value == null)
+                Remove(key);
+            else if (Raw.IsHeld<T>())
+                Held.Put(key, value);
+            else
+                Replace(key, value);
         }
 
-        public void Remove(JsonWriter request)
-        {
-            int keyLength = request.Length;
-            Send(request.Null(), keyLength);
-        }
+        public void Remove(JsonWriter key) => Replace(key, (string)null);
 
         /// <summary>Fetches rows as they are needed, and again if the call may have changed them since.</summary>
         public IEnumerable<Row<TKey, TValue>> Rows<TKey, TValue>(IRowSource<TKey> source, int limit, int size,
                                                                  string line)
         {
+            // Held rows with higher numbers than this were passed by the loop, and never come again.
+            int lastAhead = held?.Count ?? 0;
+            held?.PrepareScan(lastAhead, !source.IsInKeyOrder);
             for (var last = new Row<TKey, TValue>(); limit > 0;)
             {
                 size = Math.Min(Math.Min(size, limit), MaxPage);
@@ -71,8 +78,14 @@ namespace VTChain.Runtime
                     yield break;
                 for (size *= 2; !page.AtEnd && limit > 0; limit--)
                 {
-                    int seen = writes + Calls;
-                    yield return last = ReadRow<TKey, TValue>(page, line);
+                    last = ReadRow<TKey, TValue>(page, line);
+                    int seen = writes + Calls, count = held?.Count ?? 0;
+                    yield return last;
+                    if (held != null)
+                    {
+                        lastAhead = held.Count == count ? lastAhead : held.Count;
+                        held.PrepareScan(lastAhead, !source.IsInKeyOrder);
+                    }
                     if (seen == writes + Calls ||
                         (seen + 1 == writes + Calls && source.IsInKeyOrder && WroteLast(last.Key)))
                         continue;
@@ -83,17 +96,30 @@ namespace VTChain.Runtime
             }
         }
 
+        static T ValueOf<T>(HeldRow row) => row.Slot is Slot<T> slot ? slot.Value : default(T);
+
+        JsonReader Get(JsonWriter key)
+        {
+            held?.Release(new JsonWriter().Values(key));
+            return Host.Ask(Operation.Get, key);
+        }
+
+        void Replace<T>(JsonWriter request, T value)
+        {
+            JsonWriter key = held == null ? null : new JsonWriter().Values(request);
+            int keyLength = request.Length;
+            Send(request.With(value), keyLength);
+            held?.Forget(key);
+        }
+
         Row<TKey, TValue> ReadRow<TKey, TValue>(JsonReader page, string line)
         {
             var row = new Row<TKey, TValue> { Exists = true, Key = Codec.ReadKey<TKey>(page.Open('[')) };
-            if (Raw.HoldsOrigins<TValue>() && Copies.Watching())
-                page.Origin = Origins.Add(Request(row.Key), line);
-            row.Value = Codec.Read<TValue>(page);
+            row.Value = Raw.IsHeld<TValue>() ? ValueOf<TValue>(Held.Load<TValue>(Request(row.Key), line, page))
+                                             : Codec.Read<TValue>(page);
             row.Cursor = page.Text();
             page.Close();
             lastWrite = null;
-            if (Raw.CanChange<TValue>() && Copies.IsWatching<TValue>())
-                Copies.Read(row.Value, Request(row.Key), line);
             return row;
         }
 
@@ -103,15 +129,12 @@ namespace VTChain.Runtime
             return lastWrite != null && request.Length == lastKeyLength && request.StartsLike(lastWrite, lastKeyLength);
         }
 
-        Copies.Link Send(JsonWriter request, int keyLength)
+        public void Send(JsonWriter request, int keyLength)
         {
             Host.Ask(Operation.Put, request);
             writes++;
             lastWrite = request;
             lastKeyLength = keyLength;
-            if (Raw.UsesOrigins())
-                Origins.Written(request, keyLength);
-            return Copies.Written(request, keyLength);
         }
     }
 

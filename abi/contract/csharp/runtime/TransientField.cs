@@ -22,7 +22,7 @@ namespace VTChain.Runtime
             {
                 Initialize(state);
             }
-            else if (Copies.Watching() && state?.isKnown != true)
+            else if (IsWatching() && state?.isKnown != true)
             {
                 state = state ?? (newest = new TransientField
                 {
@@ -52,9 +52,12 @@ namespace VTChain.Runtime
                     continue;
                 string text = "The field " + field.name + " was changed, but it lasts only for one call. Make it a " +
                               "StorageCell, a StorageMap or a local variable, or mark a cache as [NonSerialized].";
-                throw Faults.At(field.line, new ContractException("UnstoredChange", text + Copies.Escape));
+                throw Faults.At(field.line, new ContractException("UnstoredChange", text));
             }
         }
+
+        /// <summary>The running method is no view.</summary>
+        [C("watching")] public static extern bool IsWatching();
 
         [C("initializing != 0")] static extern bool IsInitializing();
     }

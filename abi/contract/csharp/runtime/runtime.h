@@ -11,6 +11,7 @@
 #define VT_ABI_CONTRACT_CSHARP_RUNTIME_RUNTIME_H
 
 #define GC_OWN_GLOBALS
+#define GC_HIDDEN_REFERENCES
 #include "gc.h"
 
 typedef signed char i8;
@@ -227,17 +228,16 @@ static inline u64 truncate_u64(f64 number)
 #endif
 }
 
-/* For runtime/Copies.cs and runtime/TransientField.cs. */
+/* For runtime/Table.cs and runtime/TransientField.cs. */
 static i32 watching, initializing;
 static ref reading_at;
 
-/* For runtime/Origins.cs. */
-static inline i32 words_differ(const u32 *a, const u32 *b, i32 count)
+/* For runtime/Slot.cs. */
+static inline ref new_copy(ref object)
 {
-    while (count > 0 && a[count - 1] == b[count - 1]) {
-        count--;
-    }
-    return count;
+    size_t size = gc_size_of(object);
+
+    return __builtin_memcpy(gc_allocate(size), object, size);
 }
 
 /* A running method that has catch clauses. `probe` evaluates those around

@@ -58,12 +58,12 @@ namespace VTChain
         /// <summary>Calls another contract and ignores its result.</summary>
         public static void Call(Address contract, Message message, Amount amount = default(Amount),
                                 Asset? asset = null, long? gas = null) =>
-            Host.Ask(Operation.Call, CallRequest(contract, message, amount, asset, gas));
+            CallOut(contract, message, amount, asset, gas);
 
         /// <summary>Calls another contract. With a gas limit, its Trap and OutOfGas can be caught too.</summary>
         public static T Call<T>(Address contract, Message message, Amount amount = default(Amount),
                                 Asset? asset = null, long? gas = null) =>
-            Host.Ask<T>(Operation.Call, CallRequest(contract, message, amount, asset, gas));
+            Codec.Read<T>(CallOut(contract, message, amount, asset, gas));
 
         /// <summary>Emits an event that has the name and the fields of the class or struct.</summary>
         public static void Emit<T>(T value)
@@ -98,11 +98,8 @@ namespace VTChain
         static byte[] Hash(string algorithm, byte[] data) =>
             Host.Ask<byte[]>(Operation.Hash, new JsonWriter().Text(algorithm).Bytes(data));
 
-        static JsonWriter CallRequest(Address contract, Message message, Amount amount, Asset? asset, long? gas)
-        {
-            Table.Calls++;
-            return Append(new JsonWriter().With(contract), message).With(amount).With(asset).With(gas);
-        }
+        static JsonReader CallOut(Address contract, Message message, Amount amount, Asset? asset, long? gas) =>
+            Host.CallOut(Append(new JsonWriter().With(contract), message).With(amount).With(asset).With(gas));
 
         static JsonWriter Append(JsonWriter request, Message message) =>
             request.Open('[').Values(message?.Json ?? throw new ArgumentNullException(nameof(message))).Close(']');

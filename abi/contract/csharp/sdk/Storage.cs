@@ -5,8 +5,8 @@ using VTChain.Runtime;
 namespace VTChain
 {
     /// <summary>
-    /// One stored value. Declare it as a field of the contract, without an initializer. Reading gives a copy.
-    /// Assign a changed object back, or the call fails with UnstoredChange.
+    /// One stored value. Declare it as a field of the contract, without an initializer. It gives one object
+    /// during a call, and changes to that object are stored.
     /// </summary>
     public sealed class StorageCell<T>
     {
@@ -17,18 +17,21 @@ namespace VTChain
             this.table = table;
         }
 
-        public bool HasValue => !Host.Ask(Operation.Get, table.Request()).SkipNull();
+        public bool HasValue => table.Contains<T>(table.Request());
 
         /// <summary>The value, or the type's default while there is none. Assigning null clears the cell.</summary>
         public T Value
         {
             get
             {
-                Table.TryGet(table.Request(), out T value);
+                table.TryGet(table.Request(), out T value);
                 return value;
             }
             set => table.Put(table.Request(), value);
         }
+
+        /// <summary>The stored variable itself, whereas Value gives a copy of a struct.</summary>
+        public ref T Entry() => ref table.Entry<T>(table.Request());
 
         public void Clear() => table.Remove(table.Request());
 
@@ -40,8 +43,7 @@ namespace VTChain
 
     /// <summary>
     /// Stored values in key order. A key of several parts is a tuple. Declare the map as a field of the contract,
-    /// without an initializer. Reading gives a copy. Assign a changed object back, or the call fails with
-    /// UnstoredChange.
+    /// without an initializer. A key gives one object during a call, and changes to that object are stored.
     /// </summary>
     public sealed class StorageMap<TKey, TValue>
     {
@@ -63,9 +65,15 @@ namespace VTChain
             set => table.Put(table.Request(key), value);
         }
 
-        public bool ContainsKey(TKey key) => !Host.Ask(Operation.Get, table.Request(key)).SkipNull();
+        /// <summary>
+        /// The stored variable itself, whereas the indexer gives a copy of a struct. For an absent key it starts as
+        /// the type's default, and is stored if it changes.
+        /// </summary>
+        public ref TValue Entry(TKey key) => ref table.Entry<TValue>(table.Request(key));
+
+        public bool ContainsKey(TKey key) => table.Contains<TValue>(table.Request(key));
         public void Remove(TKey key) => table.Remove(table.Request(key));
-        public bool TryGetValue(TKey key, out TValue value) => Table.TryGet(table.Request(key), out value);
+        public bool TryGetValue(TKey key, out TValue value) => table.TryGet(table.Request(key), out value);
 
         /// <summary>All entries in key order, to be narrowed or reversed.</summary>
         public StorageQuery<TKey, TValue> ByKey() => By(null);
@@ -96,7 +104,7 @@ namespace VTChain
         IEnumerable<KeyValuePair<TKey, TValue>> Entries(JsonWriter prefix, bool resume, TKey after, int limit)
         {
             var source = new Scanner { Table = table, Prefix = prefix, Resume = resume, After = after };
-            return StorageQuery<TKey, TValue>.Pairs(table.Rows<TKey, TValue>(source, limit, limit, Copies.Line()));
+            return StorageQuery<TKey, TValue>.Pairs(table.Rows<TKey, TValue>(source, limit, limit, Table.Line()));
         }
 
         sealed class Scanner : IRowSource<TKey>

@@ -8,14 +8,14 @@ namespace VTChain
 {
     /// <summary>
     /// Entries of a map, in the order of its key or of an index. Each method gives a new query. Entries are fetched
-    /// as they are enumerated, and show the call's own writes. Several parts of a key or an index are a tuple.
+    /// as they are enumerated, and show the call's own changes. Several parts of a key or an index are a tuple.
     /// </summary>
     public sealed class StorageQuery<TKey, TValue> : IEnumerable<KeyValuePair<TKey, TValue>>, IRowSource<TKey>
     {
         const int FirstFetch = 4;
 
         readonly Table table;
-        readonly string index, line = Copies.Line();
+        readonly string index, line = Table.Line();
         JsonWriter prefix, low, high;
         string start;
         bool reverse;

@@ -10,8 +10,7 @@ for template in counter token; do
     "$vtchain" contract new "$tmp/$template" --language csharp --template $template
     "$vtchain" contract test "$tmp/$template"
 done
-cp -R "$sdk/tests/everything" "$sdk/tests/upgraded" "$sdk/tests/changes" "$tmp"
+cp -R "$sdk/tests/everything" "$sdk/tests/upgraded" "$tmp"
 chmod -R u+w "$tmp"
-# Optimising these would take most of the test's time.
+# Optimising this would take most of the test's time.
 VTCHAIN_CSHARP_OPTIMIZE=-O0 "$vtchain" contract test "$tmp/everything"
-VTCHAIN_CSHARP_OPTIMIZE=-O0 "$vtchain" contract test "$tmp/changes"

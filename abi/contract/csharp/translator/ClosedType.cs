@@ -120,9 +120,6 @@ namespace VTChain.Translator
         /// <summary>A variable of this type can keep an object alive.</summary>
         public bool HasReferences => !IsValueType || (!IsPrimitive && Fields.Any(f => f.Type.HasReferences));
 
-        /// <summary>The struct ends with a hidden field for runtime/Origins.cs.</summary>
-        public bool HasOrigin => System.StoredStructs.Contains(this);
-
         /// <summary>The C type of a variable. Structs of one size share a C type.</summary>
         public string Storage =>
             storage ?? (storage = !IsValueType ? "ref" : Underlying.primitive ?? "struct s" + DataSize);
@@ -138,7 +135,7 @@ namespace VTChain.Translator
 
         string Suffix => IsArray ? "[" + new string(',', Rank - 1) + "]" : "*";
 
-        int Alignment => IsValueType && !IsPrimitive && !HasOrigin
+        int Alignment => IsValueType && !IsPrimitive
             ? Fields.Select(f => f.Type.Alignment).DefaultIfEmpty(1).Max()
             : Math.Min(Size, 4);
 
@@ -223,8 +220,6 @@ namespace VTChain.Translator
             CustomAttribute inline = Definition.Attribute("System.Runtime.CompilerServices.InlineArrayAttribute");
             if (inline != null)
                 end *= (int)inline.ConstructorArguments[0].Value;
-            if (HasOrigin)
-                end = RoundUp(end, 4) + 4;
             dataSize = Math.Max(Math.Max(RoundUp(end, alignment), Definition.ClassSize), 1);
             return all;
         }

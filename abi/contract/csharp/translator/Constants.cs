@@ -36,8 +36,8 @@ namespace VTChain.Translator
                 return null;
             if (callee.Owner.Is("System.SR") && callee.Definition.IsGetter && callee.Result.Is("System.String"))
                 return Message(callee.Definition);
-            if (callee.Owner.Is("VTChain.Runtime.Raw") && Changes.Answer(callee) is bool answer)
-                return linker.ChecksChanges && answer ? 1 : 0;
+            if (callee.Owner.Is("VTChain.Runtime.Raw") && linker.Changes.Answer(callee) is bool answer)
+                return answer ? 1 : 0;
             if (callee.Template == "sizeof($T)")
                 return callee.Arguments[0].Size;
             if (arguments.Length > 0 && !callee.Owner.Is("System.Diagnostics.Tracing.EventSource"))

@@ -88,8 +88,7 @@ namespace VTChain.Translator
                 code.Append($"AT(ref, self + {field.Offset}) = storage{field.Offset};\n");
             foreach (ClosedMethod method in PublicMethods(contract))
                 DispatchMethod(method, contract);
-            if (linker.ChecksChanges)
-                FindLostEffects(contract);
+            FindLostEffects(contract);
         }
 
         public static bool IsStorage(ClosedType type) =>
@@ -118,13 +117,8 @@ namespace VTChain.Translator
         void FindLostEffects(ClosedType contract)
         {
             var user = new UserCode(System);
-            var methods = PublicMethods(contract).ToLookup(m => IsView(m, contract),
-                                                           m => m.ImplementationIn(contract).Definition);
-            var flows = user.Reachable(methods[false].Concat(methods[true])).Select(m => new ValueFlow(m, System))
-                            .ToList();
-            var writing = new HashSet<MethodDefinition>(user.Reachable(methods[false]));
-            new StructCopies(linker, user, flows.FindAll(flow => writing.Contains(flow.Method)), methods[false])
-                .Check();
+            var methods = PublicMethods(contract).Select(m => m.ImplementationIn(contract).Definition);
+            var flows = user.Reachable(methods).Select(m => new ValueFlow(m, System)).ToList();
             new DroppedObjects(linker, user, flows).Check();
         }
 
@@ -172,7 +166,7 @@ namespace VTChain.Translator
             var arguments = definition.Parameters.Select(p => "p" + p.Index);
             if (definition.HasThis)
                 arguments = arguments.Prepend("self");
-            if (!IsView(declared, contract) && linker.ChecksChanges)
+            if (!IsView(declared, contract))
                 Watch(contract);
             var awaited = Awaited(method.Result, $"{linker.Reach(method).Name}({string.Join(", ", arguments)})");
             if (awaited.Result.IsVoid)

@@ -33,9 +33,9 @@ namespace VTChain.Translator
         readonly List<string> errors = new List<string>();
         readonly Replacements replacements;
 
-        public Linker(TypeSystem system, bool testMode, bool checksChanges)
+        public Linker(TypeSystem system, bool testMode)
         {
-            ChecksChanges = checksChanges;
+            Changes = new Changes(system);
             Constants = new Constants(this);
             Members = new Members(this);
             System = system;
@@ -51,8 +51,7 @@ namespace VTChain.Translator
         public Constants Constants { get; }
         public Members Members { get; }
 
-        /// <summary>A call fails if it changes a value that it does not store.</summary>
-        public bool ChecksChanges { get; }
+        public Changes Changes { get; }
 
         /// <summary>In test mode the Main methods are the entry points, and Console works.</summary>
         public bool TestMode { get; }

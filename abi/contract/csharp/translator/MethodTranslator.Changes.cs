@@ -10,14 +10,13 @@ namespace VTChain.Translator
     {
         void PrepareUserCall(ClosedMethod callee)
         {
-            if (current.Next.OpCode.Code == Code.Pop && linker.ChecksChanges && IsLazy(callee))
+            if (current.Next.OpCode.Code == Code.Pop && IsLazy(callee))
                 linker.ReportLoss(linker.Origin, $"the result of {callee.Name} is never enumerated, so its code " +
                                                  "would not run; use foreach or ToList()");
 
-            // A changed copy is reported with the line that read or stored it.
-            if (Location != null && linker.ChecksChanges && callee.Definition.Module == System.Sdk &&
-                callee.Owner.Arguments.LastOrDefault() is ClosedType value &&
-                (Changes.CanChange(value) || Changes.HoldsOrigins(value)))
+            // A change that cannot be stored is reported with the line that read or stored it.
+            if (Location != null && callee.Definition.Module == System.Sdk &&
+                callee.Owner.Arguments.LastOrDefault() is ClosedType value && linker.Changes.IsHeld(value))
                 Effect($"reading_at = {Data.Literal(Location)};");
         }
 
@@ -35,8 +34,7 @@ namespace VTChain.Translator
             ClosedType owner = method.Close(reference.DeclaringType);
             FieldDefinition definition = System.Definition(reference);
             var field = new Field { Definition = definition, Type = owner.Close(definition.FieldType) };
-            if (!linker.ChecksChanges || (method.Name == ".cctor" && owner == method.Owner) ||
-                !Shapes.IsWatched(owner, field))
+            if ((method.Name == ".cctor" && owner == method.Owner) || !Shapes.IsWatched(owner, field))
                 return;
             if (!atReturn && LazyField()?.FullName == reference.FullName)
             {

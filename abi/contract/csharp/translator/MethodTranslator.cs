@@ -129,7 +129,7 @@ namespace VTChain.Translator
         {
             try
             {
-                TranslateWithOrigins();
+                TranslateInstruction();
                 return true;
             }
             catch (BuildException error) when (!method.Owner.IsUsers && method.Definition.Module != System.Sdk &&

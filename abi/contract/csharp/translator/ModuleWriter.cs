@@ -19,6 +19,7 @@ namespace VTChain.Translator
             int refusalId = linker.Data.Id(system.Named("VTChain.Runtime.PlatformNotSupportedException"));
             string main = linker.Helper("Entry", "Run"), wrap = linker.Helper("Faults", "InitializerFailed");
             string unsupported = linker.Helper("Faults", "Unsupported");
+            string keep = linker.Helper("HeldRows", "KeepAll");
             linker.Run();
             foreach (Dispatcher dispatcher in linker.Dispatchers)
                 dispatcher.Function.Define(Dispatch(linker, dispatcher, unsupported));
@@ -53,6 +54,10 @@ namespace VTChain.Translator
                 output.WriteLine(
                     $"struct s{size} {{ {(size % 4 == 0 ? $"u32 words[{size / 4}]" : $"u8 bytes[{size}]")}; }};");
             output.Write(text);
+
+            // A collection may run while an exception is on its way.
+            output.WriteLine(
+                $"static void gc_keep_hidden(void) {{ ref thrown = pending; pending = 0; {keep}(); pending = thrown; }}");
             WriteExports(linker, main, output);
         }
 

@@ -15,7 +15,7 @@ namespace VTChain.Translator
             CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
             if (arguments.Length != 4)
             {
-                Console.Error.WriteLine("usage: Translator contract|copies|programs TOOLS WORK INTERFACE");
+                Console.Error.WriteLine("usage: Translator contract|programs TOOLS WORK INTERFACE");
                 return 2;
             }
             Linker linker;
@@ -23,7 +23,7 @@ namespace VTChain.Translator
             {
                 string sdk = Path.Combine(arguments[1], "VTChain.dll");
                 var system = new TypeSystem(sdk, Platform.Compile(sdk, arguments[2]));
-                linker = new Linker(system, arguments[0] == "programs", arguments[0] == "contract");
+                linker = new Linker(system, arguments[0] == "programs");
             }
             catch (BuildException error)
             {
@@ -44,8 +44,6 @@ namespace VTChain.Translator
         {
             try
             {
-                if (linker.ChecksChanges)
-                    Changes.FindStoredStructs(linker.System);
                 using (var output = new StreamWriter(codePath))
                     ModuleWriter.Write(linker, output);
                 linker.Schema.AddErrors(linker.Allocated);

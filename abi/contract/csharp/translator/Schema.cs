@@ -40,7 +40,7 @@ namespace VTChain.Translator
 
         public string ContractName { get; set; }
 
-        /// <summary>Redirects Codec.Read and Codec.Write to the codec of their type, and notes events.</summary>
+        /// <summary>Redirects Codec.Read, Codec.Write and Merge.Update by their type, and notes events.</summary>
         public ClosedMethod Bind(ClosedMethod method)
         {
             if (method.Arguments.Length != 1 || method.Definition.Module != system.Sdk)
@@ -52,7 +52,8 @@ namespace VTChain.Translator
                     throw new BuildException($"an event must be a class or struct of the contract, and not {type}");
                 Add("events", type.Name).Add("fields", Fields(type, Nullability.None));
             }
-            if (!method.Owner.Is("VTChain.Runtime.Codec") || method.Definition.HasCode())
+            if (!(method.Owner.Is("VTChain.Runtime.Codec") || method.Owner.Is("VTChain.Runtime.Merge")) ||
+                method.Definition.HasCode())
                 return method;
             string codec = Codec(type);
             return codec == "Array" ? method.Owner.Method(method.Name + codec, type.Element)

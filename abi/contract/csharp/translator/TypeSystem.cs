@@ -63,9 +63,6 @@ namespace VTChain.Translator
             Instance(Core.GetType(name) ?? Sdk.GetType(name), arguments);
 
         /// <summary>Finds a method of a class in VTChain.Runtime.</summary>
-        /// <summary>The structs that remember their key. It must be complete before any type is laid out.</summary>
-        public HashSet<ClosedType> StoredStructs { get; } = new HashSet<ClosedType>();
-
         public ClosedMethod Helper(string type, string name, params ClosedType[] arguments) =>
             Named("VTChain.Runtime." + type).Method(name, arguments);
 

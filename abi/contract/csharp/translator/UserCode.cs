@@ -7,7 +7,7 @@ using Mono.Cecil.Rocks;
 
 namespace VTChain.Translator
 {
-    /// <summary>Tells what may run after what in the user's methods. It evaluates no conditions.</summary>
+    /// <summary>Tells which of the user's methods may run. It evaluates no conditions.</summary>
     sealed class UserCode
     {
         readonly ILookup<string, MethodDefinition> overrides;
@@ -46,12 +46,6 @@ namespace VTChain.Translator
                 return method.Body.Instructions.SelectMany(Targets);
             });
 
-        /// <summary>The instructions that may follow. The search does not go on beyond a barrier.</summary>
-        public static List<Instruction> After(MethodDefinition method, Instruction start,
-                                              ICollection<Instruction> barriers = null) =>
-            Closure(Successors(method, start),
-                    i => barriers?.Contains(i) == true ? new Instruction[0] : Successors(method, i));
-
         /// <summary>Everything that the steps lead to, with the starts, in the order in which it is found.</summary>
         public static List<T> Closure<T>(IEnumerable<T> starts, System.Func<T, IEnumerable<T>> step)
         {
@@ -68,17 +62,6 @@ namespace VTChain.Translator
         public static bool FallsThrough(Instruction from) =>
             from.OpCode.FlowControl != FlowControl.Branch && from.OpCode.FlowControl != FlowControl.Return &&
             from.OpCode.FlowControl != FlowControl.Throw;
-
-        // A state machine is entered again after it has returned.
-        static IEnumerable<Instruction> Successors(MethodDefinition method, Instruction from)
-        {
-            var next = Jumps(from).Concat(
-                method.Body.ExceptionHandlers.Where(h => h.TryStart.Offset <= from.Offset &&
-                                                         from.Offset < h.TryEnd.Offset).Select(h => h.HandlerStart));
-            bool resumes = from.OpCode.Code == Code.Ret && method.Name == "MoveNext" && IsHidden(method.DeclaringType);
-            return FallsThrough(from) ? next.Append(from.Next)
-                 : resumes ? next.Append(method.Body.Instructions[0]) : next;
-        }
 
         IEnumerable<MethodDefinition> FindTargets(Instruction instruction)
         {

@@ -48,17 +48,6 @@ namespace VTChain.Translator
         public static MethodReference Callee(Instruction i) =>
             Is(i, Code.Call, Code.Callvirt, Code.Newobj) ? (MethodReference)i.Operand : null;
 
-        /// <summary>The parameter that receives an operand of a call.</summary>
-        public static ParameterDefinition Parameter(MethodDefinition target, Instruction call, int operand)
-        {
-            int index = operand - (target.HasThis && !Is(call, Code.Newobj) ? 1 : 0);
-            return index < 0 ? target.Body.ThisParameter : target.Parameters.ElementAtOrDefault(index);
-        }
-
-        public static TypeReference TypeOf(object variable) =>
-            (variable as VariableDefinition)?.VariableType ?? (variable as ParameterDefinition)?.ParameterType ??
-            ((FieldDefinition)variable).FieldType;
-
         /// <summary>The variable that an instruction names, or null.</summary>
         public object Variable(Instruction instruction) =>
             instruction.Operand is FieldReference field && UserCode.IsHidden(field.DeclaringType)
@@ -75,33 +64,6 @@ namespace VTChain.Translator
                 return Variable(source) ?? Pointee(Operands(source)[0]);
             return source.Operand is ParameterDefinition parameter && IsAddress(parameter) ? parameter : null;
         }
-
-        /// <summary>The instruction that took the address of a field, also by way of a "ref" local, or null.</summary>
-        public Instruction FieldAddress(Instruction[] address)
-        {
-            if (address.Length == 1 && Is(address[0], Code.Ldloc) && TypeOf(address[0].Operand).IsByReference)
-            {
-                object local = address[0].Operand;
-                address = Instructions.Where(i => Is(i, Code.Stloc) && i.Operand == local)
-                                      .SelectMany(i => Operands(i)[0]).ToArray();
-            }
-            return address.Length == 1 && Is(address[0], Code.Ldflda) ? address[0] : null;
-        }
-
-        /// <summary>"a with { B = 1 }" sets a member of a new variable, in the statement that made it.</summary>
-        public bool IsWithExpression(Instruction change, object variable)
-        {
-            if (variable == null || (!Is(change, Code.Stfld) && Callee(change)?.Name.StartsWith("set_") != true))
-                return false;
-            for (Instruction i = change; i != null && !StartsStatement(i); i = i.Previous)
-            {
-                if (i.Previous != null && Stores(i.Previous) && Variable(i.Previous) == variable)
-                    return true;
-            }
-            return false;
-        }
-
-        public bool StartsStatement(Instruction instruction) => system.Lines.Of(Method, instruction) != null;
 
         public static bool IsAddress(ParameterDefinition parameter) =>
             parameter.ParameterType.IsByReference || parameter.Index < 0;

@@ -82,21 +82,20 @@ public class Current
 
     [View] public void Sort(List<string> words) => words.Sort(); // fails: sort
 
-    public void Forget() => orders[1].Paid = true; // fails: forget
-    public void ForgetInside() => shelf.Value.Items.Add(1); // fails: inside
+    public void MarkPaid() => orders[1].Paid = true;
+    public void Shelve() => shelf.Value.Items.Add(1);
     public void AddToField() => notStorage.Add(1);
     public void Count() => calls++;
-    [View] public bool Preview() => orders[1].Paid = true;
 
-    public void ForgetInScan()
+    public void AddLines()
     {
-        foreach (var (_, order) in orders.Scan(9)) // fails: scan
+        foreach (var (_, order) in orders.Scan(9))
             order.Lines.Add(1);
     }
 
     public void Pay(string where)
     {
-        Order order = orders[1]; // fails: late
+        Order order = orders[1];
         order.Paid = true;
         if (where == "archive")
             archive.Value = new(order);
@@ -105,7 +104,7 @@ public class Current
         else
             orders[1] = order;
         if (where == "early")
-            order.Note = "too late";
+            order.Note = "late";
     }
 
     public int Change(string what) => what switch
@@ -122,7 +121,7 @@ public class Current
 
     public void Open(string then)
     {
-        Order order = orders[2] = new(); // fails: open
+        Order order = orders[2] = new();
         if (then == "remove")
             orders.Remove(2);
         else if (then == "replace")
@@ -155,11 +154,11 @@ public class Current
     public void Collide()
     {
         (unique[1], unique[2]) = (new() { Note = "a" }, new() { Note = "b" });
-        Order order = unique[2]; // fails: collide
+        Order order = unique[2];
         order.Note = "a";
         try
         {
-            unique[2] = order;
+            unique[2] = order; // fails: collide
         }
         catch (ContractException)
         {
@@ -167,7 +166,6 @@ public class Current
         }
     }
 
-    // None of these changes of structs is lost.
     public async Task<int> Save()
     {
         accounts.TryGetValue(1, out Account first);
@@ -186,46 +184,13 @@ public class Current
         return accounts[2].Balance + (accounts[1] with { Balance = 5 }).Balance;
     }
 
-    // The two keys hold equal values, and the build sees a write after each change.
-    public void Send(int payee)
+    public int Spend(int amount)
     {
-        Account from = accounts[5];
-        Account to = accounts[6]; // fails: payee
-        from.Add(-1);
-        to.Balance += payee > 0 ? 1 : 2;
-        accounts[payee] = to;
-        accounts[5] = from;
-    }
-
-    public void Reissue(string how)
-    {
-        Card card = cards[1]; // fails: card
-        if (how == "moved")
-            cards.Remove(1);
-        else if (how == "derived")
-            card = card with { Spent = 0 };
-        else if (how == "early")
-            cards[1] = card;
-        card.Account.Add(1);
-        cards[2] = card;
-    }
-
-    public void Spend(long amount)
-    {
-        Card[] all = [.. cards.Scan(9).Select(row => row.Value)]; // fails: array
-        TrySpend(ref all[0].Spent, amount);
-    }
-
-    static void TrySpend(ref long spent, long amount) => spent += amount < 10 ? amount : 0;
-
-    public bool Carry(bool isNew)
-    {
-        var total = totals[1]; // fails: total
-        if (isNew)
-            total = new(total.Count, 0);
-        total.Count++;
-        totals[2] = total;
-        return totals[2].Equals(total) && totals[2].GetHashCode() == (1, 0).GetHashCode();
+        cards.Entry(1).Account.Add(amount);
+        totals.Entry(1).Count++;
+        Card copy = cards[1];
+        copy.Spent = amount;
+        return totals[1].Count;
     }
 
     [View] public int Forecast() => Raised(accounts[1]).Balance;

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+using System.Collections.Generic;
+using VTChain;
+
+public class Seat
+{
+    public int Number;
+}
+
+public class WindowSeat : Seat
+{
+}
+
+/// <summary>Compares storage with collections in memory.</summary>
+[Contract]
+public class Bank : IStore
+{
+    [StorageIndex("byBalance", "Balance")] readonly StorageMap<int, Account> accounts;
+    [StorageIndex("byNumber", "Number", Unique = true)] readonly StorageMap<int, Seat> seats;
+    readonly StorageMap<int, Card> cards;
+    readonly StorageMap<int, List<int>> ballast;
+    readonly StorageCell<long> total;
+
+    Account IStore.this[int key]
+    {
+        get => accounts[key];
+        set => accounts[key] = value;
+    }
+
+    // Memory does not last, so it first repeats the earlier rounds.
+    public void Compare(int seed, int round)
+    {
+        var memory = new Memory();
+        List<string> expected = null;
+        for (int i = 0; i <= round; i++)
+        {
+            memory.EndCall();
+            expected = new Program(memory, 100 * seed + i).Run();
+        }
+        List<string> actual = new Program(this, 100 * seed + round).Run();
+        for (int i = 0; i < expected.Count; i++)
+        {
+            if (expected[i] != actual[i])
+                throw new ContractException("Differs", expected[i] + " in memory, but " + actual[i]);
+        }
+    }
+
+    [Reentrant]
+    public void Deposit(int key, int count)
+    {
+        accounts[key].Deposit(count);
+        cards.Entry(key).Spent += count;
+    }
+
+    public void Open(int first, int count)
+    {
+        for (int key = first; key < first + count; key++)
+            accounts[key] = new Account { Balance = 100 };
+    }
+
+    public void Move(int payer, int payee)
+    {
+        Account source = accounts[payer], target = accounts[payee];
+        source.Balance -= 30;
+        target.Balance += 30;
+        accounts[payer] = source;
+        accounts[payee] = target;
+    }
+
+    [View] public string Show(int key) => accounts[key].ToString();
+    [View] public int Preview() => ++accounts[1].Balance;
+    public long Count() => ++total.Entry();
+
+    public void ChangeAndFail()
+    {
+        accounts[1].Balance = 0;
+        throw new ContractException("Refused", "The change must not last.");
+    }
+
+    public void ScheduleInterest() => Chain.Schedule(Chain.Time + 1000, Message.Of("payInterest"), 50000000);
+    [Internal] public void PayInterest() => accounts[1].Balance++;
+    [Reentrant] public void DropFirstLine() => accounts[1].Lines.RemoveAt(0);
+
+    public void KeepLineAcrossCall()
+    {
+        var second = new Line { Count = 2 };
+        accounts[1].Lines.Add(new Line { Count = 1 });
+        accounts[1].Lines.Add(second);
+        Chain.Call(Chain.Self, Message.Of("dropFirstLine"));
+        second.Count += 5;
+    }
+
+    // The second row moves to the end before the loop gets there.
+    public List<int> Overtake()
+    {
+        Account second = accounts[2];
+        var keys = new List<int>();
+        foreach (var row in accounts.By("byBalance"))
+        {
+            keys.Add(row.Key);
+            row.Value.Balance += 1000;
+            second.Balance = 500;
+        }
+        return keys;
+    }
+
+    // The rows together take far more memory than a contract has.
+    public void ScanLargeRows()
+    {
+        int[] limits = accounts[0].Limits.Daily;
+        foreach (var row in ballast.ByKey())
+        {
+            if (row.Key % 100 == 1)
+                row.Value.Add(1);
+            else
+                row.Value.Capacity = 30000;
+        }
+        limits[0] = 7;
+    }
+
+    public void Fill(int count)
+    {
+        for (int key = 0; key < count; key++)
+            ballast[key] = new List<int>();
+    }
+
+    public void Seat(int first, int second)
+    {
+        (seats.Entry(1) ?? (seats.Entry(1) = new Seat())).Number = first;
+        (seats[2] ?? (seats[2] = new Seat())).Number = second;
+    }
+
+    public void TakeOverSeat()
+    {
+        var seat = new Seat { Number = seats[1].Number };
+        seats[1].Number = 99;
+        seats[3] = seat;
+    }
+
+    public void SitAtWindow() => seats.Entry(4) = new WindowSeat();
+
+    void IStore.Remove(int key) => accounts.Remove(key);
+    bool IStore.ContainsKey(int key) => accounts.ContainsKey(key);
+    IEnumerable<KeyValuePair<int, Account>> IStore.Scan() => accounts.Scan(Program.Keys);
+    IEnumerable<KeyValuePair<int, Account>> IStore.ByBalance() => accounts.By("byBalance");
+    ref Card IStore.Entry(int key) => ref cards.Entry(key);
+    Card IStore.GetCard(int key) => cards[key];
+    void IStore.SetCard(int key, Card card) => cards[key] = card;
+    IEnumerable<KeyValuePair<int, Card>> IStore.Cards() => cards.ByKey();
+    void IStore.Deposit(int key, int count) => Chain.Call(Chain.Self, Message.Of("deposit", key, count));
+}
