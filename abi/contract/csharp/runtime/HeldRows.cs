@@ -17,15 +17,16 @@ namespace VTChain.Runtime
         HeldRow oldest, newest;
         bool hasEntries, wasCollected;
 
-        public HeldRows(Table table)
+        HeldRows(Table table, HeldRows next)
         {
             this.table = table;
-            next = first;
-            first = this;
+            this.next = next;
         }
 
         /// <summary>The number of the newest row.</summary>
         public int Count { get; private set; }
+
+        public static HeldRows Of(Table table) => first = new HeldRows(table, first);
 
         public static void WriteBackAll()
         {

@@ -24,7 +24,7 @@ namespace VTChain.Runtime
         /// <summary>Counts the calls of other contracts, which may call back and write.</summary>
         public static int Calls { get; set; }
 
-        HeldRows Held => held ?? (held = new HeldRows(this));
+        HeldRows Held => held ?? (held = HeldRows.Of(this));
 
         /// <summary>The user's line that is using storage whose rows are held.</summary>
         [C("reading_at")] public static extern string Line();

@@ -56,8 +56,8 @@ namespace VTChain.Translator
             output.Write(text);
 
             // A collection may run while an exception is on its way.
-            output.WriteLine(
-                $"static void gc_keep_hidden(void) {{ ref thrown = pending; pending = 0; {keep}(); pending = thrown; }}");
+            output.WriteLine("static void gc_keep_hidden(void) " +
+                             $"{{ ref thrown = pending; pending = 0; {keep}(); pending = thrown; }}");
             WriteExports(linker, main, output);
         }
 

@@ -193,7 +193,8 @@ final class ContractReader {
             throw where.error("a method cannot be both @View and @Payable; remove one");
         }
         if (method.isAnnotationPresent(Reentrant.class)) {
-            reentry = new Reentry(true, reentry.writes() || !method.isAnnotationPresent(View.class));
+            reentry = new Reentry(true,
+                    reentry.writes() || !method.isAnnotationPresent(View.class));
         }
         signatures.add(signature(method, glue.call(contract, method)));
         List<Description> parameters = Arrays.stream(method.getParameters())

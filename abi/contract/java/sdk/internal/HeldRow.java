@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
+import java.nio.charset.StandardCharsets;
 import vtchain.runtime.Intrinsic;
 
 /** The object that stands for one key during a call, and what storage has under that key. */
@@ -26,6 +27,10 @@ final class HeldRow {
     HeldRow(String key, int number) {
         this.key = key;
         this.number = number;
+    }
+
+    JsonWriter request() {
+        return JsonWriter.resume(key.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Null if the key has no object. */

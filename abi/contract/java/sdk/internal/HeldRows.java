@@ -107,7 +107,7 @@ public class HeldRows {
         for (HeldRow row = oldest; codec.changeable && row != null; row = row.next) {
             if (row != except && row.hasChanged() && !writeChange(row, false)) {
                 // Rows may exchange the values of a unique index, so this one waits for the rest.
-                storage.send(JsonWriter.resume(row.key).nullable(null));
+                storage.send(row.request().nullable(null));
                 row.isDisplaced = true;
                 isComplete = false;
             }
@@ -124,7 +124,7 @@ public class HeldRows {
         for (HeldRow row = oldest; row != null; row = row.next) {
             Snapshot old = row.snapshot();
             JsonReader answer = old == null || !codec.changeable ? null
-                    : Host.send(Operation.GET, JsonWriter.resume(row.key));
+                    : Host.send(Operation.GET, row.request());
             if (answer != null && !answer.takeNull()) {
                 Object fresh = codec.read(answer);
                 if (!row.exists || !old.matches(fresh)) {
@@ -191,7 +191,7 @@ public class HeldRows {
 
     /** Returns false if a unique index refuses the value, unless this is the last attempt. */
     private boolean write(HeldRow row, Object value, boolean isLastAttempt) {
-        JsonWriter request = JsonWriter.resume(row.key);
+        JsonWriter request = row.request();
         codec.write(request, value);
         try {
             storage.send(request);

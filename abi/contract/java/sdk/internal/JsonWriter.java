@@ -16,10 +16,9 @@ public final class JsonWriter {
     int depth;
     private boolean needsComma;
 
-    /** Continues a request from the result of its {@link #toString}. */
-    static JsonWriter resume(String start) {
+    /** Continues a request from the result of its {@link #toBytes}. */
+    static JsonWriter resume(byte[] text) {
         JsonWriter out = new JsonWriter();
-        byte[] text = start.getBytes(StandardCharsets.UTF_8);
         out.append(text, 0, text.length);
         out.needsComma = true;
         return out;
@@ -80,6 +79,10 @@ public final class JsonWriter {
         }
         append(text, start, text.length);
         return close('"');
+    }
+
+    byte[] toBytes() {
+        return Arrays.copyOf(buffer, length);
     }
 
     @Override

@@ -14,6 +14,7 @@ public abstract class Storage<K, V> {
 
     private final V fallback;
     private Binding binding;
+    private byte[] requestStart;
     private int writes;
 
     /**
@@ -35,6 +36,7 @@ public abstract class Storage<K, V> {
 
     final void bind(Binding field) {
         binding = field;
+        requestStart = Host.request().string(field.name).toBytes();
         if (field.held != null) {
             field.held.bind(this);
         }
@@ -106,7 +108,8 @@ public abstract class Storage<K, V> {
 
     /** Where the user's code last called a cell or a map. Only held rows need it. */
     final Site site() {
-        return binding().held == null ? null : new Site(callSiteFile(), callSiteLine());
+        return binding != null && binding.held == null ? null
+                : new Site(callSiteFile(), callSiteLine());
     }
 
     /** A number that changes whenever the rows may have. */
@@ -123,7 +126,8 @@ public abstract class Storage<K, V> {
     }
 
     final JsonWriter request() {
-        return Host.request().string(binding().name);
+        binding();
+        return JsonWriter.resume(requestStart);
     }
 
     final JsonWriter requestFor(K key) {
