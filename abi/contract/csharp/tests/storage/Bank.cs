@@ -69,7 +69,12 @@ public class Bank : IStore
 
     [View] public string Show(int key) => accounts[key].ToString();
     [View] public int Preview() => ++accounts[1].Balance;
-    public long Count() => ++total.Entry();
+
+    public long Count()
+    {
+        total.Entry() += 1;
+        return total.Value;
+    }
 
     public void ChangeAndFail()
     {
@@ -126,7 +131,9 @@ public class Bank : IStore
 
     public void Seat(int first, int second)
     {
-        (seats.Entry(1) ?? (seats.Entry(1) = new Seat())).Number = first;
+        ref Seat entry = ref seats.Entry(1);
+        entry = entry ?? new Seat();
+        entry.Number = first;
         (seats[2] ?? (seats[2] = new Seat())).Number = second;
     }
 
