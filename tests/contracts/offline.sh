@@ -135,16 +135,10 @@ true|4|bad_input|build/code: No such file
 echo text >"$2/code"|4|bad_code|rejects the code
 head -c 5000000 /dev/zero >"$2/code"|4|bad_input|larger than 4194304 bytes
 END
-cat >sdk/c/build <<'END'
-#!/bin/sh
-echo "stored values: $VTCHAIN_STORED_VALUES"
-exit 1
-END
-refused 4 "stored values: checked" env VTCHAIN_STORED_VALUES=copies vtchain contract build fake
-echo 'stored_values = copies' >>fake/contract.ini
-refused 4 "stored values: copies" vtchain contract build fake
-printf '[contract]\nlanguage = c\nstored_values = live\n' >fake/contract.ini
-refused 4 "contract.ini:3: stored_values" vtchain contract build fake
+echo 'stored_values = checked' >>fake/contract.ini
+refused 4 "larger than 4194304 bytes" vtchain contract build fake
+printf '[contract]\nlanguage = c\nstored_values = copies\n' >fake/contract.ini
+refused 4 "contract.ini:3: a change of a stored value is now stored" vtchain contract build fake
 printf '[contract]\nlanguage = cobol\n' >fake/contract.ini
 refused 4 "contract.ini:2" vtchain contract build fake
 finish

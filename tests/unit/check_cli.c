@@ -293,6 +293,11 @@ static const char *line(uint64_t total, uint64_t done, uint64_t seconds,
 
 START_TEST(a_progress_line_has_rate_and_time_left)
 {
+    char uncounted[64];
+
+    vt_progress_line(&(struct vt_progress){.label = "building"}, 0,
+                     65 * NS_PER_S, 60, uncounted, sizeof uncounted);
+    ck_assert_str_eq(uncounted, "building  1:05");
     ck_assert_str_eq(line(1000, 250, 5, 60),
                      "sync  [##--------]  25 %  250 blocks  50/s  ETA 0:15");
     ck_assert_str_eq(

@@ -95,8 +95,10 @@ void vt_progress_line(const struct vt_progress *p, uint64_t done,
 
     short_number(done, count);
     short_number((uint64_t)rate, speed);
-    if (p->total == 0) {
-        short_time((uint64_t)seconds, left);
+    short_time((uint64_t)seconds, left);
+    if (p->unit == NULL) {
+        (void)snprintf(out, size, "%s  %s", p->label, left);
+    } else if (p->total == 0) {
         (void)snprintf(out, size, "%s  %s %s  %s/s  %s", p->label, count,
                        p->unit, speed, left);
     } else {

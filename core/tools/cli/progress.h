@@ -16,7 +16,7 @@
 
 struct vt_progress {
     const char *label; /* "sync", borrowed until the end */
-    const char *unit;  /* "blocks" */
+    const char *unit;  /* "blocks"; NULL shows only the time */
     uint64_t total;    /* 0 = not known */
     uint64_t start_ns, shown_ns;
     uint64_t done; /* as of the last update */

@@ -186,9 +186,7 @@ static vt_status add_contract(struct plan *p, const struct vt_description *d)
     (void)snprintf(source, sizeof source, "contracts/%s/contract.js", p->kind);
     (void)snprintf(tests, sizeof tests, "contracts/%s/%s.test", p->kind,
                    p->kind);
-    (void)vt_buf_printf(&text,
-                        "[contract]\nname = %s\nlanguage = javascript\n"
-                        "stored_values = checked\n",
+    (void)vt_buf_printf(&text, "[contract]\nname = %s\nlanguage = javascript\n",
                         p->kind);
     if (add_text(p, settings, &text) != VT_OK) {
         return p->err.code;

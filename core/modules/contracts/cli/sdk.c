@@ -7,11 +7,13 @@
 #include "base/bytes.h"
 #include "base/typed.h"
 #include "base/utf8.h"
+#include "cli/progress.h"
 #include "config/ini.h"
 #include "config/value.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
@@ -91,13 +93,15 @@ static vt_status read_row(void *ctx, const char *section, const char *key,
         (void)snprintf(project->language, sizeof project->language, "%s", word);
         return VT_OK;
     }
+    /* Code that was written for copies would now change what it has read. */
     if (strcmp(key, "stored_values") == 0) {
-        if (vt_value_clean(VT_T_ENUM, "checked|copies", value, word, err) !=
-            VT_OK) {
-            return vt_err_wrap(err, "%s: stored_values", where);
-        }
-        project->allows_copies = strcmp(word, "copies") == 0;
-        return VT_OK;
+        return vt_value_clean(VT_T_ENUM, "checked", value, word, NULL) == VT_OK
+                   ? VT_OK
+                   : vt_err_set(err, VT_E_INVALID,
+                                "%s: a change of a stored value is now stored; "
+                                "copy the values that the code uses as scratch "
+                                "space, and delete this line",
+                                where);
     }
     if (strcmp(key, "data_version") == 0) {
         return vt_typed_u64(value, &project->data_version, NULL) == VT_OK &&
@@ -110,7 +114,7 @@ static vt_status read_row(void *ctx, const char *section, const char *key,
     if (strcmp(key, "name") != 0) {
         return vt_err_set(err, VT_E_INVALID,
                           "%s: unknown key '%.40s'; [contract] has name, "
-                          "language, data_version and stored_values",
+                          "language and data_version",
                           where, key);
     }
     if (len == 0 || len > VT_SDK_NAME_MAX || strspn(value, letters) != len) {
@@ -257,13 +261,24 @@ int vt_project_fingerprint(const struct vt_project *project, const char *root,
 
 /* ---- compiling ----------------------------------------------------------- */
 
+/* Reads, and shows the time that has passed while nothing comes. */
+static ssize_t read_chunk(int fd, void *out, size_t size,
+                          struct vt_progress *progress)
+{
+    do {
+        vt_progress_update(progress, 0);
+    } while (poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, 500) == 0);
+    return read(fd, out, size);
+}
+
 /* Reads to the end, so that the program never blocks on a full pipe. */
-static void read_output(int fd, struct vt_buf *out)
+static void read_output(int fd, struct vt_buf *out,
+                        struct vt_progress *progress)
 {
     char chunk[4096];
     ssize_t len;
 
-    while ((len = read(fd, chunk, sizeof chunk)) != 0) {
+    while ((len = read_chunk(fd, chunk, sizeof chunk, progress)) != 0) {
         if (len < 0 && errno != EINTR) {
             return;
         }
@@ -275,7 +290,8 @@ static void read_output(int fd, struct vt_buf *out)
 }
 
 /* Returns 0 and the status of waitpid, or an errno value. */
-static int run_program(char *const *argv, struct vt_buf *output, int *status)
+static int run_program(char *const *argv, struct vt_buf *output,
+                       struct vt_progress *progress, int *status)
 {
     posix_spawn_file_actions_t files;
     int ends[2];
@@ -295,7 +311,7 @@ static int run_program(char *const *argv, struct vt_buf *output, int *status)
         (void)posix_spawn_file_actions_destroy(&files);
     }
     (void)close(ends[1]);
-    read_output(ends[0], output);
+    read_output(ends[0], output, progress);
     (void)close(ends[0]);
     while (error == 0 && waitpid(pid, status, 0) < 0) {
         error = errno == EINTR ? 0 : errno;
@@ -396,7 +412,7 @@ int vt_project_compile(struct vt_cli *cli, const struct vt_project *project,
                        const char *root, const char *out_dir,
                        struct vt_buf *output)
 {
-    const char *mode = project->allows_copies ? "copies" : "checked";
+    struct vt_progress progress;
     char program[PATH_MAX + 32];
     char source[PATH_MAX];
     char target[PATH_MAX];
@@ -405,14 +421,15 @@ int vt_project_compile(struct vt_cli *cli, const struct vt_project *project,
     int code;
 
     if (realpath(project->dir, source) == NULL ||
-        realpath(out_dir, target) == NULL ||
-        setenv("VTCHAIN_STORED_VALUES", mode, 1) != 0) {
+        realpath(out_dir, target) == NULL) {
         return vt_cli_failed(cli, "%s: %s", out_dir, strerror(errno));
     }
     (void)snprintf(program, sizeof program, "%s/%s/build", root,
                    project->language);
     offer_runtimes(project->language);
-    code = run_program(argv, output, &status);
+    vt_progress_begin(&progress, cli, "building", 0, NULL);
+    code = run_program(argv, output, &progress, &status);
+    vt_progress_end(&progress);
     return code == 0 ? judge(cli, project, status,
                              output == NULL ? "" : vt_buf_text(output))
                      : vt_cli_fail(cli, VT_EXIT_FAILED, "no_sdk",

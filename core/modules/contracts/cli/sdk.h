@@ -21,7 +21,6 @@ struct vt_project {
     char name[VT_SDK_NAME_MAX + 1];
     char language[16];
     uint64_t data_version; /* 0 if it has none */
-    int allows_copies;     /* stored_values = copies */
 };
 
 /* Joins a folder and a name. */
