@@ -52,7 +52,7 @@ run_cargo()
     cd /
     isolated CARGO_HOME="$out/cargo/home" CARGO_TARGET_DIR="$products" \
         RUSTC="$rustc" RUSTC_WRAPPER="$sdk/../rustc-wrapper" \
-        VTCHAIN_CONTRACT_DIR="$source" VTCHAIN_STD_PATHS="$std_paths" \
+        VTCHAIN_CONTRACT_DIR="$source" VTCHAIN_STD_PATHS="$std_paths" VTCHAIN_MIR="$mir" \
         CARGO_PROFILE_RELEASE_PANIC=abort CARGO_PROFILE_RELEASE_LTO=true \
         CARGO_PROFILE_RELEASE_OVERFLOW_CHECKS=true CARGO_PROFILE_RELEASE_STRIP=symbols \
         CARGO_PROFILE_RELEASE_CODEGEN_UNITS=1 CARGO_INCREMENTAL=0 \
@@ -107,7 +107,7 @@ configure_cargo()
         sed 's,:.*,: warning: a contract is built without this setting,; s,^,.cargo/config.toml:,' >&2
 }
 
-# Builds $work/code, and lists the crates in $work/crates.
+# Builds $work/code and $mir, and lists the crates in $work/crates.
 compile_with_cargo()
 {
     find_cargo
@@ -116,6 +116,8 @@ compile_with_cargo()
     # The workspace may change outside of this folder, so Cargo must always look.
     echo cargo >"$out/sources"
     products=$out/cargo/${sdk_digest:?}
+    # It stays beside the code, because Cargo does not compile an unchanged crate again.
+    mir=$products/contract.mir
     set -- --target="$target" ${features:+"--features=$features"}
     [ "$default_features" != false ] || set -- "$@" --no-default-features
     [ ! -f "$workspace/Cargo.lock" ] || set -- "$@" --locked

@@ -191,6 +191,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
                    "a key is a bool, an integer, an amount, a string, bytes, " \
                    "an address, an asset or an enum, but not " #T);
 #define VT_COUNT_KEY(T, name) +1
+#define VT_OR_IS_ASSET(T, name) || &T##_type == &vt_asset_type
 #define VT_WRITE_KEY(N, ...)                                                   \
     vt_begin(vt_at); vt_write_name(#N); VT_PAIRS(VT_WRITE_INPUT, __VA_ARGS__)
 #define VT_AT_AND(...) const char *vt_at VT_PAIRS(VT_AS_INPUT, __VA_ARGS__)
@@ -226,20 +227,37 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
         vt_write_raw("null,");                                                 \
         vt_request(VT_OP_PUT);                                                 \
     }                                                                          \
+    VT_FUNCTION void vt_decode_##N(void *vt_it)                                \
+    {                                                                          \
+        *(T *)vt_it = vt_read_null() ? T##_zero() : T##_read();                \
+    }                                                                          \
+    VT_FUNCTION void vt_encode_##N(const void *vt_it)                          \
+    {                                                                          \
+        T##_write(*(T const *)vt_it);                                          \
+    }                                                                          \
+    VT_FUNCTION T *vt_entry_##N(bool vt_may_create, VT_AT_AND(__VA_ARGS__))    \
+    {                                                                          \
+        static const struct vt_codec vt_codec = {#N, sizeof(T), vt_decode_##N, \
+                                                 vt_encode_##N};               \
+        if (false VT_PAIRS(VT_OR_IS_ASSET, __VA_ARGS__)) {                     \
+            vt_resolve_token();                                                \
+        }                                                                      \
+        VT_WRITE_KEY(N, __VA_ARGS__)                                           \
+        return vt_open_entry(&vt_codec, vt_may_create);                        \
+    }                                                                          \
     VT_MEMBERS(storage_##N, __VA_ARGS__)                                       \
     VT_REGISTER(storage_##N, .kind = VT_KIND_STORAGE, .name = #N,              \
                 .members = vt_members_storage_##N, .result = &T##_type)
 
 #define VT_WRITE_PART(T, name)                                                 \
     if (vt_parts-- > 0) { T##_write(vt_scan->key.name); }
-#define VT_READ_PART(T, name) vt_scan->key.name = T##_read();
 
 #define VT_DEFINE_SCAN(T, N, ...)                                              \
     typedef struct {                                                           \
         vt_int limit;                                                          \
         int prefix;                                                            \
         bool after;                                                            \
-        struct { VT_PAIRS(VT_AS_FIELD, __VA_ARGS__) } key;                     \
+        struct vt_key_##N key;                                                 \
         T value;                                                               \
         struct vt_page page;                                                   \
     } N##_scan;                                                                \
@@ -252,6 +270,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
     VT_FUNCTION bool vt_next_##N(const char *vt_at, N##_scan *vt_scan)         \
     {                                                                          \
         if (vt_scan->limit <= 0) { return false; }                             \
+        if (vt_entries != NULL) { vt_entries->flush(#N, VT_FLUSH_NEW); }       \
         vt_begin(vt_at);                                                       \
         if (!vt_resume_page(&vt_scan->page)) {                                 \
             vt_write_name(#N);                                                 \
@@ -262,8 +281,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
                 return false;                                                  \
             }                                                                  \
         }                                                                      \
-        VT_PAIRS(VT_READ_PART, __VA_ARGS__)                                    \
-        vt_scan->value = T##_read();                                           \
+        vt_scan->value = vt_read_row_##N(&vt_scan->key);                       \
         vt_read_close(']');                                                    \
         vt_scan->page.next = vt_input;                                         \
         vt_scan->after = true;                                                 \
@@ -274,6 +292,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
 
 #define VT_AS_OPTIONAL_FIELD(T, name) T##_optional name;
 #define VT_READ_KEY(T, name) vt_key->name = T##_read();
+#define VT_WRITE_ROW_KEY(T, name) T##_write(vt_key->name);
 #define VT_WRITE_BOUND(T, name)                                                \
     if (vt_it->name.present) {                                                 \
         vt_count_part(vt_part, &vt_count);                                     \
@@ -281,18 +300,28 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
     }                                                                          \
     vt_part++;
 
-/* What the ranges of a map and of its indexes share. */
+/* What the scans of a map and of its indexes share. The value of a row that has
+ * an entry comes from there, because it may be newer. */
 #define VT_DEFINE_ROW(T, N, ...)                                               \
     struct vt_key_##N { VT_PAIRS(VT_AS_FIELD, __VA_ARGS__) };                  \
     typedef T vt_value_##N;                                                    \
     VT_FUNCTION T vt_read_row_##N(struct vt_key_##N *vt_key)                   \
     {                                                                          \
         VT_PAIRS(VT_READ_KEY, __VA_ARGS__)                                     \
-        return T##_read();                                                     \
+        T vt_value = T##_read();                                               \
+        if (vt_entries != NULL) {                                              \
+            char *vt_rest = vt_input;                                          \
+            vt_write_start();                                                  \
+            vt_write_name(#N);                                                 \
+            VT_PAIRS(VT_WRITE_ROW_KEY, __VA_ARGS__)                            \
+            if (vt_entries->read()) { vt_value = T##_read(); }                 \
+            vt_input = vt_rest;                                                \
+        }                                                                      \
+        return vt_value;                                                       \
     }
 
 /* N is the map M or one of its indexes, and `write_index` writes which. */
-#define VT_DEFINE_RANGE(M, N, write_index, ...)                                \
+#define VT_DEFINE_RANGE(M, N, write_index, which, ...)                         \
     struct vt_bound_##N { VT_PAIRS(VT_AS_OPTIONAL_FIELD, __VA_ARGS__) };       \
     struct vt_range_##N {                                                      \
         vt_int limit;                                                          \
@@ -316,6 +345,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
                                     struct vt_range_##N *vt_it)                \
     {                                                                          \
         if (vt_it->limit <= 0) { return false; }                               \
+        if (vt_entries != NULL) { vt_entries->flush(#M, which); }              \
         vt_begin(vt_at);                                                       \
         if (!vt_resume_page(&vt_it->page)) {                                   \
             vt_write_name(#M);                                                 \
@@ -338,7 +368,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
     }
 
 #define VT_DEFINE_INDEX(M, N, unique, fields, ...)                             \
-    VT_DEFINE_RANGE(M, N, vt_write_name(#N), __VA_ARGS__)                      \
+    VT_DEFINE_RANGE(M, N, vt_write_name(#N), VT_FLUSH_INDEXED, __VA_ARGS__)    \
     VT_REGISTER(index_##N, .kind = VT_KIND_INDEX, .name = #N, .map = #M,       \
                 .is_unique = (unique), .members = (fields))                    \
     VT_NEEDS_SEMICOLON

@@ -9,6 +9,7 @@
 enum { KINDS = VT_KIND_INDEX + 1 };
 
 static struct vt_declaration *declarations[KINDS];
+bool vt_is_reentrant;
 
 void vt_declare(struct vt_declaration *declaration)
 {
@@ -22,6 +23,7 @@ void vt_declare(struct vt_declaration *declaration)
         }
     }
     *place = declaration;
+    vt_is_reentrant |= (declaration->flags & VT_REENTRANT) != 0;
 }
 
 static void write_type_name(const struct vt_type *type)
@@ -171,6 +173,10 @@ __attribute__((export_name("vt_call"))) void vt_run(void)
         if (vt_is_name(name, d->name)) {
             vt_where = d->where;
             d->invoke();
+            /* A method with a result has ended the call already. */
+            if (vt_entries != NULL) {
+                vt_entries->flush(NULL, VT_FLUSH_ALL);
+            }
             return;
         }
     }

@@ -17,6 +17,7 @@ __attribute__((import_module("vt"), import_name("answer"))) void vt_host_answer(
     char *out);
 
 const char *vt_where = "";
+const struct vt_entries *vt_entries;
 static uint32_t changes;
 
 /* ---- Memory ---- */
@@ -82,7 +83,7 @@ void vt_begin(const char *where)
     vt_write_start();
 }
 
-bool vt_try_request(enum vt_operation operation, struct vt_error *error)
+bool vt_send(enum vt_operation operation, struct vt_error *error)
 {
     vt_write_close(']');
     vt_bytes request = vt_written();
@@ -110,9 +111,15 @@ bool vt_try_request(enum vt_operation operation, struct vt_error *error)
     return false;
 }
 
+static bool try_request(enum vt_operation operation, struct vt_error *error)
+{
+    return vt_entries != NULL ? vt_entries->request(operation, error)
+                              : vt_send(operation, error);
+}
+
 void vt_request(enum vt_operation operation)
 {
-    vt_try_request(operation, NULL);
+    try_request(operation, NULL);
 }
 
 void vt_fail_at(const char *where, const char *error, vt_string message)
@@ -182,7 +189,7 @@ bool vt_finish_call(const struct vt_call *call)
     if (call->error != NULL) {
         *call->error = (struct vt_error){NULL, NULL};
     }
-    return vt_try_request(VT_OP_CALL, call->error);
+    return try_request(VT_OP_CALL, call->error);
 }
 
 /* ---- Operations ---- */
@@ -222,6 +229,13 @@ vt_asset vt_token(void)
 {
     request_native_assets();
     return vt_asset_read();
+}
+
+void vt_resolve_token(void)
+{
+    if (vt_default_asset == NULL) {
+        vt_default_asset = vt_token();
+    }
 }
 
 vt_asset vt_gas_asset(void)

@@ -63,6 +63,14 @@ vt_bytes vt_written(void)
     return (vt_bytes){(const uint8_t *)buffer, (size_t)(end - buffer) - 1};
 }
 
+void vt_write_again(vt_bytes request)
+{
+    /* The buffer has held this text before, and never shrinks. */
+    memcpy(buffer, request.data, request.length);
+    end = buffer + request.length;
+    *end++ = ',';
+}
+
 void vt_write_raw(const char *text)
 {
     while (*text != '\0') {
@@ -94,9 +102,9 @@ static char next_letter(const char **name)
     return c;
 }
 
-void vt_write_name(const char *name)
+void vt_write_sized_name(const char *name, size_t length)
 {
-    char *at = room(strlen(name) + 3);
+    char *at = room(length + 3);
 
     *at++ = '"';
     while (*name != '\0') {
@@ -207,6 +215,13 @@ void vt_string_write(vt_string value)
         }
     }
     close_string(room(2));
+}
+
+vt_asset vt_default_asset;
+
+void vt_asset_write(vt_asset value)
+{
+    vt_string_write(value != NULL ? value : vt_default_asset);
 }
 
 void vt_bytes_write(vt_bytes value)
@@ -365,6 +380,11 @@ vt_string vt_string_read(void)
     *out = '\0';
     finish_value(at + 1);
     return start;
+}
+
+vt_asset vt_asset_read(void)
+{
+    return vt_read_null() ? NULL : vt_string_read();
 }
 
 vt_string vt_read_field(void)

@@ -92,6 +92,9 @@ struct vt_declaration {
 
 extern const char vt_contract_name[];
 
+/* Can another contract call this one while it runs? */
+extern bool vt_is_reentrant;
+
 /* Constructors call this while the code is loaded. */
 void vt_declare(struct vt_declaration *declaration);
 
@@ -126,8 +129,9 @@ extern const char *vt_where;
 void vt_begin(const char *where);
 /* Sends the request and starts to read its answer. */
 void vt_request(enum vt_operation operation);
-/* Like vt_request, but returns false after an error if `error` is set. */
-bool vt_try_request(enum vt_operation operation, struct vt_error *error);
+/* Like vt_request, but ignores entries. If `error` is set, it returns false
+ * after an error. */
+bool vt_send(enum vt_operation operation, struct vt_error *error);
 _Noreturn void vt_fail_at(const char *where, const char *error,
                           vt_string message);
 
@@ -135,7 +139,38 @@ void vt_begin_call(const char *where, const struct vt_call *call,
                    const char *method);
 bool vt_finish_call(const struct vt_call *call);
 
-/* The entries that a scan has read ahead. */
+/* ---- Entries ---- */
+
+struct vt_codec {
+    const char *map;
+    size_t size;
+    void (*read)(void *value); /* it reads null as the type's zero */
+    void (*write)(const void *value);
+};
+
+/* The entries to write: those that storage lacks, also those whose place in an
+ * index may have changed, or all that have changed. */
+enum vt_flush { VT_FLUSH_NEW, VT_FLUSH_INDEXED, VT_FLUSH_ALL };
+
+/* This is NULL until the call has an entry. A contract without entries thus
+ * has none of their code. */
+extern const struct vt_entries {
+    bool (*request)(enum vt_operation operation, struct vt_error *error);
+    void (*flush)(const char *map, enum vt_flush which);
+    /* Starts to read the entry of the key that was written, if there is one. */
+    bool (*read)(void);
+} * vt_entries;
+
+/* Returns the entry of the key that was written, or NULL. */
+void *vt_open_entry(const struct vt_codec *codec, bool may_create);
+/* From now on, NULL is written as the token's name, so that the two spellings
+ * of that key give one entry. */
+void vt_resolve_token(void);
+extern vt_asset vt_default_asset;
+
+/* ---- Scans and memory ---- */
+
+/* The rows that a scan has read ahead. */
 struct vt_page {
     char *next;
     uint32_t changes; /* the writes and calls before they were read */
@@ -160,11 +195,14 @@ void *vt_reserve(void *items, size_t count, size_t *capacity, size_t size);
 /* Clears the request. The second function returns what has been written. */
 void vt_write_start(void);
 vt_bytes vt_written(void);
+/* Replaces the request with a copy of an earlier result of vt_written. */
+void vt_write_again(vt_bytes request);
 void vt_write_raw(const char *text);
 /* Replaces the last comma with a bracket. */
 void vt_write_close(char bracket);
-/* Writes a C name in camelCase. */
-void vt_write_name(const char *name);
+/* Writes a C name in camelCase. The compiler knows the length of a literal. */
+#define vt_write_name(name) vt_write_sized_name(name, __builtin_strlen(name))
+void vt_write_sized_name(const char *name, size_t length);
 void vt_write_field(const char *name);
 void vt_write_enum(const struct vt_member *values, unsigned count,
                    unsigned value);
@@ -202,8 +240,8 @@ void vt_address_write(vt_address value);
 #define vt_bigint_write vt_string_write
 #define vt_decimal_read vt_string_read
 #define vt_decimal_write vt_string_write
-#define vt_asset_read vt_string_read
-/* It writes null for NULL, which is the token. */
-#define vt_asset_write vt_string_write
+/* NULL is the token. */
+vt_asset vt_asset_read(void);
+void vt_asset_write(vt_asset value);
 
 #endif

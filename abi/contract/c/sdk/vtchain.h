@@ -25,7 +25,8 @@
 #define VT_MAP(type, name, ...)                                                \
     VT_DEFINE_STORAGE(type, name, __VA_ARGS__)                                 \
     VT_DEFINE_ROW(type, name, __VA_ARGS__)                                     \
-    VT_DEFINE_RANGE(name, name, vt_write_raw("null,"), __VA_ARGS__)            \
+    VT_DEFINE_RANGE(name, name, vt_write_raw("null,"), VT_FLUSH_NEW,           \
+                    __VA_ARGS__)                                               \
     VT_DEFINE_SCAN(type, name, __VA_ARGS__)
 /* An index of a map by fields of its record, or by its whole value. The type of
  * an optional field is given without _optional. */
@@ -48,14 +49,26 @@
 #define VT_METHOD_WITH(flags, result, name, ...)                               \
     VT_DEFINE_METHOD(flags, result, name, __VA_ARGS__)
 
+/* Precedes a global or static variable that need not last beyond the call.
+ * The attribute changes no code, and only marks it for the build. */
+#define VT_SCRATCH __attribute__((nodebug))
+
 /* A method of other contracts, for vt_call. */
 #define VT_REMOTE(result, name, ...) VT_DEFINE_REMOTE(result, name, __VA_ARGS__)
 
 /* ---- Storage. The name is followed by all parts of the key. ---- */
 
-/* Returns the value, or the type's zero if there is none. */
+/* Returns a pointer to the entry, which is created with the type's zero if
+ * there is none. One key gives one pointer, and a change through it is stored
+ * when the call succeeds. */
+#define vt_entry(name, ...) vt_entry_##name(true, VT_HERE VT_MORE(__VA_ARGS__))
+/* Like vt_entry, but returns NULL if there is no entry. */
+#define vt_find_entry(name, ...)                                               \
+    vt_entry_##name(false, VT_HERE VT_MORE(__VA_ARGS__))
+
+/* Returns a copy of the value, or the type's zero if there is none. */
 #define vt_get(name, ...) vt_get_##name(VT_HERE VT_MORE(__VA_ARGS__))
-/* Returns the value as an optional. */
+/* Returns a copy of the value as an optional. */
 #define vt_find(name, ...) vt_find_##name(VT_HERE VT_MORE(__VA_ARGS__))
 /* The last argument is the value. */
 #define vt_put(name, ...) vt_put_##name(VT_HERE, __VA_ARGS__)

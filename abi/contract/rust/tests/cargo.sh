@@ -87,6 +87,15 @@ CARGO_HOME=$tmp/deep/.cargo RUSTFLAGS=-Copt-level=1 CARGO_PROFILE_RELEASE_OPT_LE
 cmp "$tmp/one/shop/build/code" "$tmp/out/code"
 cmp "$tmp/one/shop/build/tools" "$tmp/out/tools"
 
+# The check for lost changes also runs under Cargo, and again for an unchanged crate.
+cp "$other/shop/src/lib.rs" "$tmp/lib.rs"
+cp "$sdk/tests/effects/src/lib.rs" "$other/shop/src"
+for _ in first second; do
+    ends_with 1 UnstoredChange "$sdk/build" "$other/shop" "$tmp/out"
+    grep -vE '(^|: )warning' "$tmp/output" | has_lines 'lost|dropped'
+done
+cp "$tmp/lib.rs" "$other/shop/src"
+
 # A change outside of the contract's folder is noticed.
 sed -i 's/rates::rate/missing/' "$tmp/one/prices/src/lib.rs"
 ends_with 4 'prices/src/lib.rs:1: error' vtchain contract test "$tmp/one/shop"

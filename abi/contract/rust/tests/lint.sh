@@ -9,11 +9,12 @@ language=rust main=src/lib.rs
 require cargo cargo-clippy rustfmt
 
 cp -R "$sdk/sdk" "$sdk/templates/counter" "$sdk/templates/token" \
-    "$sdk/tests/everything" "$tmp"
+    "$sdk/tests/entries" "$sdk/tests/everything" "$tmp"
 chmod -R u+w "$tmp"
+cp "$tmp/token/Cargo.toml" "$tmp/entries"
 cp "$tmp/token/Cargo.toml" "$tmp/everything"
 export CARGO_TARGET_DIR="$tmp/target"
-for crate in sdk/macros sdk counter token everything; do
+for crate in sdk/macros sdk counter token entries everything; do
     cd "$tmp/$crate"
     mkdir build
     ln -s "$tmp/sdk" build/sdk

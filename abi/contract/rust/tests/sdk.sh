@@ -10,6 +10,7 @@ check_templates
 check_reproducible
 check_everything
 check_effects
+check_entries
 check_book
 
 ends_with 3 'rustup target add' \
@@ -17,7 +18,7 @@ ends_with 3 'rustup target add' \
 ends_with 1 'src/lib.rs:1: ' "$sdk/build" "$tmp/first" "$tmp/out"
 variant '/#.contract/d'
 ends_with 1 'no impl has the attribute' "$sdk/build" "$tmp/variant" "$tmp/out"
-refused 's/add(&mut self/add(\&self/' self.count.set 'cannot borrow'
+refused 's/add(&mut self/add(\&self/' self.count.entry 'cannot borrow'
 refused 's/add(&mut self/add(mut self/' 'fn add' 'a public method is'
 refused 's/pub fn add/#[internal] fn add/' 'fn add' 'this attribute needs'
 refused 's/^use .*/& #[derive(Value)] enum E { A(i64) }/' 'enum E' 'cannot have fields'

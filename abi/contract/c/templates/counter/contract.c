@@ -8,10 +8,10 @@ VT_CELL(vt_int, count);
 /* Adds n and returns the new count. An overflow fails the call. */
 VT_METHOD(vt_int, add, (vt_int, n))
 {
-    vt_int count = vt_get(count) + n;
+    vt_int *count = vt_entry(count);
 
-    vt_put(count, count);
-    return count;
+    *count += n;
+    return *count;
 }
 
 VT_VIEW(vt_int, get)

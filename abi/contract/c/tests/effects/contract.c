@@ -4,21 +4,24 @@
  */
 #include "vtchain.h"
 
+#include <errno.h>
+#include <string.h>
+
 VT_CONTRACT(Shop);
 VT_RECORD(Order, (vt_bool, paid), (vt_int, total), (vt_int_list, lines));
+VT_RECORD(Batch, (Order_list, orders));
 VT_MAP(Order, orders, (vt_int, id));
-VT_MAP(Order, archive, (vt_int, id));
+VT_INDEX(orders, by_total, (vt_int, total));
+VT_CELL(Batch, batch);
+VT_NESTED(vt_int_list);
+VT_CELL(vt_int_list, ids);
 VT_CELL(vt_int, revenue);
-VT_MAP(vt_int, stock, (vt_int, id));
-VT_MAP(vt_int, in_stock, (vt_int, id));
-VT_VALUE_INDEX(stock, by_count, vt_int);
-VT_ERROR(Closed);
 
-#define SAVE(id, order) vt_put(orders, id, order)
-#define SAVE_ORDER() SAVE(id, order)
-
-static vt_int visits;
-static vt_int steps;
+static vt_int visits, counts[4];
+static char owner[8];
+static char greeting[] = "hello";
+static vt_int fees[] = {1, 2};
+VT_SCRATCH static vt_int steps;
 
 static Order load(vt_int id)
 {
@@ -32,7 +35,17 @@ static void save(vt_int id, Order order)
 
 static void mark(Order *order)
 {
-    order->paid = true;
+    order->paid = true; /* lost */
+}
+
+static void double_total(Order *order)
+{
+    order->total *= 2;
+}
+
+static void collect(vt_int_list *list, vt_int id)
+{
+    vt_append(list, id);
 }
 
 VT_METHOD(void, forgets, (vt_int, id))
@@ -40,133 +53,88 @@ VT_METHOD(void, forgets, (vt_int, id))
     Order order = vt_get(orders, id);
     Order_optional found = vt_find(orders, id);
     Order other = load(id);
-    orders_scan scan = {.limit = 9};
+    Order_list due = {0};
+    vt_int_list ids = vt_get(ids);
 
     order.paid = true; /* lost */
     vt_put(revenue, order.total);
-    found.value.total++;        /* lost */
-    mark(&other);               /* lost */
+    found.value.total++; /* lost */
+    mark(&other);
     vt_append(&order.lines, 1); /* lost */
+    vt_append(&ids, id);        /* lost */
+    vt_append(&due, order);
+    due.items[0].paid = true; /* lost */
     /* This file is never run, so an empty list does no harm. */
     /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference) */
     vt_get(orders, id).lines.items[0] = 1; /* lost */
+}
+
+VT_METHOD(void, scans)
+{
+    orders_scan scan = {.limit = 9};
+
     while (vt_next(orders, &scan)) {
+        scan.limit = 1;
         scan.value.paid = true; /* lost */
     }
-    visits++; /* dropped */
 }
 
-VT_METHOD(void, returns_early, (vt_int, id))
+VT_METHOD(void, ranges)
 {
-    Order order = load(id);
+    VT_RANGE(by_total) range = {.limit = 3};
 
-    if (id > 0) {
-        order.total = 0; /* lost */
-        return;
+    while (vt_next_in(by_total, &range)) {
+        range.value.total = 0; /* lost */
     }
-    mark(&order);
-    save(id, order);
 }
 
-VT_METHOD(vt_int, remembers, (vt_int, id))
+VT_METHOD(vt_int, changes_globals, (vt_int, id))
+{
+    static vt_int calls;
+
+    visits++;               /* dropped */
+    counts[id] = 1;         /* dropped */
+    memcpy(owner, "al", 3); /* dropped */
+    steps += fees[id] + (vt_int)(strlen(greeting) + sizeof owner);
+    errno = 0;
+    return ++calls; /* dropped */
+}
+
+VT_METHOD(vt_int, changes_its_own, (vt_int, id))
 {
     Order order = vt_get(orders, id);
     Order scratch = order;
+    Order fresh = {0};
+    vt_int_list list = {0};
     vt_int sum = vt_get(revenue);
 
-    scratch.total *= 2;
+    scratch.total += 1;
+    double_total(&scratch);
+    vt_append(&fresh.lines, 1);
+    collect(&list, (vt_int)vt_get(ids).count);
     sum += scratch.total;
-    order.paid = true; /* A comment or a string is no code: "{". */
-    vt_put(archive, id, order);
-    steps++;
-    return sum + steps;
+    return sum;
 }
 
-VT_VIEW(vt_int, preview, (vt_int, id))
+VT_METHOD(void, stores, (vt_int, id))
 {
     Order order = load(id);
 
-    order.total += visits;
-    return order.total;
+    order.paid = true;
+    save(id, order);
 }
 
-static void refuse(void)
+VT_METHOD(void, changes_the_entry, (vt_int, id))
 {
-    vt_fail(Closed, "closed");
+    vt_entry(orders, id)->total += load(-id).total;
 }
 
-VT_METHOD(void, debits, (vt_int, from), (vt_int, to))
+VT_METHOD(void, nests, (vt_int, id))
 {
-    Order order = vt_get(orders, from);
-    Order other = vt_get(orders, to);
+    Order order = load(id);
 
-    order.total -= 1; /* lost */
-    vt_require(order.total >= 0, Closed, "empty");
-    other.total += 1;
-    SAVE(to, other);
-}
-
-VT_METHOD(void, branches, (vt_int, id))
-{
-    Order order;
-
-    if (id > 0) {
-        order = vt_get(orders, id);
-    } else {
-        order = load(-id);
-    }
-    if (id == 1) {
-        order.total = 1; /* lost */
-    } else if (id == 2) {
-        order.total = 2; /* lost */
-        if (order.paid) {
-            save(id, order);
-        }
-    } else {
-        order.total = 3;
-        switch (id) {
-        case 3:
-            refuse();
-            break;
-        case 4:
-            goto store;
-        default:
-            SAVE_ORDER();
-        }
-    }
-    return;
-store:
-    SAVE(id, order);
-}
-
-VT_METHOD(void, loops, (vt_int, id))
-{
-    stock_scan scan = {.limit = 3};
-    VT_RANGE(by_count) range = {.limit = 3};
-    vt_int_optional found = vt_find(in_stock, id);
-
-    while (vt_next(stock, &scan)) {
-        scan.limit = 1;
-        scan.value += 1; /* lost */
-        if (scan.key.id == id) {
-            continue;
-        }
-        vt_put(stock, scan.key.id, scan.value);
-    }
-    while (vt_next_in(by_count, &range)) {
-        range.value = 0; /* lost */
-    }
-    found.value += 1; /* lost */
-}
-
-VT_METHOD(void, points, (vt_int, id))
-{
-    Order order = vt_get(orders, id);
-    Order *pointer = &order;
-
-    order.total = 1;
-    vt_put(orders, id, *pointer);
-    pointer->total = 2; /* lost */
+    order.paid = true;
+    vt_append(&vt_entry(batch)->orders, order);
 }
 
 VT_METHOD(void, closes, (vt_int, id))
@@ -178,16 +146,12 @@ VT_METHOD(void, closes, (vt_int, id))
     vt_put(revenue, order.total);
 }
 
-VT_METHOD(Order, creates, (vt_int, id))
+VT_VIEW(vt_int, preview, (vt_int, id))
 {
-    Order order = {0};
+    Order order = load(id);
 
-    for (vt_int i = 0; i < 3; i++) {
-        order.total = i;
-        vt_put(orders, id + i, order);
-    }
-    order.paid = true; /* lost */
-    return order;
+    order.total += visits;
+    return order.total;
 }
 
 VT_METHOD_WITH(VT_INTERNAL, Order, migrate_archive_v2, (vt_int, id),

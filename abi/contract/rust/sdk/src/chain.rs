@@ -2,7 +2,8 @@
 
 //! What a contract can ask of the chain. An asset of `None` is the chain's token.
 
-use crate::host::{request, try_request, Operation};
+use crate::entry::refuse_borrowed;
+use crate::host::{is_reentrant, request, try_request, Operation};
 use crate::interface::Interface;
 use crate::json::Writer;
 use crate::value::write_optional;
@@ -133,6 +134,9 @@ impl Call {
     /// `()` ignores the result.
     #[track_caller]
     pub fn run<R: Value>(mut self) -> Result<R> {
+        if is_reentrant() {
+            refuse_borrowed(None, "a callee may enter this contract again");
+        }
         (self.amount, self.asset, self.gas).write_all(&mut self.start);
         Ok(R::read(&mut try_request(Operation::Call, self.start)?))
     }

@@ -183,7 +183,7 @@ macro_rules! __contract {
 
             #[no_mangle]
             extern "C" fn _initialize() {
-                sdk::initialize();
+                sdk::initialize(&[$($($flag,)*)*]);
             }
 
             #[no_mangle]

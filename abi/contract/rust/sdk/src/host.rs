@@ -2,10 +2,12 @@
 
 //! The two imports of the module, and what its two exports do.
 
+use crate::entry::refuse_borrowed;
 use crate::error::{Error, Result};
 use crate::interface::Interface;
 use crate::json::{Reader, Writer};
 use std::panic::{self, Location};
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
 #[link(wasm_import_module = "vt")]
 extern "C" {
@@ -40,8 +42,10 @@ pub(crate) enum Operation {
 }
 
 fn send(operation: Operation, mut request: Writer) -> i32 {
-    request.close(b']');
-    request.bytes.pop();
+    match request.bytes.last_mut() {
+        Some(last @ b',') => *last = b']',
+        _ => request.bytes.push(b']'),
+    }
     // SAFETY: the host only reads these bytes.
     unsafe {
         host_request(
@@ -93,8 +97,17 @@ pub(crate) fn fail(name: &str, message: &str, place: Option<&Location>) -> ! {
     std::process::abort()
 }
 
-/// Runs when the code is loaded. Every call starts from the memory it leaves.
-pub fn initialize() {
+static IS_REENTRANT: AtomicBool = AtomicBool::new(false);
+
+/// Can another contract call this one while it runs?
+pub(crate) fn is_reentrant() -> bool {
+    IS_REENTRANT.load(Relaxed)
+}
+
+/// Runs when the code is loaded, with the flags of all methods. Every call starts
+/// from the memory it leaves.
+pub fn initialize(flags: &[&str]) {
+    IS_REENTRANT.store(flags.contains(&"reentrant"), Relaxed);
     panic::set_hook(Box::new(|info| {
         let payload = info.payload();
         let formatted = payload.downcast_ref::<String>().map(String::as_str);
@@ -130,6 +143,7 @@ pub fn run(find: fn(&[u8]) -> Option<Method>, declare: fn(&mut Interface)) {
     let name = input.word("the name of a method");
     if let Some(method) = find(name) {
         method(&mut input, &mut output).unwrap_or_else(|error| error.abort());
+        refuse_borrowed(None, "the call ends");
     } else if name == b"$interface" {
         let mut interface = Interface::default();
         declare(&mut interface);

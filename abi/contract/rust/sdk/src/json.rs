@@ -10,7 +10,7 @@ use crate::error::{Error, Place};
 const HEX_DIGITS: &[u8; 16] = b"0123456789abcdef";
 
 /// The text of a request.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Writer {
     pub(crate) bytes: Vec<u8>,
 }

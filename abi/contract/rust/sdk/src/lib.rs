@@ -8,6 +8,7 @@
 //! other, the call fails with the node's error and the line that asked for it.
 
 mod chain;
+mod entry;
 mod error;
 mod expand;
 mod host;
@@ -22,6 +23,7 @@ pub use chain::{
     balance, call, caller, cancel, context, emit, gas_asset, keccak256, log, roles, schedule,
     sha256, sm3, token, transfer, verify, Call, Context,
 };
+pub use entry::{Entry, RefMut};
 pub use error::{Error, Errors, Result};
 pub use scan::Scan;
 pub use storage::{Cell, Index, Map};

@@ -2,10 +2,11 @@
 
 //! Scans of maps and indexes. They read ahead, and read again after a change.
 
+use crate::entry::{refuse_borrowed, RefMut};
 use crate::error::{Error, Place};
 use crate::host::{try_request, Operation};
 use crate::json::{Reader, Writer};
-use crate::storage::start;
+use crate::storage::{start, Map};
 use crate::value::{write_optional, Key, Prefix, Stored};
 use std::marker::PhantomData;
 use std::panic::Location;
@@ -36,9 +37,9 @@ pub(crate) fn note_call() {
 }
 
 /// An iterator over the entries of a `Map` or an `Index`. It sees the changes
-/// that the call makes meanwhile.
+/// that the call makes meanwhile. `B` is the borrow of the map in `scan_mut`.
 #[must_use]
-pub struct Scan<K, V> {
+pub struct Scan<K, V, B = ()> {
     map: &'static str,
     index: Option<&'static str>,
     prefix: Writer,
@@ -56,7 +57,7 @@ pub struct Scan<K, V> {
     page_size: usize,
     changes: u32,
     place: Place,
-    entry: PhantomData<(K, V)>,
+    entry: PhantomData<(K, V, B)>,
 }
 
 fn parts_of<'a, P: Key + 'a>(key: impl Into<Option<&'a P>>) -> Writer {
@@ -81,7 +82,7 @@ fn write_bound(parts: &Writer, out: &mut Writer) {
     }
 }
 
-impl<K: Key, V: Stored> Scan<K, V> {
+impl<K: Key, V: Stored, B> Scan<K, V, B> {
     #[track_caller]
     pub(crate) fn new(map: &'static str, index: Option<&'static str>, limit: usize) -> Self {
         Scan {
@@ -138,16 +139,6 @@ impl<K: Key, V: Stored> Scan<K, V> {
         self
     }
 
-    /// Returns the entries that follow a cursor, or the first ones with `None`,
-    /// and the next cursor. That is `None` if there are fewer than the limit.
-    pub fn page(mut self, after: Option<String>) -> (Vec<(K, V)>, Option<String>) {
-        (self.cursor, self.is_range) = (after, true);
-        let limit = self.limit;
-        let entries: Vec<(K, V)> = self.by_ref().collect();
-        let is_full = limit > 0 && entries.len() == limit;
-        (entries, self.cursor.filter(|_| is_full))
-    }
-
     fn write_range(&self, out: &mut Writer) {
         if !self.after.bytes.is_empty() {
             let message = "`after` is for plain scans; continue a range with `page`";
@@ -182,16 +173,12 @@ impl<K: Key, V: Stored> Scan<K, V> {
         page.open(b'[', "a page");
         page
     }
-}
 
-impl<K: Key, V: Stored> Iterator for Scan<K, V> {
-    type Item = (K, V);
-
-    fn next(&mut self) -> Option<(K, V)> {
+    /// Reads the next entry. `changes` counts what may have outdated the page.
+    fn advance(&mut self, changes: u32) -> Option<(K, V)> {
         if self.limit == 0 {
             return None;
         }
-        let changes = writes(self.map).load(Relaxed) + CALLS.load(Relaxed);
         if self.page.is_some() && changes != self.changes {
             // A loop that has written will write again, so reading ahead is wasted.
             (self.page, self.page_size) = (None, 1);
@@ -217,5 +204,38 @@ impl<K: Key, V: Stored> Iterator for Scan<K, V> {
         self.page = Some(page);
         self.limit -= 1;
         Some((key, value))
+    }
+}
+
+impl<K: Key, V: Stored> Scan<K, V> {
+    /// Returns the entries that follow a cursor, or the first ones with `None`,
+    /// and the next cursor. That is `None` if there are fewer than the limit.
+    pub fn page(mut self, after: Option<String>) -> (Vec<(K, V)>, Option<String>) {
+        (self.cursor, self.is_range) = (after, true);
+        let limit = self.limit;
+        let entries: Vec<(K, V)> = self.by_ref().collect();
+        let is_full = limit > 0 && entries.len() == limit;
+        (entries, self.cursor.filter(|_| is_full))
+    }
+}
+
+impl<K: Key, V: Stored> Iterator for Scan<K, V> {
+    type Item = (K, V);
+
+    fn next(&mut self) -> Option<(K, V)> {
+        refuse_borrowed(Some(self.map), "a scan reads its map");
+        self.advance(writes(self.map).load(Relaxed) + CALLS.load(Relaxed))
+    }
+}
+
+impl<'a, K: Key, V: Stored> Iterator for Scan<K, V, &'a mut Map<K, V>> {
+    type Item = (K, RefMut<'a, V>);
+
+    fn next(&mut self) -> Option<Self::Item> {
+        // While the map is borrowed, this call can write only rows that were visited.
+        let (key, value) = self.advance(CALLS.load(Relaxed))?;
+        let mut request = start(self.map);
+        key.write_parts(&mut request);
+        Some((key, RefMut::new(self.map, request, value, self.place)))
     }
 }

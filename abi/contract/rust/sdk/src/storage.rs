@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//! Typed storage. Nothing is cached: every access asks the node.
+//! Typed storage. `get` and `scan` give copies. `get_mut`, `entry` and `scan_mut`
+//! give the stored value itself, as a [`RefMut`].
 
+use crate::entry::{Entry, RefMut};
 use crate::error::Result;
 use crate::host::{request, try_request, Operation};
 use crate::interface::Interface;
@@ -34,7 +36,7 @@ pub(crate) fn start(name: &str) -> Writer {
 }
 
 #[track_caller]
-fn get<V: Stored>(key: Writer) -> Option<V> {
+pub(crate) fn get<V: Stored>(key: Writer) -> Option<V> {
     Value::read(&mut request(Operation::Get, key))
 }
 
@@ -63,7 +65,19 @@ impl<V: Stored> Slot for Cell<V> {
 }
 
 impl<V: Stored> Cell<V> {
-    /// Returns the value, if one is stored.
+    /// Borrows the value, if one is stored. A change through it lasts.
+    #[track_caller]
+    pub fn get_mut(&mut self) -> Option<RefMut<'_, V>> {
+        self.entry().existing()
+    }
+
+    /// Returns the place of the value, which may be empty.
+    #[track_caller]
+    pub fn entry(&mut self) -> Entry<'_, V> {
+        Entry::open(self.name, start(self.name))
+    }
+
+    /// Returns a copy of the value, if one is stored.
     #[track_caller]
     pub fn get(&self) -> Option<V> {
         get(start(self.name))
@@ -107,7 +121,19 @@ impl<K: Key, V: Stored> Map<K, V> {
         out
     }
 
-    /// Returns the value, if one is stored under the key.
+    /// Borrows the value, if one is stored under the key. A change through it lasts.
+    #[track_caller]
+    pub fn get_mut(&mut self, key: &K) -> Option<RefMut<'_, V>> {
+        Entry::open(self.name, self.start(key)).existing()
+    }
+
+    /// Returns the place of the key's value, which may be empty.
+    #[track_caller]
+    pub fn entry(&mut self, key: K) -> Entry<'_, V> {
+        Entry::open(self.name, self.start(&key))
+    }
+
+    /// Returns a copy of the value, if one is stored under the key.
     #[track_caller]
     pub fn get(&self, key: &K) -> Option<V> {
         get(self.start(key))
@@ -136,7 +162,13 @@ impl<K: Key, V: Stored> Map<K, V> {
         put::<V>(self.start(key), None);
     }
 
-    /// Visits at most `limit` entries in key order.
+    /// Like `scan`, but borrows the values. A change through them lasts.
+    #[track_caller]
+    pub fn scan_mut(&mut self, limit: usize) -> Scan<K, V, &mut Self> {
+        Scan::new(self.name, None, limit)
+    }
+
+    /// Visits copies of at most `limit` entries in key order.
     #[track_caller]
     pub fn scan(&self, limit: usize) -> Scan<K, V> {
         Scan::new(self.name, None, limit)
@@ -159,13 +191,13 @@ impl<K: Key, V: Stored> Index<K, V> {
         Index { map, name, entry }
     }
 
-    /// Returns the first entry that has these first fields.
+    /// Returns a copy of the first entry that has these first fields.
     #[track_caller]
     pub fn get(&self, fields: &impl Key) -> Option<(K, V)> {
         self.scan(1).matching(fields).next()
     }
 
-    /// Visits at most `limit` entries in the order of the fields.
+    /// Visits copies of at most `limit` entries in the order of the fields.
     #[track_caller]
     pub fn scan(&self, limit: usize) -> Scan<K, V> {
         Scan::new(self.map, Some(self.name), limit)

@@ -12,9 +12,9 @@ pub struct Counter {
 impl Counter {
     /// Adds n and returns the new count.
     pub fn add(&mut self, n: i64) -> i64 {
-        let count = self.get() + n;
-        self.count.set(&count);
-        count
+        let mut count = self.count.entry().or_default();
+        *count += n;
+        *count
     }
 
     /// Returns the count.

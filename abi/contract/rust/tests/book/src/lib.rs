@@ -69,10 +69,9 @@ impl Book {
 
     pub fn charge(&mut self, customer: String, fee: i64) -> Vec<i32> {
         let mut ids = Vec::new();
-        for (id, mut invoice) in self.by_customer.scan(100).matching(&customer) {
+        for (id, _) in self.by_customer.scan(100).matching(&customer) {
             ids.push(id);
-            invoice.due += fee;
-            self.invoices.set(&id, &invoice);
+            self.invoices.get_mut(&id).unwrap().due += fee;
         }
         ids.extend(self.of_customer(customer, None, None, false));
         ids

@@ -5,7 +5,10 @@
 use std::sync::atomic::{AtomicI64, Ordering::Relaxed};
 use vtchain::prelude::*;
 
+static FEES: [i64; 2] = [1, 2];
 static VISITS: AtomicI64 = AtomicI64::new(0);
+static mut LAST: i64 = 0;
+thread_local!(static STEPS: std::cell::Cell<i64> = std::cell::Cell::new(0));
 
 #[derive(Clone, Default, Value)]
 pub struct Order {
@@ -20,12 +23,18 @@ impl Order {
     }
 }
 
+#[derive(Default, Value)]
+pub struct Batch {
+    orders: Vec<Order>,
+}
+
 async fn notify() {}
 
 #[derive(Storage)]
 pub struct Shop {
     orders: Map<i64, Order>,
-    archive: Map<i64, Order>,
+    archive: Map<(i64, i64), Order>,
+    batch: Cell<Batch>,
     ids: Cell<Vec<i64>>,
     revenue: Cell<i64>,
 }
@@ -38,12 +47,6 @@ enum Event {
 #[derive(Errors)]
 enum Failure {
     NoOrder,
-}
-
-macro_rules! save {
-    ($shop:expr, $id:expr, $order:expr) => {
-        $shop.orders.set(&$id, &$order)
-    };
 }
 
 #[contract(events = Event, errors = Failure)]
@@ -68,117 +71,69 @@ impl Shop {
             each.lines[0] = 0; // lost
         }
         let mut found = self.orders.get(&id);
-        if let Some(inner) = &mut found {
-            inner.paid = true; // lost
-        }
-        Event::Paid { id }; // dropped
-        Failure::NoOrder.because("none"); // dropped
-        notify(); // dropped
-        VISITS.fetch_add(1, Relaxed); // dropped
+        found.as_mut().map(Order::mark); // lost
         let mut result = self.load(id)?;
         result.paid = true; // lost
         Ok(result)
     }
 
-    pub fn branches(&mut self, id: i64) -> Result<()> {
-        let mut order = self.load(id)?;
-        if id > 9 {
-            order.total = 0; // lost
-            return Ok(());
+    pub fn forgets_in_a_list(&mut self, id: i64) {
+        let mut due = vec![self.archive.get(&(id, id)).unwrap()];
+        for order in due.iter_mut() {
+            order.paid = true; // lost
         }
-        if id > 0 {
-            order.total = 1; // lost
-        } else {
-            order.mark();
-            self.save(id, &order);
-        }
-        Ok(())
+        due.iter_mut().for_each(|order| order.total = 2); // lost
     }
 
-    pub fn remembers(&mut self, id: i64) -> Result<i64> {
-        let mut order = self.load(id)?;
-        let mut scratch = order.clone();
+    pub fn drops(&mut self, id: i64) {
+        Event::Paid { id }; // dropped
+        Failure::NoOrder.because("none"); // dropped
+        notify(); // dropped
+    }
+
+    pub fn changes_globals(&mut self, id: i64) {
+        let fee = FEES[id as usize];
+        VISITS.fetch_add(fee, Relaxed); // dropped
+        unsafe { LAST = id }; // dropped
+        STEPS.with(|steps| steps.set(id)); // dropped
+    }
+
+    pub fn changes_its_own(&mut self, id: i64) -> Result<i64> {
+        let mut scratch = self.load(id)?.clone();
         scratch.total *= 2;
+        scratch.mark();
+        let mut fresh = Order {
+            paid: true,
+            total: 0,
+            lines: self.ids.get().unwrap_or_default(),
+        };
+        fresh.lines.push(id);
+        let mut ids = Vec::new();
+        ids.push(id);
         let mut sum = self.revenue.get().unwrap_or(0);
-        sum += scratch.total + r#"order.paid = "{"#.len() as i64 + '}' as i64;
-        for line in &mut order.lines {
-            *line = 0;
-        }
-        self.archive.set(&id, &order);
-        let mut rest = self.orders.scan(9);
-        sum += (&mut rest).count() as i64;
-        let paid = self.paid(id)?;
-        self.archive.set(&id, &paid);
+        sum += self.orders.scan(9).count() as i64;
+        ensure!(sum >= 0, Failure::NoOrder);
         emit(Event::Paid { id });
         Ok(sum)
     }
 
-    pub fn debits(&mut self, from: i64, to: i64) -> Result<()> {
-        let mut order = self.orders.get(&from).unwrap();
-        let mut other = self.orders.get(&to).unwrap();
-        order.total -= 1; // lost
-        ensure!(order.total >= 0, Failure::NoOrder, "empty");
-        other.total += 1;
-        save!(self, to, other);
-        Ok(())
-    }
-
-    pub fn paths(&mut self, id: i64) -> Result<()> {
+    pub fn stores(&mut self, id: i64) -> Result<()> {
         let mut order = self.load(id)?;
-        order.total = 1;
-        match id {
-            0 => return Err(Failure::NoOrder.into()),
-            1 if order.paid => panic!("paid"),
-            _ => self.save(id, &order),
-        }
-        order.total = 2; // lost
-        if id > 9 {
-            self.save(id, &order);
-        }
-        let mut ids = self.ids.get().unwrap_or_default();
-        if let Some(last) = ids.pop() {
-            self.revenue.set(&last);
-            self.ids.set(&ids);
-        }
+        order.mark();
+        self.save(id, &order);
         Ok(())
     }
 
-    pub fn shadows(&mut self, id: i64) {
-        let mut other = Some(Order::default());
-        let mut order = self.orders.get(&id).unwrap();
-        order.total = 1;
-        self.orders.set(&id, &order);
-        other.iter_mut().for_each(|order| order.total = 2);
-        if let Some(order) = other.as_mut() {
-            order.total = 3;
-        }
+    pub fn changes_the_entry(&mut self, id: i64) -> Result<()> {
+        self.orders.entry(id).or_default().total += self.load(-id)?.total;
+        Ok(())
     }
 
-    pub fn median(&mut self) {
-        let mut ids = self.ids.get().unwrap();
-        ids.sort(); // lost
-        emit(Event::Paid { id: ids[ids.len() / 2] });
-    }
-
-    pub fn borrows(&mut self, id: i64) {
-        let mut order = self.orders.get(&id).unwrap();
-        order.total = 1;
-        let Self { orders, .. } = self;
-        orders.set(&id, &order);
-        let map = &mut self.archive;
-        let mut old = map.get(&id).unwrap();
-        old.total = 1; // lost
-    }
-
-    pub fn collects(&mut self) {
-        let mut changed = Vec::new();
-        for (id, mut order) in self.orders.scan(9) {
-            order.paid = true;
-            changed.push((id, order));
-        }
-        for (id, order) in changed {
-            self.orders.set(&id, &order);
-        }
+    pub fn nests(&mut self, id: i64) -> Result<()> {
+        let mut order = self.load(id)?;
+        order.paid = true;
+        self.batch.entry().or_default().orders.push(order);
+        Ok(())
     }
 
     pub fn closes(&mut self, id: i64) {
@@ -186,13 +141,6 @@ impl Shop {
         self.orders.remove(&id);
         order.total -= 1;
         self.revenue.set(&order.total);
-    }
-
-    pub fn creates(&mut self, id: i64) {
-        let mut order = Order::default();
-        order.total = 1;
-        self.orders.set(&id, &order);
-        order.paid = true; // lost
     }
 
     #[internal]
@@ -207,17 +155,9 @@ impl Shop {
         order.total += VISITS.load(Relaxed);
         Ok(order.total)
     }
-}
 
-impl Shop {
     fn load(&self, id: i64) -> Result<Order> {
         Ok(self.orders.get(&id).ok_or(Failure::NoOrder)?)
-    }
-
-    fn paid(&mut self, id: i64) -> Result<Order> {
-        let mut order = self.load(id)?;
-        order.paid = true;
-        Ok(order)
     }
 
     fn save(&mut self, id: i64, order: &Order) {
