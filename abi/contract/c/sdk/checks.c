@@ -59,23 +59,15 @@ static void overflow(const struct arithmetic *check, const char *message)
 /* The compiler and the C library fix these names and parameters. */
 /* NOLINTBEGIN(bugprone-reserved-identifier, misc-unused-parameters) */
 
-void __ubsan_handle_add_overflow(const struct arithmetic *check, size_t a,
-                                 size_t b)
-{
-    overflow(check, "the sum is out of range");
-}
-
-void __ubsan_handle_sub_overflow(const struct arithmetic *check, size_t a,
-                                 size_t b)
-{
-    overflow(check, "the difference is out of range");
-}
-
-void __ubsan_handle_mul_overflow(const struct arithmetic *check, size_t a,
-                                 size_t b)
-{
-    overflow(check, "the product is out of range");
-}
+#define HANDLE_OVERFLOW(operation, result)                                     \
+    void __ubsan_handle_##operation##_overflow(const struct arithmetic *check, \
+                                               size_t a, size_t b)             \
+    {                                                                          \
+        overflow(check, "the " result " is out of range");                     \
+    }
+HANDLE_OVERFLOW(add, "sum")
+HANDLE_OVERFLOW(sub, "difference")
+HANDLE_OVERFLOW(mul, "product")
 
 void __ubsan_handle_negate_overflow(const struct arithmetic *check, size_t a)
 {

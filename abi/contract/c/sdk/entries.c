@@ -189,8 +189,7 @@ static void refresh(void)
             e->value = NULL;
             continue;
         }
-        /* An unchanged value keeps its lists, which the contract may point to.
-         */
+        /* An unchanged value keeps its lists, which may be pointed to. */
         e->codec->read(e->written);
         vt_bytes text = encode(e, e->written);
         if (!equal(text, e->stored)) {

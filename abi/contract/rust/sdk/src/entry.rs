@@ -10,7 +10,7 @@ use crate::host::{try_request, Operation};
 use crate::json::Writer;
 use crate::scan::note_write;
 use crate::storage::get;
-use crate::value::Stored;
+use crate::value::{Stored, Value};
 use std::cell::RefCell;
 use std::marker::PhantomData;
 use std::ops::{Deref, DerefMut};
@@ -44,7 +44,8 @@ pub struct RefMut<'a, V: Stored> {
     storage: &'static str,
     /// The start of a request, up to the end of the key.
     request: Writer,
-    value: V,
+    /// It is `None` only inside of an empty `Entry`.
+    value: Option<V>,
     /// The text of the value in storage, from the first mutable access on.
     stored: Option<Writer>,
     place: Place,
@@ -52,16 +53,23 @@ pub struct RefMut<'a, V: Stored> {
 }
 
 impl<V: Stored> RefMut<'_, V> {
-    pub(crate) fn new(storage: &'static str, request: Writer, value: V, place: Place) -> Self {
-        BORROWS.with(|borrows| borrows.borrow_mut().push((storage, place)));
+    pub(crate) fn new(name: &'static str, key: Writer, value: Option<V>, place: Place) -> Self {
+        BORROWS.with(|borrows| borrows.borrow_mut().push((name, place)));
         RefMut {
-            storage,
-            request,
+            storage: name,
+            request: key,
             value,
             stored: None,
             place,
             borrow: PhantomData,
         }
+    }
+
+    fn change(&mut self) -> &mut Option<V> {
+        if self.stored.is_none() {
+            self.value.write(self.stored.insert(Writer::default()));
+        }
+        &mut self.value
     }
 }
 
@@ -69,16 +77,13 @@ impl<V: Stored> Deref for RefMut<'_, V> {
     type Target = V;
 
     fn deref(&self) -> &V {
-        &self.value
+        self.value.as_ref().expect("a value")
     }
 }
 
 impl<V: Stored> DerefMut for RefMut<'_, V> {
     fn deref_mut(&mut self) -> &mut V {
-        if self.stored.is_none() {
-            self.value.write(self.stored.insert(Writer::default()));
-        }
-        &mut self.value
+        self.change().as_mut().expect("a value")
     }
 }
 
@@ -105,50 +110,33 @@ impl<V: Stored> Drop for RefMut<'_, V> {
 }
 
 /// The place of one value, which may be empty, as in the standard maps.
-pub struct Entry<'a, V: Stored>(Place, State<'a, V>);
-
-enum State<'a, V: Stored> {
-    Occupied(RefMut<'a, V>),
-    Vacant(&'static str, Writer),
-}
+pub struct Entry<'a, V: Stored>(RefMut<'a, V>);
 
 impl<'a, V: Stored> Entry<'a, V> {
     #[track_caller]
     pub(crate) fn open(storage: &'static str, request: Writer) -> Self {
-        let place = Location::caller();
-        let state = match get(request.clone()) {
-            Some(value) => State::Occupied(RefMut::new(storage, request, value, place)),
-            None => State::Vacant(storage, request),
-        };
-        Entry(place, state)
+        let value = get(request.clone());
+        Entry(RefMut::new(storage, request, value, Location::caller()))
     }
 
     pub(crate) fn existing(self) -> Option<RefMut<'a, V>> {
-        match self.1 {
-            State::Occupied(value) => Some(value),
-            State::Vacant(..) => None,
-        }
+        Some(self.0).filter(|it| it.value.is_some())
     }
 
     /// Changes the value, if there is one.
     pub fn and_modify(mut self, change: impl FnOnce(&mut V)) -> Self {
-        if let State::Occupied(value) = &mut self.1 {
+        if let Some(value) = self.0.change() {
             change(value);
         }
         self
     }
 
     /// Borrows the value, after inserting the function's result if there is none.
-    pub fn or_insert_with(self, default: impl FnOnce() -> V) -> RefMut<'a, V> {
-        match self.1 {
-            State::Occupied(value) => value,
-            State::Vacant(storage, request) => {
-                let mut value = RefMut::new(storage, request, default(), self.0);
-                // No value has an empty text, so this one will be stored.
-                value.stored = Some(Writer::default());
-                value
-            }
+    pub fn or_insert_with(mut self, default: impl FnOnce() -> V) -> RefMut<'a, V> {
+        if self.0.value.is_none() {
+            *self.0.change() = Some(default());
         }
+        self.0
     }
 
     /// Borrows the value, after inserting this one if there is none.

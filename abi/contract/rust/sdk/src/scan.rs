@@ -236,6 +236,6 @@ impl<'a, K: Key, V: Stored> Iterator for Scan<K, V, &'a mut Map<K, V>> {
         let (key, value) = self.advance(CALLS.load(Relaxed))?;
         let mut request = start(self.map);
         key.write_parts(&mut request);
-        Some((key, RefMut::new(self.map, request, value, self.place)))
+        Some((key, RefMut::new(self.map, request, Some(value), self.place)))
     }
 }
