@@ -398,6 +398,26 @@ static void drop_unpayable_rival(struct vt_intake *in, const struct vt_tx *tx)
     }
 }
 
+/* A decision that the chain has yet to apply may undo a refusal. */
+static uint32_t review_refusal(struct vt_intake *in, const struct vt_tx *tx,
+                               uint32_t code, char text[200])
+{
+    if (code == VT_TX_POOL_KNOWN || code == VT_TX_REPLAY ||
+        code == VT_TX_REQUEST_REPEATED) {
+        return code;
+    }
+    if (in->gate.is_closed && in->gate.cleared_ns == 0) {
+        (void)snprintf(text, 200,
+                       "the chain has yet to apply the decisions of its "
+                       "parent; try again");
+        return VT_TX_POOL_FULL;
+    }
+    return code == VT_TX_NOT_SIGNER &&
+                   vt_gate_admit(in, tx) == VT_TX_KEY_NOT_PUBLISHED
+               ? explain(in, tx, VT_TX_KEY_NOT_PUBLISHED, text)
+               : code;
+}
+
 /* With a large state the first look may have read nothing. */
 static void settle(const struct batch *b, struct arrival *a, uint8_t verdict)
 {
@@ -413,6 +433,10 @@ static void settle(const struct batch *b, struct arrival *a, uint8_t verdict)
     }
     if (verdict == VT_GOOD) {
         code = admit(in, &a->tx, a->peer == VT_PEER_NONE);
+        if (code != VT_TX_DONE && a->peer == VT_PEER_NONE &&
+            !vt_is_validator(&in->epochs->current->electorate, &a->tx.sender)) {
+            code = review_refusal(in, &a->tx, code, text);
+        }
     }
     if (code == VT_TX_DONE) {
         code = vt_gate_admit(in, &a->tx);
@@ -602,26 +626,6 @@ static void arrive(struct vt_intake *in, const struct vt_tx *tx, uint32_t peer,
     in->waiting_count++;
     in->waiting_bytes += tx->raw.len;
     vt_ctx_dirty(in->ctx);
-}
-
-/* A decision that the chain has yet to apply may undo a refusal. */
-static uint32_t review_refusal(struct vt_intake *in, const struct vt_tx *tx,
-                               uint32_t code, char text[200])
-{
-    if (code == VT_TX_POOL_KNOWN || code == VT_TX_REPLAY ||
-        code == VT_TX_REQUEST_REPEATED) {
-        return code;
-    }
-    if (in->gate.is_closed && in->gate.cleared_ns == 0) {
-        (void)snprintf(text, 200,
-                       "the chain has yet to apply the decisions of its "
-                       "parent; try again");
-        return VT_TX_POOL_FULL;
-    }
-    return code == VT_TX_NOT_SIGNER &&
-                   vt_gate_admit(in, tx) == VT_TX_KEY_NOT_PUBLISHED
-               ? explain(in, tx, VT_TX_KEY_NOT_PUBLISHED, text)
-               : code;
 }
 
 void vt_submit(struct vt_intake *in, struct vt_view raw, int is_own,
