@@ -15,8 +15,13 @@ fi
 vtchain sim --workload list 2>/dev/null | awk '{ print $2 }' >generators
 vtchain sim --workload list --json >list.json
 
+lacks_generator()
+{
+    awk '$1 == "step" { print $4 }' "$1" | grep -qvxFf generators
+}
+
 for file in "$VT_TEST_SRC_DIR"/tests/scenario/ledger/*.ini; do
-    if awk '$1 == "step" { print $4 }' "$file" | grep -qvxFf generators; then
+    if lacks_generator "$file"; then
         echo "skipped, because its module is left out: $file"
         continue
     fi
@@ -25,6 +30,38 @@ for file in "$VT_TEST_SRC_DIR"/tests/scenario/ledger/*.ini; do
         "$(sed -n 's/^violation = //p' "$file")" "the violation of $file"
     cat out.txt >>results.json
 done
+
+has_evm()
+{
+    grep -qx pay-coin generators && [ -f "$VT_TEST_PLUGIN_DIR/evm.so" ] &&
+        [ -f "$VT_TEST_PLUGIN_DIR/secp256k1.so" ]
+}
+
+# under_rules_3 NAME TEXT...: a scenario that has just passed has this violation
+# under rule version 3.
+under_rules_3()
+{
+    awk '{ print } $0 == "[sim]" { print "rules = 3" }' \
+        "$VT_TEST_SRC_DIR/tests/scenario/ledger/$1.ini" >old_rules.ini
+    shift
+    expect 1 vtchain sim --replay old_rules.ini
+    has "$err" "$@"
+}
+
+under_rules_3 replaced_key_on_later_subchain \
+    'decision ignored: a key that dave has ended on main signs on gold'
+under_rules_3 freeze_reaches_approved_subchain \
+    'decision ignored: bob, who is stopped on main, spends DEP on gold'
+under_rules_3 freeze_reaches_later_subchain \
+    'decision ignored: bob, who is stopped on main, receives DEP on gold'
+under_rules_3 revocation_reaches_subchain \
+    'decision ignored: dave, who is revoked on main, transacts on gold'
+under_rules_3 plain_payment_to_contract "stranded balance: bob's till on main"
+if has_evm; then
+    under_rules_3 payment_to_token_contract 'stranded balance: nobody can spend the 5 USD' 'on main'
+    under_rules_3 move_to_0x_form_without_evm 'stranded balance: nobody can spend the 5 USD' 'on gold'
+    under_rules_3 contract_as_guardian 'role without a key: puppet is a guardian on main'
+fi
 
 # seeds COUNT OPTIONS...
 seeds()
@@ -90,7 +127,7 @@ seeds 2 --workload +keep-timer,+award-payment --txs 10
 seeds 3 --workload +bundle-next,+enroll --consensus raft --txs 30
 same "$(json '.kinds.compound | .done > 0 and .failed > 0')" true 'enrollments as actions'
 seeds 2 --workload +upload --consensus raft --txs 20
-seeds 2 --workload +redeem-asset,+pay-till --consensus raft --txs 20
+seeds 2 --workload +redeem-asset,+pay-address --consensus raft --txs 20
 seeds 2 --workload +set-read-policy --consensus raft --txs 30
 seeds 2 --workload +move-in,+appoint-known,+appoint-stale,+forge-succession --consensus raft --txs 20
 seeds 2 --workload +register-controlled,+move-controlled --consensus raft --txs 20
@@ -99,10 +136,22 @@ seeds 2 --workload +register-controlled,+move-controlled,+sync-controls --consen
 seeds 2 --workload +notarize,+name-sponsored,+permissions --consensus raft --txs 40
 seeds 2 --workload +decisions,+rotate-key,+control-asset,+move-controlled --txs 30
 seeds 2 --workload +rotate-key,+move-in,+move-out,close-subchain --consensus raft --txs 30
+seeds 2 --workload +move-in,+move-out-to-address,+close-subchain,+award-exit --consensus raft --txs 20
+
+# Seeds find both kinds of fault by themselves under rule version 3, and none under 4.
+# finds WORKLOAD CLASS
+finds()
+{
+    expect 1 vtchain sim --workload "$1" --consensus raft --txs 20 --seeds 3 --rules 3 --no-shrink
+    has "$out" ": $2: "
+    seeds 3 --workload "$1" --consensus raft --txs 20
+}
+finds +use-old-key,+pay-when-stopped 'decision ignored'
+finds +pay-address,+move-in-to-address 'stranded balance'
 
 # Without the EVM's plugins, its kinds can only fail.
 never_done='"evidence", "upgrade", "controls_sync"'
-if [ ! -f "$VT_TEST_PLUGIN_DIR/evm.so" ] || [ ! -f "$VT_TEST_PLUGIN_DIR/secp256k1.so" ]; then
+if ! has_evm; then
     never_done=$never_done', "ethereum", "evm_token", "evm_deploy"'
 fi
 if grep -qx pay-coin generators; then
@@ -136,13 +185,13 @@ check_shrinking()
     mkdir kept planted
     expect 0 "$VT_TEST_PYTHON" -B "$VT_TEST_SRC_DIR/tests/mutants/ledger_simulation.py" \
         plant keyless-recipient planted
-    expect 1 planted/vtchain sim --workload transfer,+pay-keyless --seeds 3 --keep kept
+    expect 1 planted/vtchain sim --workload transfer,+pay-address --seeds 3 --keep kept
     set -- kept/*.ini
     same "$(grep -c '^step = ' "$1") $(grep -c '^at = ' "$1")" '1 0' 'steps and faults'
     expect 0 planted/vtchain sim --replay "$1"
     sed 's/^violation = .*/violation = none/' "$1" >mended.ini
     expect 1 planted/vtchain sim --replay mended.ini
-    has "$err" 'expected no violation, but found stranded in a keyless account'
+    has "$err" 'expected no violation, but found stranded balance'
     expect 0 vtchain sim --replay mended.ini
 }
 
@@ -160,11 +209,13 @@ has "$err" 'seed 7: endless run: ' 'its scenario was not saved'
 sed 's/ by=[a-z]*/ by=nobody/' "$VT_TEST_SRC_DIR/tests/scenario/ledger/payment_to_keyless_address.ini" \
     >bad.ini
 expect 4 vtchain sim --replay bad.ini
-has "$err" 'argument 1 of pay-keyless must be by=user'
+has "$err" 'argument 1 of pay-address must be by=user'
 expect 4 vtchain sim --workload all,-nothing
 has "$err" 'is no module or generator'
 expect 4 vtchain sim --workload all --txs 201
 has "$err" 'at most 200 steps'
 expect 2 vtchain sim --workload all --switch raft
 has "$err" 'does not apply to a workload'
+expect 4 vtchain sim --workload all --rules 2
+has "$err" 'a workload needs a rule version from 3'
 finish

@@ -66,7 +66,8 @@ static vt_status choose_scheme(struct sim_cluster *c, struct vt_err *err)
     const struct vt_module *module;
     vt_status status;
 
-    c->scheme = &vt_sim_cheap_sig;
+    c->scheme = c->args->cheap_scheme != NULL ? c->args->cheap_scheme
+                                              : &vt_sim_cheap_sig;
     if (c->args->real_crypto) {
         status = vt_registry_load(c->args->registry, "schnorr",
                                   VT_KIND_SIGNATURE, &module, err);

@@ -73,7 +73,8 @@ struct vt_sim_args {
     /* Executing a block that has transactions takes at least as long as this
      * much gas does. */
     uint64_t min_gas;
-    int real_crypto;            /* 0: marked cheap signatures */
+    int real_crypto;                         /* 0: marked cheap signatures */
+    const struct vt_signature *cheap_scheme; /* NULL: vt_sim_cheap_sig */
     struct vt_sim_group fair;   /* members that must get their turns (I19); of
                                    engines whose members take turns */
     struct vt_sim_cover *cover; /* may be NULL */

@@ -11,3 +11,8 @@ excluded-account-offers-a-key:
   old: "vt_key_is_none(p) && !vt_key_is_none(&keys.offered)"
   new: "1"
   workload: +defend-while-excluded --txs 5
+keyless-guardian:
+  file: execute.c
+  old: return VT_TX_CANNOT_SIGN;
+  new: ""
+  workload: +name-guardian --txs 20

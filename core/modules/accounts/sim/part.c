@@ -27,6 +27,7 @@ struct owner {
 
 struct model {
     struct owner owners[VT_LSIM_ACTORS];
+    struct vt_address former_keys[VT_LSIM_ACTORS]; /* zero before a rotation */
 };
 
 static uint32_t actor_of(struct vt_lsim_chain *c, const struct vt_address *a)
@@ -70,6 +71,44 @@ static void set_guardians(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_GUARDIANS_SET, &p);
 }
 
+static void name_guardian(struct vt_lsim_chain *c)
+{
+    const struct vt_address guardian = vt_lsim_any_address(c, "to");
+    struct vt_tx_guardians_set p = guardians(c);
+
+    p.guardians = vt_view_of(&guardian, VT_ADDRESS_LEN);
+    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_GUARDIANS_SET, &p);
+}
+
+/* Returns the key that the account has replaced last, after a rotation on the
+ * parent if there was none. */
+static enum vt_lsim_actor former_key(struct vt_lsim_chain *c,
+                                     enum vt_lsim_actor account)
+{
+    struct vt_lsim_chain *parent = vt_lsim_chain_at(c, 0);
+    const struct model *m = vt_lsim_data(parent, &vt_accounts_sim);
+    const struct vt_address *former = &m->former_keys[account];
+
+    if (vt_key_is_none(former)) {
+        (void)vt_lsim_send(parent, account, VT_TX_KEY_OFFER,
+                           &c->actors[VT_FRANK]);
+        accept_as(parent, account, VT_FRANK);
+    }
+    return vt_key_is_none(former) ? account
+                                  : (enum vt_lsim_actor)actor_of(c, former);
+}
+
+static bool make_address(struct vt_lsim_chain *c, const char *kind,
+                         struct vt_address *out)
+{
+    if (strcmp(kind, "rotated") != 0) {
+        return false;
+    }
+    (void)former_key(c, VT_DAVE);
+    *out = c->actors[VT_DAVE];
+    return true;
+}
+
 static void start_recovery(struct vt_lsim_chain *c)
 {
     const struct vt_tx_guardians_set set = guardians(c);
@@ -96,13 +135,17 @@ static void object(struct vt_lsim_chain *c)
     accept_as(c, vt_lsim_user(c, "by"), vt_lsim_user(c, "key"));
 }
 
-static void pay_by_key(struct vt_lsim_chain *c)
+static void pay_with(struct vt_lsim_chain *c, enum vt_lsim_actor key)
 {
     const struct vt_tx_transfer p = {.to = c->actors[VT_ALICE],
                                      .amount = vt_amount_u64(40)};
 
-    (void)vt_lsim_send_by(c, vt_lsim_user(c, "by"), vt_lsim_user(c, "key"),
-                          VT_TX_TRANSFER, &p);
+    (void)vt_lsim_send_by(c, vt_lsim_user(c, "by"), key, VT_TX_TRANSFER, &p);
+}
+
+static void use_old_key(struct vt_lsim_chain *c)
+{
+    pay_with(c, former_key(c, vt_lsim_user(c, "by")));
 }
 
 static void grant(struct vt_lsim_chain *c)
@@ -122,17 +165,19 @@ static void limit_key(struct vt_lsim_chain *c)
 {
     grant(c);
     for (uint32_t i = 0; i < 3; i++) {
-        pay_by_key(c);
+        pay_with(c, vt_lsim_user(c, "key"));
     }
 }
 
+/* The main chain ends a limited key on every chain. */
 static void revoke_key(struct vt_lsim_chain *c)
 {
     const struct vt_address key = vt_lsim_address(c, "key");
 
     grant(c);
-    (void)vt_lsim_send(c, vt_lsim_user(c, "by"), VT_TX_KEY_REVOKE, &key);
-    pay_by_key(c);
+    (void)vt_lsim_send(vt_lsim_is(c, "on", "main") ? vt_lsim_chain_at(c, 0) : c,
+                       vt_lsim_user(c, "by"), VT_TX_KEY_REVOKE, &key);
+    pay_with(c, vt_lsim_user(c, "key"));
 }
 
 /* Each defence works once. Its repetition is refused, as are the transactions
@@ -185,9 +230,14 @@ static void defend_while_excluded(struct vt_lsim_chain *c)
 const struct vt_lsim_generator vt_key_offer_generators[] = {
     {"offer-key", WHO, .run = offer_key, .rarity = 1}, {0}};
 const struct vt_lsim_generator vt_key_accept_generators[] = {
-    {"rotate-key", WHO, rotate, VT_ON_PARENT, 0}, {0}};
+    {"rotate-key", WHO, rotate, VT_ON_PARENT, 0},
+    {"use-old-key", "by:carol|dave", .run = use_old_key},
+    {0}};
 const struct vt_lsim_generator vt_guardians_set_generators[] = {
-    {"set-guardians", "by:user", .run = set_guardians, .rarity = 1}, {0}};
+    {"set-guardians", "by:user", .run = set_guardians, .rarity = 1},
+    {"name-guardian", "by:user to:" VT_LSIM_ANY_ADDRESS, name_guardian,
+     VT_ON_PARENT, 2},
+    {0}};
 const struct vt_lsim_generator vt_recovery_approve_generators[] = {
     {"recover-account", "by:dave key:user wait:yes|yes|no", recover,
      VT_ON_PARENT, 1},
@@ -199,7 +249,9 @@ const struct vt_lsim_generator vt_recovery_cancel_generators[] = {
 const struct vt_lsim_generator vt_key_limit_generators[] = {
     {"limit-key", WHO " ms:600000|600000|300", .run = limit_key}, {0}};
 const struct vt_lsim_generator vt_key_revoke_generators[] = {
-    {"revoke-key", WHO " ms:600000", .run = revoke_key, .rarity = 1}, {0}};
+    {"revoke-key", WHO " ms:600000 on:here|main", .run = revoke_key,
+     .rarity = 1},
+    {0}};
 
 static int may_accept(const struct owner *o, const struct vt_address *key)
 {
@@ -279,6 +331,14 @@ static void check_listed(struct vt_lsim_chain *c, const struct model *m,
     }
 }
 
+static void check_guardians(struct vt_lsim_chain *c,
+                            const struct vt_tx_guardians_set *p)
+{
+    for (uint32_t i = 0; i < p->count; i++) {
+        vt_lsim_check_role(c, &vt_address_list(p->guardians)[i], "a guardian");
+    }
+}
+
 static void predict_approval(struct vt_lsim_chain *c, struct model *m,
                              const struct vt_tx_recovery_approve *p)
 {
@@ -310,11 +370,14 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         owner->offered = *key;
     } else if (o->kind == VT_TX_KEY_ACCEPT) {
         check_offer(c, owner, key);
+        m->former_keys[sender] = owner->key;
         vt_accounts_sim_replace_key(c, &o->tx->sender, key);
     } else if (o->kind == VT_TX_RECOVERY_APPROVE) {
         predict_approval(c, m, o->payload);
-    } else if (o->kind == VT_TX_GUARDIANS_SET ||
-               o->kind == VT_TX_RECOVERY_CANCEL) {
+    } else if (o->kind == VT_TX_GUARDIANS_SET) {
+        check_guardians(c, o->payload);
+        owner->approved = vt_address_black_hole;
+    } else if (o->kind == VT_TX_RECOVERY_CANCEL) {
         owner->approved = vt_address_black_hole;
     } else if (o->kind == VT_TX_KEY_LIMIT) {
         check_listed(c, m, &o->tx->sender, &limit->key);
@@ -327,4 +390,5 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 }
 
 const struct vt_lsim_part vt_accounts_sim = {.data_size = sizeof(struct model),
-                                             .predict = predict};
+                                             .predict = predict,
+                                             .make_address = make_address};

@@ -98,8 +98,7 @@ static void register_controlled(struct vt_lsim_chain *c)
     register_with(c, vt_lsim_number(c, "controls"));
 }
 
-/* Registers it with all controls, unless an earlier step has chosen some. */
-static struct vt_hash deposit(struct vt_lsim_chain *c)
+struct vt_hash vt_bank_sim_deposit(struct vt_lsim_chain *c)
 {
     const struct vt_hash id = deposit_id(c);
 
@@ -123,7 +122,7 @@ static void control_asset(struct vt_lsim_chain *c)
 {
     static const char *const acts[] = {"freeze",   "unfreeze", "allow",
                                        "disallow", "pause",    "resume"};
-    struct vt_tx_asset_control p = {.asset = deposit(c),
+    struct vt_tx_asset_control p = {.asset = vt_bank_sim_deposit(c),
                                     .address = vt_lsim_address(c, "of"),
                                     .reason = vt_view_str("case 1")};
 
@@ -135,7 +134,7 @@ static void control_asset(struct vt_lsim_chain *c)
 
 static void claw_back(struct vt_lsim_chain *c)
 {
-    struct vt_tx_asset_clawback p = {.asset = deposit(c),
+    struct vt_tx_asset_clawback p = {.asset = vt_bank_sim_deposit(c),
                                      .holder = vt_lsim_address(c, "from"),
                                      .reason = vt_view_str("case 2")};
 
@@ -159,7 +158,7 @@ static void allow(struct vt_lsim_chain *c, struct vt_address address)
 
 static void claw_back_payment(struct vt_lsim_chain *c)
 {
-    struct vt_tx_asset_clawback p = {.asset = deposit(c),
+    struct vt_tx_asset_clawback p = {.asset = vt_bank_sim_deposit(c),
                                      .holder = vt_till_nobody,
                                      .reason = vt_view_str("case 3")};
 
@@ -180,17 +179,31 @@ static void claw_back_payment(struct vt_lsim_chain *c)
 
 static void assign(struct vt_lsim_chain *c)
 {
-    const struct vt_tx_asset_assign p = {deposit(c),
+    const struct vt_tx_asset_assign p = {vt_bank_sim_deposit(c),
                                          (uint8_t)vt_lsim_number(c, "controls"),
                                          vt_lsim_address(c, "to")};
 
     offer_in_role(c, 0, VT_TX_ASSET_ASSIGN, &p);
 }
 
+/* The issuer takes the role back, so that other steps find an officer. */
+static void name_officer(struct vt_lsim_chain *c)
+{
+    struct vt_tx_asset_assign p = {.asset = vt_bank_sim_deposit(c),
+                                   .controls =
+                                       (uint8_t)vt_lsim_number(c, "controls")};
+
+    p.to = vt_lsim_any_address(c, "to");
+    offer_in_role(c, 0, VT_TX_ASSET_ASSIGN, &p);
+    vt_lsim_settle(c);
+    p.to = nobody;
+    offer_in_role(c, 0, VT_TX_ASSET_ASSIGN, &p);
+}
+
 static void renounce(struct vt_lsim_chain *c)
 {
     const struct vt_tx_asset_renounce p = {
-        deposit(c), (uint8_t)vt_lsim_number(c, "controls")};
+        vt_bank_sim_deposit(c), (uint8_t)vt_lsim_number(c, "controls")};
 
     offer_in_role(c, 0, VT_TX_ASSET_RENOUNCE, &p);
 }
@@ -251,7 +264,10 @@ const struct vt_lsim_generator vt_asset_clawback_generators[] = {
      claw_back_payment, VT_ON_PARENT, 3},
     {0}};
 const struct vt_lsim_generator vt_asset_assign_generators[] = {
-    {"assign-role", CONTROLS " to:user", assign, VT_ON_PARENT, 2}, {0}};
+    {"assign-role", CONTROLS " to:user", assign, VT_ON_PARENT, 2},
+    {"name-officer", CONTROLS " to:" VT_LSIM_ANY_ADDRESS, name_officer,
+     VT_ON_PARENT, 3},
+    {0}};
 const struct vt_lsim_generator vt_asset_renounce_generators[] = {
     {"renounce-control", CONTROLS, renounce, VT_ON_PARENT, 3}, {0}};
 const struct vt_lsim_generator vt_asset_burn_generators[] = {
@@ -273,7 +289,7 @@ const struct vt_lsim_generator vt_asset_accept_generators[] = {
 
 /* ---- the model ----------------------------------------------------------- */
 
-static int is_stopped(const struct vt_bank_model_asset *a, uint32_t user)
+bool vt_bank_sim_is_stopped(const struct vt_bank_model_asset *a, uint32_t user)
 {
     const struct vt_bank_model_holder *holder = &a->holders[user];
 
@@ -293,8 +309,9 @@ static void lock_funds(struct vt_lsim_chain *c, int compares)
         const struct vt_lsim_asset *asset = &c->assets[i / VT_LSIM_USERS];
         struct vt_bank_model_asset *a = &m->assets[i / VT_LSIM_USERS];
         const uint64_t funds =
-            is_stopped(a, user) ? vt_lsim_funds(c, &c->actors[user], &asset->id)
-                                : 0;
+            vt_bank_sim_is_stopped(a, user)
+                ? vt_lsim_funds(c, &c->actors[user], &asset->id)
+                : 0;
 
         if (compares && funds < a->holders[user].locked) {
             vt_lsim_violation(
@@ -352,6 +369,9 @@ static void predict_assign(struct vt_lsim_chain *c,
     const struct vt_tx_asset_assign *p = o->payload;
     struct vt_bank_model_asset *a = as_role(c, o, &p->asset, 0);
 
+    if (!vt_address_eq(&p->to, &nobody)) {
+        vt_lsim_check_role(c, &p->to, "an officer");
+    }
     for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
         if ((p->controls & control) != 0) {
             a->roles[control] =

@@ -10,7 +10,7 @@ keyless-recipient:
   file: bank.c
   old: refusal != VT_TX_DONE;
   new: "0;"
-  workload: +transfer,+pay-keyless
+  workload: +transfer,+pay-address
 burn-without-limit:
   file: economy.c
   old: burn = rules->burn_max;
@@ -41,3 +41,8 @@ clawback-leaves-payment:
   old: (void)vt_undelivered_lower(x, &payment);
   new: (void)payment;
   workload: +claw-back-payment
+keyless-officer:
+  file: issuer.c
+  old: ": vt_exec_check_signer(x, to);"
+  new: ": vt_exec_check_recipient(x, to);"
+  workload: +name-officer --txs 20

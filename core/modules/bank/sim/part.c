@@ -4,7 +4,7 @@
  */
 #include "modules/bank/sim/part.h"
 
-#include "modules/contracts/contracts.h"
+#include "modules/bank/bank.h"
 #include "sim/parts.h"
 
 #include <inttypes.h>
@@ -28,15 +28,9 @@ static void transfer(struct vt_lsim_chain *c)
     transfer_to(c, vt_lsim_address(c, "to"));
 }
 
-static void pay_keyless(struct vt_lsim_chain *c)
+static void pay_any_address(struct vt_lsim_chain *c)
 {
-    struct vt_address to = vt_address_ledger;
-
-    if (!vt_lsim_is(c, "to", "ledger")) {
-        to = c->actors[VT_ALICE];
-        to.b[0] = vt_lsim_is(c, "to", "no-contract") ? 0 : UINT8_MAX;
-    }
-    transfer_to(c, to);
+    transfer_to(c, vt_lsim_any_address(c, "to"));
 }
 
 static struct vt_tx_asset_register terms(const char *symbol, uint32_t decimals)
@@ -77,21 +71,30 @@ static void register_lookalike(struct vt_lsim_chain *c)
     }
 }
 
-static void issue(struct vt_lsim_chain *c)
+static void issue_to(struct vt_lsim_chain *c, struct vt_address to)
 {
-    const struct vt_tx_asset_issue p = {vt_lsim_asset(c, "asset"),
-                                        vt_lsim_address(c, "to"),
+    const struct vt_tx_asset_issue p = {vt_lsim_asset(c, "asset"), to,
                                         vt_lsim_amount(c, "amount")};
 
     (void)vt_lsim_offer(c, vt_bank_sim_issuer(c, &p.asset), VT_TX_ASSET_ISSUE,
                         &p);
 }
 
+static void issue(struct vt_lsim_chain *c)
+{
+    issue_to(c, vt_lsim_address(c, "to"));
+}
+
+static void issue_to_any_address(struct vt_lsim_chain *c)
+{
+    issue_to(c, vt_lsim_any_address(c, "to"));
+}
+
 const struct vt_lsim_generator vt_transfer_generators[] = {
     {"transfer", "by:user to:user asset:asset amount:amount", .run = transfer},
-    {"pay-keyless",
-     "by:user to:ledger|no-contract|no-scheme asset:asset amount:amount",
-     .run = pay_keyless, .rarity = 5},
+    {"pay-address",
+     "by:user to:" VT_LSIM_ANY_ADDRESS " asset:asset amount:amount",
+     .run = pay_any_address, .rarity = 1},
     {0}};
 const struct vt_lsim_generator vt_asset_register_generators[] = {
     {"register-asset", "by:user decimals:0|2|8 limit:0|0|5000",
@@ -99,7 +102,10 @@ const struct vt_lsim_generator vt_asset_register_generators[] = {
     {"register-lookalike", "by:user", .run = register_lookalike, .rarity = 2},
     {0}};
 const struct vt_lsim_generator vt_asset_issue_generators[] = {
-    {"issue", "asset:asset to:user amount:amount", .run = issue}, {0}};
+    {"issue", "asset:asset to:user amount:amount", .run = issue},
+    {"issue-to-address", "asset:asset to:" VT_LSIM_ANY_ADDRESS " amount:amount",
+     .run = issue_to_any_address, .rarity = 3},
+    {0}};
 
 static void start(struct vt_lsim_chain *c)
 {
@@ -124,17 +130,9 @@ static void predict_transfer(struct vt_lsim_chain *c,
                              const struct vt_address *sender,
                              const struct vt_tx_transfer *p)
 {
-    struct vt_bank_model *m = vt_lsim_data(c, &vt_bank_sim);
-    const uint64_t arrived =
-        vt_lsim_pay(c, sender, &p->to, &p->asset, p->amount.lo);
-    const int is_keyless = (p->to.b[0] == 0 || p->to.b[0] == UINT8_MAX) &&
-                           vt_lsim_account_name(c, &p->to) == NULL;
-
-    if (m->lost.amount == 0 && is_keyless) {
-        m->lost = (struct vt_lsim_claim){*sender, p->asset, arrived,
-                                         "a keyless account",
-                                         "an address without a key"};
-    }
+    (void)vt_lsim_pay(c, sender, &p->to, &p->asset, p->amount.lo);
+    vt_lsim_check_payment(c,
+                          (struct vt_lsim_payment){*sender, p->to, p->asset});
 }
 
 static void predict_register(struct vt_lsim_chain *c,
@@ -172,6 +170,8 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
                               vt_lsim_asset_name(c, &p->asset), c->name);
         }
         vt_lsim_book(c, NULL, &p->to, &p->asset, p->amount.lo);
+        vt_lsim_check_payment(
+            c, (struct vt_lsim_payment){o->tx->sender, p->to, p->asset});
     }
     vt_bank_sim_predict_controls(c, o);
 }
@@ -199,12 +199,9 @@ static void check_supply(struct vt_lsim_chain *c, const struct vt_hash *id)
 
 static void check(struct vt_lsim_chain *c)
 {
-    const struct vt_bank_model *m = vt_lsim_data(c, &vt_bank_sim);
-
     for (uint32_t i = 0; i < c->asset_count; i++) {
         check_supply(c, &c->assets[i].id);
     }
-    vt_lsim_debt(c, m->lost);
     vt_bank_sim_check_controls(c);
 }
 

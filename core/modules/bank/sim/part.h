@@ -24,8 +24,6 @@ struct vt_bank_model_asset {
 
 struct vt_bank_model {
     struct vt_bank_model_asset assets[VT_LSIM_ASSETS_MAX];
-    /* The first payment to an address that has neither a key nor code. */
-    struct vt_lsim_claim lost;
 };
 
 /* An unknown asset has the model of the token: no issuer and no controls. */
@@ -34,6 +32,12 @@ struct vt_bank_model_asset *vt_bank_sim_asset(struct vt_lsim_chain *c,
 /* Alice stands in for an issuer that is no user. */
 enum vt_lsim_actor vt_bank_sim_issuer(struct vt_lsim_chain *c,
                                       const struct vt_hash *id);
+
+/* Whether the model of this asset stops the user from sending and receiving. */
+bool vt_bank_sim_is_stopped(const struct vt_bank_model_asset *a, uint32_t user);
+/* The id of DEP. If no step has registered it yet, this waits and does so with
+ * all controls. */
+struct vt_hash vt_bank_sim_deposit(struct vt_lsim_chain *c);
 
 /* Applies a decision that has come from the asset's issuing chain. */
 void vt_bank_sim_decide(struct vt_lsim_chain *c,

@@ -10,11 +10,17 @@
 struct model {
     enum vt_lsim_actor registrar; /* There is always exactly one. */
     uint32_t serial;
+    bool is_dave_revoked; /* for this step */
 };
 
 static struct model *model_of(struct vt_lsim_chain *c)
 {
     return vt_lsim_data(c, &vt_certificates_sim);
+}
+
+enum vt_lsim_actor vt_lsim_registrar(struct vt_lsim_chain *c)
+{
+    return model_of(c)->registrar;
 }
 
 static struct vt_tx_certificate new_certificate(struct vt_lsim_chain *c)
@@ -101,6 +107,30 @@ void vt_lsim_reinstate(struct vt_lsim_chain *c, enum vt_lsim_actor actor)
     if (vt_revoked_account_load(c->store, &c->actors[actor], &chains) &&
         (chains & VT_REVOKED_HERE) != 0) {
         (void)vt_lsim_enroll(c, actor);
+    }
+}
+
+static bool make_address(struct vt_lsim_chain *c, const char *kind,
+                         struct vt_address *out)
+{
+    struct vt_lsim_chain *parent = vt_lsim_chain_at(c, 0);
+
+    if (strcmp(kind, "revoked") != 0) {
+        return false;
+    }
+    vt_lsim_settle(parent);
+    (void)vt_lsim_enroll(parent, VT_DAVE);
+    (void)vt_lsim_revoke(parent, VT_DAVE);
+    model_of(parent)->is_dave_revoked = true;
+    *out = c->actors[VT_DAVE];
+    return true;
+}
+
+static void end_step(struct vt_lsim_chain *c)
+{
+    if (model_of(c)->is_dave_revoked) {
+        model_of(c)->is_dave_revoked = false;
+        vt_lsim_reinstate(c, VT_DAVE);
     }
 }
 
@@ -195,5 +225,9 @@ static void check(struct vt_lsim_chain *c)
     }
 }
 
-const struct vt_lsim_part vt_certificates_sim = {
-    .data_size = sizeof(struct model), .predict = predict, .check = check};
+const struct vt_lsim_part vt_certificates_sim = {.data_size =
+                                                     sizeof(struct model),
+                                                 .predict = predict,
+                                                 .check = check,
+                                                 .make_address = make_address,
+                                                 .end_step = end_step};

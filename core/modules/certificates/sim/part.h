@@ -15,6 +15,7 @@ void vt_lsim_certify(struct vt_lsim_chain *c, enum vt_lsim_actor actor);
  * its own, and the second revokes that. They return as vt_lsim_send(). */
 uint32_t vt_lsim_enroll(struct vt_lsim_chain *c, enum vt_lsim_actor actor);
 uint32_t vt_lsim_revoke(struct vt_lsim_chain *c, enum vt_lsim_actor actor);
+enum vt_lsim_actor vt_lsim_registrar(struct vt_lsim_chain *c);
 /* Waits, and enrols the actor again if this chain has revoked it. */
 void vt_lsim_reinstate(struct vt_lsim_chain *c, enum vt_lsim_actor actor);
 

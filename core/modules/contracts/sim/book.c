@@ -78,10 +78,16 @@ int vt_book_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {
     const struct vt_tx_invoke *call = o->payload;
     const struct vt_tx_manage *manage = o->payload;
-    struct vt_address *book = &vt_tills_of(c)->book;
+    const struct vt_tx_transfer *transfer = o->payload;
+    struct vt_tills *m = vt_tills_of(c);
+    struct vt_address *book = &m->book;
 
     if (!vt_address_eq(&o->tx->sender, &c->actors[VT_GRACE])) {
         return 0;
+    }
+    if (o->kind == VT_TX_TRANSFER && vt_address_eq(&transfer->to, book) &&
+        m->paid_book_count < VT_LSIM_STEPS_MAX) {
+        m->paid_books[m->paid_book_count++] = *book;
     }
     if (o->kind == VT_TX_INVOKE && call->act == VT_INVOKE_DEPLOY) {
         *book = vt_tx_invoke_target(o->tx, call);

@@ -60,4 +60,4 @@ plain-payment-accepted:
   file: manage.c
   old: "!vt_address_eq(&c.owner, payment->from) &&"
   new: "0 &&"
-  workload: +pay-till
+  workload: +pay-address

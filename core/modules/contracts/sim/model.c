@@ -197,25 +197,6 @@ int vt_till_is_immutable(struct vt_lsim_chain *c,
     return till != NULL && till->is_immutable;
 }
 
-/* A till declares nothing, so it takes only its owner's payments and, for its
- * timers, the gas asset. */
-static void check_transfer(struct vt_lsim_chain *c,
-                           const struct vt_address *sender,
-                           const struct vt_tx_transfer *p)
-{
-    const struct vt_till *till = vt_till_find(c, &p->to);
-
-    if (till != NULL && till->is_retired) {
-        vt_lsim_violation(c, "paid into a retired contract: %s on %s",
-                          vt_lsim_account_name(c, &p->to), c->name);
-    } else if (till != NULL && !vt_hash_eq(&p->asset, &vt_asset_gas) &&
-               (till->is_immutable ||
-                !vt_address_eq(sender, &c->actors[till->owner]))) {
-        vt_lsim_violation(c, "plain payment stranded: in %s on %s",
-                          vt_lsim_account_name(c, &p->to), c->name);
-    }
-}
-
 static void predict_control(struct vt_lsim_chain *c, const struct vt_tx *tx,
                             const struct vt_tx_timer_control *p)
 {
@@ -235,8 +216,6 @@ void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     }
     if (o->kind == VT_TX_MANAGE) {
         predict_manage(c, o->tx, o->payload);
-    } else if (o->kind == VT_TX_TRANSFER) {
-        check_transfer(c, &o->tx->sender, o->payload);
     } else if (o->kind == VT_TX_TIMER_CONTROL) {
         predict_control(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_CONTRACT_AWARD) {
@@ -252,6 +231,46 @@ void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     } else if (o->kind == VT_TX_INVOKE && p->contract.b[0] == 0) {
         predict_call(c, &o->tx->sender, p);
     }
+}
+
+/* ---- addresses ----------------------------------------------------------- */
+
+/* A till declares nothing, so it takes only its owner's payments and, once one
+ * of its timers has run, the gas asset. */
+enum vt_lsim_payee vt_tills_judge_payee(struct vt_lsim_chain *c,
+                                        const struct vt_lsim_payment *payment)
+{
+    const struct vt_till *till = vt_till_find(c, &payment->to);
+    struct vt_last_timer timer;
+
+    if (till == NULL || till->is_retired) {
+        return till == NULL ? VT_PAYEE_UNKNOWN : VT_PAYEE_DECLINES;
+    }
+    return (!till->is_immutable &&
+            vt_address_eq(&payment->from, &c->actors[till->owner])) ||
+                   (vt_hash_eq(&payment->asset, &vt_asset_gas) &&
+                    vt_last_timer_load(c->store, &till->address, &timer))
+               ? VT_PAYEE_ACCEPTS
+               : VT_PAYEE_DECLINES;
+}
+
+/* A contract's code or its last owner can pay out all that it has, and the
+ * governors can award what it has paid to nobody. */
+bool vt_tills_has_exit(struct vt_lsim_chain *c,
+                       const struct vt_address *address,
+                       const struct vt_hash *id, uint64_t balance)
+{
+    const struct vt_lsim_asset *asset = vt_lsim_find_asset(c, id);
+    const struct vt_tills *m = vt_tills_of(c);
+    uint64_t undelivered = 0;
+
+    for (uint32_t i = 0; asset != NULL && i < m->count; i++) {
+        undelivered += m->tills[i].undelivered[asset - c->assets];
+    }
+    return vt_till_find(c, address) != NULL ||
+           vt_address_find(m->paid_books, m->paid_book_count, address) !=
+               UINT32_MAX ||
+           (vt_address_eq(address, &vt_till_nobody) && balance <= undelivered);
 }
 
 /* ---- checks -------------------------------------------------------------- */

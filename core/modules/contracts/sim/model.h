@@ -25,6 +25,9 @@ struct vt_tills {
     uint32_t count;
     struct vt_relay relay;
     struct vt_address book; /* the newest one */
+    /* Those that their owner Grace has paid, and could retire. */
+    struct vt_address paid_books[VT_LSIM_STEPS_MAX];
+    uint32_t paid_book_count;
     int has_probe_migrated;
 };
 
@@ -48,5 +51,10 @@ void vt_till_award_all(struct vt_lsim_chain *c, const struct vt_till *till);
 /* The hooks of vt_contracts_sim. */
 void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o);
 void vt_tills_check(struct vt_lsim_chain *c);
+enum vt_lsim_payee vt_tills_judge_payee(struct vt_lsim_chain *c,
+                                        const struct vt_lsim_payment *payment);
+bool vt_tills_has_exit(struct vt_lsim_chain *c,
+                       const struct vt_address *address,
+                       const struct vt_hash *id, uint64_t balance);
 
 #endif

@@ -101,16 +101,6 @@ static void deposit(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_INVOKE, &p);
 }
 
-/* An honest mistake: no method hears of this deposit. */
-static void pay_till(struct vt_lsim_chain *c)
-{
-    const struct vt_tx_transfer p = {.to = chosen_till(c),
-                                     .asset = vt_lsim_asset(c, "asset"),
-                                     .amount = vt_lsim_amount(c, "amount")};
-
-    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_TRANSFER, &p);
-}
-
 static void post_withdrawals(struct vt_lsim_chain *c,
                              const struct vt_till *till,
                              enum vt_lsim_actor user)
@@ -267,8 +257,6 @@ const struct vt_lsim_generator vt_invoke_generators[] = {
     {"deploy", TILL, .run = deploy, .rarity = 5},
     {"upgrade", TILL " version:1|2", .run = upgrade, .rarity = 2},
     {"deposit", "by:user " TILL " asset:asset amount:amount", .run = deposit},
-    {"pay-till", "by:user " TILL " asset:asset amount:amount", .run = pay_till,
-     .rarity = 4},
     {"take-back", "by:user " TILL, .run = withdraw},
     {"call-at-once", TILL, .run = call_at_once, .rarity = 2},
     {"set-timer", TILL " ms:0|500|3000", .run = set_timer, .rarity = 1},
@@ -329,6 +317,19 @@ const struct vt_lsim_generator vt_contract_ownership_generators[] = {
     {"hand-over-contract", VT_LSIM_HAND_OVER, hand_over, VT_ON_ANY_CHAIN, 4},
     {0}};
 
+static bool make_address(struct vt_lsim_chain *c, const char *kind,
+                         struct vt_address *out)
+{
+    if (strcmp(kind, "till") == 0) {
+        *out = vt_till_of(c, VT_BOB);
+    } else if (strcmp(kind, "ledger") == 0) {
+        *out = vt_address_ledger;
+    } else {
+        return false;
+    }
+    return true;
+}
+
 /* ---- the drain ----------------------------------------------------------- */
 
 /* The owner repeats the retirement for each asset that is left. */
@@ -380,4 +381,7 @@ const struct vt_lsim_part vt_contracts_sim = {
     .plugins = {&vt_relay_plugin, &vt_checker_plugin},
     .predict = vt_tills_predict,
     .check = vt_tills_check,
+    .judge_payee = vt_tills_judge_payee,
+    .has_exit = vt_tills_has_exit,
+    .make_address = make_address,
     .drain = drain};

@@ -477,8 +477,16 @@ static void drain(struct vt_lsim_chain *c)
     vt_lsim_end_payouts(c);
 }
 
+/* The model compares what is locked there with the open payouts. */
+static bool has_exit(struct vt_lsim_chain *, const struct vt_address *address,
+                     const struct vt_hash *, uint64_t)
+{
+    return vt_address_eq(address, &vt_address_outside);
+}
+
 const struct vt_lsim_part vt_custody_sim = {.data_size =
                                                 sizeof(struct vt_lsim_custody),
                                             .predict = vt_lsim_predict_custody,
                                             .check = check,
+                                            .has_exit = has_exit,
                                             .drain = drain};

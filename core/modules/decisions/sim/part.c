@@ -2,8 +2,7 @@
  *
  * part.c - decisions in the ledger simulation. The nodes relay them by
  * themselves. The models of keys and controls follow each subchain's relays,
- * and find a transaction that contradicts them. The step `catch-up` finds one
- * that runs before a decision which every node could know.
+ * and invariant.c finds a decision that was never relayed, or too late.
  */
 #include "modules/decisions/decisions.h"
 
@@ -11,8 +10,8 @@
 #include "modules/accounts/sim/part.h"
 #include "modules/bank/sim/part.h"
 #include "modules/certificates/sim/part.h"
+#include "modules/decisions/sim/invariant.h"
 #include "modules/moves/sim/part.h"
-#include "modules/subchains/schema.h"
 
 /* ---- the model ----------------------------------------------------------- */
 
@@ -62,6 +61,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     struct vt_view list;
     uint64_t last;
 
+    vt_decided_follow(c, o);
     if (o->kind != VT_TX_RELAY) {
         return;
     }
@@ -87,67 +87,11 @@ static uint32_t pay(struct vt_lsim_chain *c, enum vt_lsim_actor sender)
     return vt_lsim_send(c, sender, VT_TX_TRANSFER, &p);
 }
 
-static int has_same_keys(struct vt_lsim_chain *c)
-{
-    int is_same = 1;
-
-    for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
-        struct vt_account_keys here;
-        struct vt_account_keys there;
-
-        vt_keys_of(c->store, &c->actors[user], &here);
-        vt_keys_of(c->parent->store, &c->actors[user], &there);
-        is_same &= vt_address_eq(&here.key, &there.key);
-    }
-    return is_same;
-}
-
-static int stops_alike(const struct vt_bank_model_asset *a,
-                       const struct vt_bank_model_asset *b)
-{
-    const uint32_t controls = a->controls;
-    int is_same =
-        controls == b->controls && vt_address_eq(&a->issuer, &b->issuer) &&
-        ((controls & VT_CONTROL_PAUSE) == 0 || a->is_paused == b->is_paused);
-
-    for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
-        is_same &= ((controls & VT_CONTROL_FREEZE) == 0 ||
-                    a->holders[user].is_frozen == b->holders[user].is_frozen) &&
-                   ((controls & VT_CONTROL_ALLOWLIST) == 0 ||
-                    a->holders[user].is_allowed == b->holders[user].is_allowed);
-    }
-    return is_same;
-}
-
-static int has_same_controls(struct vt_lsim_chain *c)
-{
-    struct vt_destination destination;
-    struct vt_hash there;
-    struct vt_hash here;
-
-    vt_asset_id(&c->actors[VT_CAROL], vt_view_str("DEP"), &there);
-    vt_moved_asset(&c->parent->id, &there, &here);
-    return !vt_destination_load(c->parent->store, &there, &c->id,
-                                &destination) ||
-           stops_alike(vt_bank_sim_asset(c->parent, &there),
-                       vt_bank_sim_asset(c, &here));
-}
-
-static int is_followed(struct vt_lsim_chain *c)
-{
-    struct vt_subchain subchain;
-
-    return vt_subchain_load(c->parent->store, vt_view_str(c->name),
-                            &subchain) &&
-           !subchain.is_archived;
-}
-
+/* A transaction makes an idle subchain catch up. */
 static void catch_up(struct vt_lsim_chain *c)
 {
-    if (vt_lsim_await_parent(c) && pay(c, VT_ALICE) == VT_TX_DONE &&
-        (!has_same_keys(c) || (is_followed(c) && !has_same_controls(c)))) {
-        vt_lsim_violation(c, "decision ignored: %s ran a payment before it",
-                          c->name);
+    if (c->parent != NULL && vt_lsim_await_parent(c)) {
+        (void)pay(c, VT_ALICE);
     }
 }
 
@@ -155,10 +99,8 @@ static void catch_up(struct vt_lsim_chain *c)
 static void pay_when_revoked(struct vt_lsim_chain *c)
 {
     if (vt_lsim_enroll(c->parent, VT_DAVE) == VT_TX_DONE &&
-        vt_lsim_revoke(c->parent, VT_DAVE) == VT_TX_DONE &&
-        vt_lsim_await_parent(c) && pay(c, VT_DAVE) == VT_TX_DONE) {
-        vt_lsim_violation(c, "decision ignored: dave paid on %s, revoked",
-                          c->name);
+        vt_lsim_revoke(c->parent, VT_DAVE) == VT_TX_DONE) {
+        (void)pay(c, VT_DAVE);
     }
     vt_lsim_reinstate(c->parent, VT_DAVE);
     if (vt_lsim_await_parent(c) && pay(c, VT_DAVE) == VT_TX_MAY_NOT_TRANSACT) {
@@ -185,18 +127,14 @@ static void forge_relay(struct vt_lsim_chain *c)
 }
 
 const struct vt_lsim_generator vt_relay_generators[] = {
-    {"catch-up", "", catch_up, VT_ON_SUBCHAIN, 0},
-    {"pay-when-revoked", "", pay_when_revoked, VT_ON_SUBCHAIN, 3},
+    {"pay-when-revoked", "", pay_when_revoked, VT_ON_SUBCHAIN, 1},
     {"forge-relay", "by:bob|carol|dave", forge_relay, VT_ON_SUBCHAIN, 3},
     {0}};
 
-/* The other parts then see the keys and controls that will hold for them. */
-static void drain(struct vt_lsim_chain *c)
-{
-    if (c->parent != NULL) {
-        catch_up(c);
-    }
-}
-
-const struct vt_lsim_part vt_decisions_sim = {.predict = predict,
-                                              .drain = drain};
+/* After the drain's `catch_up`, the other parts see the keys and controls that
+ * will hold for them. */
+const struct vt_lsim_part vt_decisions_sim = {
+    .data_size = sizeof(struct vt_decided),
+    .predict = predict,
+    .on_booking = vt_decided_check_booking,
+    .drain = catch_up};

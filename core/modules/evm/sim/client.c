@@ -8,9 +8,6 @@
 #include "modules/evm/sim/model.h"
 #include "modules/governance/sim/votes.h"
 #include "plugin/registry.h"
-#include "sim/cheap_sig.h"
-
-#include <stdio.h>
 
 #define STEP_GAS 500000u
 #define FUNDS_LOW 50000000u /* units; more than any fee */
@@ -47,16 +44,12 @@ static int make_keys(struct vt_lsim_chain *c)
 int vt_evm_sim_turn_on(struct vt_lsim_chain *c)
 {
     const struct vt_evm_model *m = vt_evm_model_of(c);
-    char schemes[96];
 
     if (!m->is_on && (m->scheme != NULL || make_keys(c))) {
-        (void)snprintf(
-            schemes, sizeof schemes, "chain.signatures=%s, secp256k1",
-            c->actors[0].b[0] == VT_SCHEME_SCHNORR ? "schnorr"
-                                                   : vt_sim_cheap_sig.scheme);
         (void)vt_lsim_amend(
-            c, (const char *const[]){"chain.engines=" VT_LSIM_ENGINES ", evm",
-                                     schemes, NULL});
+            c,
+            (const char *const[]){"chain.engines=" VT_LSIM_ENGINES ", evm",
+                                  "chain.signatures=schnorr, secp256k1", NULL});
     }
     return m->is_on;
 }

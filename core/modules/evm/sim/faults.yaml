@@ -36,3 +36,8 @@ value-lost-between-vms:
   old: m.amount = value.units;
   new: m.amount = vt_amount_add_or_max(value.units, value.units);
   workload: +call-till,+run-puppet
+precompile-is-paid:
+  file: addresses.c
+  old: number <= PRECOMPILE_MAX ||
+  new: ""
+  workload: +pay-address

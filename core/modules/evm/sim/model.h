@@ -71,6 +71,16 @@ void vt_evm_sim_predict(struct vt_lsim_chain *c,
                         const struct vt_lsim_outcome *o);
 void vt_evm_sim_check(struct vt_lsim_chain *c);
 
+/* ---- addresses.c --------------------------------------------------------- */
+
+enum vt_lsim_payee vt_evm_sim_judge_payee(
+    struct vt_lsim_chain *c, const struct vt_lsim_payment *payment);
+bool vt_evm_sim_has_exit(struct vt_lsim_chain *c,
+                         const struct vt_address *address,
+                         const struct vt_hash *asset, uint64_t balance);
+bool vt_evm_sim_make_address(struct vt_lsim_chain *c, const char *kind,
+                             struct vt_address *out);
+
 /* ---- client.c ------------------------------------------------------------ */
 
 /* These wait, and return 0 if they could not bring it about. The first fails

@@ -484,4 +484,7 @@ const struct vt_lsim_part vt_evm_sim = {.data_size =
                                         .predict = vt_evm_sim_predict,
                                         .begin_epoch = vt_evm_sim_begin_epoch,
                                         .check = vt_evm_sim_check,
+                                        .judge_payee = vt_evm_sim_judge_payee,
+                                        .has_exit = vt_evm_sim_has_exit,
+                                        .make_address = vt_evm_sim_make_address,
                                         .drain = drain};

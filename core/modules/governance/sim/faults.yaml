@@ -21,3 +21,8 @@ limits-not-checked:
   old: after->version >= VT_RULES_PROPOSALS
   new: after->version > VT_RULES_PROPOSALS
   workload: +transfer,+set-unusable
+contract-as-governor:
+  file: amendment.c
+  old: is.kind != VT_ADDRESS_KEY ||
+  new: is.kind > VT_ADDRESS_CONTRACT ||
+  workload: +name-governor --txs 10

@@ -292,7 +292,7 @@ static void set_parameter(struct vt_lsim_chain *c)
 {
     struct vt_buf text = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
 
-    vt_amendment_begin(VT_RULES_NEWEST, &text);
+    vt_amendment_begin(vt_rules_version(c->rules), &text);
     (void)vt_amendment_add(vt_view_str(vt_lsim_word(c, "to")), &text, NULL);
     propose(c, (struct vt_tx_switch){.engine = vt_view_str(VT_AMENDMENT_NAME),
                                      .options = vt_buf_view(&text)});
@@ -305,7 +305,7 @@ int vt_lsim_amend(struct vt_lsim_chain *c, const char *const *assignments)
     struct vt_tx_switch p = {.engine = vt_view_str(VT_AMENDMENT_NAME)};
     uint64_t epoch;
 
-    vt_amendment_begin(VT_RULES_NEWEST, &text);
+    vt_amendment_begin(vt_rules_version(c->rules), &text);
     for (; *assignments != NULL; assignments++) {
         (void)vt_amendment_add(vt_view_str(*assignments), &text, NULL);
     }
@@ -326,6 +326,26 @@ static void set_unusable(struct vt_lsim_chain *c)
     if (vt_lsim_amend(c, assignments)) {
         vt_lsim_violation(c, "unusable parameter: %s accepts %s", c->name,
                           assignments[0]);
+    }
+}
+
+/* The models expect the governors to stay, so it names only those whom the
+ * manual bars: an address without a key, or one whose key was replaced. */
+static void name_governor(struct vt_lsim_chain *c)
+{
+    const struct vt_address address = vt_lsim_any_address(c, "to");
+    struct vt_account account;
+    char assignment[128];
+    char text[91];
+
+    vt_lsim_settle(c);
+    vt_account_load(c->store, &address, &account);
+    (void)vt_address_format("vt", &address, text);
+    (void)snprintf(assignment, sizeof assignment, "governors.carol=%s", text);
+    if ((!vt_lsim_has_key(c, &address) || account.is_rotated) &&
+        vt_lsim_amend(c, (const char *const[]){assignment, NULL})) {
+        vt_lsim_check_role(c, &address, "a governor");
+        vt_lsim_violation(c, "replaced key: its account governs %s", c->name);
     }
 }
 
@@ -437,6 +457,8 @@ const struct vt_lsim_generator vt_switch_generators[] = {
      .run = set_parameter, .rarity = 5},
     {"set-unusable", "to:chain.tx_max=512|fees.transfer=9000000000000000",
      .run = set_unusable, .rarity = 10},
+    {"name-governor", "to:" VT_LSIM_ANY_ADDRESS, name_governor, VT_ON_PARENT,
+     10},
     {"end-elections", "to:election.every=0", .run = end_elections,
      .rarity = 10},
     {"switch-consensus", "to:raft|raft|pbft|universal", .run = switch_consensus,

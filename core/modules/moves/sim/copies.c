@@ -13,12 +13,13 @@
 
 /* ---- the model ----------------------------------------------------------- */
 
+/* The model knows only the users' restrictions. */
 static struct vt_bank_model_holder holder_of(
     struct vt_lsim_chain *c, const struct vt_bank_model_asset *a,
     const struct vt_address *account)
 {
-    const uint32_t user = vt_address_find(c->actors, VT_LSIM_USERS, account);
-    struct vt_bank_model_holder h = {0};
+    const uint32_t user = vt_lsim_user_in_any_form(c, account);
+    struct vt_bank_model_holder h = {.is_allowed = 1};
 
     if (user != UINT32_MAX) {
         h = a->holders[user];
@@ -102,6 +103,18 @@ struct vt_hash vt_moves_sim_add_copy(struct vt_lsim_chain *c,
     return id;
 }
 
+/* Under rule version 3, a proof brings the controls but no decisions. */
+void vt_lsim_predict_sync(struct vt_lsim_chain *c,
+                          const struct vt_tx_controls_sync *p)
+{
+    const struct vt_hash id = vt_moves_sim_add_copy(c, &p->asset);
+    const struct vt_bank_model_asset *home =
+        vt_bank_sim_asset(c->parent, &p->asset);
+
+    vt_bank_sim_asset(c, &id)->issuer = home->issuer;
+    vt_bank_sim_asset(c, &id)->controls = home->controls;
+}
+
 /* ---- generators ---------------------------------------------------------- */
 
 /* The asset that the bank's steps register on the parent, and its copy. */
@@ -173,10 +186,15 @@ static void choose_destination(struct vt_lsim_chain *c)
 
 static void approve(struct vt_lsim_chain *c, const struct vt_hash *asset)
 {
-    (void)vt_lsim_send(c->parent, vt_bank_sim_issuer(c->parent, asset),
-                       VT_TX_ASSET_DESTINATION,
-                       &(struct vt_tx_asset_destination){VT_DESTINATION_APPROVE,
-                                                         *asset, c->id});
+    const struct vt_tx_asset_destination p = {VT_DESTINATION_APPROVE, *asset,
+                                              c->id};
+
+    if (!vt_lsim_moves_of(c)->is_approved &&
+        vt_lsim_send(c->parent, vt_bank_sim_issuer(c->parent, asset),
+                     VT_TX_ASSET_DESTINATION, &p) == VT_TX_DONE &&
+        vt_rules_version(c->rules) < VT_RULES_DECISIONS) {
+        (void)vt_lsim_relay_controls(c->parent, c, asset);
+    }
 }
 
 static void move_controlled(struct vt_lsim_chain *c)
@@ -191,7 +209,7 @@ static void move_controlled(struct vt_lsim_chain *c)
                            .asset = is_in ? d.there : d.here,
                            .amount = vt_amount_u64(vt_lsim_number(c, "units"))};
 
-    if (vt_lsim_is(c, "approve", "yes") && !vt_lsim_moves_of(c)->is_approved) {
+    if (vt_lsim_is(c, "approve", "yes")) {
         approve(c, &d.there);
     }
     if (vt_lsim_is(c, "allow", "yes")) {
@@ -202,6 +220,61 @@ static void move_controlled(struct vt_lsim_chain *c)
         VT_TX_DONE) {
         vt_lsim_claim_sent(from, to);
     }
+}
+
+static void pay_copy(struct vt_lsim_chain *c, enum vt_lsim_actor from,
+                     enum vt_lsim_actor to)
+{
+    const struct vt_tx_transfer p = {.to = c->actors[to],
+                                     .asset = deposit_of(c).here,
+                                     .amount = vt_amount_u64(1)};
+
+    (void)vt_lsim_send(c, from, VT_TX_TRANSFER, &p);
+}
+
+/* Alice moves a unit to the subchain, and pays it to the user there. */
+static void fund_copy(struct vt_lsim_chain *c, enum vt_lsim_actor user)
+{
+    struct vt_tx_move p = {.act = VT_MOVE_SEND,
+                           .chain = c->id,
+                           .to = c->actors[VT_ALICE],
+                           .asset = deposit_of(c).there,
+                           .amount = vt_amount_u64(1)};
+
+    approve(c, &p.asset);
+    p.until_ms = vt_lsim_now_ms(c) + DEADLINE_MS;
+    if (vt_lsim_send(c->parent, VT_ALICE, VT_TX_MOVE, &p) == VT_TX_DONE) {
+        vt_lsim_claim_sent(c->parent, c);
+    }
+    pay_copy(c, VT_ALICE, user);
+}
+
+/* The user's payment follows the decision at once. A decision that comes first
+ * may precede the subchain's approval. */
+static void pay_when_stopped(struct vt_lsim_chain *c)
+{
+    const struct vt_hash asset = vt_bank_sim_deposit(c->parent);
+    const enum vt_lsim_actor user = vt_lsim_user(c, "by");
+    const bool is_first = vt_lsim_is(c, "first", "decision");
+    enum vt_decision_kind act = VT_DECISION_FREEZE;
+    enum vt_decision_kind undo = VT_DECISION_UNFREEZE;
+
+    if (vt_lsim_is(c, "act", "disallow")) {
+        act = VT_DECISION_DISALLOW;
+        undo = VT_DECISION_ALLOW;
+    } else if (vt_lsim_is(c, "act", "pause")) {
+        act = VT_DECISION_PAUSE;
+        undo = VT_DECISION_RESUME;
+    }
+    if (!is_first) {
+        fund_copy(c, user);
+    }
+    (void)decide(c->parent, &asset, act, c->actors[user]);
+    if (is_first) {
+        fund_copy(c, user);
+    }
+    pay_copy(c, user, VT_ALICE);
+    (void)decide(c->parent, &asset, undo, c->actors[user]);
 }
 
 /* The words of `act` are the numbers of enum vt_decision_kind. */
@@ -232,6 +305,9 @@ const struct vt_lsim_generator vt_controls_sync_generators[] = {
      "way:in|in|out by:user to:user units:10|500 allow:yes|yes|no "
      "approve:yes|yes|no",
      move_controlled, VT_ON_SUBCHAIN, 0},
+    {"pay-when-stopped",
+     "by:bob|dave act:freeze|freeze|disallow|pause first:decision|funds",
+     pay_when_stopped, VT_ON_SUBCHAIN, 1},
     {"control-copy", "act:0|0|1|2|3|4|5|5 of:user", control_copy,
      VT_ON_SUBCHAIN, 1},
     {"claw-back-copy", "from:user", claw_back_copy, VT_ON_SUBCHAIN, 2},

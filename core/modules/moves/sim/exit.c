@@ -443,4 +443,6 @@ const struct vt_lsim_generator vt_exit_generators[] = {
      VT_ON_PARENT, 3},
     {"release-exit", "due:0|1|2 ms:0|21000|21000", vt_lsim_release_some,
      VT_ON_PARENT, 3},
+    {"award-exit", "due:0|1|2 to:" VT_LSIM_ANY_ADDRESS,
+     vt_lsim_award_to_any_address, VT_ON_PARENT, 3},
     {0}};

@@ -30,7 +30,8 @@ struct vt_lsim_due {
     struct vt_address key, recipient_key;
     const struct vt_lsim_asset *asset; /* on the chain that issues it */
     int is_paid;
-    int needs_release; /* The claims for its asset have ended. */
+    const struct vt_address *awardee; /* whom a step makes the governors name */
+    int needs_release;                /* The claims for its asset have ended. */
     size_t proof_len, holder_proof_len, key_proof_len;
     uint8_t proof[VT_LSIM_PROOF_MAX], holder_proof[VT_LSIM_PROOF_MAX];
     uint8_t key_proof[VT_LSIM_PROOF_MAX];
@@ -52,8 +53,9 @@ int vt_lsim_exit_predict(struct vt_lsim_chain *parent,
 /* The first takes a closed subchain, and the second the parent. */
 void vt_lsim_exit_check(struct vt_lsim_chain *c);
 void vt_lsim_exit_drain(struct vt_lsim_chain *parent);
-/* The steps `claim-exit` and `release-exit`. */
+/* The steps `claim-exit`, `release-exit` and `award-exit`. */
 void vt_lsim_claim_some(struct vt_lsim_chain *parent);
 void vt_lsim_release_some(struct vt_lsim_chain *parent);
+void vt_lsim_award_to_any_address(struct vt_lsim_chain *parent);
 
 #endif

@@ -5,6 +5,7 @@
  */
 #include "modules/bank/bank.h"
 
+#include "modules/contracts/sim/part.h"
 #include "modules/moves/exit.h"
 #include "modules/moves/sim/model.h"
 
@@ -15,6 +16,20 @@
 static int is_keyless(const struct vt_address *address)
 {
     return address->b[0] == 0;
+}
+
+/* Whom the governors name. A mistaken withdrawal belongs to its sender. */
+static const struct vt_address *payee_of(const struct vt_lsim_chain *c,
+                                         const struct vt_lsim_due *due)
+{
+    if (due->awardee != NULL) {
+        return due->awardee;
+    }
+    if (due->kind == VT_DUE_WITHDRAWAL &&
+        vt_address_find(c->actors, VT_LSIM_USERS, &due->owner) == UINT32_MAX) {
+        return &due->sender;
+    }
+    return is_keyless(&due->owner) ? &c->actors[VT_CAROL] : &due->owner;
 }
 
 /* `thief` is NULL, or claims in the owner's place. */
@@ -38,7 +53,7 @@ static void claim(struct vt_lsim_chain *c, const struct vt_lsim_due *due,
         .holder_proof = vt_view_of(due->holder_proof, due->holder_proof_len),
         .key_proof = vt_view_of(due->key_proof, due->key_proof_len),
         .number = due->number,
-        .to = c->actors[VT_CAROL]};
+        .to = *payee_of(c, due)};
 
     if (due->kind == VT_DUE_DEPOSIT) {
         vt_lsim_post(c->parent, VT_GRACE, VT_TX_MOVE, &move);
@@ -95,12 +110,6 @@ void vt_lsim_claim_some(struct vt_lsim_chain *parent)
     vt_lsim_settle(parent);
 }
 
-static const struct vt_address *payee_of(const struct vt_lsim_chain *c,
-                                         const struct vt_lsim_due *due)
-{
-    return is_keyless(&due->owner) ? &c->actors[VT_CAROL] : &due->owner;
-}
-
 /* Whether the due is open and paid by a release of this asset to this payee. */
 static int is_covered(const struct vt_lsim_chain *c,
                       const struct vt_lsim_due *due, const struct vt_tx_exit *p)
@@ -146,6 +155,34 @@ void vt_lsim_release_some(struct vt_lsim_chain *parent)
             vt_lsim_refresh(parent);
             release(c, due);
         }
+    }
+}
+
+/* The governors name the address in an award, or else in a release. */
+void vt_lsim_award_to_any_address(struct vt_lsim_chain *parent)
+{
+    struct vt_lsim_chain *c;
+
+    for (uint32_t i = 1; (c = vt_lsim_chain_at(parent, i)) != NULL; i++) {
+        struct vt_lsim_exit *e = vt_lsim_exit_of(c);
+        struct vt_lsim_due *due =
+            &e->dues[e->count == 0 ? 0
+                                   : vt_lsim_number(parent, "due") % e->count];
+        struct vt_address awardee;
+
+        if (e->count == 0 || due->is_paid) {
+            continue;
+        }
+        awardee = vt_lsim_any_address(parent, "to");
+        (void)vt_lsim_wait(parent, VT_LSIM_CLAIM_PERIOD_MS);
+        vt_lsim_refresh(parent);
+        due->awardee = &awardee;
+        if (due->kind == VT_DUE_ENTRY && is_keyless(&due->owner)) {
+            claim(c, due, NULL);
+        } else {
+            release(c, due);
+        }
+        due->awardee = NULL;
     }
 }
 
@@ -195,20 +232,37 @@ void vt_lsim_exit_drain(struct vt_lsim_chain *parent)
 
 /* ---- the model ----------------------------------------------------------- */
 
+/* The due's payment on the parent. Only a withdrawal has a payer of its own. */
+static struct vt_lsim_payment payment_of(const struct vt_lsim_chain *c,
+                                         const struct vt_lsim_due *due,
+                                         const struct vt_address *to)
+{
+    struct vt_lsim_payment payment = {.to = *to, .asset = due->asset->id};
+
+    if (due->kind == VT_DUE_WITHDRAWAL) {
+        payment.from = due->sender;
+    }
+    if (due->asset->chain == c) {
+        vt_moved_asset(&c->id, &due->asset->id, &payment.asset);
+    }
+    return payment;
+}
+
 static void pay(struct vt_lsim_chain *c, struct vt_lsim_due *due,
                 const struct vt_address *to)
 {
-    struct vt_hash id = due->asset->id;
+    const struct vt_lsim_payment payment = payment_of(c, due, to);
     struct vt_address escrow;
 
     due->is_paid = 1;
     vt_moved_escrow(&c->id, &escrow);
     if (due->asset->chain == c) {
-        vt_moved_asset(&c->id, &due->asset->id, &id);
-        vt_lsim_add_asset(c->parent, &id, due->asset->name, due->asset);
+        vt_lsim_add_asset(c->parent, &payment.asset, due->asset->name,
+                          due->asset);
     }
-    vt_lsim_book(c->parent, due->asset->chain == c ? NULL : &escrow, to, &id,
-                 due->amount);
+    vt_lsim_book(c->parent, due->asset->chain == c ? NULL : &escrow, to,
+                 &payment.asset, due->amount);
+    vt_lsim_check_payment(c->parent, payment);
 }
 
 /* Returns NULL after a violation. */
@@ -244,7 +298,7 @@ static void predict_release(struct vt_lsim_chain *c, const struct vt_tx *tx,
             parent, tx,
             vt_lsim_text(c, "release %s %s %s", c->name,
                          vt_lsim_asset_name(parent, &p->asset),
-                         vt_lsim_account_name(parent, &p->to)))) {
+                         vt_till_address_text(parent, &p->to)))) {
         return;
     }
     for (struct vt_lsim_due *due = e->dues; due < e->dues + e->count; due++) {
@@ -264,8 +318,16 @@ static void check_key(struct vt_lsim_chain *c, const struct vt_lsim_due *due,
                         "an exit claim");
 }
 
-/* A withdrawal that the controls or another key keep from its recipient goes to
- * its sender. */
+static bool can_be_paid(struct vt_lsim_chain *c, const struct vt_lsim_due *due)
+{
+    const enum vt_lsim_payee payee =
+        vt_lsim_judge_payee(c->parent, payment_of(c, due, &due->owner));
+
+    return payee == VT_PAYEE_HAS_KEY || payee == VT_PAYEE_ACCEPTS;
+}
+
+/* A withdrawal goes to its sender if its recipient cannot be paid, or the
+ * controls or another key keep it from there. */
 static void pay_move(struct vt_lsim_chain *c, enum vt_lsim_due_kind kind,
                      uint64_t number)
 {
@@ -280,7 +342,8 @@ static void pay_move(struct vt_lsim_chain *c, enum vt_lsim_due_kind kind,
     to = &due->owner;
     is_home = due->asset->chain != c;
     if (kind == VT_DUE_WITHDRAWAL &&
-        (!vt_lsim_key_rules(c->parent, to, &due->recipient_key) ||
+        (!can_be_paid(c, due) ||
+         !vt_lsim_key_rules(c->parent, to, &due->recipient_key) ||
          (is_home && !vt_lsim_may_arrive(c->parent, &due->asset->id,
                                          &due->sender, to, 0)))) {
         to = &due->sender;

@@ -26,3 +26,13 @@ send-ignores-approval:
   old: if (!goes_home &&
   new: if (0 && !goes_home &&
   workload: +register-controlled,+move-controlled
+move-reaches-any-address:
+  file: check.c
+  old: return VT_TX_MOVE_UNDELIVERABLE;
+  new: ""
+  workload: +move-in-to-address --txs 10
+exit-awarded-to-any-address:
+  file: exit_claim.c
+  old: return vt_exec_check_payment(x, &escrow, &p->to, &p->asset);
+  new: return (void)x, VT_TX_DONE;
+  workload: +move-in,+close-subchain,+award-exit --txs 10

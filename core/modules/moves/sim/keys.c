@@ -5,6 +5,8 @@
  */
 #include "modules/moves/sim/model.h"
 
+#include <vt/signature.h>
+
 #include "modules/moves/sim/part.h"
 
 static const struct vt_address none;
@@ -57,6 +59,17 @@ int vt_lsim_key_has_ruled(struct vt_lsim_chain *c,
 
     return vt_lsim_key_rules(c, account, key) || vt_address_eq(key, account) ||
            (keys != NULL && actor != UINT32_MAX && keys->has_accepted[actor]);
+}
+
+uint32_t vt_lsim_user_in_any_form(struct vt_lsim_chain *c,
+                                  const struct vt_address *address)
+{
+    struct vt_address own = *address;
+
+    if (own.b[0] == VT_SCHEME_SECP256K1) {
+        own.b[0] = c->actors[0].b[0];
+    }
+    return vt_address_find(c->actors, VT_LSIM_USERS, &own);
 }
 
 void vt_lsim_require_key(struct vt_lsim_chain *c, int is_right,

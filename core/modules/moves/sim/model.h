@@ -60,6 +60,8 @@ void vt_lsim_check_arrival(struct vt_lsim_chain *c, const struct vt_hash *asset,
                            const struct vt_address *to, int was_frozen);
 void vt_lsim_predict_destination(struct vt_lsim_chain *c,
                                  const struct vt_lsim_outcome *o);
+void vt_lsim_predict_sync(struct vt_lsim_chain *c,
+                          const struct vt_tx_controls_sync *p);
 /* The invariants of a send of an asset with controls. */
 void vt_lsim_check_way(struct vt_lsim_chain *c, const struct vt_lsim_move *v,
                        int goes_home);
@@ -73,6 +75,9 @@ int vt_lsim_key_rules(struct vt_lsim_chain *c, const struct vt_address *account,
 int vt_lsim_key_has_ruled(struct vt_lsim_chain *c,
                           const struct vt_address *account,
                           const struct vt_address *key);
+/* The user with this address or this 0x form, or UINT32_MAX. */
+uint32_t vt_lsim_user_in_any_form(struct vt_lsim_chain *c,
+                                  const struct vt_address *address);
 /* Reports that the account got `what` unless the right key rules it. */
 void vt_lsim_require_key(struct vt_lsim_chain *c, int is_right,
                          const struct vt_address *account, const char *what);

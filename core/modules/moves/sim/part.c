@@ -46,6 +46,56 @@ static void start(struct vt_lsim_chain *c)
     }
 }
 
+static bool make_address(struct vt_lsim_chain *c, const char *kind,
+                         struct vt_address *out)
+{
+    const struct vt_lsim_chain *other =
+        c->parent != NULL ? c->parent : vt_lsim_chain_at(c, 1);
+
+    if (strcmp(kind, "escrow") != 0 || other == NULL) {
+        return false;
+    }
+    *out = escrow_for(other);
+    return true;
+}
+
+/* check_backing() and vt_lsim_exit_check() say whose an escrow's funds are. */
+static bool has_exit(struct vt_lsim_chain *c, const struct vt_address *address,
+                     const struct vt_hash *, uint64_t)
+{
+    const struct vt_lsim_chain *other;
+
+    for (uint32_t i = 0; (other = vt_lsim_chain_at(c, i)) != NULL; i++) {
+        const struct vt_address escrow = escrow_for(other);
+
+        if (vt_address_eq(address, &escrow)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum vt_lsim_payee judge_payee(struct vt_lsim_chain *c,
+                                      const struct vt_lsim_payment *payment)
+{
+    return has_exit(c, &payment->to, &payment->asset, 0) ? VT_PAYEE_DECLINES
+                                                         : VT_PAYEE_UNKNOWN;
+}
+
+/* The source may replace an account's 0x form by its own address. */
+static struct vt_address recipient_of(struct vt_lsim_chain *c,
+                                      const struct vt_lsim_move *v)
+{
+    struct vt_moved moved;
+
+    return vt_moved_load(c->store, &v->to_chain->id, v->number, &moved) &&
+                   vt_lsim_user_in_any_form(c, &v->to) != UINT32_MAX &&
+                   vt_lsim_user_in_any_form(c, &v->to) ==
+                       vt_address_find(c->actors, VT_LSIM_USERS, &moved.to)
+               ? moved.to
+               : v->to;
+}
+
 static int goes_home(const struct vt_lsim_move *v)
 {
     return v->asset->origin != NULL && v->asset->origin->chain == v->to_chain;
@@ -72,6 +122,7 @@ static void predict_send(struct vt_lsim_chain *c, struct vt_lsim_chain *other,
     for (uint32_t i = 0; i < m->count; i++) {
         v.number += m->moves[i].to_chain == other;
     }
+    v.to = recipient_of(c, &v);
     if (p->act == VT_MOVE_SEND) {
         v.key = vt_lsim_key_of(c, &v.to);
     }
@@ -177,6 +228,8 @@ static void predict_arrival(struct vt_lsim_chain *c,
     if (goes_home(v)) {
         vt_lsim_check_arrival(c, &v->asset->origin->id, &v->sender, &v->to, 0);
         vt_lsim_book(c, &escrow, &v->to, &v->asset->origin->id, v->amount);
+        vt_lsim_check_payment(c, (struct vt_lsim_payment){
+                                     v->sender, v->to, v->asset->origin->id});
         return;
     }
     vt_moved_arrived_load(c->store, &v->asset->chain->id, v->number, &arrived);
@@ -190,6 +243,8 @@ static void predict_arrival(struct vt_lsim_chain *c,
     vt_lsim_check_arrival(c, &arrived.asset, &v->sender, &v->to, 0);
     vt_lsim_add_asset(c, &arrived.asset, v->asset->name, v->asset);
     vt_lsim_book(c, NULL, &v->to, &arrived.asset, v->amount);
+    vt_lsim_check_payment(
+        c, (struct vt_lsim_payment){v->sender, v->to, arrived.asset});
 }
 
 /* The latest time of `other` that has been attested to `c`. */
@@ -223,6 +278,8 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 
     if (o->kind == VT_TX_ASSET_DESTINATION) {
         vt_lsim_predict_destination(c, o);
+    } else if (o->kind == VT_TX_CONTROLS_SYNC) {
+        vt_lsim_predict_sync(c, o->payload);
     } else if (o->kind == VT_TX_MOVE_ONWARD) {
         predict_onward(c, o->tx, o->payload);
     }
@@ -361,4 +418,7 @@ const struct vt_lsim_part vt_moves_sim = {.data_size =
                                           .start = start,
                                           .predict = predict,
                                           .check = check,
+                                          .judge_payee = judge_payee,
+                                          .has_exit = has_exit,
+                                          .make_address = make_address,
                                           .drain = vt_lsim_moves_drain};

@@ -204,11 +204,11 @@ static void await_validators(struct vt_lsim_chain *from,
 /* ---- generators ---------------------------------------------------------- */
 
 static void move(struct vt_lsim_chain *from, struct vt_lsim_chain *to,
-                 enum vt_move_act act)
+                 enum vt_move_act act, struct vt_address recipient)
 {
     const struct vt_tx_move p = {.act = act,
                                  .chain = to->id,
-                                 .to = vt_lsim_address(from, "to"),
+                                 .to = recipient,
                                  .asset = vt_lsim_asset(from, "asset"),
                                  .amount = vt_lsim_amount(from, "amount"),
                                  .until_ms = vt_lsim_now_ms(from) +
@@ -222,17 +222,27 @@ static void move(struct vt_lsim_chain *from, struct vt_lsim_chain *to,
 
 static void move_in(struct vt_lsim_chain *c)
 {
-    move(c->parent, c, VT_MOVE_SEND);
+    move(c->parent, c, VT_MOVE_SEND, vt_lsim_address(c, "to"));
 }
 
 static void move_to_any_key(struct vt_lsim_chain *c)
 {
-    move(c->parent, c, VT_MOVE_SEND_ANY_KEY);
+    move(c->parent, c, VT_MOVE_SEND_ANY_KEY, vt_lsim_address(c, "to"));
 }
 
 static void move_out(struct vt_lsim_chain *c)
 {
-    move(c, c->parent, VT_MOVE_SEND);
+    move(c, c->parent, VT_MOVE_SEND, vt_lsim_address(c, "to"));
+}
+
+static void move_in_to_any_address(struct vt_lsim_chain *c)
+{
+    move(c->parent, c, VT_MOVE_SEND, vt_lsim_any_address(c, "to"));
+}
+
+static void move_out_to_any_address(struct vt_lsim_chain *c)
+{
+    move(c, c->parent, VT_MOVE_SEND, vt_lsim_any_address(c->parent, "to"));
 }
 
 /* Returns NULL if there is no other subchain. */
@@ -295,7 +305,7 @@ static void move_directly(struct vt_lsim_chain *c)
 
     if (sibling_of(c) != NULL &&
         vt_fact_get(c->store->parent, VT_FACT_PARENT, NULL, &parent)) {
-        move(c, sibling_of(c), VT_MOVE_SEND);
+        move(c, sibling_of(c), VT_MOVE_SEND, vt_lsim_address(c, "to"));
     }
 }
 
@@ -401,6 +411,12 @@ const struct vt_lsim_generator vt_move_generators[] = {
      VT_ON_SUBCHAIN, 3},
     {"move-to-any-key", "by:user to:user asset:parent-asset" TERMS,
      move_to_any_key, VT_ON_SUBCHAIN, 3},
+    {"move-in-to-address",
+     "by:user to:" VT_LSIM_ANY_ADDRESS " asset:parent-asset" TERMS,
+     move_in_to_any_address, VT_ON_SUBCHAIN, 2},
+    {"move-out-to-address",
+     "by:user to:" VT_LSIM_ANY_ADDRESS " asset:asset" TERMS,
+     move_out_to_any_address, VT_ON_SUBCHAIN, 2},
     {"ask-refunds", "", ask_refunds, VT_ON_SUBCHAIN, 3},
     {"claim-again", "", claim_again, VT_ON_SUBCHAIN, 3},
     {"repeat-moves", "ms:0|3000", repeat_moves, VT_ON_SUBCHAIN, 3},
@@ -436,12 +452,19 @@ static void send_home(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
     vt_lsim_settle(from);
 }
 
-/* Nobody relays a proof, so a transfer that the validators miss is stranded. */
+/* Only under older rules does a user relay proofs, so a transfer that the
+ * validators miss is stranded. */
 static void drain_towards(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
 {
     vt_lsim_refresh(from);
     send_home(from, to);
-    await_validators(from, to);
+    if (vt_rules_version(from->rules) >= VT_RULES_RELAYS) {
+        await_validators(from, to);
+    } else if (newest_open(from, to) != NULL) {
+        vt_lsim_claim_sent(from, to);
+        (void)vt_lsim_wait(from, DRAIN_DEADLINE_MS);
+        refund_all(from, to);
+    }
 }
 
 void vt_lsim_moves_drain(struct vt_lsim_chain *c)

@@ -332,8 +332,8 @@ int vt_cmd_sim_workload(struct vt_cli *cli, struct vt_registry *registry,
                         const struct vt_sim_plugins *plugins)
 {
     static const char *const unsupported[] = {
-        "soak",     "switch",  "rules", "anchors",
-        "slowdown", "min_gas", "plot",  "non_validators"};
+        "soak",    "switch", "anchors",       "slowdown",
+        "min_gas", "plot",   "non_validators"};
     char name[VT_CLI_WORD_SIZE];
     struct campaign *k;
     int code;

@@ -5,6 +5,7 @@
  */
 #include "ledger/request.h"
 #include "modules/accounts/accounts.h"
+#include "modules/moves/moves.h"
 #include "sim/ledger/world.h"
 
 #define RETRY_NS (700 * VT_SIM_MS)
@@ -107,8 +108,8 @@ static void submit(struct lsim_world *w, struct lsim_pending *p)
     }
 }
 
-void vt_lsim_clients_see(struct lsim_chain *c, const struct vt_tx *tx,
-                         uint32_t code)
+struct lsim_pending *vt_lsim_pending_of(struct lsim_chain *c,
+                                        const struct vt_tx *tx)
 {
     for (uint32_t i = 0; i < LSIM_PENDING_MAX; i++) {
         struct lsim_pending *p = &c->world->pending[i];
@@ -117,10 +118,10 @@ void vt_lsim_clients_see(struct lsim_chain *c, const struct vt_tx *tx,
             (vt_tx_has_request_id(tx) && vt_tx_has_request_id(&p->tx)
                  ? vt_hash_eq(&p->tx.request_id, &tx->request_id)
                  : vt_hash_eq(&p->tx.id, &tx->id))) {
-            p->code = code;
-            return;
+            return p;
         }
     }
+    return NULL;
 }
 
 /* A transaction that one node refused can still run from another one's pool,
@@ -205,10 +206,13 @@ static struct lsim_pending *free_place(struct lsim_world *w)
 static enum vt_lsim_actor key_of(struct lsim_chain *c,
                                  enum vt_lsim_actor account)
 {
+    /* An idle subchain learns of a new key only when it is used, and under
+     * older rules never. */
+    struct lsim_chain *home =
+        c->args.rules >= VT_RULES_DECISIONS ? c->world->chains : c;
     struct vt_account_keys keys;
 
-    /* An idle subchain learns of a new key only when it is used. */
-    vt_keys_of(&c->world->chains[0].store, &c->shown.actors[account], &keys);
+    vt_keys_of(&home->store, &c->shown.actors[account], &keys);
     return (enum vt_lsim_actor)vt_address_find(c->shown.actors, VT_LSIM_ACTORS,
                                                &keys.key);
 }
@@ -246,6 +250,7 @@ static uint32_t transmit(struct lsim_chain *c, enum vt_lsim_actor sender,
                                .give_up_ns =
                                    (w->now_ns > calm_ns ? w->now_ns : calm_ns) +
                                    PATIENCE_NS};
+    p->known_parent_height = vt_lsim_common_parent_height(c);
     sign(p, tx);
     if (w->failed != VT_OK) {
         return VT_LSIM_NO_OUTCOME;

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #define DRAWS_MAX 1000u
+#define CREATION_ODDS 20u /* One in so many draws creates a late subchain. */
 
 /* ---- selection ----------------------------------------------------------- */
 
@@ -142,6 +143,7 @@ void vt_lsim_dealer_init(struct lsim_dealer *d, struct vt_lsim_scenario *s,
     }
     s->has_uninformed_node = 0;
     s->subchains = (uint32_t)(needs_subchain + vt_rng_chance(&d->rng, 1, 4));
+    s->late_subchains = (uint32_t)vt_rng_below(&d->rng, s->subchains + 1);
 }
 
 /* ---- steps --------------------------------------------------------------- */
@@ -224,6 +226,16 @@ static enum vt_lsim_twist draw_twist(struct vt_rng *rng)
                        : VT_TWIST_NONE;
 }
 
+/* The parent has twice the share of a subchain. */
+static uint32_t draw_chain(struct vt_rng *rng, const struct lsim_world *w)
+{
+    if (w->chain_count <= w->scenario->subchains &&
+        vt_rng_chance(rng, 1, CREATION_ODDS)) {
+        return w->chain_count;
+    }
+    return (uint32_t)vt_rng_below(rng, w->chain_count + 1) % w->chain_count;
+}
+
 static int fits(const struct lsim_world *w, const struct vt_lsim_step *step)
 {
     return !w->chains[step->chain].shown.is_closed &&
@@ -261,10 +273,13 @@ int vt_lsim_deal(struct lsim_dealer *d, struct lsim_world *w,
         if (out->generator == NULL || out->generator->rarity > 0 ||
             vt_rng_chance(&d->rng, 2, 3)) {
             out->generator = draw_generator(d);
-            out->chain = (uint32_t)vt_rng_below(&d->rng, w->chain_count + 1) %
-                         w->chain_count;
+            out->chain = draw_chain(&d->rng, w);
         }
     } while (!fits(w, out));
+    /* The values depend on the chain's assets. */
+    if (!vt_lsim_add_chains(w, out->chain) && w->failed != VT_OK) {
+        return 0;
+    }
     w->step = out;
     for (uint32_t i = 0; vt_lsim_parameter_at(out->generator, i, &p); i++) {
         const struct vt_view value =

@@ -132,6 +132,7 @@ void vt_lsim_book(struct vt_lsim_chain *c, const struct vt_address *from,
                   const struct vt_address *to, const struct vt_hash *asset,
                   uint64_t amount)
 {
+    const struct vt_lsim_outcome *o = vt_lsim_inside(c)->outcome;
     struct lsim_funds *debited = vt_lsim_funds_of(c, from, asset);
     struct lsim_funds *credited = vt_lsim_funds_of(c, to, asset);
 
@@ -144,6 +145,12 @@ void vt_lsim_book(struct vt_lsim_chain *c, const struct vt_address *from,
     }
     if (credited != NULL) {
         credited->total += (int64_t)amount;
+    }
+    for (size_t i = 0; o != NULL && amount > 0 && vt_lsim_parts[i] != NULL;
+         i++) {
+        if (vt_lsim_parts[i]->on_booking != NULL) {
+            vt_lsim_parts[i]->on_booking(c, o, from, to, asset);
+        }
     }
 }
 
@@ -176,6 +183,11 @@ void vt_lsim_model_start(struct lsim_chain *c)
 {
     for (uint32_t i = 0; i < VT_LSIM_ACTORS; i++) {
         c->shown.actors[i] = c->cluster.clients[i].address;
+    }
+    for (uint32_t i = 0; i < c->shown.nodes; i++) {
+        vt_address_from_key((uint8_t)c->cluster.scheme->code,
+                            c->cluster.nodes[i].signer.pk,
+                            &c->node_accounts[i]);
     }
     for (uint32_t i = 0; i < VT_LSIM_USERS; i++) {
         const struct vt_address *user = &c->shown.actors[i];
@@ -268,6 +280,7 @@ void vt_lsim_count_timers(struct vt_lsim_chain *c, uint16_t kind,
 static void predict(struct vt_lsim_chain *c, struct vt_lsim_outcome o)
 {
     const struct vt_tx_type *type = vt_tx_type_find(o.kind);
+    const struct vt_lsim_outcome *outer = vt_lsim_inside(c)->outcome;
     union vt_any_record payload;
 
     if (type != NULL &&
@@ -277,11 +290,13 @@ static void predict(struct vt_lsim_chain *c, struct vt_lsim_outcome o)
         return;
     }
     o.payload = type == NULL ? NULL : &payload;
+    vt_lsim_inside(c)->outcome = &o;
     for (size_t i = 0; vt_lsim_parts[i] != NULL; i++) {
         if (vt_lsim_parts[i]->predict != NULL) {
             vt_lsim_parts[i]->predict(c, &o);
         }
     }
+    vt_lsim_inside(c)->outcome = outer;
 }
 
 void vt_lsim_predict_action(struct vt_lsim_chain *c, const struct vt_tx *tx)
@@ -321,10 +336,23 @@ static void check_once(struct lsim_chain *c, const struct vt_tx *tx)
     }
 }
 
+/* A block of the parent that the model has not seen may lift a restriction. */
+static uint64_t known_parent_height(const struct lsim_pending *p)
+{
+    const struct lsim_chain *parent =
+        p == NULL ? NULL : p->chain->world->chains;
+
+    return parent == NULL ||
+                   parent->shown.height + 1 < parent->cluster.truth_count
+               ? 0
+               : p->known_parent_height;
+}
+
 static void follow_tx(struct lsim_chain *c, struct vt_chain *node,
                       const struct vt_tx *tx)
 {
     struct vt_lsim_count *count = vt_lsim_count_of(c->world, tx->kind);
+    struct lsim_pending *pending = vt_lsim_pending_of(c, tx);
     const char *sender = vt_lsim_account_name(&c->shown, &tx->sender);
     const char *kind = vt_tx_kind_name(tx->kind);
     struct vt_buf result = VT_BUF_INIT(VT_RUN_RESULT_MAX);
@@ -351,12 +379,16 @@ static void follow_tx(struct lsim_chain *c, struct vt_chain *node,
     }
     vt_lsim_book(&c->shown, &tx->sender, NULL, &vt_asset_gas,
                  status.receipt.fee.lo);
+    c->shown.known_parent_height = known_parent_height(pending);
     predict(&c->shown,
             (struct vt_lsim_outcome){.kind = is_done ? tx->kind : 0,
                                      .tx = tx,
                                      .receipt = &status.receipt,
                                      .result = vt_buf_view(&result)});
-    vt_lsim_clients_see(c, tx, status.receipt.code);
+    c->shown.known_parent_height = 0;
+    if (pending != NULL) {
+        pending->code = status.receipt.code;
+    }
     vt_buf_fini(&result);
 }
 
@@ -499,6 +531,7 @@ static void check_chain(struct lsim_chain *c)
             compare(c, &c->accounts[i], k);
         }
     }
+    vt_lsim_check_balances(c);
     vt_lsim_check_holds(c);
 }
 

@@ -61,6 +61,9 @@ struct vt_lsim_chain {
     const struct vt_rules *new_rules; /* valid only in `begin_epoch` */
     struct vt_lsim_asset assets[VT_LSIM_ASSETS_MAX];
     uint32_t asset_count;
+    /* While a subchain's transaction is predicted: the parent's height that
+     * every node had from the moment when a client sent it. Otherwise 0. */
+    uint64_t known_parent_height;
     /* Parts set these four. */
     int pays_fee_min;   /* clients pay exactly that, with no margin */
     uint64_t burn_rate; /* as [economy] burn_rate */
@@ -76,6 +79,25 @@ struct vt_lsim_outcome {
     const struct vt_receipt *receipt; /* NULL for an action */
     struct vt_view result;            /* of metered kinds */
 };
+
+/* A payment that runs none of its recipient's code. */
+struct vt_lsim_payment {
+    struct vt_address from, to;
+    struct vt_hash asset;
+};
+
+/* What docs/endings.md says about the recipient of such a payment. */
+enum vt_lsim_payee {
+    VT_PAYEE_UNKNOWN,
+    VT_PAYEE_HAS_KEY,
+    VT_PAYEE_ACCEPTS,
+    VT_PAYEE_DECLINES
+};
+
+/* The type of a parameter for vt_lsim_any_address(). */
+#define VT_LSIM_ANY_ADDRESS                                                    \
+    "ledger|no-contract|no-scheme|unlisted|burn|escrow|till|solidity|erc20|"   \
+    "precompile|alias|ethereum-key|rotated|revoked"
 
 enum vt_lsim_scope { VT_ON_ANY_CHAIN, VT_ON_PARENT, VT_ON_SUBCHAIN };
 
@@ -101,11 +123,27 @@ struct vt_lsim_part {
     /* Updates the model for every transaction, of whatever module. The store
      * may be some blocks ahead of it. Must not wait. */
     void (*predict)(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o);
+    /* Sees each amount that a `predict` hook books. Must not wait. */
+    void (*on_booking)(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o,
+                       const struct vt_address *from,
+                       const struct vt_address *to,
+                       const struct vt_hash *asset);
     /* Before the transactions of a later epoch's first block. Must not wait. */
     void (*begin_epoch)(struct vt_lsim_chain *c);
     /* After each step: reports holds and debts, and checks invariants. Must not
      * wait. */
     void (*check)(struct vt_lsim_chain *c);
+    /* These two answer from the model for the part's own addresses. The second
+     * says whether a rule or code can pay out this balance. Must not wait. */
+    enum vt_lsim_payee (*judge_payee)(struct vt_lsim_chain *c,
+                                      const struct vt_lsim_payment *payment);
+    bool (*has_exit)(struct vt_lsim_chain *c, const struct vt_address *address,
+                     const struct vt_hash *asset, uint64_t balance);
+    /* Sets up an address of this kind of VT_LSIM_ANY_ADDRESS, or returns false.
+     * `end_step` undoes what the other steps do not expect. */
+    bool (*make_address)(struct vt_lsim_chain *c, const char *kind,
+                         struct vt_address *out);
+    void (*end_step)(struct vt_lsim_chain *c);
     /* Gets back what it can. It is called again while anything is left. */
     void (*drain)(struct vt_lsim_chain *c);
     /* May replace the kind and the payload of a step's own transaction. */
@@ -125,7 +163,7 @@ extern const struct vt_lsim_kind vt_lsim_kinds[];
 
 /* The part's own memory for this chain, zeroed at the start. */
 void *vt_lsim_data(struct vt_lsim_chain *c, const struct vt_lsim_part *part);
-/* The parent is 0. Returns NULL after the last chain. */
+/* The parent is 0. Returns NULL after the last chain that exists yet. */
 struct vt_lsim_chain *vt_lsim_chain_at(struct vt_lsim_chain *c, uint32_t index);
 /* Formats into a buffer that lasts for seven more calls. */
 const char *vt_lsim_text(struct vt_lsim_chain *c, const char *fmt, ...)
@@ -143,6 +181,9 @@ uint32_t vt_lsim_number(struct vt_lsim_chain *c, const char *name);
 struct vt_amount vt_lsim_amount(struct vt_lsim_chain *c, const char *name);
 enum vt_lsim_actor vt_lsim_user(struct vt_lsim_chain *c, const char *name);
 struct vt_address vt_lsim_address(struct vt_lsim_chain *c, const char *name);
+/* Waits while the parts set up an address of the named kind for this chain. */
+struct vt_address vt_lsim_any_address(struct vt_lsim_chain *c,
+                                      const char *name);
 /* Returns an id that no asset has if this chain has none of that name. */
 struct vt_hash vt_lsim_asset(struct vt_lsim_chain *c, const char *name);
 
@@ -254,6 +295,19 @@ void vt_lsim_debt(struct vt_lsim_chain *c, struct vt_lsim_claim claim);
 void vt_lsim_expect_listed(struct vt_lsim_chain *c,
                            const struct vt_address *owner,
                            const struct vt_hash *asset, uint64_t amount);
+
+/* ---- addresses ----------------------------------------------------------- */
+
+enum vt_lsim_payee vt_lsim_judge_payee(struct vt_lsim_chain *c,
+                                       struct vt_lsim_payment payment);
+/* Whether the simulation holds a key that can sign for it on this chain. */
+bool vt_lsim_has_key(struct vt_lsim_chain *c, const struct vt_address *address);
+/* For `predict`. `role` is a text such as "a guardian". The second finds funds
+ * that are stranded although the rest of that balance has an exit. */
+void vt_lsim_check_role(struct vt_lsim_chain *c,
+                        const struct vt_address *address, const char *role);
+void vt_lsim_check_payment(struct vt_lsim_chain *c,
+                           struct vt_lsim_payment payment);
 
 /* ---- nodes --------------------------------------------------------------- */
 

@@ -14,6 +14,7 @@
 
 #define DRAIN_ROUNDS 4u
 #define NODES_MIN 3u
+#define RULES_MIN 3u /* The clients need request ids. */
 /* A workload lasts longer than the transfers that the profiles were made for.
  */
 #define FAULT_STRETCH 2u
@@ -39,22 +40,24 @@ void vt_lsim_adapt_faults(struct vt_sim_scenario *s)
     }
 }
 
-static void start(struct lsim_world *w)
+static void end_step(struct lsim_world *w)
 {
     for (uint32_t i = 0; i < w->chain_count; i++) {
         for (size_t k = 0; vt_lsim_parts[k] != NULL; k++) {
-            if (vt_lsim_parts[k]->start != NULL) {
-                vt_lsim_parts[k]->start(&w->chains[i].shown);
+            if (vt_lsim_parts[k]->end_step != NULL) {
+                vt_lsim_parts[k]->end_step(&w->chains[i].shown);
             }
         }
     }
-    vt_lsim_refresh(&w->chains[0].shown);
 }
 
 static void take_step(struct lsim_world *w, const struct vt_lsim_step *step)
 {
     struct vt_buf text = VT_BUF_INIT(512);
 
+    if (!vt_lsim_add_chains(w, step->chain)) {
+        return;
+    }
     vt_lsim_step_print(step, &text);
     vt_lsim_say(w, "%s", vt_buf_text(&text));
     vt_buf_fini(&text);
@@ -62,6 +65,7 @@ static void take_step(struct lsim_world *w, const struct vt_lsim_step *step)
     w->twist = step->twist;
     step->generator->run(&w->chains[step->chain].shown);
     w->twist = VT_TWIST_NONE;
+    end_step(w);
     vt_lsim_model_check(w);
     if (w->args->progress != NULL) {
         w->args->progress(w->args->ctx);
@@ -130,6 +134,11 @@ static vt_status check_scenario(const struct vt_sim_scenario *s,
                           "most %u steps",
                           NODES_MIN, VT_LSIM_STEPS_MAX);
     }
+    if (s->rules != 0 && (s->rules < RULES_MIN || s->rules > VT_RULES_NEWEST)) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "a workload needs a rule version from %u to %u",
+                          RULES_MIN, VT_RULES_NEWEST);
+    }
     for (size_t i = 0; i < s->plan.count; i++) {
         if (is_unsupported(&s->plan.faults[i])) {
             return vt_err_set(err, VT_E_INVALID,
@@ -166,7 +175,6 @@ vt_status vt_lsim_run(struct vt_lsim_scenario *s,
     }
     status = vt_lsim_world_start(w, err);
     if (status == VT_OK) {
-        start(w);
         take_steps(w, &dealer);
     }
     if (!vt_lsim_is_over(w)) {

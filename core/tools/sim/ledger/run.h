@@ -34,6 +34,8 @@ struct vt_lsim_step {
 struct vt_lsim_scenario {
     struct vt_sim_scenario sim; /* every chain has these nodes and faults */
     uint32_t subchains;
+    uint32_t
+        late_subchains; /* The last ones are created by their first step. */
     int has_uninformed_node; /* the last one never learns of an exit */
     uint32_t step_count;
     struct vt_lsim_step steps[VT_LSIM_STEPS_MAX];

@@ -6,6 +6,7 @@
 #include "base/alloc.h"
 #include "base/status.h"
 #include "chain/main_chains.h"
+#include "sim/cheap_sig.h"
 #include "sim/ledger/world.h"
 
 #include <inttypes.h>
@@ -101,9 +102,10 @@ static void set_args(struct lsim_chain *c)
         .seed = s->seed,
         .plan = &s->plan,
         .snapshot_lag = s->snapshot_lag,
-        .rules = VT_RULES_NEWEST,
+        .rules = s->rules == 0 ? VT_RULES_NEWEST : s->rules,
         .accounts = VT_LSIM_ACTORS,
         .real_crypto = s->real_crypto,
+        .cheap_scheme = &c->world->cheap_scheme,
         .trace = args->traces_nodes ? trace_cluster : NULL,
         .ctx = c,
         .write_config = write_config,
@@ -111,6 +113,7 @@ static void set_args(struct lsim_chain *c)
         .main_chains = c->world->main_chains};
     c->cluster.args = &c->args;
     c->cluster.result = &c->result;
+    c->cluster.now_ns = c->world->now_ns;
 }
 
 static vt_status start_chain(struct lsim_world *w, struct vt_err *err)
@@ -183,25 +186,59 @@ static vt_status add_plugins(struct vt_registry *registry, struct vt_err *err)
     return status;
 }
 
+static void start_parts(struct lsim_world *w, uint32_t first_chain)
+{
+    for (uint32_t i = first_chain; i < w->chain_count; i++) {
+        for (size_t k = 0; vt_lsim_parts[k] != NULL; k++) {
+            if (vt_lsim_parts[k]->start != NULL) {
+                vt_lsim_parts[k]->start(&w->chains[i].shown);
+            }
+        }
+    }
+    vt_lsim_refresh(&w->chains[0].shown);
+}
+
 vt_status vt_lsim_world_start(struct lsim_world *w, struct vt_err *err)
 {
     vt_buf_init(&w->notes, LSIM_NOTES_MAX);
     vt_buf_init(&w->transfer_notes, LSIM_NOTES_MAX);
     vt_rng_init(&w->note_rng, w->scenario->sim.seed);
+    /* With another vendor's scheme, a chain takes any scheme for a key's. */
+    w->cheap_scheme = vt_sim_cheap_sig;
+    w->cheap_scheme.scheme = "schnorr";
+    w->cheap_scheme.code = VT_SCHEME_SCHNORR;
     w->failed = add_plugins(w->args->registry, err);
     for (uint32_t i = 0; i < LSIM_SLOTS_MAX && w->failed == VT_OK; i++) {
         if ((w->main_chains[i] = vt_main_chains_new()) == NULL) {
             w->failed = vt_err_set(err, VT_E_NOMEM, "no memory for the nodes");
         }
     }
-    while (w->failed == VT_OK && w->chain_count <= w->scenario->subchains) {
+    while (w->failed == VT_OK &&
+           w->chain_count <=
+               w->scenario->subchains - w->scenario->late_subchains) {
         w->failed = start_chain(w, err);
     }
     if (w->failed != VT_OK) {
         return w->failed;
     }
     vt_lsim_read_states(w);
+    start_parts(w, 0);
     return VT_OK;
+}
+
+bool vt_lsim_add_chains(struct lsim_world *w, uint32_t last)
+{
+    while (w->chain_count <= last && !vt_lsim_is_over(w)) {
+        struct vt_err err = VT_ERR_INIT;
+
+        vt_lsim_say(w, "%s is created", vt_lsim_chain_names[w->chain_count]);
+        w->failed = start_chain(w, &err);
+        if (w->failed == VT_OK) {
+            vt_lsim_tick(w);
+            start_parts(w, w->chain_count - 1);
+        }
+    }
+    return !vt_lsim_is_over(w);
 }
 
 static void end_chain(struct lsim_chain *c)
@@ -228,6 +265,7 @@ static void end_chain(struct lsim_chain *c)
         vt_state_unref(c->state);
     }
     vt_sim_teardown(&c->cluster);
+    vt_map_free(c->credits);
     vt_map_free(c->final_ids);
     vt_map_free(c->final_requests);
     for (size_t i = 0; vt_lsim_parts[i] != NULL; i++) {

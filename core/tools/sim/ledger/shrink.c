@@ -97,6 +97,9 @@ static int drop_subchain(struct shrinker *k)
     uint32_t kept = 0;
 
     s->subchains--;
+    if (s->late_subchains > s->subchains) {
+        s->late_subchains--;
+    }
     for (uint32_t i = 0; i < s->step_count; i++) {
         struct vt_lsim_step step = s->steps[i];
 
@@ -121,6 +124,10 @@ static void shrink(struct shrinker *k)
     }
     for (uint32_t i = best->subchains; i > 0 && drop_subchain(k);) {
         i--;
+    }
+    if (best->late_subchains > 0) {
+        begin_trial(k)->late_subchains = 0;
+        (void)end_trial(k);
     }
     for (uint32_t i = 0; i < best->step_count; i++) {
         if (best->steps[i].twist != VT_TWIST_NONE) {

@@ -143,6 +143,9 @@ void vt_lsim_scenario_print(const struct vt_lsim_scenario *s,
 {
     vt_sim_scenario_print(&s->sim, out);
     (void)vt_buf_printf(out, "\n[workload]\nsubchains = %u\n", s->subchains);
+    if (s->late_subchains > 0) {
+        (void)vt_buf_printf(out, "late = %u\n", s->late_subchains);
+    }
     if (s->has_uninformed_node) {
         (void)vt_buf_printf(out, "uninformed = last\n");
     }
@@ -264,8 +267,14 @@ static vt_status read_workload_row(struct vt_lsim_scenario *s, const char *key,
     vt_status status;
 
     if (strcmp(key, "subchains") == 0 && s->step_count == 0 &&
-        strlen(value) == 1 && consists_of(vt_view_str(value), '0', '2')) {
+        s->late_subchains == 0 && strlen(value) == 1 &&
+        consists_of(vt_view_str(value), '0', '2')) {
         s->subchains = (uint32_t)(value[0] - '0');
+        return VT_OK;
+    }
+    if (strcmp(key, "late") == 0 && strlen(value) == 1 &&
+        consists_of(vt_view_str(value), '0', (uint8_t)('0' + s->subchains))) {
+        s->late_subchains = (uint32_t)(value[0] - '0');
         return VT_OK;
     }
     if (strcmp(key, "uninformed") == 0 && strcmp(value, "last") == 0) {
@@ -274,7 +283,8 @@ static vt_status read_workload_row(struct vt_lsim_scenario *s, const char *key,
     }
     if (strcmp(key, "step") != 0 || s->step_count == VT_LSIM_STEPS_MAX) {
         return vt_err_set(err, VT_E_INVALID,
-                          "[workload] has `subchains`, from 0 to 2, and then "
+                          "[workload] has `subchains`, from 0 to 2, then "
+                          "`late`, up to that number, and "
                           "at most %u rows `step`",
                           VT_LSIM_STEPS_MAX);
     }
@@ -305,7 +315,7 @@ vt_status vt_lsim_scenario_read(const char *path, struct vt_lsim_scenario *out,
                                 struct vt_err *err)
 {
     vt_sim_scenario_init(&out->sim);
-    out->subchains = out->step_count = 0;
+    out->subchains = out->late_subchains = out->step_count = 0;
     out->has_uninformed_node = 0;
     return vt_ini_read(path, read_row, out, err);
 }

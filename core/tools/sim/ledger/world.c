@@ -232,6 +232,11 @@ void vt_lsim_on_event(void *ctx, struct sim_node *node,
     struct lsim_world *w = c->world;
 
     if (event->type == VT_CHAIN_FINAL) {
+        if (event->block->header.height > c->credited_height &&
+            !vt_sim_is_twin(node)) {
+            c->credited_height = event->block->header.height;
+            vt_lsim_note_credits(c, vt_exec_postings(event->exec));
+        }
         for (uint32_t i = 0; i < w->chain_count; i++) {
             if (vt_block_asks_vouch(event->block, &w->chains[i].shown.id) ||
                 (i == 0 && vt_attest_is_checkpoint(node->chain))) {
@@ -354,6 +359,19 @@ void vt_lsim_take_verdict(struct lsim_chain *c)
     }
 }
 
+/* A node whose parent is down goes on with what its subchains know. */
+static void notice_outage(struct lsim_world *w)
+{
+    const struct sim_cluster *parent = &w->chains[0].cluster;
+
+    for (uint32_t slot = 0; slot < parent->slots; slot++) {
+        for (uint32_t i = 0; !parent->nodes[slot].up && i < LSIM_PENDING_MAX;
+             i++) {
+            w->pending[i].known_parent_height = 0;
+        }
+    }
+}
+
 /* Returns 0, at that time, if no event comes before `until_ns`. */
 static int run_event(struct lsim_world *w, uint64_t until_ns)
 {
@@ -375,6 +393,9 @@ static int run_event(struct lsim_world *w, uint64_t until_ns)
     }
     vt_sim_next_event(&next->cluster);
     notice_starts(next);
+    if (next->index == 0) {
+        notice_outage(w);
+    }
     if (w->notes.len > 0) {
         deliver_notes(w);
     }
@@ -395,6 +416,20 @@ static uint64_t executed_height(const struct sim_node *node)
 
     vt_state_unref(vt_chain_state(node->chain, &height));
     return height;
+}
+
+uint64_t vt_lsim_common_parent_height(const struct lsim_chain *c)
+{
+    const struct lsim_chain *parent = c->world->chains;
+    uint64_t lowest = c == parent ? 0 : parent->shown.height;
+
+    for (uint32_t i = 0; i < parent->cluster.slots && lowest > 0; i++) {
+        const struct sim_node *node = &parent->cluster.nodes[i];
+        const uint64_t height = node->up ? executed_height(node) : 0;
+
+        lowest = height < lowest ? height : lowest;
+    }
+    return lowest;
 }
 
 int vt_lsim_is_current(const struct lsim_chain *c, const struct sim_node *node)

@@ -53,6 +53,10 @@ struct lsim_chain {
     void *data[VT_LEDGER_MODULES_MAX];
     /* Sets of what was final: ids, and senders with their request ids. */
     struct vt_map *final_ids, *final_requests;
+    struct vt_map *credits; /* each address and asset that a posting has paid */
+    uint64_t credited_height;
+    struct vt_address node_accounts[VT_SIM_NODES_MAX];
+    const struct vt_lsim_outcome *outcome; /* that is being predicted */
     struct lsim_account accounts[LSIM_ACCOUNTS_MAX];
     uint32_t account_count;
     struct lsim_vote votes[LSIM_VOTES_MAX];
@@ -67,6 +71,7 @@ struct lsim_pending {
     enum vt_lsim_actor signer;
     uint32_t code, refusal;
     uint64_t retry_ns, give_up_ns;
+    uint64_t known_parent_height; /* as in struct vt_lsim_chain */
 };
 
 struct lsim_world {
@@ -74,7 +79,8 @@ struct lsim_world {
     const struct vt_lsim_args *args;
     struct vt_lsim_result *result;
     struct lsim_chain chains[VT_LSIM_CHAINS_MAX];
-    uint32_t chain_count;
+    uint32_t chain_count; /* that exist so far */
+    struct vt_signature cheap_scheme;
     struct vt_main_chains *main_chains[LSIM_SLOTS_MAX]; /* of each node */
     uint64_t now_ns;
     vt_status failed;    /* the run is void */
@@ -120,6 +126,9 @@ static inline int vt_lsim_is_over(const struct lsim_world *w)
 
 /* setup.c */
 vt_status vt_lsim_world_start(struct lsim_world *w, struct vt_err *err);
+/* Creates the chains up to this index that do not exist yet, and waits for the
+ * parts' first transactions. Returns false if the run is over. */
+bool vt_lsim_add_chains(struct lsim_world *w, uint32_t last);
 /* Checks the clusters for the last time, and frees them. */
 void vt_lsim_world_end(struct lsim_world *w);
 
@@ -137,13 +146,16 @@ void vt_lsim_await_nodes(struct lsim_world *w);
 void vt_lsim_tick(struct lsim_world *w);
 /* Whether clients can trust this node and it has all blocks that they know. */
 int vt_lsim_is_current(const struct lsim_chain *c, const struct sim_node *node);
+/* The height that the parent has on every node of this subchain. */
+uint64_t vt_lsim_common_parent_height(const struct lsim_chain *c);
 void vt_lsim_say(struct lsim_world *w, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* clients.c */
 void vt_lsim_clients_tick(struct lsim_world *w);
-void vt_lsim_clients_see(struct lsim_chain *c, const struct vt_tx *tx,
-                         uint32_t code);
+/* Returns NULL unless a client waits for this transaction. */
+struct lsim_pending *vt_lsim_pending_of(struct lsim_chain *c,
+                                        const struct vt_tx *tx);
 /* Returns NULL for a kind that this build lacks. */
 struct vt_lsim_count *vt_lsim_count_of(struct lsim_world *w, uint16_t kind);
 
@@ -158,6 +170,11 @@ struct lsim_funds *vt_lsim_funds_of(struct vt_lsim_chain *c,
 /* Compares the model with every chain's state, and sets w->stranded. */
 void vt_lsim_model_check(struct lsim_world *w);
 
+/* addresses.c */
+void vt_lsim_note_credits(struct lsim_chain *c, struct vt_view postings);
+/* Requires a key or an exit for every balance. */
+void vt_lsim_check_balances(struct lsim_chain *c);
+
 /* holds.c */
 /* Compares each account's list of holds with what the parts have reported. */
 void vt_lsim_check_holds(struct lsim_chain *c);
@@ -169,7 +186,7 @@ int vt_lsim_parameter_at(const struct vt_lsim_generator *generator,
 int vt_lsim_take(struct vt_view *list, char separator, struct vt_view *out);
 
 /* generate.c */
-/* Also sets the scenario's number of subchains. */
+/* Also sets the scenario's numbers of subchains. */
 void vt_lsim_dealer_init(struct lsim_dealer *d, struct vt_lsim_scenario *s,
                          const struct vt_lsim_selection *selection);
 /* Returns 0 if no generator fits any chain. */
