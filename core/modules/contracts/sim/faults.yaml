@@ -35,7 +35,7 @@ large-file-refused:
   file: files.c
   old: x->rules->version < VT_RULES_IMAGES
   new: x->rules->version <= VT_RULES_IMAGES
-  workload: +probe-upgrade
+  workload: +probe-upgrade --rules 3
 migration-forgets-its-cursor:
   file: migration_step.c
   old: "    s->migration.task = s->task.name;"

@@ -315,6 +315,10 @@ void vt_lsim_check_deposits(struct vt_lsim_chain *c)
     struct vt_scan scan;
 
     while (find_delayed(c, d.number + 1, &d)) {
+        if (vt_amount_is_zero(d.amount)) {
+            vt_lsim_violation(c, "wrong state: a credited deposit waits on %s",
+                              c->name);
+        }
         vt_lsim_hold(c, (struct vt_lsim_claim){d.account, d.asset, d.amount.lo,
                                                "a delayed deposit", "custody"});
     }

@@ -20,7 +20,7 @@ limits-not-checked:
   file: amendment.c
   old: after->version >= VT_RULES_PROPOSALS
   new: after->version > VT_RULES_PROPOSALS
-  workload: +transfer,+set-unusable
+  workload: +transfer,+set-unusable --rules 3
 contract-as-governor:
   file: amendment.c
   old: is.kind != VT_ADDRESS_KEY ||
