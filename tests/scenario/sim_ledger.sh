@@ -131,7 +131,7 @@ seeds 2 --workload +redeem-asset,+pay-address --consensus raft --txs 20
 seeds 2 --workload +set-read-policy --consensus raft --txs 30
 seeds 2 --workload +move-in,+appoint-known,+appoint-stale,+forge-succession --consensus raft --txs 20
 seeds 2 --workload +register-controlled,+move-controlled --consensus raft --txs 20
-seeds 2 --workload +register-controlled,+assign-role --consensus raft --txs 20
+seeds 2 --workload +register-controlled,+assign-role,+accept-asset --consensus raft --txs 20
 seeds 2 --workload +register-controlled,+move-controlled,+sync-controls --consensus raft --txs 30
 seeds 2 --workload +notarize,+name-sponsored,+permissions --consensus raft --txs 40
 seeds 2 --workload +decisions,+rotate-key,+control-asset,+move-controlled --txs 30

@@ -142,9 +142,11 @@ void vt_decided_follow(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     if (account == UINT32_MAX) {
         return;
     }
-    for (struct vt_lsim_chain *home = c; o->receipt != NULL && home != NULL;
-         home = home->parent) {
-        check_sender(c, home, o->tx, account);
+    if (o->receipt != NULL) {
+        check_sender(c, c, o->tx, account);
+        if (c->parent != NULL) {
+            check_sender(c, c->parent, o->tx, account);
+        }
     }
     follow_keys(c, o, account);
     follow_revocations(c, o);
