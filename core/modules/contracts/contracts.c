@@ -112,6 +112,15 @@ uint32_t vt_contract_require_owner(const struct vt_contract *contract,
                                                    : VT_TX_NOT_PUBLISHER;
 }
 
+bool vt_contract_is_immutable(struct vt_ledger_store *store,
+                              const struct vt_address *address)
+{
+    struct vt_contract contract;
+
+    return vt_contract_load(store, address, &contract) &&
+           vt_address_eq(&contract.owner, &vt_address_black_hole);
+}
+
 /* A migration could move the funds that the governors have frozen. */
 uint32_t vt_deployment_allows_upgrade(const struct vt_deployment *deployment)
 {

@@ -29,6 +29,8 @@ void vt_contract_address_of_request(const struct vt_hash *tx_id,
 void vt_code_id(struct vt_view bytecode, struct vt_view code,
                 struct vt_hash *out);
 
+bool vt_contract_is_immutable(struct vt_ledger_store *store,
+                              const struct vt_address *address);
 /* These return VT_TX_DONE or the code of the refusal. */
 uint32_t vt_contract_require_owner(const struct vt_contract *contract,
                                    const struct vt_address *sender);

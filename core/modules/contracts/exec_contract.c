@@ -4,6 +4,7 @@
  * its run came to goes into the receipt.
  */
 #include "base/bytes.h"
+#include "modules/contracts/kept.h"
 #include "modules/contracts/migration.h"
 
 uint32_t vt_contract_permit(struct vt_exec *x, const struct vt_tx *tx)
@@ -117,6 +118,10 @@ static uint32_t act(struct vt_contract_job *job, const struct vt_tx *tx,
     /* Only an owner can pay for a migration, and mend it. */
     if (code == VT_TX_DONE && vt_contract_is_migrating(job->x, &p->contract)) {
         return VT_TX_MIGRATING;
+    }
+    /* The owner may have made up for it, and anybody could then retry it. */
+    if (code == VT_TX_DONE && vt_may_have_failed_timer(job->x, &p->contract)) {
+        return VT_TX_SEAL_FAILED_TIMER;
     }
     if (code == VT_TX_DONE) {
         vt_contract_set_owner(job->x, &p->contract, &vt_address_black_hole);

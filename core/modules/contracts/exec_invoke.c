@@ -177,6 +177,7 @@ static uint32_t install(struct vt_contract_job *job, const struct vt_hash *id,
         c->code = *id;
         c->bytecode = next.package.bytecode;
         d->is_package = 1;
+        d->has_v4_code = x->rules->version >= 4;
         d->runtime = next.package.runtime;
         vt_contract_add_version(job, c);
         /* This outlasts the ownership, so sealing gains no share. */

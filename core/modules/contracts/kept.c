@@ -56,6 +56,38 @@ int vt_kept_timer_is_automatic(const struct vt_address *contract,
             timer->retries < VT_TIMER_RETRIES_MAX);
 }
 
+/* Anybody could retry the timer of an immutable contract. Code from older rules
+ * may rely on the timer being dropped, and would then pay twice. */
+bool vt_keeps_failed_timers(struct vt_exec *x,
+                            const struct vt_address *contract)
+{
+    struct vt_deployment d;
+
+    if (x->rules->version < VT_RULES_FAILED_TIMERS) {
+        return false;
+    }
+    vt_deployment_load(x->store, contract, &d);
+    return d.has_v4_code || !vt_contract_is_immutable(x->store, contract);
+}
+
+bool vt_may_have_failed_timer(struct vt_exec *x,
+                              const struct vt_address *contract)
+{
+    constexpr uint32_t reads_max = 1024;
+    struct vt_kept_timer timer;
+    struct vt_scan scan;
+
+    vt_kept_timer_seek(contract, 0, 0, VT_ADDRESS_LEN, &scan);
+    for (uint32_t i = 0; x->rules->version >= VT_RULES_FAILED_TIMERS &&
+                         vt_kept_timer_next(x->store, &scan, &timer);
+         i++) {
+        if (timer.reason == VT_OBSTACLE_FAILED || i == reads_max) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The entry of the last timer has the error, but only until the next one runs.
  */
 static void copy_error(struct vt_exec *x, const struct vt_address *contract,
@@ -154,13 +186,11 @@ static int is_refused(struct vt_exec *x, const struct vt_kept_timer *timer)
 static int has_cause_ended(struct vt_exec *x, const struct vt_kept_timer *timer)
 {
     struct vt_deployment d;
-    struct vt_contract c;
 
     /* An owner may have made up for the failure, so it decides if there is one.
      */
     if (timer->reason == VT_OBSTACLE_FAILED) {
-        return vt_contract_load(x->store, &timer->subject, &c) &&
-               vt_address_eq(&c.owner, &vt_address_black_hole);
+        return vt_contract_is_immutable(x->store, &timer->subject);
     }
     if (timer->reason == VT_OBSTACLE_INVALID_WRITE) {
         return 1; /* Only another run can tell. */

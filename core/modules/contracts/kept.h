@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * kept.h - timers that have failed. From rule
- * version 3 they are kept outside the kernel's queues, so they need no blocks,
- * and return there with their old due times, or with the time of a paid retry.
- * Private to this module. Ownership, threads and errors are as in
- * ledger/module.h.
+ * kept.h - timers that have failed. From rule version 3 they are kept outside
+ * the kernel's queues, so they need no blocks, and return there with their old
+ * due times, or with the time of a paid retry. Private to this module.
+ * Ownership, threads and errors are as in ledger/module.h.
  */
 #ifndef VT_MODULES_CONTRACTS_KEPT_H
 #define VT_MODULES_CONTRACTS_KEPT_H
@@ -12,9 +11,15 @@
 #include "modules/contracts/run.h"
 
 #define VT_RULES_KEPT_TIMERS 3u
-/* From this rule version on, a timer is kept whatever made it fail. */
+/* From this rule version on, a contract's own error can keep its timer too. */
 #define VT_RULES_FAILED_TIMERS 4u
 
+/* Whether a timer that fails with the contract's own error is kept. */
+bool vt_keeps_failed_timers(struct vt_exec *x,
+                            const struct vt_address *contract);
+/* Whether such a timer is kept, or too many are kept to tell. */
+bool vt_may_have_failed_timer(struct vt_exec *x,
+                              const struct vt_address *contract);
 /* Keeps a timer that has just failed. The caller fills in its id, due time,
  * gas, input and retries. */
 void vt_timer_keep(struct vt_exec *x, const struct vt_address *contract,

@@ -247,6 +247,7 @@ state:
       paused_by_owner: {type: bool, help: Whether its owner has paused it.}
       paused_by_governors: {type: bool, help: Whether the governors have paused it.}
       is_retired: {type: bool, help: Whether it is retired.}
+      has_v4_code: {type: bool, omit_zero: true, json: false, help: Whether its package was deployed under rule version 4 or later. The byte exists only if so.}
   accepts_payments:
     help: It exists while a contract's package declares that it accepts plain payments.
     since: 4
@@ -632,3 +633,4 @@ errors:
   migrating: {code: 290, text: "the contract's migration has not ended; see `vtchain contract show`"}
   bad_migration: {code: 291, text: "the upgrade would repeat or skip a migration: check `data_version` in contract.ini"}
   seal_paused: {code: 236, text: "the contract is paused, and without an owner it would stay so; resume it first"}
+  seal_failed_timer: {code: 447, text: "a timer of the contract has failed, and only an owner can decide about it; retry or cancel those that `vtchain contract timers` lists as kept"}

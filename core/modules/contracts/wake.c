@@ -164,7 +164,7 @@ static struct vt_obstacle call(struct vt_exec *x,
     } else if (has_failed && gas < p->gas) {
         obstacle.reason = VT_OBSTACLE_GAS_LIMIT;
         obstacle.subject = *contract;
-    } else if (has_failed && x->rules->version >= VT_RULES_FAILED_TIMERS) {
+    } else if (has_failed && vt_keeps_failed_timers(x, contract)) {
         obstacle.reason = VT_OBSTACLE_FAILED;
         obstacle.subject = *contract;
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * check_timers.c - timers share a block, and are kept if they fail through no
- * fault of their contracts. A block has 50 million gas for timers.
+ * check_timers.c - timers share a block, and are kept if they fail. A block has
+ * 50 million gas for timers.
  */
 #include "ledger/timer.h"
 #include "modules/contracts/kept.h"
@@ -523,16 +523,30 @@ END_TEST
 
 START_TEST(anybody_retries_the_failed_timer_of_an_immutable_contract)
 {
-    struct vt_tx_contract seal = {.act = VT_CONTRACT_SEAL};
-
     begin(VT_RULES_FAILED_TIMERS);
     schedule(A, 1, 2, 10000, 0);
-    seal.contract = h.contracts[A];
-    ck_assert_uint_eq(submit(0, VT_TX_CONTRACT, &seal), VT_TX_DONE);
+    ck_assert_uint_eq(make_immutable(A), VT_TX_DONE);
     reach_due_time();
     h.scripts[2] = "input []";
     ck_assert_uint_eq(control(1, VT_TIMER_RETRY, 1, 0), VT_TX_DONE);
     ck_assert_uint_eq(ticks_in_block(), 1);
+    harness_end();
+}
+END_TEST
+
+START_TEST(no_stranger_retries_a_failed_timer_of_code_from_version_3)
+{
+    begin(3);
+    schedule(A, 1, 2, 10000, 0);
+    schedule(A, 1, 2, 10000, DUE_MS / 2);
+    h.box.rules->version = VT_RULES_FAILED_TIMERS;
+    reach_due_time();
+    ck_assert_uint_eq(make_immutable(A), VT_TX_SEAL_FAILED_TIMER);
+    ck_assert_uint_eq(control(0, VT_TIMER_CANCEL, 1, 0), VT_TX_DONE);
+    ck_assert_uint_eq(make_immutable(A), VT_TX_DONE);
+    reach_due_time();
+    ck_assert(last_timer().id == 2 && last_timer().outcome != VT_OUT_DONE);
+    ck_assert_uint_eq(control(1, VT_TIMER_RETRY, 2, 0), VT_TX_NO_KEPT_TIMER);
     harness_end();
 }
 END_TEST
@@ -768,6 +782,7 @@ int main(void)
         a_contracts_own_failure_is_final_under_version_3,
         a_failed_timer_is_kept_until_its_owner_runs_it_again,
         anybody_retries_the_failed_timer_of_an_immutable_contract,
+        no_stranger_retries_a_failed_timer_of_code_from_version_3,
         free_retries_end_and_anybody_can_pay_for_another,
         the_owner_the_contract_or_a_retirement_cancels_a_kept_timer,
         only_the_owner_retries_before_the_cause_has_ended,

@@ -313,6 +313,13 @@ void deploy(int contract)
                       VT_TX_DONE);
 }
 
+uint32_t make_immutable(int contract)
+{
+    return submit(0, VT_TX_CONTRACT,
+                  &(struct vt_tx_contract){.act = VT_CONTRACT_SEAL,
+                                           .contract = h.contracts[contract]});
+}
+
 uint32_t run(const char *script)
 {
     h.scripts[0] = script;

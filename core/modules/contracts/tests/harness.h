@@ -57,6 +57,8 @@ struct vt_hash upload(struct vt_view bytes);
 struct vt_hash upload_package(const char *interface, const char *code);
 /* Deploys the usual interface as account 0. */
 void deploy(int contract);
+/* Gives up the ownership as account 0. */
+uint32_t make_immutable(int contract);
 /* Calls `run` of contract A as account 0 with this script. */
 uint32_t run(const char *script);
 

@@ -52,6 +52,7 @@ const chinese: Record<Code, string> = {
   bundles_not_indexed: '规则版本 3 之前的应用尚未全部建立应用包索引；请所有者再次发起转让，每次可再索引 500 个',
   file_handed_over: '文件已随应用转让，只有该应用的所有者可以删除',
   seal_paused: '合约已暂停，放弃所有权后将无法恢复，请先恢复合约',
+  seal_failed_timer: '合约有执行失败的定时器，只有所有者能处理，请先重试或取消',
   block_gas: '区块的剩余 Gas 不足',
   gas_limit: 'Gas 上限超过区块容量，请勿超过链参数 contracts.block_gas',
   node_failure: '节点读取状态失败或内存不足，请改用其他节点',
