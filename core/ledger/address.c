@@ -123,6 +123,17 @@ struct vt_identity vt_address_identify(const struct vt_rules *rules,
     return identity;
 }
 
+bool vt_address_has_signed(struct vt_ledger_store *store,
+                           const struct vt_address *address)
+{
+    struct vt_account account;
+    uint64_t height;
+
+    vt_account_load(store, address, &account);
+    return account.nonce > 0 || account.is_rotated ||
+           vt_first_request_load(store, address, &height);
+}
+
 const char *vt_address_kind_name(enum vt_address_kind kind)
 {
     static const char *const names[] = {
@@ -229,15 +240,6 @@ static void add_form(struct vt_forms *forms, uint8_t scheme)
     forms->items[forms->count++].b[0] = scheme;
 }
 
-static int has_used_nonce(struct vt_ledger_store *store,
-                          const struct vt_address *address)
-{
-    struct vt_account account;
-
-    vt_account_load(store, address, &account);
-    return account.nonce > 0;
-}
-
 void vt_forms_load(const struct vt_rules *rules, struct vt_ledger_store *store,
                    const struct vt_address *address, struct vt_forms *out)
 {
@@ -266,7 +268,7 @@ void vt_forms_load(const struct vt_rules *rules, struct vt_ledger_store *store,
                 add_form(out, scheme);
             }
         }
-    } else if (!has_used_nonce(store, &alias)) {
+    } else if (!vt_address_has_signed(store, &alias)) {
         add_form(out, alias.b[0]);
     }
 }
@@ -280,7 +282,7 @@ int vt_exec_is_ambiguous(struct vt_exec *x, const struct vt_address *account,
     *reads = 0;
     if (x->rules->version < VT_RULES_ADDRESSES ||
         account->b[0] != VT_SCHEME_SECP256K1 ||
-        has_used_nonce(x->store, account)) {
+        vt_address_has_signed(x->store, account)) {
         return 0;
     }
     vt_forms_load(x->rules, x->store, account, &forms);
@@ -288,8 +290,9 @@ int vt_exec_is_ambiguous(struct vt_exec *x, const struct vt_address *account,
         struct vt_account form;
 
         vt_account_load(x->store, &forms.items[i], &form);
-        is_in_use |= form.nonce > 0 || !vt_amount_is_zero(form.token) ||
-                     !vt_amount_is_zero(form.gas);
+        is_in_use |= !vt_amount_is_zero(form.token) ||
+                     !vt_amount_is_zero(form.gas) ||
+                     vt_address_has_signed(x->store, &forms.items[i]);
     }
     *reads = forms.count;
     return is_in_use;

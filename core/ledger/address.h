@@ -44,6 +44,10 @@ typedef void vt_identify_hook(const struct vt_rules *rules,
 struct vt_identity vt_address_identify(const struct vt_rules *rules,
                                        struct vt_ledger_store *store,
                                        const struct vt_address *address);
+/* Whether the account has sent a transaction, or is a Solidity contract. Before
+ * VT_RULES_ADDRESSES, one with a request id has left no trace. */
+bool vt_address_has_signed(struct vt_ledger_store *store,
+                           const struct vt_address *address);
 /* A static name for JSON. */
 const char *vt_address_kind_name(enum vt_address_kind kind);
 /* The account that the address means. Before VT_RULES_ADDRESSES, that is always

@@ -186,6 +186,11 @@ void vt_request_remember(struct vt_exec *x, const struct vt_tx *tx,
     append(x, &queue, &name);
     vt_request_entry_save(x->store, &name.sender, &name.id, &request);
     vt_request_queue_save(x->store, tx->guard, &queue);
+    /* The nonce stays as it is, and the request may be forgotten. */
+    if (x->rules->version >= VT_RULES_ADDRESSES &&
+        !vt_address_has_signed(x->store, &tx->sender)) {
+        vt_first_request_save(x->store, &tx->sender, x->block.height);
+    }
 }
 
 void vt_requests_forget(struct vt_exec *x)

@@ -119,6 +119,14 @@ state:
     tag: 179
     domain: VTC/blockrequest/1
     like: counter
+  first_request:
+    help: It exists if an account has sent a transaction with a request id while its nonce was 0.
+    since: 4
+    tag: 238
+    domain: VTC/firstrequest/1
+    key: {sender: address}
+    fields:
+      height: {type: u64, help: The block of the first such transaction.}
   request_entry:
     help: The transaction that ran under a request id. A random id is deleted some time after `forget_ms`, and a caller's key only if the chain forgets keys.
     since: 3

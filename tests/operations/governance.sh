@@ -57,8 +57,8 @@ done
 expect 0 chain_is 1 '.switch == null'
 
 echo "== a fee and the burn rate"
-# A new governor shows that it holds its key by using a nonce.
-require on_node 1 tx send "$carol" 1 --key alice --nonce next
+# A new governor shows that it holds its key by any transaction.
+require on_node 1 tx send "$carol" 1 --key alice
 require pay_bob 1 10 carol
 require on_node 1 chain set main chain.fee_min=5 economy.burn_rate=1000000 \
     --key alice
@@ -66,7 +66,7 @@ takes_effect
 same "$(value_of chain.fee_min) $(value_of economy.burn_rate)" "5 1000000" values
 expect 1 on_node 1 tx send "$bob" 10 --key carol --fee 0.00000004
 has "$err" fee_too_low
-require on_node 1 tx send "$bob" 10 --key carol --nonce next --wait executed --json
+require on_node 1 tx send "$bob" 10 --key carol --wait executed --json
 same "$(json .receipt.fee) $(json .receipt.burned)" "0.00000005 1" receipt
 require on_node 1 tx show "$(json .id)" --proof
 cp out.txt proof.json

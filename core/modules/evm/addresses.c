@@ -213,21 +213,13 @@ static void collect_receipts(struct vt_exec *x, struct vt_evm_place *place)
     }
 }
 
-static int has_signed(struct vt_exec *x, const struct vt_address *address)
-{
-    struct vt_account account;
-
-    vt_account_load(x->store, address, &account);
-    return account.nonce > 0 || account.is_rotated;
-}
-
 /* Only a collision of hashes gives two owners the same 20 bytes. The first to
  * use them then keeps them, as in EIP-3607. */
 static int can_link(struct vt_exec *x, const struct vt_evm_place *place)
 {
     return place->owner.b[0] != VT_SCHEME_SECP256K1 &&
            place->entry.role == VT_EVM_ROLE_PLAIN &&
-           !has_signed(x, &place->alias);
+           !vt_address_has_signed(x->store, &place->alias);
 }
 
 void vt_evm_link(struct vt_exec *x, const struct vt_address *address)
@@ -267,7 +259,8 @@ void vt_evm_note_receipt(struct vt_exec *x, const struct vt_address *alias,
     if (!vt_address_eq(&place.owner, alias)) {
         (void)collect(x, &place, asset);
     } else if (place.entry.role == VT_EVM_ROLE_PLAIN &&
-               !vt_asset_is_native(asset) && !has_signed(x, alias)) {
+               !vt_asset_is_native(asset) &&
+               !vt_address_has_signed(x->store, alias)) {
         vt_evm_receipt_save(x->store, alias, asset, asset);
         place.entry.has_receipts = 1;
         vt_evm_keep(x, &place);

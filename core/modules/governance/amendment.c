@@ -164,6 +164,18 @@ static vt_status check_signers(const struct vt_rules *after,
     return VT_OK;
 }
 
+static bool has_signed(const struct vt_state *state,
+                       const struct vt_address *address)
+{
+    struct vt_ledger_store store;
+    bool result;
+
+    vt_store_init(&store, state, address->b);
+    result = vt_address_has_signed(&store, address);
+    vt_store_fini(&store);
+    return result;
+}
+
 /* A new governor has shown that it holds its key once it has used it. */
 static vt_status check_governors(const struct vt_rules *before,
                                  const struct vt_rules *after,
@@ -192,7 +204,7 @@ static vt_status check_governors(const struct vt_rules *before,
                 i + 1);
         }
         proven +=
-            account.nonce > 0 ||
+            has_signed(state, &after->governors[i]) ||
             vt_governor_index(before, now, &after->governors[i]) != UINT32_MAX;
     }
     return after->governor_count == 0 || proven >= needed
@@ -200,9 +212,11 @@ static vt_status check_governors(const struct vt_rules *before,
                : vt_err_set(err, VT_E_INVALID,
                             "later changes would need %u governors, but only "
                             "%u are known to hold their keys; send any "
-                            "transaction with --nonce next from each new "
-                            "governor first",
-                            needed, proven);
+                            "transaction%s from each new governor first",
+                            needed, proven,
+                            before->version < VT_RULES_ADDRESSES
+                                ? " with --nonce next"
+                                : "");
 }
 
 static vt_status check_fee(const struct vt_rules *after, int64_t time_ms,

@@ -3,6 +3,8 @@
  * check_proposals.c - proposals and their votes, and the check of new
  * parameters against running features.
  */
+#include <vt/signature.h>
+
 #include "base/bytes.h"
 #include "base/status.h"
 #include "ledger/module.h"
@@ -540,6 +542,37 @@ START_TEST(a_parameter_that_breaks_a_feature_is_refused_from_version_3)
 }
 END_TEST
 
+START_TEST(a_request_id_shows_that_a_new_governor_holds_its_key)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx tx = {.version = 3,
+                       .scheme = VT_SCHEME_SCHNORR,
+                       .kind = VT_TX_TRANSFER,
+                       .guard = VT_GUARD_RANDOM_ID,
+                       .request_id = {{1}},
+                       .expires_ms = 1100000};
+    struct vt_rules after;
+    uint32_t code;
+
+    begin(VT_RULES_ADDRESSES, 3);
+    tx.sender = tx.signer = box.people[5];
+    after = *box.rules;
+    after.governors = &tx.sender;
+    after.governor_count = 1;
+    ck_assert_ptr_nonnull(strstr(objection(after, 211), "only 0 are known"));
+    (void)vt_tx_transfer_encode(&(struct vt_tx_transfer){.to = box.people[0]},
+                                &payload);
+    tx.payload = vt_buf_view(&payload);
+    vt_box_open(&box);
+    ck_assert_int_eq(vt_exec_tx(box.exec, &tx, &code), VT_OK);
+    ck_assert(!vt_tx_code_is_void(code));
+    vt_box_close(&box);
+    ck_assert_str_eq(objection(after, 211), "");
+    vt_buf_fini(&payload);
+    vt_box_end(&box);
+}
+END_TEST
+
 START_TEST(a_registrant_cannot_veto_every_lower_transaction_size)
 {
     static const uint8_t key[32];
@@ -616,6 +649,7 @@ int main(void)
         one_governor_opens_a_limited_number_of_proposals_a_day,
         every_kind_has_a_summary,
         a_parameter_that_breaks_a_feature_is_refused_from_version_3,
+        a_request_id_shows_that_a_new_governor_holds_its_key,
         a_registrant_cannot_veto_every_lower_transaction_size,
         a_timer_cannot_veto_a_lower_block_gas};
     Suite *suite = suite_create("proposals");
