@@ -273,6 +273,27 @@ void vt_forms_load(const struct vt_rules *rules, struct vt_ledger_store *store,
     }
 }
 
+bool vt_address_may_be_same(const struct vt_address *a,
+                            const struct vt_address *b)
+{
+    return (a->b[0] == b->b[0] || a->b[0] == VT_SCHEME_SECP256K1 ||
+            b->b[0] == VT_SCHEME_SECP256K1) &&
+           memcmp(a->b + 1, b->b + 1, VT_ADDRESS_LEN - 1) == 0;
+}
+
+struct vt_address vt_address_signer(struct vt_ledger_store *store,
+                                    const struct vt_address *address)
+{
+    struct vt_address form = *address;
+
+    for (; address->b[0] == VT_SCHEME_SECP256K1 && form.b[0] > 0; form.b[0]--) {
+        if (vt_address_has_signed(store, &form)) {
+            return form;
+        }
+    }
+    return *address;
+}
+
 int vt_exec_is_ambiguous(struct vt_exec *x, const struct vt_address *account,
                          uint32_t *reads)
 {

@@ -111,6 +111,15 @@ struct vt_forms {
 void vt_forms_load(const struct vt_rules *rules, struct vt_ledger_store *store,
                    const struct vt_address *address, struct vt_forms *out);
 
+/* Whether the two can be forms of one account, whatever the state says. */
+bool vt_address_may_be_same(const struct vt_address *a,
+                            const struct vt_address *b);
+/* The form of an Ethereum address that has signed, and so owns it. Without one,
+ * and for any other address, it returns the address itself. This holds under
+ * every rule version, and on a chain without the EVM. */
+struct vt_address vt_address_signer(struct vt_ledger_store *store,
+                                    const struct vt_address *address);
+
 /* Whether the account is an Ethereum address for which nobody has signed,
  * although a native form of it is in use. Anybody can pay a made-up form, so
  * that does not show whose it is. *reads is the number of forms that were read.

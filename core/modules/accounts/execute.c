@@ -102,13 +102,15 @@ int vt_key_end_limited(struct vt_exec *x, const struct vt_address *account,
                        const struct vt_address *key)
 {
     struct vt_account_keys keys;
-    struct vt_forms forms;
     bool has_ended = false;
 
     vt_keys_of(x->store, account, &keys);
-    vt_forms_load(x->rules, x->store, key, &forms);
-    for (uint32_t i = 0; i < forms.count; i++) {
-        has_ended |= end_limited(x, account, &keys, forms.items[i]) != 0;
+    for (uint32_t i = keys.limited_count; i-- > 0;) {
+        if (x->rules->version < VT_RULES_ADDRESSES
+                ? vt_address_eq(&keys.limited[i], key)
+                : vt_address_may_be_same(&keys.limited[i], key)) {
+            has_ended |= end_limited(x, account, &keys, keys.limited[i]) != 0;
+        }
     }
     if (has_ended) {
         vt_account_keys_save(x->store, account, &keys);

@@ -5,8 +5,6 @@
  */
 #include "modules/decisions/decisions.h"
 
-#include <vt/signature.h>
-
 #include "base/bytes.h"
 #include "ledger/posting_count.h"
 #include "modules/accounts/accounts.h"
@@ -154,29 +152,19 @@ static int lives_on_main(const struct vt_decision_party *parent,
 
 /* Whether the original key rules here although the main chain has replaced it.
  * No decision says so if that happened under rule version 3. */
-static bool is_stale(const struct vt_decision_party *parent,
-                     const struct vt_decision_party *subchain,
-                     const struct vt_address *address)
-{
-    struct vt_account account;
-
-    (void)vt_account_get(parent->state, address, &account);
-    return account.is_rotated && vt_key_owns(subchain->state, address, address);
-}
-
-/* An Ethereum address may stand for an account of any scheme. */
 static bool has_stale_key(const struct vt_decision_party *parent,
                           const struct vt_decision_party *subchain,
                           const struct vt_address *address)
 {
-    struct vt_address form = *address;
+    struct vt_ledger_store store;
+    struct vt_account account;
+    struct vt_address owner;
 
-    while (!is_stale(parent, subchain, &form)) {
-        if (address->b[0] != VT_SCHEME_SECP256K1 || --form.b[0] == 0) {
-            return false;
-        }
-    }
-    return true;
+    vt_store_init(&store, parent->state, parent->id.b);
+    owner = vt_address_signer(&store, address);
+    vt_store_fini(&store);
+    (void)vt_account_get(parent->state, &owner, &account);
+    return account.is_rotated && vt_key_owns(subchain->state, &owner, &owner);
 }
 
 /* The owner may need gas to replace the key here. */

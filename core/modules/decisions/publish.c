@@ -123,12 +123,9 @@ static void note_keys(struct vt_exec *x, const struct vt_tx *tx,
                                      .account = tx->sender,
                                      .key = *key});
     } else if (tx->kind == VT_TX_MOVE && vt_move_is_send(move)) {
-        struct vt_forms forms;
+        const struct vt_address to = vt_address_signer(x->store, &move->to);
 
-        vt_forms_load(x->rules, x->store, &move->to, &forms);
-        for (uint32_t i = 0; i < forms.count; i++) {
-            restate_key(x, &forms.items[i]);
-        }
+        restate_key(x, &to);
     }
 }
 

@@ -81,33 +81,21 @@ int vt_key_has_ruled(struct vt_exec *x, const struct vt_address *account,
 
 /* ---- transfers ----------------------------------------------------------- */
 
-/* A form that has replaced its key has signed, so the address is its own. */
-static bool find_ruling_key(struct vt_exec *x, struct vt_address *account,
-                            struct vt_address *key)
-{
-    struct vt_forms forms;
-
-    vt_forms_load(x->rules, x->store, account, &forms);
-    for (uint32_t i = 0; i < forms.count; i++) {
-        if (vt_ruling_key_load(x->store, &forms.items[i], key)) {
-            *account = forms.items[i];
-            return true;
-        }
-    }
-    return false;
-}
-
 void vt_key_bind_move(struct vt_exec *x, const struct vt_tx_move *p,
                       uint64_t number, struct vt_moved *moved)
 {
     struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
+    const struct vt_address to = x->rules->version < VT_RULES_ADDRESSES
+                                     ? p->to
+                                     : vt_address_signer(x->store, &p->to);
     struct vt_keyed_move keyed;
 
     if (x->rules->version < VT_RULES_KEYED_MOVES ||
         p->act == VT_MOVE_SEND_ANY_KEY ||
-        !find_ruling_key(x, &moved->to, &keyed.key)) {
+        !vt_ruling_key_load(x->store, &to, &keyed.key)) {
         return;
     }
+    moved->to = to;
     moved->flags |= VT_MOVED_KEYED;
     (void)vt_store_fail(x->store, vt_moved_encode(moved, &bytes));
     keyed.transfer = vt_buf_view(&bytes);

@@ -168,6 +168,59 @@ START_TEST(a_key_of_version_3_reaches_only_new_subchains)
 }
 END_TEST
 
+static struct vt_address ethereum_form(enum person who)
+{
+    struct vt_address form = people[who];
+
+    form.b[0] = VT_SCHEME_SECP256K1;
+    return form;
+}
+
+static uint32_t admit_payment(struct vt_address to)
+{
+    const struct vt_decision_party home = party_of(&parent);
+    const struct vt_decision_party follower = party_of(&gold);
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx tx = {.kind = VT_TX_TRANSFER, .sender = people[BOB]};
+    uint32_t code;
+
+    (void)vt_tx_transfer_encode(
+        &(struct vt_tx_transfer){.to = to, .asset = voucher}, &payload);
+    tx.payload = vt_buf_view(&payload);
+    code = vt_decisions_admit(&home, &follower, &tx);
+    vt_buf_fini(&payload);
+    return code;
+}
+
+START_TEST(a_stale_key_is_not_paid_under_its_ethereum_form)
+{
+    gold_genesis_rules = 3;
+    use_rules(3);
+    rotate(&parent, &first_key);
+    ck_code(admit_payment(people[CAROL]), KEY_REPLACED_ON_MAIN);
+    ck_code(admit_payment(ethereum_form(CAROL)), KEY_REPLACED_ON_MAIN);
+    ck_done(admit_payment(ethereum_form(ALICE)));
+}
+END_TEST
+
+START_TEST(a_transfer_to_an_ethereum_form_publishes_and_names_the_key)
+{
+    use_rules(3);
+    rotate(&parent, &first_key);
+    use_rules(4);
+    ck_done(send(&parent, ALICE, VT_TX_MOVE,
+                 &(struct vt_tx_move){.act = VT_MOVE_SEND,
+                                      .chain = gold.id,
+                                      .to = ethereum_form(CAROL),
+                                      .amount = {5, 0},
+                                      .until_ms = now_ms + DEADLINE_MS}));
+    ck_done(attest(&parent));
+    ck_code(relay(&gold, VT_MOVE_CLAIM, 0), OTHER_KEY);
+    ck_assert_uint_eq(catch_up(&gold), 1);
+    ck_done(relay(&gold, VT_MOVE_CLAIM, 0));
+}
+END_TEST
+
 START_TEST(decisions_after_a_restore_still_arrive)
 {
     struct vt_state *backup = vt_state_ref(parent.state);
@@ -373,6 +426,9 @@ int main(void)
                    a_key_of_its_own_stays_until_it_meets_the_main_chains);
     tcase_add_loop_test(tests, a_key_of_version_3_reaches_only_new_subchains, 0,
                         2);
+    tcase_add_test(tests, a_stale_key_is_not_paid_under_its_ethereum_form);
+    tcase_add_test(tests,
+                   a_transfer_to_an_ethereum_form_publishes_and_names_the_key);
     tcase_add_test(tests, decisions_after_a_restore_still_arrive);
     tcase_add_test(tests, a_transfer_arrives_after_the_next_rotation);
     tcase_add_test(tests, a_chain_learns_of_an_asset_only_once_it_is_approved);
