@@ -4,6 +4,8 @@
  *
  * Accounts 0 to 2 govern, and the last one is the registrar.
  */
+#include <vt/signature.h>
+
 #include "base/status.h"
 #include "ledger/module.h"
 #include "modules/anchors/schema.h"
@@ -429,6 +431,25 @@ START_TEST(only_the_governors_return_funds_and_only_those_of_the_excluded)
 }
 END_TEST
 
+START_TEST(one_decision_covers_all_forms_of_an_account)
+{
+    struct vt_tx_transfer payment = {.amount = {70, 0}};
+
+    begin();
+    payment.to = AT(CUSTOMER);
+    payment.to.b[0] = VT_SCHEME_SECP256K1;
+    DONE(submit(GOVERNOR, VT_TX_TRANSFER, &payment));
+    h.box.rules->version = VT_RULES_ADDRESSES;
+    IS(approve(0, payment.to, AT(REGISTRAR)), STILL_PERMITTED);
+    decide_return();
+    IS(approve(0, AT(CUSTOMER), payment.to), RETURN_TO_ITSELF);
+    IS(pay_out(GOVERNOR, vt_asset_token, 1071), NO_FUNDS);
+    DONE(pay_out(GOVERNOR, vt_asset_token, 1070));
+    ck_assert_uint_eq(balance(REGISTRAR, &vt_asset_token), 2070);
+    harness_end();
+}
+END_TEST
+
 START_TEST(a_decision_ends_when_it_is_cancelled_or_old)
 {
     begin();
@@ -520,6 +541,7 @@ int main(void)
         a_validator_of_a_subchain_may_only_serve_that_chain,
         neither_actions_nor_sponsors_lead_around_the_policy,
         only_the_governors_return_funds_and_only_those_of_the_excluded,
+        one_decision_covers_all_forms_of_an_account,
         a_decision_ends_when_it_is_cancelled_or_old,
         a_return_respects_the_issuers_freeze,
         stake_is_returned_only_after_it_has_unbonded};
