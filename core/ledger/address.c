@@ -184,10 +184,14 @@ uint32_t vt_payment_check(const struct vt_rules *rules,
 {
     const struct vt_identity to = as_recipient(rules, store, payment.to);
 
-    if (rules->version < VT_RULES_ADDRESSES || to.kind != VT_ADDRESS_CONTRACT ||
+    if (rules->version < VT_RULES_ADDRESSES ||
+        (to.kind != VT_ADDRESS_CONTRACT && to.kind != VT_ADDRESS_BURN) ||
         vt_address_identify(rules, store, payment.from).kind ==
             VT_ADDRESS_CONTRACT) {
         return check_kind(to.kind);
+    }
+    if (to.kind == VT_ADDRESS_BURN) {
+        return VT_TX_DEAD_RECIPIENT;
     }
     payment.to = &to.account;
     for (size_t i = 0; i < vt_ledger_module_count; i++) {

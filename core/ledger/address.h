@@ -81,8 +81,9 @@ typedef int vt_declines_hook(struct vt_ledger_store *store,
  * VT_RULES_ENDINGS every address does. */
 uint32_t vt_exec_check_recipient(struct vt_exec *x,
                                  const struct vt_address *to);
-/* The same, or VT_TX_PAYMENT_DECLINED from VT_RULES_ADDRESSES on. No contract
- * declines the payment of another contract, which may be a refund. */
+/* The same, or VT_TX_PAYMENT_DECLINED. From VT_RULES_ADDRESSES on, only a
+ * contract may pay the burn address, which is also what an empty field names.
+ * No contract declines the payment of another, which may be a refund. */
 uint32_t vt_payment_check(const struct vt_rules *rules,
                           struct vt_ledger_store *store,
                           struct vt_plain_payment payment);

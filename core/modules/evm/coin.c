@@ -133,6 +133,16 @@ static uint32_t move_rest(struct vt_exec *x, struct vt_evm_place *from,
                      : VT_TX_DONE;
 }
 
+/* Code may burn, as on Ethereum, but a transaction's own value may not. */
+static uint32_t check_payee(struct vt_exec *x, const struct vt_address *from,
+                            const struct vt_address *to, enum vt_reason reason)
+{
+    return reason == VT_REASON_TRANSFER &&
+                   vt_address_eq(to, &vt_address_black_hole)
+               ? vt_exec_check_payment(x, from, to, &vt_asset_gas)
+               : vt_exec_check_recipient(x, to);
+}
+
 uint32_t vt_evm_pay(struct vt_exec *x, const uint8_t from[20],
                     const uint8_t to[20], struct vt_wei amount,
                     struct vt_posting_cause cause)
@@ -151,7 +161,7 @@ uint32_t vt_evm_pay(struct vt_exec *x, const uint8_t from[20],
     /* The CREATE2 factory passes what it gets on to the new contract. */
     code = vt_evm_predeployed(to).len > 0 && !vt_evm_is_history(to)
                ? VT_TX_DONE
-               : vt_exec_check_recipient(x, &payee.owner);
+               : check_payee(x, &payer.owner, &payee.owner, cause.reason);
     if (code != VT_TX_DONE || vt_address_eq(&payer.alias, &payee.alias)) {
         return code;
     }

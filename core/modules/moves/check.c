@@ -256,9 +256,8 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
     if (vt_move_is_send(p) && x->block.time_ms > (int64_t)p->until_ms) {
         return VT_TX_MOVE_LATE;
     }
-    /* Only the other chain knows its contracts and schemes. */
     if (vt_move_is_send(p) && x->rules->version >= VT_RULES_ENDINGS &&
-        vt_address_is_void(&p->to)) {
+        vt_move_has_no_recipient(x, &p->to)) {
         return VT_TX_DEAD_RECIPIENT;
     }
     if (vt_move_is_send(p) && vt_move_route_check_send(x, p) != VT_TX_DONE) {

@@ -20,6 +20,16 @@ static inline int vt_moved_is_too_new(const struct vt_exec *x,
     return moved->onward.len > 0 && x->rules->version < VT_RULES_ONWARD_MOVES;
 }
 
+/* Whether no chain would pay a transfer to this address. Only the other chain
+ * knows its contracts and schemes. */
+static inline bool vt_move_has_no_recipient(const struct vt_exec *x,
+                                            const struct vt_address *to)
+{
+    return vt_address_is_void(to) ||
+           (x->rules->version >= VT_RULES_ADDRESSES &&
+            vt_address_eq(to, &vt_address_black_hole));
+}
+
 /* Makes a checked send. `onward` is empty, or the bytes of that record. */
 uint32_t vt_move_send(struct vt_exec *x, const struct vt_tx *tx,
                       const struct vt_tx_move *p, struct vt_view onward);

@@ -40,8 +40,8 @@ uint32_t vt_move_onward_admit(struct vt_exec *x, const struct vt_tx *tx,
         vt_hash_eq(&p->chain, &x->block.chain_id)) {
         return VT_TX_MOVE_ROUTE;
     }
-    code = vt_address_is_void(&p->to) ? VT_TX_DEAD_RECIPIENT
-                                      : vt_move_admit(x, tx, &send);
+    code = vt_move_has_no_recipient(x, &p->to) ? VT_TX_DEAD_RECIPIENT
+                                               : vt_move_admit(x, tx, &send);
     /* The controls of this chain also bind the final recipient. */
     send.to = p->to;
     return code != VT_TX_DONE ? code

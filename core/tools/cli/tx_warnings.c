@@ -142,8 +142,8 @@ enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,
 const char *vt_cli_recipient_text(enum vt_cli_recipient verdict)
 {
     static const char *const texts[] = {
-        [VT_RECIPIENT_BURNS] =
-            "the recipient is the burn address, so what it gets is destroyed",
+        [VT_RECIPIENT_BURNS] = "the recipient is the burn address, so nobody "
+                               "could spend what it gets",
         [VT_RECIPIENT_UNLISTED] =
             "the recipient cannot spend until the governors add its signature "
             "scheme to the chain",

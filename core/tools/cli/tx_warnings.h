@@ -12,11 +12,11 @@
 
 enum vt_cli_recipient {
     VT_RECIPIENT_GOOD,
-    VT_RECIPIENT_BURNS,
     VT_RECIPIENT_CONTRACT, /* It is not told of a plain payment. */
     /* The ledger refuses payments to the rest. */
     VT_RECIPIENT_DECLINES, /* a contract, for this payer and asset */
     VT_RECIPIENT_UNLISTED, /* The chain has not added its scheme. */
+    VT_RECIPIENT_BURNS,
     VT_RECIPIENT_RETIRED,
     VT_RECIPIENT_KEYLESS
 };

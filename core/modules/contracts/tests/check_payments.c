@@ -187,6 +187,28 @@ START_TEST(only_a_listed_scheme_is_paid)
 }
 END_TEST
 
+START_TEST(only_a_contract_pays_the_burn_address)
+{
+    const struct vt_address *burn = &vt_address_black_hole;
+    char script[160];
+    char text[91];
+    uint64_t before;
+
+    begin(_i);
+    ck_assert_uint_eq(pay(OWNER, *burn, vt_asset_gas, 1),
+                      SINCE_4(VT_TX_DEAD_RECIPIENT));
+    ck_assert_uint_eq(issue(register_gold(), *burn),
+                      SINCE_4(VT_TX_DEAD_RECIPIENT));
+    DONE(pay(OWNER, h.contracts[0], vt_asset_token, 9));
+    before = total(burn, vt_asset_token);
+    ck_assert_int_eq(vt_address_format("vt", burn, text), VT_OK);
+    (void)snprintf(script, sizeof script, "transfer ['%s','9','BVC']", text);
+    DONE(run(script));
+    ck_assert_uint_eq(total(burn, vt_asset_token), before + 9);
+    harness_end();
+}
+END_TEST
+
 START_TEST(a_role_needs_a_key_of_this_chain)
 {
     struct vt_tx_asset_assign officer = {.controls = VT_CONTROL_FREEZE};
@@ -291,6 +313,7 @@ int main(void)
         loops, no_contract_is_given_the_ethereum_form_of_an_account_in_use, 3,
         5);
     tcase_add_loop_test(loops, only_a_listed_scheme_is_paid, 3, 5);
+    tcase_add_loop_test(loops, only_a_contract_pays_the_burn_address, 3, 5);
     tcase_add_loop_test(loops, a_role_needs_a_key_of_this_chain, 3, 5);
     tcase_add_loop_test(loops, no_governor_is_added_who_cannot_sign, 3, 5);
     suite_add_tcase(suite, loops);

@@ -204,6 +204,21 @@ START_TEST(the_ledgers_own_addresses_are_not_paid)
 }
 END_TEST
 
+START_TEST(only_code_sends_a_value_to_the_zero_address)
+{
+    const uint8_t *zero = vt_evm_shown(&vt_address_black_hole);
+    uint8_t burner[VT_ETH_ADDRESS_LEN];
+    const uint64_t before = wei_of(zero);
+
+    ck_assert_uint_eq(submit(BOB, draft(zero, UNIT, NOTHING)),
+                      VT_TX_RUN_REVERTED);
+    DONE(submit(BOB, draft(zero, 0, NOTHING)));
+    deploy("5f5f5f5f345f5af100", burner); /* calls it with the call's value */
+    DONE(submit(BOB, draft(burner, UNIT, NOTHING)));
+    ck_assert_uint_eq(wei_of(zero), before + UNIT);
+}
+END_TEST
+
 START_TEST(the_factory_passes_a_value_on_but_takes_no_plain_payment)
 {
     const uint8_t *factory = (const uint8_t *)"\x4e\x59\xb4\x48\x47\xb3\x79\x57"
@@ -283,6 +298,7 @@ int main(void)
         a_contract_has_no_other_form,
         no_contract_learns_the_wrong_form_of_an_account_in_use,
         the_ledgers_own_addresses_are_not_paid,
+        only_code_sends_a_value_to_the_zero_address,
         the_factory_passes_a_value_on_but_takes_no_plain_payment,
         a_solidity_contract_is_a_contract_in_every_role,
         the_governors_return_what_version_3_paid_to_a_token_contract};

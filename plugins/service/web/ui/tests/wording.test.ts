@@ -148,18 +148,18 @@ test('wording: a recipient that cannot give the money back is named', async (ses
   const dave = network.address('dave');
   const dialog = page.getByRole('dialog');
   await go(page, 'Send');
+  // The form refuses the burn address.
+  await reviewPayment(page, formatAddress(new Uint8Array(21)), '9');
+  await page.getByRole('alert').waitFor();
+  assert.equal(await dialog.count(), 0);
   for (const [to, warning] of [
     [desk, 'is a contract. A plain payment'],
-    [formatAddress(new Uint8Array(21)), 'is the burn address'],
     [formatAddress(parseAddress(dave), 'vs'), 'is meant for a subchain'],
     [dave, undefined],
   ]) {
     await reviewPayment(page, to!, '9');
     await dialog.getByText('They receive').waitFor();
     assert.equal(await dialog.getByText(warning ?? 'You may not get').count(), warning ? 1 : 0);
-    if (warning === 'is the burn address') {
-      assert.match(flat(await dialog.innerText()), /They receive Nothing Burned 9 BVC/);
-    }
     if (to === desk) await look(page, 'contract-recipient');
     await press(dialog, 'Cancel');
   }

@@ -106,7 +106,8 @@ export async function isDeadAddress(chain: Chain, address: string): Promise<bool
   if (scheme > SCHEME_MULTISIG) {
     return (await loadSchemes(chain)).every((name) => ['schnorr', 'ed25519'].includes(name));
   }
-  if (scheme > 0 || !bytes.some(Boolean)) return false;
+  if (scheme > 0) return false;
+  if (!bytes.some(Boolean)) return true; // the burn address
   try {
     return (await client(chain.name).call('contract.get', { address })).status === 'retired';
   } catch (error) {

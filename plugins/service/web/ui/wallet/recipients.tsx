@@ -14,7 +14,7 @@ const SCHEMES: Record<number, string> =
   { 1: 'schnorr', 2: 'ed25519', 4: 'p256', 5: 'sm2', 6: 'mldsa', 7: 'passkey', 8: 'secp256k1' };
 
 export interface Doubt {
-  kind: 'burns' | 'dead' | 'contract' | 'application' | 'unlisted' | 'otherChain';
+  kind: 'dead' | 'contract' | 'application' | 'unlisted' | 'otherChain';
   address: string;
   chain: string;
   application?: string;
@@ -39,7 +39,6 @@ function recipientsOf(action: AnyAction): { to: string; chainId?: string }[] {
 async function doubtOf(chain: Chain, address: string): Promise<Doubt | undefined> {
   const bytes = parseAddress(address);
   const about = { address, chain: chain.name };
-  if (!bytes.some(Boolean)) return { ...about, kind: 'burns' };
   if (await isDeadAddress(chain, address)) return { ...about, kind: 'dead' };
   // Only contracts and the chain's own modules have addresses without a signature scheme.
   if (bytes[0] === 0) {
@@ -73,7 +72,7 @@ export function doubtOfTyped(chain: Chain, typed: string): Doubt | undefined {
 }
 
 export function RecipientWarning({ kind, address, chain, application }: Doubt) {
-  const tone = kind === 'burns' || kind === 'dead' ? 'danger' : 'warning';
+  const tone = kind === 'dead' ? 'danger' : 'warning';
   return (
     <Notice tone={tone} title={t('mayBeLost')}>
       {fill(t(kind), {

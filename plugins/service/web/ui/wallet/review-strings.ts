@@ -26,10 +26,6 @@ export const t = catalogue({
   ],
 
   mayBeLost: ['You may not get this money back', '这笔款项可能无法取回'],
-  burns: [
-    'The recipient {recipient} is the burn address. Whatever it gets is destroyed.',
-    '收款方 {recipient} 是销毁地址，转入的资产将被永久销毁。',
-  ],
   dead: [
     'Nobody can spend from {recipient} on {chain}. It has no key and no running contract, as with '
       + 'the address of a market, an escrow or an outside asset’s issuer.',
