@@ -1,14 +1,56 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * award.c - the governors name a recipient for what a contract has paid to an
- * address that cannot spend.
+ * address that cannot spend, or to an immutable contract that declines it.
  *
  * Only the contract's code knows whose funds they were. Neither its owner nor
  * its caller may decide, because some contracts destroy funds in this way.
  */
 #include "modules/contracts/internal.h"
 
+#include "modules/contracts/run.h"
 #include "modules/governance/governance.h"
+
+/* An owner can get the funds out, and code from older rules had no way to say
+ * that it accepts them. A contract that took part in the call expects them. */
+static bool is_stranded(const struct vt_run *run, const struct vt_posting *p)
+{
+    const struct vt_plain_payment payment = {&p->from.address, &p->to.address,
+                                             &p->asset};
+    struct vt_ledger_store *store = run->x->store;
+    struct vt_deployment d;
+
+    return vt_address_find(vt_address_list(vt_buf_view(&run->called)),
+                           (uint32_t)(run->called.len / VT_ADDRESS_LEN),
+                           payment.to) == UINT32_MAX &&
+           vt_deployment_load(store, payment.to, &d) && d.has_v4_code &&
+           vt_contract_is_immutable(store, payment.to) &&
+           vt_contracts_declines(store, &payment);
+}
+
+/* No recipient may make a contract's payment fail, so it is judged afterwards.
+ * The postings show every way of paying, in either VM. */
+void vt_run_note_declined(const struct vt_run *run)
+{
+    const struct vt_buf *postings = &run->x->store->postings;
+    struct vt_posting p;
+    struct vt_view list;
+
+    if (run->x->rules->version < VT_RULES_ADDRESSES ||
+        postings->len <= run->posted) {
+        return;
+    }
+    list =
+        vt_view_of(postings->data + run->posted, postings->len - run->posted);
+    while (vt_posting_take(&list, &p)) {
+        if ((p.cause.reason == VT_REASON_CONTRACT ||
+             p.cause.reason == VT_REASON_PAYMENT) &&
+            p.from.kind == VT_PARTY_ADDRESS && p.to.kind == VT_PARTY_ADDRESS &&
+            p.to.address.b[0] == 0 && is_stranded(run, &p)) {
+            vt_undelivered_add_declined(run->x, &p);
+        }
+    }
+}
 
 static struct vt_undelivered part_of(const struct vt_tx_contract_award *p)
 {

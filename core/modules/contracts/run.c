@@ -40,6 +40,8 @@ vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run)
     *run = (struct vt_run){.x = x,
                            .block = block,
                            .files = VT_BUF_INIT(MEMORY_MAX),
+                           .called = VT_BUF_INIT(MEMORY_MAX),
+                           .posted = x->store->postings.len,
                            .changes = VT_BUF_INIT(MEMORY_MAX),
                            .events = VT_BUF_INIT(VT_RUN_RESULT_MAX)};
     if (block == NULL) {
@@ -51,6 +53,8 @@ vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run)
 
 void vt_run_end(struct vt_run *run)
 {
+    vt_run_note_declined(run);
+    vt_buf_fini(&run->called);
     vt_buf_fini(&run->events);
     vt_buf_fini(&run->changes);
     vt_buf_fini(&run->files);
@@ -126,7 +130,8 @@ struct vt_run_mark vt_run_here(const struct vt_run *run)
                                      vt_loops_time(run->loops),
                                      run->event_count,
                                      run->refund,
-                                     run->burned};
+                                     run->burned,
+                                     run->called.len};
 
     return mark;
 }
@@ -140,6 +145,7 @@ void vt_run_go_back(struct vt_run *run, const struct vt_run_mark *mark)
     run->event_count = mark->event_count;
     run->refund = mark->refund;
     run->burned = mark->burned;
+    run->called.len = mark->called;
 }
 
 /* A payment burns as any other transfer does. */
@@ -439,6 +445,10 @@ void vt_run_send(struct vt_run *run, const struct vt_xctx *from,
         return;
     }
     run->floor = mark.undos;
+    if (!frame.is_read_only) {
+        vt_store_fail(run->x->store,
+                      vt_buf_put(&run->called, &m->to, sizeof m->to));
+    }
     code = vt_run_pay(run, &m->caller, &m->to, &m->asset, &m->amount);
     if (code == VT_TX_DONE) {
         enter(&frame, m, output);

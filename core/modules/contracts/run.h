@@ -70,8 +70,10 @@ struct vt_run {
     int64_t used; /* gas, before the refund */
     struct vt_amount burned;
     size_t written;
-    uint64_t evm_gas;    /* in Ethereum's units, also of calls that failed */
-    struct vt_buf files; /* the ids of the code used, only if it is traced */
+    uint64_t evm_gas;     /* in Ethereum's units, also of calls that failed */
+    struct vt_buf files;  /* the ids of the code used, only if it is traced */
+    struct vt_buf called; /* the addresses of the calls that may write */
+    size_t posted;        /* the length of the block's postings before it */
     struct vt_obstacle obstacle; /* the last one */
     struct vt_loops *loops;      /* see loops.h; NULL before the first */
     int has_bad_code, is_query;
@@ -111,6 +113,7 @@ struct vt_run_mark {
     uint32_t event_count;
     int64_t refund;
     struct vt_amount burned;
+    size_t called;
 };
 struct vt_run_mark vt_run_here(const struct vt_run *run);
 void vt_run_go_back(struct vt_run *run, const struct vt_run_mark *mark);
@@ -120,6 +123,8 @@ int vt_run_can_call(struct vt_exec *x, const struct vt_address *address);
 /* Returns VT_OK or VT_E_NOMEM. vt_run_end follows in both cases. */
 vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run);
 void vt_run_end(struct vt_run *run);
+/* For vt_run_end: records the plain payments that would be stranded. */
+void vt_run_note_declined(const struct vt_run *run);
 
 /* These record a fault of the node in the store. The first makes the outermost
  * call, with an empty `output`; the second makes any. */

@@ -81,9 +81,7 @@ START_TEST(a_contract_declines_the_plain_payment_of_a_stranger)
     DONE(invoke(STRANGER, VT_INVOKE_CALL, 0, NULL, "['pay',0]"));
     DONE(pay(OWNER, h.contracts[0], vt_asset_token, 5));
     DONE(issue(gold, h.contracts[0]));
-    DONE(submit(OWNER, VT_TX_CONTRACT,
-                &(struct vt_tx_contract){.act = VT_CONTRACT_SEAL,
-                                         .contract = h.contracts[0]}));
+    DONE(make_immutable(0));
     ck_assert_uint_eq(pay(OWNER, h.contracts[0], vt_asset_token, 5), declined);
     ck_assert_uint_eq(issue(gold, h.contracts[0]), declined);
     harness_end();
@@ -138,6 +136,54 @@ START_TEST(no_contract_declines_a_refund_from_another)
     DONE(pay(OWNER, h.contracts[0], vt_asset_token, 9));
     DONE(run("transfer [$B,'9','BVC']"));
     ck_assert_uint_eq(total(&h.contracts[1], vt_asset_token), 9);
+    harness_end();
+}
+END_TEST
+
+/* A has 9 tokens, and B is immutable with code of this rule version. */
+static void begin_with_immutable_recipient(int version)
+{
+    begin(version);
+    deploy(1);
+    h.box.rules->version = VT_RULES_ADDRESSES;
+    DONE(make_immutable(1));
+    DONE(pay(OWNER, h.contracts[0], vt_asset_token, 9));
+}
+
+static uint32_t award(uint32_t governor, uint64_t amount)
+{
+    return submit(governor, VT_TX_CONTRACT_AWARD,
+                  &(struct vt_tx_contract_award){.contract = h.contracts[0],
+                                                 .paid_to = h.contracts[1],
+                                                 .asset = vt_asset_token,
+                                                 .amount = {amount, 0},
+                                                 .to = h.box.people[HOLDER]});
+}
+
+START_TEST(the_governors_return_what_a_new_immutable_contract_declines)
+{
+    const uint32_t code = _i >= 4 ? VT_TX_DONE : VT_TX_NOT_UNDELIVERED;
+
+    begin_with_immutable_recipient(_i);
+    DONE(run("transfer [$B,'4','BVC']\ntransfer [$B,'5','BVC']"));
+    ck_assert_uint_eq(total(&h.contracts[1], vt_asset_token), 9);
+    ck_assert_uint_eq(award(0, 10), VT_TX_NOT_UNDELIVERED);
+    ck_assert_uint_eq(award(0, 9), code);
+    ck_assert_uint_eq(award(1, 9), code);
+    ck_assert_uint_eq(total(&h.box.people[HOLDER], vt_asset_token),
+                      _i >= 4 ? 9 : 0);
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_contract_keeps_what_it_is_paid_in_its_own_call)
+{
+    begin_with_immutable_recipient(VT_RULES_ADDRESSES);
+    h.scripts[1] = "call [$A,['run',2]]";
+    h.scripts[2] = "transfer [$B,'9','BVC']";
+    DONE(invoke(STRANGER, VT_INVOKE_CALL, 1, NULL, "['run',1]"));
+    ck_assert_uint_eq(total(&h.contracts[1], vt_asset_token), 9);
+    ck_assert_uint_eq(award(0, 1), VT_TX_NOT_UNDELIVERED);
     harness_end();
 }
 END_TEST
@@ -302,6 +348,7 @@ int main(void)
         a_payable_method_declares_that_it_accepts_them,
         anybody_can_refill_a_contract_that_runs_timers,
         no_contract_declines_a_refund_from_another,
+        a_contract_keeps_what_it_is_paid_in_its_own_call,
         an_account_spends_what_its_ethereum_address_was_paid};
     Suite *suite = suite_create("payments");
     TCase *loops = tcase_create("versions");
@@ -311,6 +358,9 @@ int main(void)
         loops, a_contract_declines_the_plain_payment_of_a_stranger, 3, 5);
     tcase_add_loop_test(
         loops, no_contract_is_given_the_ethereum_form_of_an_account_in_use, 3,
+        5);
+    tcase_add_loop_test(
+        loops, the_governors_return_what_a_new_immutable_contract_declines, 3,
         5);
     tcase_add_loop_test(loops, only_a_listed_scheme_is_paid, 3, 5);
     tcase_add_loop_test(loops, only_a_contract_pays_the_burn_address, 3, 5);
