@@ -145,6 +145,12 @@ typedef uint32_t vt_defer_archive_hook(struct vt_exec *x,
                                        const struct vt_hash *chain,
                                        int *is_deferred);
 
+/* Whether a subchain has this node among its validators, and would have no
+ * quorum without it and those that are absent already. */
+typedef bool vt_node_test(struct vt_exec *x, struct vt_view node);
+typedef bool vt_needs_node_hook(struct vt_exec *x, struct vt_view node,
+                                vt_node_test *is_absent);
+
 /* Ends holds of an account in an asset with controls, and refunds them. With
  * `needed`, it stops once the balance has that amount. With NULL, the account
  * may no longer send or receive the asset, and all that would do so must end.
@@ -229,6 +235,7 @@ struct vt_ledger_module {
     vt_guard_call_hook *guard_call;
     vt_label_asset_hook *label_asset;
     vt_defer_archive_hook *defer_archive;
+    vt_needs_node_hook *needs_node;
     vt_release_hook *release;
     vt_merge_hook *merge;
     vt_holds_hook *holds; /* hold.h describes these two */

@@ -9,6 +9,7 @@
 #include "modules/certificates/certificates.h"
 #include "modules/certificates/quorum.h"
 #include "modules/governance/governance.h"
+#include "modules/subchains/subchains.h"
 #include "plugin/fault_model.h"
 #include "support/ledger_box.h"
 
@@ -170,17 +171,23 @@ static uint32_t set_node(const char *name, uint8_t id, uint8_t state)
 #define REVOKES(name, id, code)                                                \
     ck_assert_uint_eq(set_node(name, id, VT_CERTIFICATE_REVOKED), code)
 
-START_TEST(no_revocation_takes_the_quorum_away)
+static void begin_with_validators(uint32_t version)
 {
     static const char *const names[] = {"a", "b", "c", "d"};
     static const uint64_t weights[] = {1, 1, 1, 1};
+
+    vt_box_begin(&box, "registrars", 2);
+    box.rules->version = version;
+    box.now = (struct vt_electorate){
+        .members = box.people, .weights = weights, .names = names, .count = 4};
+}
+
+START_TEST(no_revocation_takes_the_quorum_away)
+{
     const struct vt_tx_participant binding = {
         {{1, 9}}, {{5}}, vt_view_str("staff")};
 
-    vt_box_begin(&box, "registrars", 2);
-    box.rules->version = VT_RULES_KEPT_QUORUM;
-    box.now = (struct vt_electorate){
-        .members = box.people, .weights = weights, .names = names, .count = 4};
+    begin_with_validators(VT_RULES_KEPT_QUORUM);
     REVOKES("a", 1, VT_TX_DONE);
     REVOKES("b", 2, VT_TX_QUORUM_NEEDS_NODE);
     REVOKES("a", 3, VT_TX_DONE);
@@ -203,6 +210,61 @@ START_TEST(no_revocation_takes_the_quorum_away)
     REVOKES("c", 7, VT_TX_QUORUM_NEEDS_NODE);
     box.rules->version = VT_RULES_KEPT_QUORUM - 1;
     REVOKES("c", 7, VT_TX_DONE);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_revocation_of_version_3_counts_until_a_renewal_is_recorded)
+{
+    begin_with_validators(3);
+    REVOKES("a", 1, VT_TX_DONE);
+    ck_assert_uint_eq(set_node("a", 2, VT_CERTIFICATE_GOOD), VT_TX_DONE);
+    ck_assert_uint_eq(set_node("a", 2, VT_CERTIFICATE_GOOD), VT_TX_CERT_KNOWN);
+    box.rules->version = VT_RULES_KEPT_QUORUM;
+    REVOKES("b", 3, VT_TX_QUORUM_NEEDS_NODE);
+    REVOKES("guest", 4, VT_TX_DONE);
+    REVOKES("b", 3, VT_TX_QUORUM_NEEDS_NODE);
+    ck_assert_uint_eq(set_node("a", 2, VT_CERTIFICATE_GOOD), VT_TX_DONE);
+    ck_assert_uint_eq(set_node("a", 2, VT_CERTIFICATE_GOOD), VT_TX_CERT_KNOWN);
+    REVOKES("b", 3, VT_TX_DONE);
+    vt_box_end(&box);
+}
+END_TEST
+
+static void register_subchain_of(const char *validator)
+{
+    static const uint8_t key[32];
+    const struct vt_switch_member member = {
+        vt_view_str(validator), {key, sizeof key}, 1};
+    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+
+    (void)vt_switch_member_encode(&member, &list);
+    (void)vt_tx_switch_encode(
+        &(struct vt_tx_switch){.member_count = 1,
+                               .members = vt_buf_view(&list)},
+        &members);
+    ck_assert_uint_eq(
+        vt_box_send(&box, 3, VT_TX_SUBCHAIN,
+                    &(struct vt_tx_subchain){.act = VT_SUBCHAIN_REGISTER,
+                                             .name = vt_view_str("gold"),
+                                             .chain = {{1}},
+                                             .members = vt_buf_view(&members)},
+                    NULL),
+        VT_TX_DONE);
+    vt_buf_fini(&list);
+    vt_buf_fini(&members);
+}
+
+START_TEST(only_a_stolen_key_takes_the_quorum_of_a_subchain_away)
+{
+    begin_with_validators(VT_RULES_KEPT_QUORUM);
+    register_subchain_of("node1");
+    REVOKES("node1", 1, VT_TX_QUORUM_NEEDS_NODE);
+    REVOKES("a", 2, VT_TX_DONE);
+    vt_box_open(&box);
+    ck_assert_uint_eq(say(0, 1, VT_CERTIFICATE_REVOKED, 1), VT_TX_DONE);
+    vt_box_close(&box);
     vt_box_end(&box);
 }
 END_TEST
@@ -274,6 +336,8 @@ int main(void)
         a_chain_without_registrars_takes_nothing,
         malformed_payloads_are_refused,
         no_revocation_takes_the_quorum_away,
+        a_revocation_of_version_3_counts_until_a_renewal_is_recorded,
+        only_a_stolen_key_takes_the_quorum_of_a_subchain_away,
         governors_change_the_registrars};
     Suite *suite = suite_create("ledger certificate");
 

@@ -95,7 +95,8 @@ static uint32_t set_state(struct vt_exec *x, const struct vt_tx *tx,
     } else if (c.state == VT_CERTIFICATE_REVOKED) {
         return VT_TX_CERT_REVOKED;
     } else if (p->state == VT_CERTIFICATE_GOOD) {
-        return VT_TX_CERT_KNOWN;
+        return vt_node_certificate_is_missed(x, p) ? VT_TX_DONE
+                                                   : VT_TX_CERT_KNOWN;
     }
     c.state = (uint8_t)p->state;
     c.reason = p->reason;

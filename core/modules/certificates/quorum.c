@@ -10,6 +10,8 @@
 #include "modules/certificates/certificates.h"
 #include "modules/governance/governance.h"
 
+#define KEY_COMPROMISE 1u /* a reason of RFC 5280 */
+
 /* Nodes follow only the revocations of the main chain. */
 static int applies(const struct vt_exec *x)
 {
@@ -37,7 +39,7 @@ static int has_another_certificate(struct vt_exec *x,
            vt_certificate_is_valid(x->store, &id, x->block.time_ms);
 }
 
-static int is_shut_out(struct vt_exec *x, struct vt_view name)
+static bool is_shut_out(struct vt_exec *x, struct vt_view name)
 {
     struct vt_certificate certificate;
     struct vt_hash id;
@@ -47,31 +49,89 @@ static int is_shut_out(struct vt_exec *x, struct vt_view name)
            certificate.state == VT_CERTIFICATE_REVOKED;
 }
 
-uint32_t vt_node_certificate_check(struct vt_exec *x,
-                                   const struct vt_tx_certificate *p)
+/* Rule version 3 kept no certificates by name. A node that it has revoked
+ * counts as shut out even if it was renewed then, until that is recorded again.
+ */
+static void note_old_revocations(struct vt_exec *x)
+{
+    uint64_t count;
+    uint64_t noted;
+
+    vt_revocation_count_load(x->store, &count);
+    vt_revocations_noted_load(x->store, &noted);
+    for (; noted < count; noted++) {
+        struct vt_certificate c;
+        struct vt_hash known;
+        struct vt_hash id;
+
+        if (vt_revocation_load(x->store, noted, &id) &&
+            vt_certificate_load(x->store, &id, &c) &&
+            !vt_node_certificate_load(x->store, vt_view_str(c.name), &known)) {
+            vt_node_certificate_save(x->store, vt_view_str(c.name), &id);
+        }
+    }
+    vt_revocations_noted_save(x->store, count);
+}
+
+static bool stops_main_chain(struct vt_exec *x, struct vt_view revoked)
 {
     const struct vt_electorate *now = &x->block.now;
-    struct vt_certificate recorded;
     struct vt_tally left = {0};
-    struct vt_view revoked;
-    int is_validator = 0;
+    bool is_validator = false;
 
-    if (!applies(x) || p->state != VT_CERTIFICATE_REVOKED ||
-        has_another_certificate(x, p)) {
-        return VT_TX_DONE;
-    }
-    revoked = name_of(x, p, &recorded);
     for (uint32_t i = 0; i < now->count; i++) {
         const struct vt_view name = vt_view_str(now->names[i]);
-        const int is_revoked = vt_view_eq(name, revoked);
+        const bool is_revoked = vt_view_eq(name, revoked);
 
         is_validator |= is_revoked;
         vt_tally_add(&left, now->weights[i],
                      !is_revoked && !is_shut_out(x, name));
     }
-    return !is_validator || vt_tally_is_quorum(&left, now->quorum)
-               ? VT_TX_DONE
-               : VT_TX_QUORUM_NEEDS_NODE;
+    return is_validator && !vt_tally_is_quorum(&left, now->quorum);
+}
+
+static bool stops_subchain(struct vt_exec *x, struct vt_view revoked)
+{
+    for (size_t i = 0; i < vt_ledger_module_count; i++) {
+        if (vt_ledger_modules[i].needs_node != NULL &&
+            vt_ledger_modules[i].needs_node(x, revoked, is_shut_out)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+uint32_t vt_node_certificate_check(struct vt_exec *x,
+                                   const struct vt_tx_certificate *p)
+{
+    struct vt_certificate recorded;
+    struct vt_view name;
+
+    if (!applies(x) || p->state != VT_CERTIFICATE_REVOKED ||
+        has_another_certificate(x, p)) {
+        return VT_TX_DONE;
+    }
+    note_old_revocations(x);
+    name = name_of(x, p, &recorded);
+    /* Anybody can name a node in a subchain, which must not keep a stolen key
+     * in the network. The main chain can still record its new certificate. */
+    return stops_main_chain(x, name) ||
+                   (p->reason != KEY_COMPROMISE && stops_subchain(x, name))
+               ? VT_TX_QUORUM_NEEDS_NODE
+               : VT_TX_DONE;
+}
+
+bool vt_node_certificate_is_missed(struct vt_exec *x,
+                                   const struct vt_tx_certificate *p)
+{
+    struct vt_certificate recorded;
+    struct vt_hash id;
+
+    return applies(x) &&
+           vt_certificate_is_valid(x->store, &p->id, x->block.time_ms) &&
+           !(vt_node_certificate_load(x->store, name_of(x, p, &recorded),
+                                      &id) &&
+             vt_certificate_is_valid(x->store, &id, x->block.time_ms));
 }
 
 void vt_node_certificate_note(struct vt_exec *x,

@@ -97,6 +97,7 @@ state:
     key: {name: text}
     fields:
       id: {type: hash, help: The id of the certificate.}
+  revocations_noted: {help: The number of revocations that `node_certificate` reflects., since: 4, tag: 239, domain: VTC/revocationsnoted/1, default_zero: true, like: counter}
   registrar_set: {help: The registrars; without this entry the genesis file names them., tag: 27, domain: VTC/registrars/1, like: tx_registrars}
   registrars_next: {help: A motion to change the registrars., tag: 28, domain: VTC/registrarsnext/1, like: motion}
   participant: {help: The certificate and the roles of an account., since: 2, tag: 53, domain: VTC/participant/1, key: {account: address}, like: tx_participant}
@@ -194,6 +195,6 @@ errors:
   other_registrar: {code: 51, text: "another registrar recorded this certificate, or the one to which the account is bound"}
   cert_known: {code: 52, text: certificate is recorded already}
   cert_revoked: {code: 53, text: certificate is revoked already}
-  quorum_needs_node: {code: 431, text: "without this validator the chain would lose its quorum; first give the node a new certificate and record it with `vtchain tx certify`, or remove the validator"}
+  quorum_needs_node: {code: 431, text: "without this validator the chain or a subchain would lose its quorum; first record the validators' current certificates with `vtchain tx certify`, or remove the validator"}
   cert_invalid: {code: 107, text: "the certificate is not recorded, has expired or is revoked"}
   not_certified: {code: 309, text: "the account is bound to no certificate; see `vtchain permissions show ACCOUNT`"}

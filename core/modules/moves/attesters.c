@@ -74,6 +74,44 @@ int vt_is_attester(struct vt_exec *x, const struct vt_hash *chain,
     return 0;
 }
 
+static bool needs_node(struct vt_exec *x, const struct vt_subchain *s,
+                       struct vt_view node, vt_node_test *is_absent)
+{
+    struct vt_switch_member member;
+    struct vt_attesters known;
+    struct vt_tally left = {0};
+    bool is_validator = false;
+
+    vt_attesters_of(x->store, x->rules->version, s, &known);
+    while (vt_switch_member_take(&known.members, &member)) {
+        const bool is_node = vt_view_eq(member.name, node);
+
+        is_validator |= is_node;
+        vt_tally_add(&left, member.weight,
+                     !is_node && !is_absent(x, member.name));
+    }
+    return is_validator && !vt_tally_is_quorum(&left, known.quorum);
+}
+
+bool vt_moves_needs_node(struct vt_exec *x, struct vt_view node,
+                         vt_node_test *is_absent)
+{
+    uint64_t count;
+
+    vt_subchain_count_load(x->store, &count);
+    for (uint64_t i = 0; i < count; i++) {
+        struct vt_subchain s;
+        struct vt_view name;
+
+        if (vt_subchain_name_load(x->store, i, &name) &&
+            vt_subchain_load(x->store, name, &s) && !s.is_archived &&
+            needs_node(x, &s, node, is_absent)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 int vt_attesters_have_diverged(struct vt_exec *x, const struct vt_hash *chain)
 {
     struct vt_attesters known;

@@ -14,7 +14,7 @@ help: >-
   Its validators name the parent, and the issuers of what the parent passes on, in attestations of height 1 whose
   `chain` is H("VTC/fact/1", kind, subject) and whose `state` is the value.
 uses: [bank, governance, subchains]
-hooks: [configure, screen, defer_archive, label_asset, list_holds, check_rules]
+hooks: [configure, screen, defer_archive, needs_node, label_asset, list_holds, check_rules]
 limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16, VT_SUCCESSION_WINDOW: 16, VT_SUBCHAIN_GOVERNORS_MAX: 64,
   VT_RECOVERY_POINTS_MAX: 256, VT_CONTROLLED_MOVE_MS_MAX: 604800000}
 

@@ -107,7 +107,7 @@ const chinese: Record<Code, string> = {
   other_registrar: '该证书由另一注册机构登记',
   cert_known: '证书已登记',
   cert_revoked: '证书已吊销',
-  quorum_needs_node: '缺少该验证节点将使本链失去法定人数；请先为该节点签发并登记新证书，或移除该验证节点',
+  quorum_needs_node: '缺少该验证节点将使本链或某条子链失去法定人数；请先登记各验证节点的现行证书，或移除该验证节点',
   cert_invalid: '证书未登记、已过期或已吊销',
   chain_exists: '已注册同名或同标识的链',
   no_chain: '此处未注册该链',
