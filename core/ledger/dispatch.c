@@ -402,15 +402,17 @@ uint32_t vt_exec_action(struct vt_exec *x, const struct vt_tx *action)
     return execute(x, &d);
 }
 
-void vt_exec_try_for_sender(struct vt_exec *x, const struct vt_tx *tx)
+bool vt_exec_try_for_sender(struct vt_exec *x, const struct vt_tx *tx)
 {
     const size_t before = vt_store_savepoint(x->store);
     struct vt_dispatch d;
 
     vt_dispatch_init(&d, x->rules, tx);
-    if (screen(x, &d) == VT_TX_DONE && execute(x, &d) != VT_TX_DONE) {
-        vt_store_rollback(x->store, before);
+    if (screen(x, &d) == VT_TX_DONE && execute(x, &d) == VT_TX_DONE) {
+        return true;
     }
+    vt_store_rollback(x->store, before);
+    return false;
 }
 
 void vt_exec_spend(struct vt_exec *x, struct vt_amount amount)

@@ -264,8 +264,9 @@ const struct vt_tx_type *vt_tx_type_find(uint16_t kind);
  * action does. */
 uint32_t vt_exec_action(struct vt_exec *x, const struct vt_tx *action);
 /* Runs a transaction that its sender has ordered elsewhere, without a fee. It
- * has no effect if a `screen` hook refuses it or if it fails. */
-void vt_exec_try_for_sender(struct vt_exec *x, const struct vt_tx *tx);
+ * has no effect, and returns false, if a `screen` hook refuses it or it fails.
+ */
+bool vt_exec_try_for_sender(struct vt_exec *x, const struct vt_tx *tx);
 /* For a kind with VT_KIND_SPENDS_CHARGE: takes a part of its charge out of the
  * fee. The caller credits it to somebody. */
 void vt_exec_spend(struct vt_exec *x, struct vt_amount amount);

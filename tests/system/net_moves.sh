@@ -228,7 +228,7 @@ keyless=vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409
 expect 1 by_rita "$keyless" 3 --asset BVC --chain silver --to-chain gold
 has "$err" "nothing was sent" "no key and no contract"
 same "$(owns silver "$rita" BVC)" 4 "after a dead recipient"
-expect 1 by_rita "$rita" 3 --asset BVC --chain silver --to-chain scratch
+expect 1 by_rita "$rita" 3 --asset BVC --chain silver --to-chain scratch --other-key
 has "$err" "now in your own account on main" \
     "move send $rita 3 --chain main --to-chain scratch --asset"
 # a registration whose validators are not those of the chain that runs

@@ -334,29 +334,38 @@ static void add_new_transfers(struct vt_duties *duties,
     schedule(duties, w, lesser(w->due_ns, now_ns + FIRST_TURN_MS * VT_MS));
 }
 
+static void note_sends(struct vt_duties *duties, const struct vt_hash *chain)
+{
+    struct vt_destination_watch *w = find_watch(&duties->transfers, chain);
+
+    if (w != NULL) {
+        add_new_transfers(duties, w);
+    } else if (count_sent(duties, chain) > 0) {
+        (void)watch_anew(duties, chain);
+    }
+}
+
 void vt_transfers_note_block(struct vt_duties *duties,
                              const struct vt_block *block)
 {
     struct vt_hash previous = {{0}};
-    struct vt_hash chain;
+    struct vt_hash chains[2];
 
     if (!has_duty(duties)) {
         return;
     }
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
-        struct vt_destination_watch *w;
+        const struct vt_tx *tx = &block->txs[i];
+        const size_t count =
+            vt_tx_asks_vouch(tx, chains)
+                ? 1
+                : vt_tx_passes_on(duties->ctx->tip.state, tx, chains);
 
-        if (!(vt_tx_asks_vouch(&block->txs[i], &chain) ||
-              vt_tx_passes_on(&block->txs[i], &chain)) ||
-            vt_hash_eq(&chain, &previous)) {
-            continue;
-        }
-        previous = chain;
-        w = find_watch(&duties->transfers, &chain);
-        if (w != NULL) {
-            add_new_transfers(duties, w);
-        } else if (count_sent(duties, &chain) > 0) {
-            (void)watch_anew(duties, &chain);
+        for (size_t k = 0; k < count; k++) {
+            if (!vt_hash_eq(&chains[k], &previous)) {
+                previous = chains[k];
+                note_sends(duties, &previous);
+            }
         }
     }
 }

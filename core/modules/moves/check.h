@@ -36,5 +36,9 @@ uint32_t vt_move_send(struct vt_exec *x, const struct vt_tx *tx,
 /* Makes the second transfer, if the one that has just arrived names one. */
 void vt_move_pass_on(struct vt_exec *x, const struct vt_tx_move *claim,
                      const struct vt_moved *m);
+/* Sends the amount back to its source, if the transfer that has just been
+ * refunded was such a second one. */
+void vt_move_pass_back(struct vt_exec *x, const struct vt_tx_move *refund,
+                       const struct vt_moved *m);
 
 #endif

@@ -226,6 +226,7 @@ static uint32_t refund(struct vt_exec *x, const struct vt_tx_move *p,
     struct vt_reference reference;
     const struct vt_posting_cause cause =
         vt_move_cause(x, p, p->number, m, &reference);
+    uint32_t code;
 
     vt_move_route_note_refund(x, p, m);
     if ((m->flags & VT_MOVED_KEYED) != 0) {
@@ -233,8 +234,12 @@ static uint32_t refund(struct vt_exec *x, const struct vt_tx_move *p,
     }
     m->flags |= VT_MOVED_RETURNED;
     vt_moved_save(x->store, &p->chain, p->number, m);
-    return ((m->flags & VT_MOVED_HOME) != 0 ? mint : unlock)(x, &p->chain, m,
+    code = ((m->flags & VT_MOVED_HOME) != 0 ? mint : unlock)(x, &p->chain, m,
                                                              &m->sender, cause);
+    if (code == VT_TX_DONE) {
+        vt_move_pass_back(x, p, m);
+    }
+    return code;
 }
 
 uint32_t vt_move_execute(struct vt_exec *x, const struct vt_tx *tx,

@@ -75,9 +75,10 @@ vt_status vt_officer_keys_prove(const struct vt_state *state,
 /* Returns 1, with a chain's id, if the transaction asks the validators to
  * attest the state after its block on that chain. */
 int vt_tx_asks_vouch(const struct vt_tx *tx, struct vt_hash *out);
-/* Returns 1, with a chain's id, for a claim that may send its amount on there.
- */
-int vt_tx_passes_on(const struct vt_tx *tx, struct vt_hash *out);
+/* Returns the number of chains to which a claim or a refund may have sent its
+ * amount on or back. `state` includes the transaction. */
+size_t vt_tx_passes_on(const struct vt_state *state, const struct vt_tx *tx,
+                       struct vt_hash out[static 2]);
 /* A `check` of the schema. */
 int vt_onward_is_good(struct vt_view bytes);
 /* Returns 1 if a transaction of the block asks that for the other chain. */

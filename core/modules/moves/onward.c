@@ -5,7 +5,8 @@
  * It is an ordinary transfer to the sender's own account on the parent, whose
  * entry also names the final chain and recipient. Its arrival makes the second
  * transfer in the same step, so the subchain's validators can order the parent
- * to send only what they have just paid in.
+ * to send only what they have just paid in. If the second transfer is refused
+ * or refunded, a third one takes the amount back.
  */
 #include "base/bytes.h"
 #include "modules/moves/check.h"
@@ -64,20 +65,66 @@ uint32_t vt_move_onward_execute(struct vt_exec *x, const struct vt_tx *tx,
     return code;
 }
 
-/* The second transfer passes all checks as if its sender had signed it. If it
- * fails one, the amount stays in the sender's account. */
+/* A send in the name of the sender of `m`, without a fee. Free `payload`. */
+static struct vt_tx send_for_sender(struct vt_exec *x, const struct vt_moved *m,
+                                    const struct vt_tx_move *send,
+                                    struct vt_buf *payload)
+{
+    (void)vt_store_fail(x->store, vt_tx_move_encode(send, payload));
+    return (struct vt_tx){.chain_id = x->block.chain_id,
+                          .sender = m->sender,
+                          .kind = VT_TX_MOVE,
+                          .payload = vt_buf_view(payload)};
+}
+
+/* The id on this chain of what has arrived from `peer`, or was refunded after
+ * it was sent there. */
+static struct vt_hash local_asset(const struct vt_hash *peer,
+                                  const struct vt_moved *m, bool has_arrived)
+{
+    struct vt_hash id = m->asset;
+
+    if (((m->flags & VT_MOVED_HOME) == 0) == has_arrived) {
+        vt_moved_asset(peer, &m->asset, &id);
+    }
+    return id;
+}
+
+/* A refund needs no permission to transact here, but the issuer's controls
+ * apply. It is tried once, so the amount stays on the parent if it fails. */
+static void send_back(struct vt_exec *x, const struct vt_moved *m,
+                      const struct vt_hash *source, struct vt_hash asset)
+{
+    const size_t savepoint = vt_store_savepoint(x->store);
+    const struct vt_tx_move send = {.act = VT_MOVE_SEND,
+                                    .chain = *source,
+                                    .to = m->sender,
+                                    .asset = asset,
+                                    .amount = m->amount,
+                                    .until_ms = (uint64_t)x->block.time_ms +
+                                                VT_SEND_BACK_MS};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    const struct vt_tx tx = send_for_sender(x, m, &send, &payload);
+
+    if (vt_exec_action(x, &tx) != VT_TX_DONE) {
+        vt_store_rollback(x->store, savepoint);
+    }
+    vt_buf_fini(&payload);
+}
+
+/* The second transfer passes all checks as if its sender had signed it. */
 void vt_move_pass_on(struct vt_exec *x, const struct vt_tx_move *claim,
                      const struct vt_moved *m)
 {
-    struct vt_tx tx = {
-        .chain_id = x->block.chain_id, .sender = m->sender, .kind = VT_TX_MOVE};
     struct vt_tx_move send = {.act = VT_MOVE_SEND,
-                              .asset = m->asset,
+                              .asset = local_asset(&claim->chain, m, true),
                               .amount = m->amount,
                               .until_ms = m->until_ms};
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_exit_root root;
     struct vt_onward onward;
+    struct vt_tx tx;
+    uint64_t number;
 
     if (x->rules->is_subchain || x->refusal != VT_TX_DONE ||
         vt_onward_decode(m->onward, &onward) != VT_OK ||
@@ -87,30 +134,49 @@ void vt_move_pass_on(struct vt_exec *x, const struct vt_tx_move *claim,
     }
     send.chain = onward.chain;
     send.to = onward.to;
-    if ((m->flags & VT_MOVED_HOME) == 0) {
-        vt_moved_asset(&claim->chain, &m->asset, &send.asset);
-    }
-    if (vt_store_fail(x->store, vt_tx_move_encode(&send, &payload)) == VT_OK) {
-        tx.payload = vt_buf_view(&payload);
-        vt_exec_try_for_sender(x, &tx);
+    tx = send_for_sender(x, m, &send, &payload);
+    vt_moved_count_load(x->store, &onward.chain, 0, &number);
+    if (vt_exec_try_for_sender(x, &tx)) {
+        vt_onward_source_save(x->store, &onward.chain, number, &claim->chain);
+    } else {
+        send_back(x, m, &claim->chain, send.asset);
     }
     vt_buf_fini(&payload);
 }
 
-int vt_tx_passes_on(const struct vt_tx *tx, struct vt_hash *out)
+void vt_move_pass_back(struct vt_exec *x, const struct vt_tx_move *refund,
+                       const struct vt_moved *m)
+{
+    struct vt_hash source;
+
+    if (x->refusal == VT_TX_DONE &&
+        vt_onward_source_load(x->store, &refund->chain, refund->number,
+                              &source)) {
+        send_back(x, m, &source, local_asset(&refund->chain, m, false));
+    }
+}
+
+size_t vt_tx_passes_on(const struct vt_state *state, const struct vt_tx *tx,
+                       struct vt_hash out[static 2])
 {
     struct vt_onward onward;
     struct vt_moved moved;
     struct vt_tx_move p;
     struct vt_hash root;
 
-    if (tx->kind != VT_TX_MOVE || vt_tx_move_decode(tx->payload, &p) != VT_OK ||
-        p.act != VT_MOVE_CLAIM ||
+    if (tx->kind != VT_TX_MOVE || vt_tx_move_decode(tx->payload, &p) != VT_OK) {
+        return 0;
+    }
+    if (p.act == VT_MOVE_RETURN) {
+        return vt_onward_source_get(state, &p.chain, p.number, out) == VT_OK;
+    }
+    if (p.act != VT_MOVE_CLAIM ||
         vt_state_proof_root(p.proof, &root) != VT_OK ||
         vt_moved_claimed(&root, &tx->chain_id, &p, &moved) != VT_OK ||
         vt_onward_decode(moved.onward, &onward) != VT_OK) {
         return 0;
     }
-    *out = onward.chain;
-    return 1;
+    out[0] = onward.chain;
+    out[1] = p.chain;
+    return 2;
 }

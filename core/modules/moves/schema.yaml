@@ -16,7 +16,7 @@ help: >-
 uses: [bank, governance, subchains]
 hooks: [configure, screen, defer_archive, needs_node, label_asset, list_holds, check_rules]
 limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16, VT_SUCCESSION_WINDOW: 16, VT_SUBCHAIN_GOVERNORS_MAX: 64,
-  VT_RECOVERY_POINTS_MAX: 256, VT_CONTROLLED_MOVE_MS_MAX: 604800000}
+  VT_RECOVERY_POINTS_MAX: 256, VT_CONTROLLED_MOVE_MS_MAX: 604800000, VT_SEND_BACK_MS: 86400000}
 
 records:
   onward:
@@ -67,7 +67,7 @@ transactions:
   move_onward:
     help: >-
       Send an amount from this subchain to another one. It goes to the sender's own account on the parent, which sends it on
-      as it arrives, without a fee and with the same deadline. If that send is refused or refunded, the amount stays there.
+      as it arrives, without a fee and with the same deadline. If that send is refused or refunded, the parent sends the amount back here.
       The parent needs rule version 4.
     kind: 215
     since: 4
@@ -210,6 +210,14 @@ state:
       decimals: {type: u8, help: The asset's decimal places.}
       symbol: {type: text, length: u8, max: VT_SYMBOL_MAX, help: The asset's symbol.}
       onward: {type: bytes, length: rest, max: 53, check: vt_onward_is_good, json: false, help: "From rule version 4, the `onward` record of a `move_onward`; otherwise empty."}
+  onward_source:
+    help: It exists for an outgoing transfer that is the second of a `move_onward`.
+    since: 4
+    tag: 237
+    domain: VTC/onwardsource/1
+    key: {chain: hash, number: u64}
+    fields:
+      source: {type: hash, help: The id of the subchain to which a refund goes back.}
   keyed_move:
     help: An outgoing transfer to an account that had replaced its key. Its claim proves this entry, and its refund deletes it.
     since: 3

@@ -207,6 +207,23 @@ static void enter_leg(struct vt_journey *j, const struct vt_move_leg *leg)
     j->is_relayed = leg->is_relayed;
 }
 
+/* The parent has made this transfer, or else has sent the amount back. */
+static int follow_second_leg(struct vt_cli *cli, struct vt_journey *j,
+                             const struct vt_tx_move *p)
+{
+    j->fate = VT_FATE_OPEN;
+    if (vt_journey_was_sent(cli, j, p, &j->is_sent) != 0) {
+        return cli->exit_code;
+    }
+    if (j->is_sent) {
+        return vt_journey_finish_sent(cli, j, p);
+    }
+    j->fate = VT_FATE_REFUSED;
+    return vt_cli_fail(cli, VT_EXIT_FAILED, "returned",
+                       "%s has refused to send the amount on to %s", j->from,
+                       j->to);
+}
+
 /* Each leg has the request id on its own chain, so a repeat sends none twice.
  */
 static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
@@ -226,17 +243,8 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
     p.asset = leg->asset;
     /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): a route has one. */
     p.to = j->is_midway ? *j->sender : p.to;
-    /* If the parent has refused to send it on, this command learns the cause by
-     * trying that itself. */
     if (j->is_passed_on && !j->is_midway) {
-        j->fate = VT_FATE_OPEN;
-        if (vt_journey_was_sent(cli, j, &p, &j->is_sent) != 0) {
-            return cli->exit_code;
-        }
-        if (j->is_sent) {
-            return vt_journey_finish_sent(cli, j, &p);
-        }
-        j->fate = VT_FATE_UNSENT;
+        return follow_second_leg(cli, j, &p);
     }
     if (vt_journey_is_number_used(cli, j, &is_number_used) != 0) {
         return cli->exit_code;
@@ -247,9 +255,8 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
     if (choose_act(cli, leg, &p) != 0) {
         return cli->exit_code;
     }
-    if ((j->is_passed_on && j->is_midway
-             ? send_onward(cli, send, leg, &p, &recipient)
-             : send_either_act(cli, send, p)) != 0) {
+    if ((j->is_passed_on ? send_onward(cli, send, leg, &p, &recipient)
+                         : send_either_act(cli, send, p)) != 0) {
         return explain_refusal(cli, j);
     }
     if (vt_cli_flag(cli, "dry_run") || vt_cli_given(cli, "unsigned")) {
@@ -425,6 +432,18 @@ static void advise_sending_on(struct vt_cli *cli, const char *where,
     vt_journey_advise(cli, text);
 }
 
+static void advise_of_way_back(struct vt_cli *cli, const struct vt_journey *j)
+{
+    char text[256];
+
+    (void)snprintf(text, sizeof text,
+                   "The parent sends the amount back to your account on %.40s, "
+                   "unless a control stops that; see `vtchain move list "
+                   "--chain %.40s --to-chain %.40s`",
+                   j->start, j->from, j->start);
+    vt_journey_advise(cli, text);
+}
+
 /* Tells the user where the amount is after a route has failed at this leg. To
  * send it on would pay twice if a later leg can still run, and with a request
  * id an earlier command may have sent one. */
@@ -436,7 +455,9 @@ static void explain_stop(struct vt_cli *cli, const struct vt_journey *j,
                            strcmp(cli->code, "returned") == 0 ||
                            (j->fate == VT_FATE_UNSENT && !is_repeatable);
 
-    if (has_stayed) {
+    if (has_stayed && j->is_passed_on && !j->is_midway) {
+        advise_of_way_back(cli, j);
+    } else if (has_stayed) {
         if (j->start != NULL && strcmp(cli->code, "chain_closing") == 0) {
             vt_journey_advise(cli,
                               "The amount is now in your own account on the "

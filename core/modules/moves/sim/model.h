@@ -18,6 +18,7 @@ struct vt_lsim_move {
     const struct vt_lsim_asset *asset; /* on the chain that it leaves */
     struct vt_address key;   /* that must rule the recipient; zero for any */
     struct vt_onward onward; /* all zero unless the parent is to send it on */
+    struct vt_lsim_chain *source; /* of what the parent has sent on, or NULL */
     int is_open;
     int is_controlled; /* when it was sent */
 };

@@ -183,26 +183,48 @@ static void predict_onward(struct vt_lsim_chain *c, const struct vt_tx *tx,
     }
 }
 
-/* The parent may refuse the second transfer, and no receipt tells that. So the
- * model looks for it, and then predicts it as it was ordered. */
-static void predict_second_leg(struct vt_lsim_chain *c,
-                               const struct vt_lsim_move *v)
+/* The parent may refuse a send that it makes by itself, and no receipt tells
+ * that. So the model looks for it, and then predicts it as it was ordered. */
+static bool predict_own_send(struct vt_lsim_chain *c, struct vt_lsim_chain *to,
+                             const struct vt_lsim_move *v, struct vt_tx_move p)
 {
-    struct vt_lsim_chain *next = find_chain(c, &v->onward.chain);
     const struct vt_lsim_moves *m = vt_lsim_moves_of(c);
-    struct vt_tx_move p = {.act = VT_MOVE_SEND,
-                           .to = v->onward.to,
-                           .amount = vt_amount_u64(v->amount),
-                           .until_ms = v->until_ms};
     struct vt_moved moved;
     uint64_t number = 0;
 
     for (uint32_t i = 0; i < m->count; i++) {
-        number += m->moves[i].to_chain == next;
+        number += m->moves[i].to_chain == to;
     }
-    if (next == NULL || !vt_moved_load(c->store, &next->id, number, &moved) ||
-        moved.until_ms != v->until_ms ||
+    if (to == NULL || !vt_moved_load(c->store, &to->id, number, &moved) ||
+        moved.until_ms != p.until_ms ||
         !vt_address_eq(&moved.sender, &v->sender)) {
+        return false;
+    }
+    p.act = VT_MOVE_SEND;
+    p.amount = vt_amount_u64(v->amount);
+    predict_send(c, to, &(struct vt_tx){.sender = v->sender}, &p);
+    return true;
+}
+
+static void predict_way_back(struct vt_lsim_chain *c,
+                             struct vt_lsim_chain *source,
+                             const struct vt_lsim_move *v, struct vt_hash asset)
+{
+    (void)predict_own_send(
+        c, source, v,
+        (struct vt_tx_move){.to = v->sender,
+                            .asset = asset,
+                            .until_ms = c->time_ms + VT_SEND_BACK_MS});
+}
+
+static void predict_second_leg(struct vt_lsim_chain *c,
+                               const struct vt_lsim_move *v)
+{
+    struct vt_lsim_chain *next = find_chain(c, &v->onward.chain);
+    struct vt_lsim_moves *m = vt_lsim_moves_of(c);
+    struct vt_tx_move p = {.to = v->onward.to, .until_ms = v->until_ms};
+
+    if (next == NULL) {
         return;
     }
     if (goes_home(v)) {
@@ -210,7 +232,11 @@ static void predict_second_leg(struct vt_lsim_chain *c,
     } else {
         vt_moved_asset(&v->asset->chain->id, &v->asset->id, &p.asset);
     }
-    predict_send(c, next, &(struct vt_tx){.sender = v->sender}, &p);
+    if (predict_own_send(c, next, v, p)) {
+        m->moves[m->count - 1].source = v->asset->chain;
+    } else {
+        predict_way_back(c, v->asset->chain, v, p.asset);
+    }
 }
 
 static void predict_arrival(struct vt_lsim_chain *c,
@@ -298,6 +324,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     } else if (p->act == VT_MOVE_RETURN &&
                (v = end_move(c, other, p->number)) != NULL) {
         predict_refund(c, v);
+        predict_way_back(c, v->source, v, v->asset->id);
     } else if (p->act == VT_MOVE_VOUCH && p->time_ms > *attested_ms(c, other)) {
         *attested_ms(c, other) = p->time_ms;
     }

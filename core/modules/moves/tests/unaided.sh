@@ -157,13 +157,14 @@ abandon gold silver "$bob" 4 --asset GLD
 restart_all
 eventually 60 last_is main silver arrived
 same "$(references silver "$bob" GLD@gold)" "transfer 0 from $alice on main" 'the second transfer'
-# Carol has no role on the parent, which therefore sends nothing on for her.
+# Carol has no role on the parent, which therefore sends her amount back.
 require vtchain chain set gold permissions.transact=anybody --key alice
 require vtchain tx send "$carol" 5 GLG --chain gold --key alice
 require vtchain tx send "$carol" 5 GLD --chain gold --key alice
 eventually 60 vtchain tx send "$bob" 1 --chain gold --key carol
 expect 1 vtchain move send "$bob" 2 --asset GLD --chain gold --to-chain silver --key carol --timeout 60s
-has "$err" 'now in your own account on main'
+has "$err" 'main has refused to send the amount on' 'back to your account on gold'
+eventually 60 last_is main gold arrived
 expect 0 vtchain move list --to-chain silver --json
 same "$(json length)" 1 'transfers to silver'
 
