@@ -551,8 +551,8 @@ methods:
       tx: hash|null The id of the transaction, if one waits.
   tx.list:
     help: >-
-      Lists the final transactions that name one `address`, `asset` id or certificate `id`, in pages of 50 and at
-      most 200. Only an indexing node (coordinator) has this history.
+      Lists the final transactions that name one `address`, `asset` id or certificate `id`, or have a posting of that
+      address, in pages of 50 and at most 200. Only an indexing node (coordinator) has this history.
     params: "[address] [asset] [id] [before] [count]"
     light: true
     result:
@@ -560,6 +560,7 @@ methods:
         height index time_ms: number The block, the position in it and the block time.
         receipt: receipt|null The receipt; null while a light node has no proof of it.
         tx: transaction The transaction.
+        indirect?: bool True if the transaction pays or charges the address without naming it. A light node cannot prove that, and omits such rows.
       next: string|null The value of `before` for the next page; null on the last.
       complete_from?: number On a node that prunes, the height below which transactions may be missing.
   tx.trace:
@@ -837,7 +838,7 @@ events:
       topic: (transaction|participant) Whether the type `participant` selects it.
       code: string The result as a stable name; `done` is success.
       tx: transaction The transaction.
-      subjects: string[] The addresses, assets and certificates under which `tx.list` finds it.
+      subjects: string[] The addresses, assets and certificates that it names.
       run?: run The result of a contract call, with its events.
       proof?: tx_proof With `proof=true`, the proof that it is final.
   participant:

@@ -4,7 +4,8 @@
  * be, and to name whom it is listed for. What an account sent has consecutive
  * nonces, of which the account's own proof knows the last: one that is left out
  * is noticed. For request ids and for what others sent there is no such proof,
- * so a second node is asked, and what one leaves out the other proves.
+ * so a second node is asked, and what one leaves out the other proves. A
+ * transaction's proof shows no postings, so indirect rows are left out.
  */
 #include "light/inside.h"
 
@@ -94,6 +95,11 @@ static void put_row(struct vt_light *light, const struct vt_tx_proven *p,
     vt_json_close(m);
 }
 
+static bool is_indirect(const struct vt_json *row)
+{
+    return vt_json_bool_or(row, "indirect", 0) != 0;
+}
+
 static vt_status take_row(struct vt_ask *ask, struct list *l,
                           const struct vt_json *row, struct vt_json_maker *m)
 {
@@ -179,7 +185,9 @@ static vt_status get_list(struct vt_ask *ask, void *what)
     vt_json_open_array(&m, "txs");
     for (size_t i = 0;
          i < vt_json_count(rows) && i < PAGE_MAX && status == VT_OK; i++) {
-        status = take_row(ask, l, vt_json_item(rows, i), &m);
+        if (!is_indirect(vt_json_item(rows, i))) {
+            status = take_row(ask, l, vt_json_item(rows, i), &m);
+        }
     }
     vt_json_close(&m);
     if (status == VT_OK && next == NULL) {
@@ -214,7 +222,8 @@ static int has_row(const struct vt_json *list, const struct vt_place *at)
     for (size_t i = 0; i < vt_json_count(rows); i++) {
         const struct vt_place there = place_of(vt_json_item(rows, i));
 
-        if (vt_place_cmp(&there, at) == 0) {
+        if (vt_place_cmp(&there, at) == 0 &&
+            !is_indirect(vt_json_item(rows, i))) {
             return 1;
         }
     }
@@ -222,16 +231,15 @@ static int has_row(const struct vt_json *list, const struct vt_place *at)
 }
 
 /* Should `list` have a row of this place? It reaches from the newest block its
- * node had shown before down to its last row, or to the beginning. */
+ * node had shown before down to its cursor, or to the beginning. */
 static int reaches(const struct vt_json *list, uint64_t newest,
                    const struct vt_place *at)
 {
-    const struct vt_json *rows = vt_json_at(list, "txs");
-    const size_t count = vt_json_count(rows);
+    const char *next = vt_json_text_or(list, "next", NULL);
     struct vt_place last = {0, 0};
 
-    if (!vt_json_is_null(vt_json_at(list, "next")) && count > 0) {
-        last = place_of(vt_json_item(rows, count - 1));
+    if (next != NULL) {
+        (void)vt_place_read(next, &last);
     }
     return at->height <= newest && vt_place_cmp(at, &last) >= 0;
 }
@@ -247,7 +255,8 @@ static const struct vt_json *missing(const struct vt_json *list,
         const struct vt_json *row = vt_json_item(rows, i);
         const struct vt_place at = place_of(row);
 
-        if (!has_row(other, &at) && reaches(other, newest, &at)) {
+        if (!is_indirect(row) && !has_row(other, &at) &&
+            reaches(other, newest, &at)) {
             return row;
         }
     }

@@ -50,6 +50,18 @@ def abridge(value: Any) -> Any:
     return value
 
 
+def without_indirect_rows(old: Any, new: Any) -> tuple[Any, Any]:
+    """A corrected result: the releases listed only the transactions that name an
+    account, so their pages reach further back."""
+    rows = new.get("txs", []) if "next" in new else []
+    named = [row for row in rows if "indirect" not in row]
+    if named == rows:
+        return old, new
+    if new["next"] is not None:
+        old = dict(old, txs=old["txs"][:len(named)], next=new["next"])
+    return old, dict(new, txs=named)
+
+
 def differences(old: Any, new: Any, path: str) -> Iterator[str]:
     """Yields what is changed or missing. Only new fields are allowed.
 
@@ -69,6 +81,7 @@ def differences(old: Any, new: Any, path: str) -> Iterator[str]:
         # A corrected result: the releases left out some plugins that a node runs.
         new = [row for row in new if row["stem"] in {known["stem"] for known in old}]
     if same_type and isinstance(old, dict):
+        old, new = without_indirect_rows(old, new)
         # The recorded node was alone, so it did not know the next nonce.
         if old.get("caught_up") is False:
             old = {key: old[key] for key in old.keys() - {"caught_up", "next_nonce"}}

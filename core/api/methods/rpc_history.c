@@ -36,6 +36,7 @@ static int ask_list(struct vt_hop *hop)
 
 static void put_row(struct vt_json_maker *m, struct vt_api_chain *chain,
                     const struct vt_state *state,
+                    const struct vt_concern *concern,
                     const struct vt_history_row *row)
 {
     struct vt_tx tx;
@@ -47,6 +48,9 @@ static void put_row(struct vt_json_maker *m, struct vt_api_chain *chain,
     vt_show_receipt(m, chain->rules, &row->receipt);
     if (vt_tx_decode(vt_view_of(row->raw, row->raw_len), &tx, NULL) == VT_OK) {
         vt_show_tx(m, "tx", chain->rules, state, &tx);
+        if (!vt_concern_is_of(concern, &tx)) {
+            vt_json_put_bool(m, "indirect", 1);
+        }
     }
     vt_json_close(m);
 }
@@ -65,7 +69,7 @@ static void put_page(struct vt_json_maker *m, const struct list_hop *l,
     vt_api_snap(chain, &snap);
     vt_json_open_array(m, "txs");
     while (shown < l->count && bytes < PAGE_BYTES_MAX) {
-        put_row(m, chain, snap.state, &l->rows[shown]);
+        put_row(m, chain, snap.state, &l->concern, &l->rows[shown]);
         bytes += l->rows[shown++].raw_len;
     }
     vt_json_close(m);

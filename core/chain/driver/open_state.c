@@ -193,6 +193,11 @@ vt_status vt_open_state(struct vt_chain *chain, const struct vt_base *base,
     if (status == VT_OK) {
         status = vt_migration_finish(o.ctx, &why);
     }
+    if (status == VT_OK && o.ctx->args.keeps_history) {
+        status = vt_history_complete(
+            &o.ctx->args.ledger[VT_LEDGER_ASSET],
+            vt_postings_first(&o.ctx->args, o.point.tip.height), last, &why);
+    }
     if (status == VT_OK) {
         status = vt_base_drop_others(&o.ctx->args.log, base->height, &why);
     }

@@ -269,7 +269,9 @@ static void put_indexes(struct vt_writer *w, const struct vt_behind *behind)
     }
     vt_history_sign(w, keeps_history);
     for (size_t i = 0; i < behind->flying && keeps_history; i++) {
-        vt_history_put(w, behind->flight[i]->done.block);
+        const struct vt_behind_block *done = &behind->flight[i]->done;
+
+        vt_history_put(w, done->block, vt_exec_postings(done->exec));
     }
     vt_indexed_put(w, &behind->next.tip);
 }

@@ -2,6 +2,7 @@
  *
  * behind_find.c - lookups in the blocks that wait, and then in the stores.
  */
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "chain/log/balances.h"
 #include "chain/log/behind_queue.h"
@@ -189,22 +190,29 @@ static vt_status add_waiting(const struct pending *p,
     const struct vt_block *block = p->done.block;
     struct vt_history_place at = {block->header.height, block->header.tx_count};
     vt_status status = VT_OK;
+    bool *is_party;
 
-    if (at.height > before->height) {
+    if (at.height > before->height || at.index == 0 || *count == max) {
         return VT_OK;
     }
+    is_party = vt_alloc_array(at.index, sizeof *is_party);
+    if (is_party == NULL) {
+        return VT_E_NOMEM;
+    }
+    vt_history_mark_parties(concern, vt_exec_postings(p->done.exec), is_party);
     if (at.height == before->height && before->index < at.index) {
         at.index = before->index;
     }
     while (at.index > 0 && *count < max && status == VT_OK) {
         const struct vt_tx *tx = &block->txs[--at.index];
 
-        if (vt_concern_is_of(concern, tx)) {
+        if (is_party[at.index] || vt_concern_is_of(concern, tx)) {
             status = vt_history_row(&at, block->header.time_ms, tx->raw,
                                     &p->done.receipts[at.index], &rows[*count]);
             *count += status == VT_OK;
         }
     }
+    vt_free(is_party);
     return status;
 }
 

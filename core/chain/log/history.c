@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/log/behind_space.h"
+#include "chain/log/postings.h"
 #include "chain/log/tx_index.h"
 
 #include <string.h>
@@ -16,6 +17,82 @@
 #define PLACE_LEN 16u
 #define KEY_LEN (VT_CONCERN_LEN + PLACE_LEN)
 #define WHOLE_KEY "history"
+#define WITH_PARTIES "2" /* its value; releases before 0.4.0 wrote "1" */
+#define COMMIT_BYTES (8u << 20)
+#define FAILURE "the history cannot be read"
+
+/* ---- the parties of postings --------------------------------------------- */
+
+/* Takes the postings of the next transaction that has any from a block's list.
+ */
+static bool take_transaction(struct vt_view *list, uint32_t *index,
+                             struct vt_view *out)
+{
+    struct vt_view rest = *list;
+    struct vt_posting p;
+
+    *out = vt_view_of(list->ptr, 0);
+    for (; vt_posting_take(&rest, &p); *list = rest) {
+        const bool is_of_tx = p.origin.kind == VT_POSTED_BY_TRANSACTION;
+
+        if (out->len > 0 && (!is_of_tx || p.origin.index != *index)) {
+            break;
+        }
+        if (is_of_tx) {
+            *index = p.origin.index;
+            out->len += list->len - rest.len;
+        } else {
+            out->ptr = rest.ptr;
+        }
+    }
+    return out->len > 0;
+}
+
+/* The burn address is left out, because it gets a part of most payments. */
+static bool is_listed(const struct vt_party *party)
+{
+    return party->kind == VT_PARTY_ADDRESS &&
+           !vt_address_eq(&party->address, &vt_address_black_hole);
+}
+
+static bool is_party(const struct vt_party *party,
+                     const struct vt_concern *concern)
+{
+    struct vt_concern own;
+
+    vt_concern_address(&party->address, &own);
+    return is_listed(party) && memcmp(&own, concern, sizeof own) == 0;
+}
+
+void vt_history_mark_parties(const struct vt_concern *concern,
+                             struct vt_view postings, bool *marks)
+{
+    struct vt_posting p;
+
+    while (vt_posting_take(&postings, &p)) {
+        if (p.origin.kind == VT_POSTED_BY_TRANSACTION &&
+            (is_party(&p.from, concern) || is_party(&p.to, concern))) {
+            marks[p.origin.index] = true;
+        }
+    }
+}
+
+/* Appends the party's address, unless the transaction or the list has it. */
+static void add_unnamed(const struct vt_tx *tx, const struct vt_party *party,
+                        struct vt_buf *list)
+{
+    const struct vt_address *address = &party->address;
+    struct vt_concern concern;
+
+    vt_concern_address(address, &concern);
+    if (is_listed(party) && !vt_address_eq(address, &tx->sender) &&
+        vt_address_find(vt_address_list(vt_buf_view(list)),
+                        (uint32_t)(list->len / VT_ADDRESS_LEN),
+                        address) == UINT32_MAX &&
+        !vt_concern_is_of(&concern, tx)) {
+        (void)vt_buf_put(list, address, sizeof *address);
+    }
+}
 
 /* ---- writing ------------------------------------------------------------- */
 
@@ -27,8 +104,24 @@ static void put_place(uint64_t height, uint64_t index, uint8_t out[PLACE_LEN])
 
 struct indexing {
     struct vt_writer *w;
-    uint8_t key[KEY_LEN];
+    uint8_t key[KEY_LEN + 1]; /* The last byte stays zero. */
 };
+
+/* The row with the addresses that a transaction pays or charges without naming
+ * them. Pruning needs it, because the postings may be gone by then. */
+static struct vt_view parties_key(const struct indexing *x)
+{
+    return vt_view_of(x->key + VT_CONCERN_LEN, PLACE_LEN + 1);
+}
+
+static void visit_addresses(struct vt_view list, const struct vt_concerns *d)
+{
+    struct vt_address address;
+
+    while (vt_address_item_take(&list, &address)) {
+        vt_concerns_address(d, address);
+    }
+}
 
 static void put_concern(void *ctx, const struct vt_concern *concern)
 {
@@ -55,14 +148,92 @@ void vt_history_put_one(struct vt_writer *w, const struct vt_block *block,
     vt_writer_put_buf(w, STATE_RAW, vt_view_of(place, PLACE_LEN), scratch);
 }
 
-void vt_history_put(struct vt_writer *w, const struct vt_block *block)
+static void put_parties(struct vt_writer *w, struct vt_history_place at,
+                        const struct vt_tx *tx, struct vt_view postings)
+{
+    struct vt_buf list = VT_BUF_INIT(VT_POSTINGS_MAX);
+    struct indexing x = {.w = w};
+    struct vt_posting p;
+
+    while (vt_posting_take(&postings, &p)) {
+        add_unnamed(tx, &p.from, &list);
+        add_unnamed(tx, &p.to, &list);
+    }
+    if (list.len > 0 || list.failed != VT_OK) {
+        put_place(at.height, at.index, x.key + VT_CONCERN_LEN);
+        vt_writer_put_buf(w, STATE_RAW, parties_key(&x), &list);
+        visit_addresses(vt_buf_view(&list),
+                        &(struct vt_concerns){tx, put_concern, &x});
+    }
+    vt_buf_fini(&list);
+}
+
+void vt_history_put(struct vt_writer *w, const struct vt_block *block,
+                    struct vt_view postings)
 {
     struct vt_buf scratch = VT_BUF_INIT(VT_TX_MAX + 8u);
+    struct vt_history_place at = {block->header.height, 0};
+    struct vt_view own;
 
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         vt_history_put_one(w, block, i, &scratch);
     }
+    while (take_transaction(&postings, &at.index, &own)) {
+        put_parties(w, at, &block->txs[at.index], own);
+    }
     vt_buf_fini(&scratch);
+}
+
+/* A transaction may be pruned before its postings. */
+static void complete_block(struct vt_writer *w, uint64_t height,
+                           struct vt_view postings)
+{
+    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX + 8u);
+    struct vt_history_place at = {height, 0};
+    uint8_t place[PLACE_LEN];
+    struct vt_view own;
+    struct vt_tx tx;
+
+    while (take_transaction(&postings, &at.index, &own)) {
+        vt_status status;
+
+        put_place(height, at.index, place);
+        vt_buf_clear(&raw);
+        status = vt_log_read(w->store, STATE_RAW, vt_view_of(place, PLACE_LEN),
+                             &raw);
+        vt_writer_fail(w, status == VT_E_NOTFOUND ? VT_OK : status, FAILURE);
+        if (raw.len > 8 && vt_tx_decode(vt_view_of(raw.data + 8, raw.len - 8),
+                                        &tx, NULL) == VT_OK) {
+            put_parties(w, at, &tx, own);
+        }
+    }
+    vt_buf_fini(&raw);
+}
+
+vt_status vt_history_complete(const struct vt_store *store, uint64_t first,
+                              uint64_t last, struct vt_err *err)
+{
+    struct vt_writer w = {.store = store, .refusal = STATE_REFUSAL, .err = err};
+    struct vt_buf list = VT_BUF_INIT(VT_POSTINGS_MAX);
+
+    if (vt_log_read(store, STATE_META, vt_view_str(WHOLE_KEY), &list) !=
+            VT_OK ||
+        vt_view_eq(vt_buf_view(&list), vt_view_str(WITH_PARTIES))) {
+        vt_buf_fini(&list);
+        return VT_OK;
+    }
+    for (uint64_t height = first; height <= last && w.status == VT_OK;
+         height++) {
+        vt_buf_clear(&list);
+        vt_writer_fail(&w, vt_postings_read(store, height, &list), FAILURE);
+        complete_block(&w, height, vt_buf_view(&list));
+        if (w.bytes >= COMMIT_BYTES) {
+            (void)vt_writer_commit(&w, 0);
+        }
+    }
+    vt_buf_fini(&list);
+    vt_history_sign(&w, 1);
+    return vt_writer_commit(&w, 0);
 }
 
 static void delete_concern(void *ctx, const struct vt_concern *concern)
@@ -76,19 +247,29 @@ static void delete_concern(void *ctx, const struct vt_concern *concern)
 void vt_history_delete(struct vt_writer *w, const struct vt_block *block,
                        uint32_t index)
 {
+    struct vt_buf parties = VT_BUF_INIT(VT_POSTINGS_MAX);
     struct indexing x = {.w = w};
+    const struct vt_concerns d = {&block->txs[index], delete_concern, &x};
     uint8_t *place = x.key + VT_CONCERN_LEN;
+    vt_status status;
 
     put_place(block->header.height, index, place);
-    vt_concerns_visit(
-        &(struct vt_concerns){&block->txs[index], delete_concern, &x});
+    status = vt_log_read(w->store, STATE_RAW, parties_key(&x), &parties);
+    if (status != VT_E_NOTFOUND) {
+        vt_writer_fail(w, status, FAILURE);
+        visit_addresses(vt_buf_view(&parties), &d);
+        vt_writer_del(w, STATE_RAW, parties_key(&x));
+    }
+    vt_concerns_visit(&d);
     vt_writer_del(w, STATE_RAW, vt_view_of(place, PLACE_LEN));
+    vt_buf_fini(&parties);
 }
 
 void vt_history_sign(struct vt_writer *w, int is_kept)
 {
     if (is_kept) {
-        vt_writer_put(w, STATE_META, vt_view_str(WHOLE_KEY), vt_view_str("1"));
+        vt_writer_put(w, STATE_META, vt_view_str(WHOLE_KEY),
+                      vt_view_str(WITH_PARTIES));
     } else {
         vt_writer_del(w, STATE_META, vt_view_str(WHOLE_KEY));
     }

@@ -100,12 +100,6 @@ static int vt_cmd_tx_list(struct vt_cli *cli)
     } else {
         code = print_rows(rows);
     }
-    if (vt_cli_arg(cli, 0) != NULL) {
-        vt_cli_note(cli,
-                    "these transactions name the address; `vtchain account "
-                    "statement` also has what contracts, trades and "
-                    "ERC-20 transfers have paid it");
-    }
     if (next != NULL) {
         vt_cli_note(cli, "next page: --before %s", next);
     }
@@ -118,7 +112,8 @@ const struct vt_cli_command vt_cli_history_commands[] = {
      .summary = "list final transactions of an address, asset or certificate",
      .details = "Lists the newest first. Needs an indexing node: `coordinator` "
                 "in [node] roles.",
-     .args = {OPTIONAL_ARG("ADDRESS", "sender or recipient")},
+     .args = {OPTIONAL_ARG("ADDRESS",
+                           "an account that they name, pay or charge")},
      .options = {CHAIN,
                  STRING("asset", "ID",
                         "list the transactions of this issued asset"),
