@@ -308,16 +308,17 @@ uint32_t vt_account_revocation_execute(struct vt_exec *x,
 {
     struct vt_tx_certificate revocation = {.state = VT_CERTIFICATE_REVOKED,
                                            .name = vt_view_str("account")};
+    const struct vt_address account = vt_exec_account(x, p);
     struct vt_tx_participant binding;
     struct vt_certificate c;
     struct vt_hash enrolled;
 
-    if (!vt_participant_load(x->store, p, &binding)) {
+    if (!vt_participant_load(x->store, &account, &binding)) {
         return VT_TX_NOT_CERTIFIED;
     }
     revocation.id = binding.certificate;
     vt_certificate_load(x->store, &revocation.id, &c);
-    enrolled = enrollment_id(p, c.issued_at, c.not_after_ms);
+    enrolled = enrollment_id(&account, c.issued_at, c.not_after_ms);
     /* Nodes keep only so many revocations, and no peer can have this id. */
     return vt_hash_eq(&enrolled, &revocation.id)
                ? set_state(x, tx, &revocation, 0)

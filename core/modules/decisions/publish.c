@@ -101,7 +101,9 @@ static void note_certificate(struct vt_exec *x, uint16_t kind,
     const struct vt_tx_participant *binding = payload;
 
     if (kind == VT_TX_ACCOUNT_REVOCATION) {
-        set_revoked(x, payload, 1);
+        const struct vt_address account = vt_exec_account(x, payload);
+
+        set_revoked(x, &account, 1);
     } else if (kind == VT_TX_ENROLLMENT) {
         set_revoked(x, &enrollment->account, 0);
     } else if (kind == VT_TX_PARTICIPANT && binding->roles.len > 0) {

@@ -6,6 +6,7 @@
 #include "base/status.h"
 #include "modules/accounts/schema.h"
 #include "modules/bank/controls.h"
+#include "modules/certificates/schema.h"
 #include "modules/evm/abi.h"
 #include "modules/evm/private.h"
 #include "modules/evm/sim/puppet.h"
@@ -111,6 +112,25 @@ START_TEST(a_limited_key_is_revoked_by_either_form)
     ck_assert_uint_eq(
         vt_box_send(&f.box, GOVERNOR, VT_TX_KEY_REVOKE, dave, NULL),
         VT_TX_NO_LIMITED_KEY);
+}
+END_TEST
+
+START_TEST(an_account_is_revoked_and_enrolled_again_by_its_ethereum_form)
+{
+    const struct vt_tx_enrollment p = {daves_alias, vt_view_str("staff"), 1, 0};
+    const struct vt_tx_registrars registrars = {
+        1, {f.box.people[GOVERNOR].b, VT_ADDRESS_LEN}};
+
+    DONE(vt_box_send(&f.box, GOVERNOR, VT_TX_REGISTRARS, &registrars, NULL));
+    DONE(vt_box_send(&f.box, DAVE, VT_TX_EVM_TOKEN, &vt_asset_gas, NULL));
+    DONE(vt_box_send(&f.box, GOVERNOR, VT_TX_ENROLLMENT, &p, NULL));
+    DONE(vt_box_send(&f.box, GOVERNOR, VT_TX_ACCOUNT_REVOCATION, &daves_alias,
+                     NULL));
+    ck_assert_uint_eq(
+        vt_box_send(&f.box, DAVE, VT_TX_EVM_TOKEN, &vt_asset_gas, NULL),
+        VT_TX_MAY_NOT_TRANSACT);
+    DONE(vt_box_send(&f.box, GOVERNOR, VT_TX_ENROLLMENT, &p, NULL));
+    DONE(vt_box_send(&f.box, DAVE, VT_TX_EVM_TOKEN, &vt_asset_gas, NULL));
 }
 END_TEST
 
@@ -294,6 +314,7 @@ int main(void)
         both_forms_show_one_balance_from_the_first_credit,
         a_role_goes_to_the_account_of_an_ethereum_address,
         a_limited_key_is_revoked_by_either_form,
+        an_account_is_revoked_and_enrolled_again_by_its_ethereum_form,
         an_ethereum_key_owns_a_made_up_form_of_its_address,
         a_contract_has_no_other_form,
         no_contract_learns_the_wrong_form_of_an_account_in_use,
