@@ -191,6 +191,37 @@ def ether_after_reorganisation(network):
     assert node.holdings(payee) == 4
 
 
+def ether_spent_and_undone(network):
+    print("== a spent deposit that is undone leaves a debt to collect and to cover")
+    chain, node = network.chain, network.node
+    debtor, state = chain.account("debtor"), node.call("evm_snapshot")
+    credit(network, "debtor", "ETH", 3)
+    chain.run("tx", "send", chain.account("alice"), 3, "ETH", key="debtor")
+    network.stop()
+    node.call("evm_revert", state)
+    node.mine(20)
+    network.start_all()
+    network.mine_until("the deposit is undone",
+                       lambda: deposit_states(chain, "debtor", "ETH") == ["undone"])
+
+    def debts():
+        rows = chain.items("custody.debts", asset=chain.asset("ETH")["asset"])
+        return [(row["amount"], row["creditor"]) for row in rows]
+
+    assert debts() == [("3", None)]
+    number = chain.items("custody.deposits", account=debtor)[0]["number"]
+    chain.refused("no_funds", "settlement", "collect-debt", debtor, number, key="bob")
+    chain.refused("no_debt", "settlement", "cover-debt", debtor, number + 1,
+                  key="alice")
+    chain.run("tx", "send", debtor, 1, "ETH", key="alice")
+    chain.run("settlement", "collect-debt", debtor, number, key="bob")
+    chain.run("settlement", "cover-debt", debtor, number, key="alice")
+    assert debts() == [("2", chain.account("alice"))]
+    assert chain.balance("alice", "ETH") == chain.balance("debtor", "ETH") == 0
+    resume(network, "ETH")
+    assert network.check_reserves("ETH") == 9
+
+
 def ether_found_late(network):
     print("== a deposit that was found late outlasts the next reorganisation")
     chain, node = network.chain, network.node
@@ -217,4 +248,5 @@ with Chain() as chain:
     ether.add_asset("ETH", 18, minimum="0.001", fee="0.001")
     ether_read_by_one(ether)
     ether_after_reorganisation(ether)
+    ether_spent_and_undone(ether)
     ether_found_late(ether)

@@ -102,6 +102,18 @@ START_TEST(a_period_that_runs_its_course_is_earned)
 }
 END_TEST
 
+START_TEST(a_purchase_of_many_years_brings_no_daily_timer)
+{
+    begin_selling(36600, 366 * DAY);
+    buy(10, 366000, NULL);
+    wait_ms(9 * DAY);
+    expect_paid(366000, 0);
+    wait_ms(DAY);
+    expect_paid(366000, 1000);
+    end();
+}
+END_TEST
+
 /* The first run claims it, and the second waits for the timer. */
 START_TEST(the_rest_of_a_period_is_refunded_in_a_suspension)
 {
@@ -127,7 +139,8 @@ int main(void)
         unused_calls_are_refunded_after_a_retirement,
         calls_that_the_publisher_was_paid_for_are_used_first,
         a_user_cannot_cash_what_a_sponsor_has_bought,
-        a_period_that_runs_its_course_is_earned};
+        a_period_that_runs_its_course_is_earned,
+        a_purchase_of_many_years_brings_no_daily_timer};
     Suite *suite = suite_create("prepaid use");
     TCase *loops = tcase_create("cases");
 

@@ -307,6 +307,55 @@ START_TEST(a_subchain_decides_only_about_its_own_assets)
 }
 END_TEST
 
+/* Alice issues the asset on the subchain, and lets Bob hold it. */
+static struct vt_hash issue_for_the_parent(void)
+{
+    const struct vt_hash asset = register_deposit(&gold);
+
+    ck_done(decide(&gold, &asset, VT_DECISION_ALLOW, people[BOB]));
+    ck_done(send(&gold, ALICE, VT_TX_ASSET_ISSUE,
+                 &(struct vt_tx_asset_issue){asset, people[ALICE], {9, 0}}));
+    approve(&gold, &asset);
+    return asset;
+}
+
+static uint32_t send_onward(struct vt_hash asset, enum person to)
+{
+    return send(&gold, ALICE, VT_TX_MOVE_ONWARD,
+                &(struct vt_tx_move_onward){.parent = parent.id,
+                                            .chain = {{7}},
+                                            .to = people[to],
+                                            .asset = asset,
+                                            .amount = {1, 0},
+                                            .until_ms = now_ms + DEADLINE_MS});
+}
+
+START_TEST(the_controls_of_its_source_bind_an_onward_transfers_recipient)
+{
+    const struct vt_hash asset = issue_for_the_parent();
+
+    ck_done(send_onward(asset, BOB));
+    ck_code(send_onward(asset, CAROL), RECIPIENT_NOT_ALLOWED);
+    ck_done(decide(&gold, &asset, VT_DECISION_FREEZE, people[BOB]));
+    ck_code(send_onward(asset, BOB), RECIPIENT_FROZEN);
+}
+END_TEST
+
+START_TEST(an_onward_transfer_tells_the_parent_the_controls_of_version_3)
+{
+    struct vt_hash asset;
+
+    use_rules(3);
+    asset = issue_for_the_parent();
+    use_rules(4);
+    ck_assert_uint_eq(catch_up(&parent), 0);
+    ck_done(send_onward(asset, BOB));
+    catch_up(&parent);
+    ck_assert_uint_eq(holder_on(&parent, &asset, people[BOB]).listing,
+                      VT_LISTING_ALLOWED);
+}
+END_TEST
+
 /* The main chain knows four validators of this subchain, of which three are a
  * quorum. One has a shorter list, and one lies. */
 START_TEST(a_quorum_applies_what_all_of_it_has_listed)
@@ -433,6 +482,10 @@ int main(void)
     tcase_add_test(tests, a_transfer_arrives_after_the_next_rotation);
     tcase_add_test(tests, a_chain_learns_of_an_asset_only_once_it_is_approved);
     tcase_add_test(tests, a_subchain_decides_only_about_its_own_assets);
+    tcase_add_test(
+        tests, the_controls_of_its_source_bind_an_onward_transfers_recipient);
+    tcase_add_test(
+        tests, an_onward_transfer_tells_the_parent_the_controls_of_version_3);
     tcase_add_test(tests, a_quorum_applies_what_all_of_it_has_listed);
     tcase_add_test(tests, a_validator_whose_account_has_a_new_key_still_votes);
     tcase_add_test(tests,
