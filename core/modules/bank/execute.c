@@ -146,6 +146,12 @@ uint32_t vt_asset_burn_execute(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_asset asset;
     const uint32_t code = check_burn(x, &p->asset, p->amount, &asset);
 
+    /* The token's supply is fixed, and no payment reaches the burn address. */
+    if (code == VT_TX_NOT_BURNABLE && vt_hash_eq(&p->asset, &vt_asset_token) &&
+        x->rules->version >= VT_RULES_ADDRESSES) {
+        return vt_bank_send(x, &tx->sender, &vt_address_black_hole, &p->asset,
+                            p->amount, NULL, VT_CAUSE(BURN));
+    }
     return code != VT_TX_DONE ? code
                               : vt_bank_burn(x, &tx->sender, &p->asset,
                                              p->amount, VT_CAUSE(BURN));

@@ -442,8 +442,11 @@ void vt_bank_sim_predict_controls(struct vt_lsim_chain *c,
 {
     if (o->kind == VT_TX_ASSET_BURN) {
         const struct vt_tx_asset_burn *p = o->payload;
+        const bool is_token = vt_hash_eq(&p->asset, &vt_asset_token);
 
-        vt_lsim_book(c, &o->tx->sender, NULL, &p->asset, p->amount.lo);
+        vt_lsim_book(c, &o->tx->sender,
+                     is_token ? &vt_address_black_hole : NULL, &p->asset,
+                     p->amount.lo);
     } else if (o->kind == VT_TX_ASSET_REDEEM) {
         const struct vt_tx_asset_redeem *p = o->payload;
 

@@ -678,6 +678,22 @@ START_TEST(the_issuer_changes_when_the_offer_is_accepted)
 }
 END_TEST
 
+START_TEST(from_version_4_the_token_is_burned_at_the_burn_address)
+{
+    const struct vt_tx_asset_burn p = {vt_asset_token, vt_amount_u64(7)};
+    struct vt_amount burned;
+
+    harness_begin();
+    h.box.rules->version = VT_RULES_ADDRESSES;
+    EXPECT(submit(0, VT_TX_ASSET_BURN, &p), VT_TX_DONE);
+    (void)vt_balance_get(h.box.state, &vt_address_black_hole, &vt_asset_token,
+                         &burned);
+    ck_assert_uint_eq(burned.lo, 7);
+    ck_assert_ptr_null(vt_ledger_violation(h.box.rules, h.box.state));
+    harness_end();
+}
+END_TEST
+
 START_TEST(only_version_3_has_controls_and_only_for_registered_assets)
 {
     harness_begin();
@@ -704,6 +720,7 @@ int main(void)
         a_role_has_one_account_and_one_control,
         giving_up_a_control_lifts_it_for_good,
         the_issuer_changes_when_the_offer_is_accepted,
+        from_version_4_the_token_is_burned_at_the_burn_address,
         only_version_3_has_controls_and_only_for_registered_assets};
     Suite *suite = suite_create("controls of an asset");
     TCase *table = tcase_create("table");
