@@ -14,7 +14,9 @@ function is_field_value(i)
 function may_escape(i)
 {
     if (tok[i] == "this") return tok[i + 1] != "."
-    if (tok[i] == "name") return text[i] == "storedAs" || text[i] in is_made && !is_ordinary_use(i)
+    # Another object can lead to a field only if the contract or that field has escaped.
+    if (tok[i] == "name" && tok[i - 2] == "this" && text[i] in is_made) return !is_ordinary_use(i)
+    if (tok[i] == "name") return text[i] == "storedAs"
     # A bundler adds a number to a name that two files use.
     return tok[i] ~ /^(cell|map)[0-9]*$/ && tok[i + 1] == "(" && !(i in defines) && !is_field_value(i)
 }
@@ -35,8 +37,6 @@ function starts_operand(i)
     if (!word[i] || tok[i] ~ /^(name|#.*|async|true|false|null|undefined|chain|import)$/) return 0
     return tok[i] == "await" || !(tok[i] in LEADING || tok[i] in CONTROL || tok[i] == "of" && tok[outer[i] - 1] == "for")
 }
-
-function starts_body(i) { return tok[i - 1] == ")" && tok[mate[i - 1] - 1] ~ /^(for|if|while)$/ }
 
 function is_package_call(bracket,    i)
 {

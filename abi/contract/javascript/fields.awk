@@ -54,11 +54,32 @@ function find_field_use(i,    body)
     }
 }
 
+# `delete this.rows[key]` would succeed, and leave the row.
+function find_deletion(i,    end, k)
+{
+    # A key or a field can have the name delete.
+    if (tok[i + 1] ~ /^[:=;]$/) return
+    end = operand_end(i + 1)
+    while (tok[i + 1] == "(" && mate[i + 1] == end && operand_end(i + 2) == end - 1) {
+        i++
+        end--
+    }
+    for (k = i + 1; k <= end; k++) if (tok[k] ~ /^(\?\.|super|await)$/) return
+    k = tok[end] == "]" ? mate[end] - 1 : tok[end] == "name" ? end - 2 : i
+    if (k > i) deleted_from[i] = k
+}
+
+function guard_deletion(i)
+{
+    if (shares_fields && i in deleted_from) surround(i + 1, deleted_from[i], " vt$.deletable(", ")")
+}
+
 # Sets shares_fields unless the source only calls the methods that its fields have.
 function find_plain_uses(    i, body)
 {
     for (i = 1; i <= n; i++) if (!foreign[i]) find_made_field(i)
     for (i = 1; i <= n; i++) if (!foreign[i]) find_field_use(i)
+    for (i = 1; i <= n; i++) if (!foreign[i] && owner[i] && tok[i] == "delete") find_deletion(i)
     for (body in plain_uses) {
         before[mate[body]] = before[mate[body]] ";static{vt$.plainUses(this,[" plain_uses[body] "])}"
     }

@@ -31,14 +31,11 @@ bundle()
 # prepare STORES_OBJECTS: writes prepared.js and needs into $work.
 prepare()
 {
-    is_bundle=0 is_checked=1
+    is_bundle=0
     [ ! -f "$work/lines.js" ] || is_bundle=1
-    [ "${VTCHAIN_STORED_VALUES:-}" != copies ] || is_checked=0
-    VT_NEEDS=$work/needs awk -v is_bundle=$is_bundle -v is_checked=$is_checked \
-        -v stores_objects="$1" \
-        -f "$scripts/tokens.awk" -f "$scripts/async.awk" \
-        -f "$scripts/state.awk" -f "$scripts/reach.awk" -f "$scripts/fields.awk" \
-        -f "$scripts/aliases.awk" -f "$scripts/packages.awk" -f "$scripts/effects.awk" \
+    VT_NEEDS=$work/needs awk -v is_bundle=$is_bundle -v stores_objects="$1" \
+        -f "$scripts/tokens.awk" -f "$scripts/async.awk" -f "$scripts/scopes.awk" \
+        -f "$scripts/globals.awk" -f "$scripts/fields.awk" -f "$scripts/aliases.awk" \
         -f "$scripts/prepare.awk" <"$work/contract.js" >"$work/prepared.js"
 }
 

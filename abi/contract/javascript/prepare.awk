@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# awk -f tokens.awk -f async.awk -f state.awk -f reach.awk -f fields.awk -f aliases.awk \
-#     -f packages.awk -f effects.awk -f prepare.awk FILE
+# awk -f tokens.awk -f async.awk -f scopes.awk -f globals.awk -f fields.awk \
+#     -f aliases.awk -f prepare.awk FILE
 #
 # Prints the module as it will be published. Writes the names of the files in
 # parts/ that it needs to the file $VT_NEEDS, in their order of loading, and
 # then further kinds of locale data and its strings that could name a locale.
 # The variables are:
 #   is_bundle       esbuild has made the file
-#   is_checked      contract.ini does not say stored_values = copies
 #   stores_objects  a stored value may be a record, a list or bytes
 
 function uses(words,    list, i)
@@ -20,7 +19,7 @@ function uses(words,    list, i)
 
 function need(part, is_needed) { if (is_needed) print "part " part >ENVIRON["VT_NEEDS"] }
 
-function list_parts(state,    dates, numbers, order, words)
+function list_parts(    dates, numbers, order, words)
 {
     dates = uses("DateTimeFormat toLocaleDateString toLocaleTimeString") ||
             uses("toLocaleString") && uses("Date")
@@ -32,9 +31,10 @@ function list_parts(state,    dates, numbers, order, words)
     need("ranges", uses(".index( .unique( .range( .page("))
     need("messages", has_catch || uses(".catch( allSettled"))
     need("promises", uses("async Promise queueMicrotask fromAsync AsyncDisposableStack"))
-    need("copies", is_checked && stores_objects)
-    need("state", state != "")
-    need("packages", has_packages)
+    need("snapshots", stores_objects)
+    need("objects", stores_objects)
+    need("rows", stores_objects)
+    need("globals", 1)
     need("fields", shares_fields)
     need("aliases", has_aliases)
     need("json", uses("JSON") && has_replacer)
@@ -97,27 +97,26 @@ function visit(    i, level, until, inside)
         if (opens(i)) stack[++depth] = i
         else if (closes(i)) depth--
         note_use(i)
-        add_registrations(i)
+        add_global_checks(i)
         if (has_aliases) add_guards(i)
-        if (has_packages) add_package_reports(i)
-        if (has_packages) add_package_calls(i)
-        add_reports(i)
+        guard_deletion(i)
         rewrite(i, inside[level])
     }
 }
 
 END {
     if (!lost && depth > 0) lost = line[stack[depth]]
-    if (!lost) find_functions()
-    if (!lost && is_bundle) find_package_variables()
-    if (!lost && is_checked) find_state()
-    if (!lost) find_plain_uses()
-    if (!lost && is_bundle && is_checked) find_package_effects()
-    if (!lost) find_escapes()
-    if (!lost) visit()
-    ending = is_checked && !lost ? state_statement() : ""
+    if (!lost) {
+        find_functions()
+        find_variables()
+        find_globals()
+        find_plain_uses()
+        find_escapes()
+        visit()
+    }
+    ending = ";vt$.variables=()=>[" own_variables "];"
     printf "" >ENVIRON["VT_NEEDS"]
-    list_parts(ending)
+    list_parts()
     printf "%s", tags >ENVIRON["VT_NEEDS"]
     for (i = 1; i <= n; i++) printf "%s%s%s%s", gap[i], before[i], blank[i] ? "" : text[i], after[i]
     printf "%s", pending
@@ -128,5 +127,5 @@ END {
                  "'the build cannot tell a division from a regular expression near this line. " \
                  "Put it in parentheses.'), { declaredAt: vt$l.place(" lost ") });"
     }
-    if (ending != "") print ending
+    print ending
 }

@@ -15,6 +15,19 @@ const MESSAGE_MAX = 1000;
 const { BigInt, vtRequest, vtShortcut } = globalThis;
 const { parse, stringify } = JSON;
 
+// ---- The state of a call. Each call starts from the memory that loading has left. ----
+
+export let running = false;
+// A part sets these two when a call first needs them, so other calls pay nothing.
+export let hasJobs;
+let endings;
+let caller;
+let context;
+let blockTime;
+let payment;
+// How much JSON the call has parsed.
+export let received = 0;
+
 // ---- Errors and their places ----
 
 export class ContractError extends Error {
@@ -34,8 +47,8 @@ const origin = (error) => error?.declaredAt ?? loader.places(error)
 
 function messageOf(error) {
   const text = String(error instanceof Error ? error.message : error);
-  const advice = text.endsWith('is read-only') || text.endsWith('extensible')
-    ? '. Only storage lasts beyond a call: declare a cell(), and use set().'
+  const advice = ['is read-only', 'extensible', 'could not delete property'].some((end) => text.endsWith(end))
+    ? '. Only storage lasts beyond a call: declare a cell() or a map(), or change a copy.'
     : '';
   return text.slice(0, MESSAGE_MAX).toWellFormed() + advice;
 }
@@ -45,10 +58,9 @@ function messageOf(error) {
 BigInt.prototype.toJSON = function () { return `${this}`; };
 Uint8Array.prototype.toJSON = function () { return this.toHex(); };
 
-export let running = false;
-
 function readAnswer(answer) {
   if (answer === 'null') return undefined;
+  received += answer.length;
   if (answer[0] !== '!') return parse(answer);
   const [name, message] = parse(answer.slice(1));
   throw Object.assign(new ContractError(message), { name });
@@ -70,19 +82,59 @@ const general = (globalThis.vtGeneral = []);
 
 // Returns a function that sends its arguments, after those in `first`, and
 // decodes the answer. The engine does that at a fraction of the gas for
-// integers and plain strings. For all else it calls the two functions here, so
-// `check` sees only those requests. The engine's quickjs_values.h has details.
-function shortcut(operation, first, decode = same, check = same) {
+// integers and plain strings. For all else it calls `sendAny` or the second
+// function here. The engine's quickjs_values.h has details.
+function shortcut(operation, first, decode = same,
+  sendAny = (...parts) => send(operation, stringify(first.concat(parts)))) {
   const decodeAny = (value) => (value === undefined ? value : decode(value));
   const answer = [same, BigInt].indexOf(decode) + 1;
   const index = general.length;
   const start = first.map((part) => `${stringify(part)},`).join('');
   general.push(
-    (...parts) =>
-      decodeAny(send(operation, stringify(check(first.concat(parts))))),
+    decode === same ? sendAny : (...parts) => decodeAny(sendAny(...parts)),
     (text) => decodeAny(readAnswer(text)),
   );
   return vtShortcut(`${operation} ${answer} ${index} [${start}`);
+}
+
+// ---- Compiling. Code for one type takes a fraction of the gas of loops and JSON.stringify. ----
+
+// A name in brackets would be looked up among all the names of the code.
+const member = (name) => (NAME.test(name) ? `.${name}` : `[${stringify(name)}]`);
+
+const jsonOf = (value) => (value === undefined ? 'null' : stringify(value) ?? 'null');
+// The caller is the most common address, and needs no escapes.
+const addressJson = (value) => (value === caller && value ? `"${value}"` : jsonOf(value));
+
+// What stands between the quotation marks for an integer that is no BigInt.
+function digitsOf(value) {
+  const json = jsonOf(value);
+  return (json[0] === '"' ? json : stringify(json)).slice(1, -1);
+}
+
+// Gives the value of an expression, in which the properties of `scope` are variables.
+function compile(code, scope) {
+  const all = { jsonOf, addressJson, digitsOf, ...scope };
+  return new Function(...Object.keys(all), `return ${code};`)(...Object.values(all));
+}
+
+// The parts of a template that give the JSON of X.
+/** @type {[RegExp, string][]} */
+const JSON_CODE = [
+  [/^(int|amount|bigint)$/, '"${typeof X === "bigint" ? X : digitsOf(X)}"'],
+  [/^int32\??$/, '${typeof X === "number" && X % 1 === 0 ? X : jsonOf(X)}'],
+  [/^bool\??$/, '${typeof X === "boolean" ? X : jsonOf(X)}'],
+  [/^address\??$/, '${addressJson(X)}'],
+  [/./, '${jsonOf(X)}'],
+];
+const jsonCode = (expression, type) =>
+  JSON_CODE.find(([pattern]) => pattern.test(type))[1].replaceAll('X', () => expression);
+
+// Compiles a function that sends `name` and its arguments, which should have these types.
+function sender(operation, name, types) {
+  const params = types.map((_, i) => `a${i}`);
+  const items = params.map((param, i) => `,${jsonCode(param, types[i])}`).join('');
+  return compile(`(${params}) => send(${operation}, \`[${stringify(name)}${items}]\`)`, { send });
 }
 
 // ---- Types ----
@@ -92,6 +144,9 @@ const decoders = new Map(Object.entries({
   decimal: same, string: same, bytes: (hex) => Uint8Array.fromHex(hex),
   address: same, asset: same,
 }));
+
+// From the name of a record to its fields, until it has a decoder.
+const uncompiled = new Map();
 
 function decoderOf(type) {
   if (typeof type !== 'string') {
@@ -105,37 +160,52 @@ function decoderOf(type) {
     const decode = decoderOf(type.slice(0, -2));
     return decode === same ? same : (list) => list.map((item) => decode(item));
   }
+  if (uncompiled.has(type)) compileDecoder(type);
   if (!decoders.has(type)) {
     throw new TypeError(
-      `unknown type '${type}'. Use one of ${[...decoders.keys()].join(', ')}`,
+      `unknown type '${type}'. Use one of ${[...decoders.keys(), ...uncompiled.keys()].join(', ')}`,
     );
   }
   return decoders.get(type);
 }
 
+// The interpreter builds an object faster if one with the same first properties exists.
+const examples = [];
+
+function keepExamples(fields) {
+  for (let count = 1; count <= fields.length; count++) {
+    examples.push(Object.fromEntries(fields.slice(0, count).map(({ name }) => [name, 0])));
+  }
+}
+
 const namedTypes = (fields) =>
   Object.entries(fields).map(([name, type]) => ({ name, type }));
 
-function declareTypes(types) {
-  const records = [];
-  const described = Object.entries(types).map(([name, shape]) => {
-    if (Array.isArray(shape)) {
-      decoders.set(name, same);
-      return { name, values: shape };
-    }
-    const fields = namedTypes(shape);
-    const steps = [];
-    records.push([fields, steps]);
-    decoders.set(name, (record) => {
-      for (const [key, decode] of steps) record[key] = decode(record[key]);
-      return record;
-    });
-    return { name, fields };
+// Compiles `(record) => { record.due = decode[1](record.due); return record; }`.
+function compileDecoder(record) {
+  const fields = uncompiled.get(record);
+  uncompiled.delete(record);
+  keepExamples(fields);
+  // This serves a record that refers to itself.
+  decoders.set(record, (value) => decoders.get(record)(value));
+  const decode = fields.map(({ type }) => decoderOf(type.replace(/\?$/, '')));
+  const steps = fields.map(({ name, type }, i) => {
+    const field = `record${member(name)}`;
+    const value = decode[i] === same ? field : `${decode[i] === BigInt ? 'BigInt' : `decode[${i}]`}(${field})`;
+    if (type.endsWith('?')) return `${field} = ${field} == null ? undefined : ${value};`;
+    return decode[i] === same ? '' : `${field} = ${value};`;
   });
-  // Records may refer to each other, so all names are known before this.
-  for (const [fields, steps] of records) {
-    steps.push(...fields.map(({ name, type }) => [name, decoderOf(type)]));
+  decoders.set(record, compile(`(record) => { ${steps.join('')} return record; }`, { decode, BigInt }));
+}
+
+function declareTypes(types) {
+  const described = Object.entries(types).map(([name, shape]) =>
+    (Array.isArray(shape) ? { name, values: shape } : { name, fields: namedTypes(shape) }));
+  for (const { name, fields } of described) {
+    if (fields) uncompiled.set(name, fields);
+    else decoders.set(name, same);
   }
+  for (const { name } of described) decoderOf(name);
   return described;
 }
 
@@ -172,14 +242,20 @@ class Field {
   }
 }
 
-function checkEntry(entry) {
-  const value = entry.length > 1 ? entry.at(-1) : undefined;
+function putEntry(name, entry) {
+  const value = entry.at(-1);
   // JSON would turn these into null, which deletes.
-  if ((value ?? null) === null ||
-      (typeof value === 'number' && !Number.isFinite(value))) {
-    throw new TypeError(`${entry[0]} cannot hold ${value}. Use delete().`);
+  if ((value ?? null) === null || (typeof value === 'number' && !Number.isFinite(value))) {
+    throw new TypeError(`${name} cannot hold ${value}. Use delete().`);
   }
-  return entry;
+  send(PUT, stringify([name].concat(entry)));
+}
+
+// The engine cannot send a boolean, so a shortcut would only add to the gas.
+function flagSetter(name, types, putAny) {
+  const params = types.map((_, i) => `a${i}`);
+  return compile(`(${params}, extra) => extra !== undefined ? putAny(${params}, extra)
+    : (typeof ${params.at(-1)} === 'boolean' ? put : putAny)(${params})`, { put: sender(PUT, name, types), putAny });
 }
 
 // What may outdate the rows that a scan has read ahead: [storage, key...] for a
@@ -195,14 +271,17 @@ class Storage extends Field {
     this.decodeKey = key.map(decoderOf);
     this.decode = decoderOf(this.types.at(-1));
     this.get = shortcut(GET, [name], this.decode);
-    this.set = this.put = shortcut(PUT, [name], same, checkEntry);
+    const putAny = (...entry) => putEntry(name, entry);
+    this.set = this.put = this.types.at(-1) === 'bool'
+      ? flagSetter(name, this.types, putAny)
+      : shortcut(PUT, [name], same, putAny);
     this.home = this;
     this.peek = shortcut(GET, [name]);
     description.storage.push({
       name, key: key.length > 0 ? key : undefined, value: this.types.at(-1),
       indexes: this.indexes,
     });
-    loader.watch?.(this, this.types.at(-1), description);
+    loader.holdRows?.(this, this.types.at(-1), description);
   }
 
   has(...key) {
@@ -218,7 +297,7 @@ class Storage extends Field {
     const decode = decoderOf(type);
     const get = shortcut(GET, [this.name], decode);
     const old = Object.assign(Object.create(this), { decode, get });
-    loader.watch?.(old, type);
+    loader.holdRows?.(old, type);
     return old;
   }
 }
@@ -246,6 +325,7 @@ class StorageMap extends Storage {
   * scan(limit, isKeyOrder, fetch) {
     const { name, decodeKey } = this;
     this.noteWrites();
+    if (!isKeyOrder) this.updateIndexes();
     for (let left = Number(limit), count = PAGE_ROWS, last; left > 0; count *= 2) {
       const rows = fetch(last, Math.min(left, count, PAGE_ROWS));
       if (rows.length === 0) return;
@@ -254,6 +334,7 @@ class StorageMap extends Storage {
         const seen = writes.length;
         left--;
         yield this.row(key, last);
+        if (!isKeyOrder) this.updateIndexes();
         if (writes.length > seen && writes.slice(seen).some(([storage = name, ...parts]) =>
           storage === name && !(isKeyOrder && key.every((part, i) => part === parts[i])))) {
           count = 0.5;
@@ -262,6 +343,9 @@ class StorageMap extends Storage {
       }
     }
   }
+
+  // parts/rows.js replaces these two if the rows are objects.
+  updateIndexes() {}
 
   row(key, parts) {
     return [...key, this.decode(parts[key.length])];
@@ -272,23 +356,30 @@ class StorageMap extends Storage {
   }
 }
 
-// A name in brackets would be looked up among all the names of the code.
-const member = (name) => (NAME.test(name) ? `.${name}` : `[${stringify(name)}]`);
-
-// Compiles `(values) => send(values.from, values.to)`, which takes a fraction
-// of the gas of a loop over the names.
-function emitter(send, fields) {
-  const values = fields.map(({ name }) => `values${member(name)}`);
-  return new Function('send', `return (values) => send(${values});`)(send);
-}
+// Compiles `(values) => send(values.from, values.to)`.
+const emitter = (send, fields) =>
+  compile(`(values) => send(${fields.map(({ name }) => `values${member(name)}`)})`, { send });
 
 class Event extends Field {
   bind(name, description) {
     const fields = namedTypes(this.types[0] ?? {});
     for (const { type } of fields) decoderOf(type);
-    this.emit = emitter(shortcut(EMIT, [name]), fields);
+    keepExamples(fields);
+    const types = fields.map(({ type }) => type);
+    // The engine sends these types itself.
+    const isSimple = types.every((type) => /^(int32|int|amount|bigint|address|asset)$/.test(type));
+    const sendAny = isSimple ? undefined : sender(EMIT, name, types);
+    this.emit = emitter(shortcut(EMIT, [name], same, sendAny), fields);
     description.events.push({ name, fields });
   }
+}
+
+function call(address, input, amount, asset, gas) {
+  loader.beforeCall?.();
+  writes.push([]);
+  const result = request(CALL, address, input, amount, asset, gas);
+  loader.afterCall?.();
+  return result;
 }
 
 class Remote extends Field {
@@ -302,10 +393,7 @@ class Remote extends Field {
   at(address, { amount = 0n, asset = null, gas = null } = {}) {
     return Object.fromEntries(this.results.map(([name, decode]) => [
       name,
-      (...args) => {
-        writes.push([]);
-        return decode(request(CALL, address, [name, ...args], amount, asset, gas));
-      },
+      (...args) => decode(call(address, [name, ...args], amount, asset, gas)),
     ]));
   }
 }
@@ -317,10 +405,9 @@ export const remote = (methods) => new Remote([methods]);
 
 // ---- The chain ----
 
-// Each call starts from the state after loading, so these start out empty.
-let caller;
-let context;
 const askCaller = shortcut(CALLER, []);
+const askRoles = shortcut(ROLES, []);
+const sendTransfer = shortcut(TRANSFER, []);
 const fromContext = (index) => (context ??= send(CONTEXT, '[]'))[index];
 
 function show(value) {
@@ -334,14 +421,14 @@ export const chain = Object.freeze({
   get address() { return fromContext(0); },
   get owner() { return fromContext(1) ?? undefined; },
   get height() { return BigInt(fromContext(2)); },
-  get time() { return BigInt(fromContext(3)); },
+  get time() { return (blockTime ??= BigInt(fromContext(3))); },
   get id() { return fromContext(4); },
   get asset() { return fromContext(5); },
-  get amount() { return BigInt(fromContext(6)); },
+  get amount() { return (payment ??= BigInt(fromContext(6))); },
   get token() { return send(ASSETS, '[]')[0]; },
   get gasAsset() { return send(ASSETS, '[]')[1]; },
   balance: (address, asset) => BigInt(request(BALANCE, address, asset)),
-  transfer: (to, amount, asset) => request(TRANSFER, to, amount, asset),
+  transfer: (to, amount, asset) => (asset ? sendTransfer(to, amount, asset) : request(TRANSFER, to, amount, asset)),
   schedule: (time, method, args, gas) =>
     BigInt(request(SCHEDULE, time, [method, ...args], gas)),
   cancel: (id) => request(CANCEL, id),
@@ -349,12 +436,11 @@ export const chain = Object.freeze({
   keccak256: (data) => loader.hash(HASH, 'keccak256', data),
   sm3: (data) => loader.hash(HASH, 'sm3', data),
   rawCall(address, input, { amount = 0n, asset = null, gas = null } = {}) {
-    writes.push([]);
-    return Uint8Array.fromHex(request(CALL, address, input, amount, asset, gas));
+    return Uint8Array.fromHex(call(address, input, amount, asset, gas));
   },
   verify: (scheme, publicKey, digest, signature) =>
     request(VERIFY, scheme, publicKey, digest, signature),
-  roles: (address) => request(ROLES, address),
+  roles: (address) => askRoles(address),
   log(...values) {
     if (running) request(LOG, values.map(show).join(' ').toWellFormed());
   },
@@ -394,13 +480,14 @@ function publicMethods(classes) {
       .map(([name, { value }]) => [name, value]));
 }
 
-// Compiles `(input) => contract.pay(input[1], decode[1](input[2]))`, like
-// emitter. The input is the method's name and its arguments.
+// Compiles `(input, a0, a1) => contract.pay(a0, decode1(a1))`. The arguments come
+// one by one from the engine, or else in the input, which starts with the method's name.
 function invoker(contract, name, decode) {
-  const values = decode.map((each, i) =>
-    (each === same ? `input[${i + 1}]` : `decode[${i}](input[${i + 1}])`));
-  const code = `(input) => contract${member(name)}(${values})`;
-  return new Function('contract', 'decode', `return ${code};`)(contract, decode);
+  const params = decode.map((_, i) => `a${i}`);
+  const values = params.map((param, i) => (decode[i] === same ? param : `decode${i}(${param})`));
+  const unpack = params.map((param, i) => `${param} = input[${i + 1}];`).join('');
+  return compile(`(${['input', ...params]}) => { if (input) { ${unpack} } return contract${member(name)}(${values}); }`,
+    { contract, ...Object.fromEntries(decode.map((each, i) => [`decode${i}`, each])) });
 }
 
 const returnInteger = shortcut(RETURN, []);
@@ -428,8 +515,7 @@ function declareMethod(contract, name, signature) {
     finish = (result) => result === undefined || returnAny(result);
   }
   const decode = described.params.map(({ type }) => decoderOf(type));
-  let invoke = invoker(contract, name, decode);
-  for (const wrap of loader.wrappers) invoke = wrap(invoke, described, contract);
+  const invoke = loader.wrappers.reduce((inner, wrap) => wrap(inner, described), invoker(contract, name, decode));
   return { run, described, invoke, finish };
 }
 
@@ -476,27 +562,23 @@ function fail(error, method) {
   request(FAIL, kind, messageOf(error), origin(error) ?? place(method?.run.lineNumber ?? 1));
 }
 
-// A part sets these when a call first needs them, so other calls pay nothing.
-export let hasJobs;
-let check;
-
-// Returns vtCall. The engine passes the input if that is short and simple.
+// Returns vtCall. The engine passes the input if that is at most five plain strings.
 function dispatcher(methods, description) {
-  return (...given) => {
+  return (name, a, b, c, d) => {
     running = true;
-    const input = given.length > 0 ? given : parse(vtRequest(INPUT, '[]'));
-    const name = input[0];
+    let input;
+    name ??= (input = parse(vtRequest(INPUT, '[]')))[0];
     const method = methods.get(name);
     if (!method) {
       if (name === '$interface') request(RETURN, description);
       return; // a deployment without init, or an upgrade without migrate
     }
     try {
-      let result = method.invoke(input);
+      let result = method.invoke(input, a, b, c, d);
       if (hasJobs || (typeof result === 'object' && typeof result?.then === 'function')) {
         result = loader.settle(result, name);
       }
-      if (check && !method.described.view) check();
+      if (endings) for (let i = 0; i < endings.length; i++) endings[i](method.described);
       method.finish?.(result);
     } catch (error) {
       fail(error, method);
@@ -539,7 +621,7 @@ globalThis.vtExplain = (error) => {
 
 // For the files that the build adds.
 export const loader = {
-  start, request, origin, StorageMap,
+  start, request, send, origin, compile, jsonCode, jsonOf, member, writes, StorageMap,
   // Each gives a function that runs a method on the input, from the one before it.
   wrappers: [],
   place: (line) => `${MAIN_FILE}:${line}`,
@@ -550,7 +632,9 @@ export const loader = {
   },
   afterStart: [],
   expectJobs() { hasJobs = true; },
-  atEnd(action) { check = action; },
+  atEnd(action) { (endings ??= []).push(action); },
+  // Ends the call, whatever handlers it has.
+  fail,
   // For what Node.js would do and the SDK cannot. A handler must not hide that.
   refuse(message) {
     const error = Object.assign(new Error(message), { name: 'NotSupported' });
@@ -559,4 +643,4 @@ export const loader = {
   },
 };
 // What the build has put into the contract's source calls these functions.
-globalThis.vt$ = {};
+globalThis.vt$ = { after: (_, value) => value };

@@ -17,6 +17,7 @@ declare module 'vtchain' {
   }
 
   interface Storage<Key extends unknown[], Value> {
+    /** One key gives one object during a call. Changes to it are stored when the call succeeds. */
     get(...key: Key): Value | undefined;
     has(...key: Key): boolean;
     set(...keyAndValue: [...Key, Value]): void;

@@ -19,7 +19,6 @@ const testsResult = { apply: (code, self, args) => plain(Reflect.apply(code, sel
 
 Object.assign(globalThis.vt$, {
   plain,
-  after: (_, value) => value,
   predicate(code) {
     if (code === Boolean) return (value) => Boolean(plain(value));
     return typeof code === 'function' ? new Proxy(code, testsResult) : code;

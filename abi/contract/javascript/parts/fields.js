@@ -12,6 +12,11 @@ const Field = Object.getPrototypeOf(Storage);
 const uses = [];
 globalThis.vt$.plainUses = (type, rows) => uses.push(...rows.map((row) => [type, ...row]));
 
+globalThis.vt$.deletable = (object) => {
+  if (!(object instanceof Storage)) return object;
+  throw new TypeError(`the operator delete does not change storage. Use ${object.name}.delete().`);
+};
+
 function adviceFor(field) {
   if (field instanceof loader.StorageMap) {
     return 'It is a map: use get(), has(), set(), delete() or entries(), and count its rows in a cell.';
@@ -37,16 +42,11 @@ function watchMissing(contract) {
   }));
 }
 
-let isWatching = false;
-
-loader.wrappers.push((invoke, described, contract) => {
-  if (isWatching) return invoke;
+loader.afterStart.push((contract) => {
   for (const [type, name, line] of uses) {
     if (contract instanceof type && contract[name] instanceof Field) {
       throw Object.assign(misuse(name, contract[name]), { declaredAt: loader.place(line) });
     }
   }
   watchMissing(contract);
-  isWatching = true;
-  return invoke;
 });

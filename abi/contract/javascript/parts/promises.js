@@ -353,6 +353,5 @@ loader.settle = (result) => {
   if (unhandled.size > 0) throw unhandled.values().next().value;
   if (state === PENDING || waiting.size > 0) throw neverSettles(waiting.values().next().value?.code);
   if (value instanceof AsyncGenerator) throw new TypeError('a public method cannot be a generator. Return an array.');
-  loader.checkCopies?.();
   return value;
 };

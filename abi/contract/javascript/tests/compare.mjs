@@ -29,7 +29,7 @@ function writeContract(file) {
       }`);
   }
   const language = file.endsWith('.js') ? 'javascript' : 'typescript';
-  write('contract.ini', `[contract]\nlanguage = ${language}\nstored_values = checked\n`);
+  write('contract.ini', `[contract]\nlanguage = ${language}\n`);
 }
 
 function judge(file) {

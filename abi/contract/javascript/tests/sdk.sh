@@ -125,17 +125,23 @@ expect 0 '' "$vtchain" contract test "$tmp/aliases"
 
 marked_project effects
 expect 0 '' "$vtchain" contract test "$tmp/effects"
-echo 'stored_values = copies' >>"$tmp/effects/contract.ini"
-printf '%s\n' 'deploy it' 'call it change field' 'call it remember variable' >"$tmp/effects/effects.test"
-expect 0 '' "$vtchain" contract test "$tmp/effects"
+
+marked_project rows
+expect 0 '' "$vtchain" contract test "$tmp/rows"
+
+# SEEDS random programs give the same results on stored collections as in memory.
+project differential "$sdk/tests/differential"
+for seed in $(seq "${SEEDS:-16}"); do
+    printf '%s\n' "test seed $seed" 'deploy it' "call it run $seed 0" "call it run $seed 1" "call it run $seed 2"
+done >"$tmp/differential/seeds.test"
+expect 0 '' "$vtchain" contract test "$tmp/differential"
 
 need node esbuild
 expect 0 '' node "$sdk/tests/compare.mjs" "$vtchain" "$sdk/tests/programs"
 marked_project packages
 mv "$tmp/packages/modules" "$tmp/packages/node_modules"
-expect 0 'warning: the variable members' "$vtchain" contract test "$tmp/packages"
-[ "$(sed -n 's/.*contract.js:\([0-9]*\): warning.*/\1/p' "$tmp/log")" = \
-    "$(sed -n '/fails: used/=' "$tmp/packages/contract.js")" ] || fail "the warnings are at other lines"
+expect 0 'warning: the variable language' "$vtchain" contract test "$tmp/packages"
+[ "$(grep -c ': warning' "$tmp/log")" = 1 ] || fail "there are other warnings"
 
 project bundled <<'END'
 import half from 'halves';

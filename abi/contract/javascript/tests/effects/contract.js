@@ -1,40 +1,43 @@
-// Each way in which a call could lose an effect.
+// Each way in which a call could lose an effect, other than by changing a row.
 import { cell, chain, map, remote } from 'vtchain';
 
-let visits = 0; // fails: variable
-const cache = new Map(); // fails: cache
-const seeded = [{ balance: 0 }]; // fails: seeded
-const RATES = { low: 1, high: 2 }; // fails: alias
+let visits = 0;
+const cache = new Map();
+const seeded = [{ balance: 0 }];
+const RATES = { low: 1, high: 2 };
 
-class Tally { // fails: class
+class Tally {
   #total = 0;
 
-  raise() { return ++this.#total; }
+  raise() { return ++this.#total; } // fails: tally
 }
-const tally = new Tally(); // fails: tally
+const tally = new Tally();
 
 const next = (() => {
-  let last = 0; // fails: closure
-  return () => ++last;
+  let last = 0;
+  return () => ++last; // fails: closure
 })();
 const makeCounter = (count) => ({ step: async () => count++, read: () => count }); // fails: factory
 const counter = makeCounter(0);
 const steps = [];
 for (let step of [0]) steps.push(() => step++); // fails: loop
 const square = (function () {
-  const squares = [0, 1, 4]; // fails: squares
+  const squares = [0, 1, 4];
   return (n, change) => (change ? change(squares) : squares[n]);
 })();
-const ids = (function* () { yield 1; })(); // fails: generator
-let { fee } = { fee: 1 }; // fails: pattern
-const ACCOUNTS = new Map(Array.from({ length: 2000 }, (_, id) => [id, { funds: 0 }])); // fails: large
-const { tick } = new (class { // fails: arrow
+const ids = (function* () { yield 1; })();
+let { fee } = { fee: 1 };
+const ACCOUNTS = new Map(Array.from({ length: 2000 }, (_, id) => [id, { funds: 0 }]));
+const { tick } = new (class {
   ticks = 0;
-  tick = () => this.ticks++;
+  tick = () => this.ticks++; // fails: arrow
 })();
-const append = Array.prototype.push.bind([1]); // fails: bound
-const bump = (table, key) => table[key]++;
-Tally.sum = 0; // fails: property
+const append = Array.prototype.push.bind([1]);
+const bump = (table, key) => table[key]++; // fails: bump
+const scratch = new Uint8Array(4);
+const since = new Date(0);
+const hints = new WeakMap();
+Tally.sum = 0;
 
 class Base {
   static RIGHTS = { delete: ['admin'] };
@@ -48,32 +51,25 @@ class Early extends Base {
 const early = new Early();
 
 export default class Effects {
-  static types = {
-    Line: { count: 'int32' },
-    Order: { paid: 'bool', lines: 'Line[]', tag: 'bytes?', extra: 'Line?' },
-  };
-
   static methods = {
-    init: '()', book: '(how: string) -> int', change: '(how: string)', peek: 'view () -> bool',
+    init: '()', book: '(how: string) -> int', peek: 'view () -> int32',
     remember: '(how: string) -> int32', walk: '(how: string) -> int32[]', drop: 'reentrant (key: int32)',
-    sort: '(how: string) -> string', reuse: '(how: string)', digest: 'view (how: string) -> int32',
+    sort: '(how: string) -> string', digest: 'view (how: string) -> int32',
     hide: '(how: string) -> int32', rare: '() -> string', shuffle: 'view () -> string',
     confuse: 'view (how: string) -> string',
   };
 
-  static made = 0; // fails: static
-  #secret = 0; // fails: private
-  limits = [1, 2]; // fails: limits
-  list = []; // fails: list
+  static made = 0;
+  #secret = 0;
+  #queue = [];
+  limits = [1, 2];
+  list = [];
 
   total = cell('int');
-  orders = map('string', 'Order');
-  archive = cell('Order[]');
   rows = map('int32', 'int32');
   self = remote({ drop: '(key: int32)' });
 
   init() {
-    this.orders.set('a', { paid: false, lines: [{ count: 1 }], tag: Uint8Array.of(1) });
     for (const key of [1, 2, 3]) this.rows.set(key, key);
   }
 
@@ -97,40 +93,6 @@ export default class Effects {
     return this.total.get();
   }
 
-  change(how) {
-    const order = this.orders.get('a'); // fails: read
-    if (how === 'field') order.paid = true; // fails: field
-    if (how === 'deep') order.lines[0].count++; // fails: deep
-    if (how === 'bytes') order.tag[0] = 2;
-    if (how === 'scan') for (const [, each] of this.orders) each.lines.pop(); // fails: scan
-    if (how === 'index') this.orders['b'] = order; // fails: index
-    if (how === 'copy') structuredClone(order).lines.pop();
-    if (how === 'freeze') [order, order.lines].forEach(Object.freeze);
-    if (how === 'undone') order.lines.push(order.lines.pop());
-    if (!['stored', 'spread', 'moved', 'copied', 'deleted', 'again', 'added'].includes(how)) return;
-    const extra = { count: 5 };
-    order.extra = extra; // fails: added
-    if (how === 'spread') this.orders.set('a', { ...order });
-    else if (how === 'moved' || how === 'copied') this.archive.set([order]);
-    else if (how === 'deleted') this.orders.delete('a');
-    else this.orders.set('a', order);
-    if (how === 'moved') this.init();
-    if (how === 'again') order.paid = true; // fails: again
-    if (how === 'added') extra.count++;
-  }
-
-  reuse(how) {
-    const fresh = () => ({ paid: false, lines: [] });
-    const order = how.startsWith('read') ? this.orders.get('a') : fresh();
-    if (!how.startsWith('read')) this.orders.set('a', order); // fails: reused
-    if (how.endsWith('move')) this.orders.set('b', order);
-    if (/delete|move/.test(how)) this.orders.delete('a');
-    if (how.endsWith('replace')) this.orders.set('a', fresh());
-    order.lines.push({ count: 1 }); // fails: pushed
-    if (how === 'store') this.orders.set('b', order);
-    if (how === 'nest') this.archive.set([order]);
-  }
-
   confuse(how) {
     const { total, rows } = this;
     if (how === 'compare') return `${total > 0n}`; // fails: compare
@@ -143,19 +105,24 @@ export default class Effects {
   }
 
   peek() {
-    visits++;
-    return (this.orders.get('a').paid = true);
+    return ++visits;
   }
 
   remember(how) {
-    if (how === 'variable') visits += 1;
-    if (how === 'cache') cache.set(how, 1);
+    if (how === 'variable') visits += 1; // fails: variable
+    if (how === 'cache') cache.set(how, 1); // fails: cache
     if (how === 'tally') tally.raise();
-    if (how === 'static') ++Effects.made;
-    if (how === 'private') this.#secret = 1;
-    if (how === 'list') this.list.push(1);
+    if (how === 'static') ++Effects.made; // fails: static
+    if (how === 'private') this.#secret = 1; // fails: private
+    if (how === 'list') this.list.push(1); // fails: list
+    if (how === 'queue') this.#queue.push(1); // fails: queue
+    if (how === 'swap') [visits, fee] = [fee, visits]; // fails: swap
+    if (how === 'global') globalThis.total = 1; // fails: global
+    if (how === 'bytes') scratch[0] = 1;
+    if (how === 'date') since.setTime(1); // fails: date
+    if (how === 'restored') [visits++, visits--, this.#secret++, this.#secret--, hints.set(this, 1)].pop();
     if (how === 'frozen') Object.assign(this, { note: 1 });
-    for (const account of how === 'seeded' ? seeded : []) account.balance++;
+    for (const account of how === 'seeded' ? seeded : []) account.balance++; // fails: seeded
     return RATES.high + visits + this.#secret;
   }
 
@@ -165,13 +132,13 @@ export default class Effects {
     if (how === 'factory') counter.step();
     if (how === 'local') makeCounter(0).step();
     if (how === 'loop') steps[0]();
-    if (how === 'squares') square(0, (list) => list.pop());
-    if (how === 'generator') ids.next();
+    if (how === 'squares') square(0, (list) => list.pop()); // fails: squares
+    if (how === 'generator') ids.next(); // fails: generator
     if (how === 'arrow') tick();
-    if (how === 'bound') append(2);
-    if (how === 'pattern') fee = 9;
-    if (how === 'property') Tally.sum += 5;
-    if (how === 'added') Tally.extra = 5;
+    if (how === 'bound') append(2); // fails: bound
+    if (how === 'pattern') fee = 9; // fails: pattern
+    if (how === 'property') Tally.sum += 5; // fails: property
+    if (how === 'added') Tally.extra = 5; // fails: added
     if (how === 'alias') bump(RATES, 'low');
     if (how === 'large') bump(account, 'funds');
     if (how === 'limits') bump(this.limits, 0);
@@ -184,7 +151,12 @@ export default class Effects {
     const table = { row: { kept: 1, gone: 2 } };
     delete(table.row).gone;
     const sorted = Object.freeze([7]).sort((a, b) => a - b);
-    return [Base.RIGHTS.delete, early.delete, new Early().first, Object.keys(table.row), sorted].join();
+    const [low = table ? 1 : visits, [high] = [fee], { [fee]: none } = {}] = [];
+    const pair = { const: 1, low, read: () => low + high };
+    for ([fee = 1] of [[]]) table[fee] = none;
+    [[visits] = [0], table[visits]] = [];
+    sorted.forEach(() => ({ fee = pair.read() - 1 } = {}));
+    return [Base.RIGHTS.delete, early.delete, new Early().first, Object.keys(table.row), sorted, fee].join();
   }
 
   shuffle() {

@@ -62,7 +62,7 @@ export default class Everything extends Base {
 
   // Calculates with each field, which shows that it has the right type.
   advance(key) {
-    const sample = this.samples.get(key);
+    const sample = structuredClone(this.samples.get(key));
     if (sample === undefined) return undefined;
     sample.tree.children[0].weight += 1n;
     return {

@@ -1,16 +1,14 @@
 // Each way to mistake a package for storage. sdk.sh installs those in modules/.
 import { cell } from 'vtchain';
-import { invariant, measure, nextId, Pattern, Schema, settings, square, Store } from 'depot';
+import { invariant, measure, nextId, Pattern, Schema, square, Store } from 'depot';
 import * as depot from 'depot';
 import Money from 'money';
 
-const store = new Store(); // fails: held
+const store = new Store();
 const pattern = new Pattern('^a');
 const schema = new Schema();
-const configure = (options) => { options.digits = 4; };
 const tally = depot.makeTally();
 Money.digits = 3;
-depot.config({ strict: true });
 
 // Depending on its version, esbuild turns this field into a variable.
 class Tickets { static #last = 0; static next() { return ++Tickets.#last; } } // fails: private
@@ -19,11 +17,10 @@ export default class Packages {
   static methods = { use: '(how: string) -> int32', call: '(how: string)' };
 
   approved = cell('bool');
-  log = new Store(); // fails: field
+  log = new Store();
 
-  use(how) {
+  use(how) { // fails: method
     if (how === 'setting') Money.digits = 4; // fails: setting
-    if (how === 'alias') configure(settings); // fails: alias
     if (how === 'held') store.append(1);
     if (how === 'field') this.log.append(1);
     if (how === 'counter') nextId(); // fails: counter
@@ -35,25 +32,19 @@ export default class Packages {
   }
 
   async call(how) {
-    if (how === 'config') depot.config({ digits: 1 }); // fails: config
     if (how === 'locale') await depot.locale('de'); // fails: locale
-    if (how === 'handler') [() => {}].forEach(depot.onError); // fails: handler
     if (how === 'closure') tally?.record(how); // fails: closure
     if (how === 'currency') Money.currency('EUR'); // fails: currency
-    if (how === 'bound') depot.append(1); // fails: bound
-    if (how === 'static') depot.Rates.set(2); // fails: static
     if (how === 'hidden') depot.limits.most = 2; // fails: hidden
     if (how === 'private') Tickets.next();
-    if (how === 'used') invariant(depot.enrol(how)); // fails: used
+    if (how === 'used') return depot.locale('fr');
     if (how !== 'harmless') return;
     depot.check('a');
+    depot.warmUp();
     square(2);
     measure('abc');
-    depot.Rates.standard();
     depot.makeTally().record(how);
-    depot.config({ strict: true });
     depot.locale('de');
     depot.locale('en');
-    void depot.enrol(how);
   }
 }

@@ -19,7 +19,7 @@ export default class Everything extends Base {
 
   /** @view */
   advance(key: string): Sample | undefined {
-    const sample = this.samples.get(key);
+    const sample = structuredClone(this.samples.get(key));
     if (sample === undefined) return undefined;
     sample.tree.children[0].weight += 1n;
     return {

@@ -1,0 +1,120 @@
+// The cases of changed rows that random programs do not reach.
+import { cell, chain, map, remote } from 'vtchain';
+
+class Rush {
+  count = 1;
+}
+
+const fresh = (number) => ({ paid: false, lines: [{ count: 1 }], number });
+
+export default class Rows {
+  static types = {
+    Line: { count: 'int32' },
+    Order: { paid: 'bool', lines: 'Line[]', number: 'string?' },
+    Tree: { children: 'Tree[]', size: 'int' },
+  };
+
+  static methods = {
+    init: '()', change: '(how: string)', peek: 'view () -> bool', renumber: '(how: string) -> string?',
+    spell: '(other: string) -> bool[]', lend: '(how: string) -> int32[]', back: 'reentrant (how: string)',
+    grow: '() -> int', fill: '(count: int32)', sweep: '() -> int32',
+  };
+
+  orders = map('string', 'Order').unique('byNumber', 'number');
+  holdings = map('address', 'asset', 'int', 'bytes', 'Line');
+  pairs = map('string', 'string', 'Line');
+  tree = cell('Tree');
+  pages = map('int32', 'string[]');
+  self = remote({ back: '(how: string)' });
+
+  init() {
+    this.orders.set('a', fresh('1'));
+    this.orders.set('b', fresh('2'));
+    this.tree.set({ children: [{ children: [], size: 1n }], size: 1n });
+  }
+
+  async change(how) { // fails: method
+    const order = this.orders.get('a');
+    if (how === 'later') await null;
+    order.paid = true;
+    if (how === 'throws') throw new RangeError('no');
+    if (how === 'stored') this.orders.set('a', order);
+    if (how === 'typo') order.payed = true;
+    if (how === 'type') order.lines[0].count = 'many';
+    if (how === 'class') order.lines.push(new Rush());
+    if (how === 'set') this.orders.set('c', { ...order, lines: [new Rush()] }); // fails: set
+    if (how === 'nothing') this.orders.set('a', NaN); // fails: nothing
+    if (how === 'parts') this.orders.set('c', fresh(), 1); // fails: parts
+    if (how === 'index') this.orders['b'] = order; // fails: index
+    if (how === 'undone') order.paid = false;
+  }
+
+  peek() { // fails: view
+    return (this.orders.get('a').paid = true);
+  }
+
+  renumber(how) {
+    const [a, b] = [this.orders.get('a'), this.orders.get('b')];
+    if (how === 'swap') [a.number, b.number] = [b.number, a.number];
+    if (how === 'clash') b.number = a.number;
+    if (how === 'free' || how === 'reuse') delete a.number;
+    if (how === 'reuse') this.orders.set('c', fresh('1'));
+    return [...this.orders.range({ index: 'byNumber', prefix: '1' })][0]?.[0];
+  }
+
+  spell(other) {
+    const { caller, gasAsset } = chain;
+    const line = { count: 1 };
+    const tag = Uint8Array.of(171);
+    this.holdings.set(caller, chain.token, 5n, tag, line);
+    tag[0] = line.count = 2;
+    this.holdings.set(caller, gasAsset, 5n, 'ab', line);
+    this.pairs.set('a b', 'c', line);
+    return [
+      this.holdings.get(caller.toUpperCase(), null, 5, '0xAB'),
+      this.holdings.get(other, '0'.repeat(64), '5', 'ab'),
+      this.holdings.get(caller, '01'.padEnd(64, '0'), 5n, 'ab'),
+      this.pairs.get('a', 'b c'),
+    ].map((each) => each === line);
+  }
+
+  lend(how) {
+    const { lines } = this.orders.get('a');
+    if (how === 'shared') this.orders.get('b').lines = lines;
+    lines[0].count = 2;
+    try {
+      this.self.at(chain.address).back(how);
+    } catch {
+      lines[0].count++;
+    }
+    return [lines[0].count++, this.orders.get('b').lines[0].count];
+  }
+
+  back(how) {
+    this.orders.get('a').lines[0].count *= 10;
+    if (how === 'throws') throw new RangeError('no');
+  }
+
+  grow() {
+    return ++this.tree.get().children[0].size;
+  }
+
+  fill(count) {
+    const page = ['x'.repeat(30_000)];
+    for (let id = 0; id < count; id++) this.pages.set(id, page);
+  }
+
+  // Rows that nothing refers to are dropped on the way, and the others stay one object.
+  sweep() {
+    const first = this.pages.get(0);
+    const { lines } = this.orders.get('a');
+    let dropped;
+    for (const [id, page] of this.pages) {
+      if (id === 1) page.push('changed');
+      if (id === 2) dropped = new WeakRef(page);
+    }
+    if (dropped.deref() || first !== this.pages.get(0)) throw new Error('the wrong rows are held');
+    lines[0].count = 7;
+    return this.pages.get(1).length;
+  }
+}
