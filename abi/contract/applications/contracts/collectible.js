@@ -46,7 +46,7 @@ export default class Collectibles {
   transfer(id, to) {
     const item = this.get(id);
     if (item.owner !== chain.caller) throw new NotOwner('only its owner can transfer an item');
-    this.items.set(id, { ...item, owner: to });
-    this.Transferred.emit({ id, from: item.owner, to });
+    item.owner = to;
+    this.Transferred.emit({ id, from: chain.caller, to });
   }
 }

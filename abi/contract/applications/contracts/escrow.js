@@ -59,7 +59,8 @@ export default class Escrow {
     const id = this.count() + 1;
     const deadline = chain.time + BigInt(days) * DAY_MS;
     this.lastId.set(id);
-    this.#save(id, { subject, buyer, seller, arbiter, amount, deadline }, 'funded');
+    this.deals.set(id, { subject, buyer, seller, arbiter, amount, deadline, state: 'funded' });
+    this.Changed.emit({ id, state: 'funded' });
     return id;
   }
 
@@ -68,7 +69,7 @@ export default class Escrow {
     if (chain.caller !== deal.buyer && !this.#isDeciding(deal)) {
       throw new NotAllowed('only the buyer, or the arbiter in a dispute, can release the money');
     }
-    this.#save(id, deal, 'released');
+    this.#setState(id, deal, 'released');
     chain.transfer(deal.seller, deal.amount);
   }
 
@@ -79,7 +80,7 @@ export default class Escrow {
     if (chain.caller !== deal.seller && !isReclaim && !this.#isDeciding(deal)) {
       throw new NotAllowed('only the seller, the arbiter in a dispute, or the buyer after the deadline can refund');
     }
-    this.#save(id, deal, 'refunded');
+    this.#setState(id, deal, 'refunded');
     chain.transfer(deal.buyer, deal.amount);
   }
 
@@ -88,7 +89,7 @@ export default class Escrow {
     if (chain.caller !== deal.buyer && chain.caller !== deal.seller) {
       throw new NotAllowed('only the buyer or the seller can raise a dispute');
     }
-    this.#save(id, deal, 'disputed');
+    this.#setState(id, deal, 'disputed');
   }
 
   #isDeciding(deal) {
@@ -103,8 +104,8 @@ export default class Escrow {
     return deal;
   }
 
-  #save(id, deal, state) {
-    this.deals.set(id, { ...deal, state });
+  #setState(id, deal, state) {
+    deal.state = state;
     this.Changed.emit({ id, state });
   }
 }

@@ -61,10 +61,9 @@ export default class Trace {
     const batch = this.get(id);
     if (batch.holder !== chain.caller) throw new NotHolder('only its holder can add to a batch');
     checkText(place, note);
-    const number = batch.steps + 1;
-    const holder = to ?? batch.holder;
+    const number = ++batch.steps;
+    batch.holder = to ?? batch.holder;
     this.history.set(id, number, { place, note, by: chain.caller, to, time: chain.time });
-    this.batches.set(id, { ...batch, holder, steps: number });
-    this.Recorded.emit({ id, number, holder });
+    this.Recorded.emit({ id, number, holder: batch.holder });
   }
 }

@@ -74,7 +74,6 @@ export default class Voting {
     if (this.choices.has(id, voter)) throw new AlreadyVoted('this account has voted already');
     if (!poll.options[option]) throw new BadOption(`there is no option ${option}`);
     poll.options[option].votes += 1;
-    this.polls.set(id, poll);
     this.choices.set(id, voter, option);
     this.Voted.emit({ id, voter, option });
   }

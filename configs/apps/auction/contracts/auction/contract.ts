@@ -32,9 +32,9 @@ function minimumOf({ terms, best }: Auction): Amount {
 }
 
 function extendedEnd({ terms, opened, ends }: Auction): Int {
-  const latest = opened + milliseconds(terms.seconds) + OVERTIME_MAX_MS;
-  const wanted = least(chain.time + milliseconds(terms.extension), latest);
-  return wanted > ends ? wanted : ends;
+  const wanted = chain.time + milliseconds(terms.extension);
+  if (wanted <= ends) return ends;
+  return least(wanted, opened + milliseconds(terms.seconds) + OVERTIME_MAX_MS);
 }
 
 export default class CarAuction extends Cars {
@@ -137,7 +137,6 @@ export default class CarAuction extends Cars {
       this.Outbid.emit({ id, bidder: best.bidder, price: offer, currency: terms.currency });
     }
     if (offer === terms.buyNow) this.settle(id, auction, 'buy_now');
-    else this.auctions.set(id, auction);
   }
 
   /** Ends an auction that has no bid. For its seller. */
@@ -169,12 +168,8 @@ export default class CarAuction extends Cars {
    */
   wake(id: Int): void {
     const auction = this.openAuction(id);
-    if (chain.time >= auction.ends) {
-      this.settle(id, auction, 'time');
-    } else {
-      auction.timer = chain.schedule(auction.ends, 'wake', [id], TIMER_GAS);
-      this.auctions.set(id, auction);
-    }
+    if (chain.time >= auction.ends) this.settle(id, auction, 'time');
+    else auction.timer = chain.schedule(auction.ends, 'wake', [id], TIMER_GAS);
   }
 
   /** @view */
@@ -283,7 +278,9 @@ export default class CarAuction extends Cars {
 
   private end(id: Int, auction: Auction, state: State, ending: Ending): void {
     chain.cancel(auction.timer);
-    this.auctions.set(id, { ...auction, state, ending, ends: least(auction.ends, chain.time) });
+    auction.state = state;
+    auction.ending = ending;
+    auction.ends = least(auction.ends, chain.time);
     this.onSale.delete(auction.vin);
     this.byState.delete('open', -id);
     this.byState.set(state, -id, true);

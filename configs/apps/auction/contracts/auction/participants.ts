@@ -34,7 +34,7 @@ export class Participants {
   /** Suspends a participant, or ends that. For the operator. */
   suspend(account: Address, isSuspended: boolean): void {
     this.requireOperator();
-    this.participants.set(account, { name: this.admitted(account).name, isSuspended });
+    this.admitted(account).isSuspended = isSuspended;
     this.Suspension.emit({ account, isSuspended });
   }
 
