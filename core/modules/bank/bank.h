@@ -87,9 +87,6 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
 /* For vt_bank_send: records a contract's payment to a dead address, unless that
  * has an owner who can still collect it. */
 void vt_undelivered_add(struct vt_exec *x, const struct vt_posting *payment);
-/* The same for a payment to an immutable contract that does not accept it. */
-void vt_undelivered_add_declined(struct vt_exec *x,
-                                 const struct vt_posting *payment);
 /* Whether that much of such payments is still undelivered. */
 int vt_undelivered_covers(struct vt_exec *x, const struct vt_undelivered *part);
 /* Takes a covered part off the record. Returns 1 if something is left. */

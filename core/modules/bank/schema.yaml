@@ -176,7 +176,6 @@ state:
       paid_to: {type: address, help: The address.}
       asset: {type: hash, help: The id of the asset.}
       amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The sum that has not been awarded.}
-      is_declined: {type: bool, omit_zero: true, json: false, help: Whether the address is an immutable contract that accepts no plain payments. The byte exists only if so.}
   asset_controls:
     help: The controls and roles of an asset. It exists if the asset has had controls, or its ownership was offered.
     since: 3

@@ -23,40 +23,22 @@ static int is_keyless(struct vt_exec *x, const struct vt_address *address)
            VT_ADDRESS_KEYLESS;
 }
 
-static void add(struct vt_exec *x, const struct vt_posting *payment,
-                bool is_declined)
+void vt_undelivered_add(struct vt_exec *x, const struct vt_posting *payment)
 {
     const struct vt_address *from = &payment->from.address;
     const struct vt_address *to = &payment->to.address;
-    struct vt_undelivered u = {.contract = *from,
-                               .paid_to = *to,
-                               .asset = payment->asset,
-                               .amount = payment->amount,
-                               .is_declined = is_declined};
+    struct vt_undelivered u = {
+        .contract = *from, .paid_to = *to, .asset = payment->asset};
     struct vt_undelivered before;
 
-    /* What came before a contract was deployed there has arrived. */
-    if (vt_undelivered_load(x->store, from, to, &u.asset, &before) &&
-        before.is_declined == u.is_declined) {
-        u.amount = vt_amount_add_or_max(before.amount, u.amount);
-    }
-    vt_undelivered_save(x->store, from, to, &u.asset, &u);
-}
-
-void vt_undelivered_add(struct vt_exec *x, const struct vt_posting *payment)
-{
     /* The last owner of a retired contract collects its balance, and a key can
      * spend once the chain has its scheme. */
-    if (is_keyless(x, &payment->to.address) &&
-        !vt_amount_is_zero(payment->amount)) {
-        add(x, payment, false);
+    if (!is_keyless(x, to) || vt_amount_is_zero(payment->amount)) {
+        return;
     }
-}
-
-void vt_undelivered_add_declined(struct vt_exec *x,
-                                 const struct vt_posting *payment)
-{
-    add(x, payment, true);
+    vt_undelivered_load(x->store, from, to, &u.asset, &before);
+    u.amount = vt_amount_add_or_max(before.amount, payment->amount);
+    vt_undelivered_save(x->store, from, to, &u.asset, &u);
 }
 
 /* Older rules kept no record of such payments, so the address stands in for
@@ -80,7 +62,7 @@ int vt_undelivered_covers(struct vt_exec *x, const struct vt_undelivered *part)
     return vt_amount_cmp(part->amount, u.amount) <= 0 &&
            (x->rules->version < VT_RULES_ADDRESSES
                 ? vt_address_is_module_account(x, &part->paid_to)
-                : u.is_declined || is_keyless(x, &part->paid_to));
+                : is_keyless(x, &part->paid_to));
 }
 
 uint32_t vt_undelivered_check(struct vt_exec *x,
@@ -130,8 +112,8 @@ uint32_t vt_undelivered_redirect(struct vt_exec *x,
                         part->amount, NULL, VT_CAUSE(CONTRACT));
 }
 
-/* A payment has arrived after all once a contract is deployed at its address,
- * which can happen only under scheme 0. */
+/* A payment has arrived after all once a contract exists at its address, which
+ * can happen only under scheme 0. */
 void vt_bank_list_holds(struct vt_hold_search *search)
 {
     struct vt_undelivered u = {0};
@@ -147,7 +129,7 @@ void vt_bank_list_holds(struct vt_hold_search *search)
     while (has_room && vt_undelivered_next(search->store, &scan, &u)) {
         struct vt_holds holds = {0};
 
-        if (u.is_declined || u.paid_to.b[0] != 0 ||
+        if (u.paid_to.b[0] != 0 ||
             vt_address_standing(search->store, &u.paid_to) ==
                 VT_STANDING_NONE) {
             vt_holds_add(&holds, (struct vt_hold){.kind = &undelivered,

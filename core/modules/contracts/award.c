@@ -8,6 +8,7 @@
  */
 #include "modules/contracts/internal.h"
 
+#include "modules/bank/controls.h"
 #include "modules/contracts/run.h"
 #include "modules/governance/governance.h"
 
@@ -28,26 +29,55 @@ static bool is_stranded(const struct vt_run *run, const struct vt_posting *p)
            vt_contracts_declines(store, &payment);
 }
 
+void vt_declined_address(const struct vt_address *contract,
+                         struct vt_address *out)
+{
+    struct vt_hash hash;
+
+    vt_hash_bytes("VTC/declined/1", contract->b, VT_ADDRESS_LEN, &hash);
+    out->b[0] = 0;
+    memcpy(out->b + 1, hash.b, VT_ADDRESS_LEN - 1);
+}
+
+/* The recipient has not run since the payment, so it cannot have counted on the
+ * funds. Left with it, they could be both spent and awarded. */
+static void set_aside(struct vt_exec *x, struct vt_posting *p)
+{
+    const struct vt_address recipient = p->to.address;
+
+    vt_declined_address(&recipient, &p->to.address);
+    if (vt_amount_cmp(vt_bank_balance(x, &recipient, &p->asset), p->amount) >=
+            0 &&
+        vt_bank_force(x, &recipient, &p->to.address, &p->asset, p->amount,
+                      VT_CAUSE(CONTRACT)) == VT_TX_DONE) {
+        vt_undelivered_add(x, p);
+    }
+}
+
 /* No recipient may make a contract's payment fail, so it is judged afterwards.
  * The postings show every way of paying, in either VM. */
-void vt_run_note_declined(const struct vt_run *run)
+void vt_run_set_declined_aside(const struct vt_run *run)
 {
     const struct vt_buf *postings = &run->x->store->postings;
-    struct vt_posting p;
-    struct vt_view list;
+    const size_t end = postings->len;
 
-    if (run->x->rules->version < VT_RULES_ADDRESSES ||
-        postings->len <= run->posted) {
+    if (run->x->rules->version < VT_RULES_ADDRESSES) {
         return;
     }
-    list =
-        vt_view_of(postings->data + run->posted, postings->len - run->posted);
-    while (vt_posting_take(&list, &p)) {
+    /* New postings may move the list, so only an offset lasts. */
+    for (size_t at = run->posted; at < end;) {
+        struct vt_view rest = vt_view_of(postings->data + at, end - at);
+        struct vt_posting p;
+
+        if (!vt_posting_take(&rest, &p)) {
+            return;
+        }
+        at = end - rest.len;
         if ((p.cause.reason == VT_REASON_CONTRACT ||
              p.cause.reason == VT_REASON_PAYMENT) &&
             p.from.kind == VT_PARTY_ADDRESS && p.to.kind == VT_PARTY_ADDRESS &&
             p.to.address.b[0] == 0 && is_stranded(run, &p)) {
-            vt_undelivered_add_declined(run->x, &p);
+            set_aside(run->x, &p);
         }
     }
 }

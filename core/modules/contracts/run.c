@@ -53,7 +53,7 @@ vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run)
 
 void vt_run_end(struct vt_run *run)
 {
-    vt_run_note_declined(run);
+    vt_run_set_declined_aside(run);
     vt_buf_fini(&run->called);
     vt_buf_fini(&run->events);
     vt_buf_fini(&run->changes);

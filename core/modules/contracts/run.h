@@ -123,8 +123,12 @@ int vt_run_can_call(struct vt_exec *x, const struct vt_address *address);
 /* Returns VT_OK or VT_E_NOMEM. vt_run_end follows in both cases. */
 vt_status vt_run_begin(struct vt_exec *x, struct vt_run *run);
 void vt_run_end(struct vt_run *run);
-/* For vt_run_end: records the plain payments that would be stranded. */
-void vt_run_note_declined(const struct vt_run *run);
+/* For vt_run_end: moves the plain payments that would be stranded in a contract
+ * to its declined address, which has no key, and records them as undelivered.
+ */
+void vt_run_set_declined_aside(const struct vt_run *run);
+void vt_declined_address(const struct vt_address *contract,
+                         struct vt_address *out);
 
 /* These record a fault of the node in the store. The first makes the outermost
  * call, with an empty `output`; the second makes any. */

@@ -8,6 +8,7 @@
 #include "base/status.h"
 #include "modules/accounts/schema.h"
 #include "modules/bank/controls.h"
+#include "modules/contracts/run.h"
 #include "modules/contracts/tests/harness.h"
 #include "modules/governance/amendment.h"
 
@@ -152,9 +153,12 @@ static void begin_with_immutable_recipient(int version)
 
 static uint32_t award(uint32_t governor, uint64_t amount)
 {
+    struct vt_address declined;
+
+    vt_declined_address(&h.contracts[1], &declined);
     return submit(governor, VT_TX_CONTRACT_AWARD,
                   &(struct vt_tx_contract_award){.contract = h.contracts[0],
-                                                 .paid_to = h.contracts[1],
+                                                 .paid_to = declined,
                                                  .asset = vt_asset_token,
                                                  .amount = {amount, 0},
                                                  .to = h.box.people[HOLDER]});
@@ -166,7 +170,8 @@ START_TEST(the_governors_return_what_a_new_immutable_contract_declines)
 
     begin_with_immutable_recipient(_i);
     DONE(run("transfer [$B,'4','BVC']\ntransfer [$B,'5','BVC']"));
-    ck_assert_uint_eq(total(&h.contracts[1], vt_asset_token), 9);
+    /* The recipient cannot spend what the governors may award. */
+    ck_assert_uint_eq(total(&h.contracts[1], vt_asset_token), _i >= 4 ? 0 : 9);
     ck_assert_uint_eq(award(0, 10), VT_TX_NOT_UNDELIVERED);
     ck_assert_uint_eq(award(0, 9), code);
     ck_assert_uint_eq(award(1, 9), code);
