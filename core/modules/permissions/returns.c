@@ -12,6 +12,8 @@
 #include "modules/certificates/certificates.h"
 #include "modules/governance/governance.h"
 
+#include <vt/signature.h>
+
 static int cancels(const struct vt_tx_funds_return *p)
 {
     return vt_address_eq(&p->to, &vt_address_black_hole);
@@ -27,17 +29,28 @@ int vt_return_order_find(struct vt_ledger_store *store, int64_t time_ms,
 
 void vt_return_order_end(struct vt_exec *x, const struct vt_address *account)
 {
-    vt_return_order_delete(x->store, account);
+    struct vt_forms forms;
+
+    vt_forms_load(x->rules, x->store, account, &forms);
+    for (uint32_t i = 0; i < forms.count; i++) {
+        vt_return_order_delete(x->store, &forms.items[i]);
+    }
 }
 
 /* A decision covers all forms of an address. Until the named one has signed,
- * another may be the real account, and its permission then counts. */
+ * another may be the real account, and its permission then counts. Only the
+ * Ethereum form lists those of all schemes. */
 static bool is_permitted(struct vt_exec *x, const struct vt_address *account)
 {
     struct vt_forms forms;
 
     vt_forms_load(x->rules, x->store, account, &forms);
-    for (uint32_t i = 1;
+    if (forms.count > 1 && account->b[0] != VT_SCHEME_SECP256K1) {
+        const struct vt_address alias = forms.items[1];
+
+        vt_forms_load(x->rules, x->store, &alias, &forms);
+    }
+    for (uint32_t i = 0;
          i < forms.count && !vt_address_has_signed(x->store, account); i++) {
         const struct vt_address *form = &forms.items[i];
 

@@ -434,6 +434,7 @@ END_TEST
 START_TEST(one_decision_covers_all_forms_of_an_account)
 {
     struct vt_tx_transfer payment = {.amount = {70, 0}};
+    struct vt_address twin; /* the same bytes under a third scheme */
 
     begin();
     payment.to = AT(CUSTOMER);
@@ -441,6 +442,9 @@ START_TEST(one_decision_covers_all_forms_of_an_account)
     DONE(submit(GOVERNOR, VT_TX_TRANSFER, &payment));
     h.box.rules->version = VT_RULES_ADDRESSES;
     IS(approve(0, payment.to, AT(REGISTRAR)), STILL_PERMITTED);
+    twin = payment.to;
+    twin.b[0] = VT_SCHEME_ED25519;
+    IS(approve(0, twin, AT(REGISTRAR)), STILL_PERMITTED);
     decide_return();
     IS(approve(0, AT(CUSTOMER), payment.to), RETURN_TO_ITSELF);
     IS(pay_out(GOVERNOR, vt_asset_token, 1071), NO_FUNDS);
