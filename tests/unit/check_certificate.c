@@ -269,6 +269,24 @@ START_TEST(only_a_stolen_key_takes_the_quorum_of_a_subchain_away)
 }
 END_TEST
 
+START_TEST(no_account_keeps_itself_in_by_registering_a_subchain)
+{
+    const struct vt_tx_participant binding = {
+        {{1, 9}}, {{5}}, vt_view_str("customer")};
+
+    begin_with_validators(VT_RULES_KEPT_QUORUM);
+    ck_assert_uint_eq(set_node("alice", 5, VT_CERTIFICATE_GOOD), VT_TX_DONE);
+    ck_assert_uint_eq(vt_box_send(&box, 0, VT_TX_PARTICIPANT, &binding, NULL),
+                      VT_TX_DONE);
+    register_subchain_of("alice");
+    REVOKES("alice", 5, VT_TX_QUORUM_NEEDS_NODE);
+    ck_assert_uint_eq(
+        vt_box_send(&box, 0, VT_TX_ACCOUNT_REVOCATION, &binding.account, NULL),
+        VT_TX_DONE);
+    vt_box_end(&box);
+}
+END_TEST
+
 /* The registrars from now on: these people, in any order. */
 static uint32_t appoint(uint32_t who, const uint32_t *people, uint32_t count)
 {
@@ -338,6 +356,7 @@ int main(void)
         no_revocation_takes_the_quorum_away,
         a_revocation_of_version_3_counts_until_a_renewal_is_recorded,
         only_a_stolen_key_takes_the_quorum_of_a_subchain_away,
+        no_account_keeps_itself_in_by_registering_a_subchain,
         governors_change_the_registrars};
     Suite *suite = suite_create("ledger certificate");
 

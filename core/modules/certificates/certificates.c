@@ -75,7 +75,7 @@ uint32_t vt_certificate_admit(struct vt_exec *x, const struct vt_tx *tx,
 {
     const uint32_t code = vt_certificate_permit(x, tx);
 
-    return code != VT_TX_DONE ? code : vt_node_certificate_check(x, p);
+    return code != VT_TX_DONE ? code : vt_node_certificate_check(x, tx, p);
 }
 
 static uint32_t set_state(struct vt_exec *x, const struct vt_tx *tx,
@@ -117,7 +117,7 @@ static uint32_t set_state(struct vt_exec *x, const struct vt_tx *tx,
 uint32_t vt_certificate_execute(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_tx_certificate *p)
 {
-    uint32_t code = vt_node_certificate_check(x, p);
+    uint32_t code = vt_node_certificate_check(x, tx, p);
 
     code = code != VT_TX_DONE ? code : set_state(x, tx, p, 1);
     if (code == VT_TX_DONE) {

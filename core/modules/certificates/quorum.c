@@ -101,7 +101,7 @@ static bool stops_subchain(struct vt_exec *x, struct vt_view revoked)
     return false;
 }
 
-uint32_t vt_node_certificate_check(struct vt_exec *x,
+uint32_t vt_node_certificate_check(struct vt_exec *x, const struct vt_tx *tx,
                                    const struct vt_tx_certificate *p)
 {
     struct vt_certificate recorded;
@@ -113,10 +113,12 @@ uint32_t vt_node_certificate_check(struct vt_exec *x,
     }
     note_old_revocations(x);
     name = name_of(x, p, &recorded);
-    /* Anybody can name a node in a subchain, which must not keep a stolen key
-     * in the network. The main chain can still record its new certificate. */
-    return stops_main_chain(x, name) ||
-                   (p->reason != KEY_COMPROMISE && stops_subchain(x, name))
+    /* Anybody can name a node in a subchain, which must keep neither a stolen
+     * key nor a revoked account in the network. The main chain can still record
+     * its new certificate. */
+    return stops_main_chain(x, name) || (p->reason != KEY_COMPROMISE &&
+                                         tx->kind != VT_TX_ACCOUNT_REVOCATION &&
+                                         stops_subchain(x, name))
                ? VT_TX_QUORUM_NEEDS_NODE
                : VT_TX_DONE;
 }

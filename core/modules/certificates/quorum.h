@@ -14,7 +14,7 @@
 /* Returns VT_TX_QUORUM_NEEDS_NODE if `p` revokes a validator's only known
  * certificate, and the validators that are left are no quorum of the main
  * chain or of a subchain. It may write, to index older revocations. */
-uint32_t vt_node_certificate_check(struct vt_exec *x,
+uint32_t vt_node_certificate_check(struct vt_exec *x, const struct vt_tx *tx,
                                    const struct vt_tx_certificate *p);
 /* Whether `p` names a valid certificate of a node that is not known to have
  * one, such as one that older rules have recorded. */
