@@ -185,14 +185,22 @@ struct vt_state *vt_salt_update(struct vt_exec *x,
     return next;
 }
 
-int vt_salt_read_proof(const struct vt_rules *rules, const struct vt_hash *root,
-                       const struct vt_hash *key, struct vt_view proof,
-                       struct vt_view *out)
+uint32_t vt_salt_read_proof(const struct vt_exec *x, const struct vt_hash *root,
+                            const struct vt_hash *key, struct vt_view proof,
+                            uint32_t bad_proof, struct vt_view *out)
 {
+    struct vt_view stored;
     int is_present = 0;
 
-    return (rules->version >= VT_RULES_SALTS ? vt_state_check_proof
-                                             : vt_state_check_stored)(
-               root, VT_LEDGER_ASSET, key, proof, &is_present, out) == VT_OK &&
-           is_present;
+    if (vt_state_check_stored(root, VT_LEDGER_ASSET, key, proof, &is_present,
+                              &stored) != VT_OK ||
+        !is_present) {
+        return bad_proof;
+    }
+    *out = vt_without_salt(stored);
+    if (out->len == stored.len || x->rules->version >= VT_RULES_SALTS) {
+        return VT_TX_DONE;
+    }
+    /* A block needs the receipt that earlier releases give. */
+    return x->is_admission ? VT_TX_NEEDS_UPGRADE : bad_proof;
 }

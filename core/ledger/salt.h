@@ -24,11 +24,11 @@ VT_MUST_USE struct vt_state *vt_salt_update(
     struct vt_exec *x, const struct vt_hash *entropy, struct vt_state *parent,
     const struct vt_state_change *changes, size_t count);
 
-/* Returns 1 if the proof shows an entry of another chain's asset ledger. *out
- * borrows from the proof. Rules without salts leave a salt in place, where no
- * decoder accepts it. */
-int vt_salt_read_proof(const struct vt_rules *rules, const struct vt_hash *root,
-                       const struct vt_hash *key, struct vt_view proof,
-                       struct vt_view *out);
+/* Reads an entry of another chain's asset ledger; *out borrows from the proof.
+ * Returns VT_TX_DONE, or `bad_proof` unless the proof shows an entry that these
+ * rules can read. For a salt, admission gets VT_TX_NEEDS_UPGRADE instead. */
+uint32_t vt_salt_read_proof(const struct vt_exec *x, const struct vt_hash *root,
+                            const struct vt_hash *key, struct vt_view proof,
+                            uint32_t bad_proof, struct vt_view *out);
 
 #endif

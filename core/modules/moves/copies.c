@@ -271,6 +271,7 @@ static uint32_t read_proofs(struct vt_exec *x,
     struct vt_view controls;
     struct vt_view asset;
     struct vt_hash keys[2];
+    uint32_t code;
 
     if (!vt_vouched_load(x->store, &p->chain, p->height % VT_VOUCHED_MAX,
                          &there) ||
@@ -281,10 +282,12 @@ static uint32_t read_proofs(struct vt_exec *x,
     out->root = there.state;
     vt_asset_key(&p->asset, &keys[0]);
     vt_asset_controls_key(&p->asset, &keys[1]);
-    return vt_salt_read_proof(x->rules, &there.state, &keys[0], p->asset_proof,
-                              &asset) &&
-                   vt_is_proven(&there.state, &keys[1], p->controls_proof,
-                                &controls) &&
+    code = vt_salt_read_proof(x, &there.state, &keys[0], p->asset_proof,
+                              VT_TX_BAD_PROOF, &asset);
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    return vt_is_proven(&there.state, &keys[1], p->controls_proof, &controls) &&
                    vt_asset_decode(asset, &out->asset) == VT_OK &&
                    vt_asset_controls_decode(controls, &out->controls) == VT_OK
                ? VT_TX_DONE

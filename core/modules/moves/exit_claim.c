@@ -210,21 +210,19 @@ void vt_exit_note_payout(struct vt_exec *x, const struct vt_hash *chain,
 
 /* ---- balances and holds -------------------------------------------------- */
 
-/* Returns zero if the proof fails. Only the asset ledger counts, because holds
- * in the others describe funds that lie in some account. */
-static struct vt_amount proven_amount(struct vt_exec *x,
-                                      const struct vt_tx_exit *p,
-                                      const struct vt_hash *root)
+/* Only the asset ledger counts, because holds in the others describe funds that
+ * lie in some account. */
+static struct vt_amount held_amount(struct vt_exec *x,
+                                    const struct vt_tx_exit *p,
+                                    struct vt_view value)
 {
-    struct vt_stored_entry entry = {
-        .ledger = VT_LEDGER_ASSET, .key = &p->entry, .claimant = &p->owner};
+    const struct vt_stored_entry entry = {VT_LEDGER_ASSET, value, &p->entry,
+                                          &p->owner};
     struct vt_amount sum = {0, 0};
     struct vt_hash voucher;
     struct vt_holds holds;
 
-    if (!vt_salt_read_proof(x->rules, root, entry.key, p->proof,
-                            &entry.value) ||
-        vt_exec_lacks(x, vt_missing_entry(entry.ledger, entry.value))) {
+    if (vt_exec_lacks(x, vt_missing_entry(entry.ledger, entry.value))) {
         return sum;
     }
     vt_moved_asset(&x->block.chain_id, &p->asset, &voucher);
@@ -251,32 +249,26 @@ static int names_an_owner(const struct vt_exec *x, const struct vt_tx_exit *p)
     return !vt_address_eq(&p->owner, &nobody) || vt_hash_eq(&p->entry, &key);
 }
 
-/* Whether the subchain has newer rules than this chain can read. */
-static int needs_salts(const struct vt_exec *x, const struct vt_tx_exit *p,
-                       const struct vt_hash *root)
-{
-    struct vt_view value;
-
-    return vt_salt_read_proof(x->rules, root, &p->entry, p->proof, &value) &&
-           vt_without_salt(value).len < value.len;
-}
-
 uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
                              struct vt_amount *out)
 {
     const int is_award = p->act == VT_EXIT_AWARD;
     struct vt_exit_payout payout;
     struct vt_exit_root root;
+    struct vt_view value;
     uint32_t code;
 
     if (!vt_exit_is_closed(x, &p->chain, &root)) {
         return VT_TX_EXIT_EARLY;
     }
-    *out = proven_amount(x, p, &root.state);
+    code = vt_salt_read_proof(x, &root.state, &p->entry, p->proof,
+                              VT_TX_EXIT_BAD_PROOF, &value);
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    *out = held_amount(x, p, value);
     if (vt_amount_is_zero(*out) || !names_an_owner(x, p)) {
-        return x->is_admission && needs_salts(x, p, &root.state)
-                   ? VT_TX_NEEDS_UPGRADE
-                   : VT_TX_EXIT_BAD_PROOF;
+        return VT_TX_EXIT_BAD_PROOF;
     }
     if (vt_exit_payout_load(x->store, &p->chain, &p->entry, &p->owner,
                             &p->asset, &payout)) {
