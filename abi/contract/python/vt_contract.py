@@ -1,14 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Makes the interface of a contract that was imported, and dispatches calls."""
-from typing import Any, Callable
+"""Makes the interface of a contract, and dispatches calls."""
+import functools
+import inspect
+from types import GeneratorType, NoneType
+from typing import Any, Callable, get_args, get_origin
 
+import vt_effects
+import vt_reflect
 import vt_types
 import vtchain
-from vt_model import DeclarationError, Function, Variable, lineage
+from vt_reflect import DeclarationError, Variable, lineage, public_functions, resolve
 from vtchain import _camel_case, _decode_stored, _host, _plain, _request, _send
 
-FLAGS = ("view", "payable", "reentrant", "internal")
-GENERATOR = type(flag for flag in FLAGS)
 MESSAGE_MAX = 1000
 # The node refuses other results too, but it does not know the method's line.
 BOUNDS = {
@@ -23,37 +26,13 @@ ADVICE = {
     "'Index'": ". Use items(), first() or page().",
 }
 
-# The module vt_reflect, which imports this one.
-reader: Any = None
-
 
 def subclasses(root: type) -> list[Any]:
-    return [cls for cls in reader.defined if issubclass(cls, root)]
+    return [cls for cls in vt_reflect.defined if issubclass(cls, root)]
 
 
-def public_functions(cls: type, root: type) -> list[Function]:
-    found: list[Function] = []
-    for each in lineage(cls, root):
-        own = [f for f in reader.declaration(each).functions if f.name[0] != "_"]
-        names = {f.name for f in own}
-        found = [f for f in found if f.name not in names] + own
-    return found
-
-
-def result_type(function: Function) -> tuple[str, Callable[[Any], Any]] | None:
-    if function.is_async:
-        raise DeclarationError(
-            function.where,
-            f"{function.name} cannot be async. Storage and calls to other contracts "
-            "answer at once, so remove async and await.",
-        )
-    if not function.returns:
-        raise DeclarationError(
-            function.where, f"{function.name} needs a result type, such as -> None"
-        )
-    if function.returns == "None":
-        return None
-    return vt_types.parse(function.returns, function.where)
+def result_type(result: Variable) -> tuple[str, vt_types.Decoder] | None:
+    return None if result.hint in (None, NoneType) else vt_types.parse_variable(result)
 
 
 def checks_changes() -> bool:
@@ -61,45 +40,37 @@ def checks_changes() -> bool:
     return "vt_copies" not in _host.sources
 
 
-def as_stored(decode: Callable[[Any], Any]) -> Callable[[Any], Any]:
-    return lambda raw: _decode_stored(decode, raw)
-
-
 class Method:
-    def __init__(self, contract: object, function: Function) -> None:
-        if "property" in function.decorators or "staticmethod" in function.decorators:
-            raise DeclarationError(
-                function.where, f"make {function.name} a plain method, or private"
-            )
-        result = result_type(function)
-        self.run = getattr(contract, function.name)
-        self.where = function.where
+    def __init__(self, contract: object, name: str, function: Any) -> None:
+        parameters, returned = vt_reflect.read_signature(function)
+        self.where = returned.where
+        member = inspect.getattr_static(contract, name)
+        if isinstance(member, (property, functools.cached_property, staticmethod)):
+            message = f"make {name} a plain method, or private"
+            raise DeclarationError(self.where, message)
+        flags = vt_reflect.flags.get(function, [])
+        result = result_type(returned)
+        self.run = getattr(contract, name)
         self.returns = result is not None
         self.bounds = BOUNDS.get(result[0].rstrip("?")) if result else None
-        self.is_checked = "view" not in function.decorators and checks_changes()
+        self.is_checked = "view" not in flags and checks_changes()
+        stem = _camel_case(name).lower().rstrip("0123456789")
+        self.is_converter = "internal" in flags and stem[:7] + stem[-1:] == "migratev"
         self.parameters = []
-        self.described: dict[str, Any] = {
-            "name": _camel_case(function.name), "params": []
-        }
-        for parameter in function.parameters:
+        self.described: dict[str, Any] = {"name": _camel_case(name), "params": []}
+        for parameter in parameters:
             kind, decode = vt_types.parse_variable(parameter)
             if parameter.has_value and not kind.endswith("?"):
                 kind += "?"
-            self.parameters.append((parameter, decode))
+            if self.is_converter:
+                decode = functools.partial(_decode_stored, decode)
+            self.parameters.append((parameter.name, parameter.has_value, decode))
             self.described["params"].append(
                 {"name": _camel_case(parameter.name), "type": kind}
             )
         if result:
             self.described["returns"] = result[0]
-        for flag in function.decorators:
-            if flag in FLAGS:
-                self.described[flag] = True
-        self.is_converter = False
-        if "internal" in function.decorators:
-            stem = self.described["name"].lower().rstrip("0123456789")
-            self.is_converter = stem[:7] + stem[-1] == "migratev"
-        if self.is_converter:
-            self.parameters = [(p, as_stored(read)) for p, read in self.parameters]
+        self.described |= dict.fromkeys(flags, True)
 
     def encode(self, result: Any) -> list[Any]:
         # The node refuses a converter that returns nothing, and deletes for null.
@@ -112,15 +83,15 @@ class Method:
     def call(self, values: list[Any]) -> None:
         args: list[Any] = []
         kwargs = {}
-        for parameter, decode in self.parameters:
+        for name, has_default, decode in self.parameters:
             value = values.pop(0) if values else None
-            if not parameter.has_value:
+            if not has_default:
                 args.append(decode(value))
             elif value is not None:
-                kwargs[parameter.name] = decode(value)
+                kwargs[name] = decode(value)
         vtchain._is_checking = self.is_checked
         result = self.run(*args, **kwargs)
-        if type(result) is GENERATOR:
+        if type(result) is GeneratorType:
             raise TypeError("a method cannot be a generator. Return a list.")
         if self.bounds and type(result) is int:
             low, high = self.bounds
@@ -131,24 +102,25 @@ class Method:
                 )
         # Dropping the result also reveals a coroutine that nothing has awaited.
         result = self.encode(result) if self.returns else None
-        reader.check_call(self.where)
+        vt_effects.check_call(self.where)
         if vtchain._copies or vtchain._unemitted:
             vtchain._check_effects()
         if result:
             _send(vtchain._RETURN, _host.dumps(result))
 
 
-def remote_method(function: Function) -> Callable[..., Any]:
-    method = _camel_case(function.name)
-    names = [parameter.name for parameter in function.parameters]
-    result = result_type(function)
-    for parameter in function.parameters:
+def remote_method(name: str, function: Any) -> Callable[..., Any]:
+    parameters, returned = vt_reflect.read_signature(function)
+    method = _camel_case(name)
+    names = [parameter.name for parameter in parameters]
+    result = result_type(returned)
+    for parameter in parameters:
         vt_types.parse_variable(parameter)  # prepares records for encoding
 
     def call(self: vtchain.Remote, *args: Any, **kwargs: Any) -> Any:
         values = list(args) + [kwargs.pop(name, None) for name in names[len(args):]]
         if kwargs:
-            raise TypeError(f"{function.name} got an unexpected {min(kwargs)}")
+            raise TypeError(f"{name} got an unexpected {min(kwargs)}")
         vtchain._Storage._calls += 1
         answer = _request(
             vtchain._CALL, self._address, [method] + values, *self._options
@@ -159,25 +131,27 @@ def remote_method(function: Function) -> Callable[..., Any]:
 
 
 def declare_storage(cls: type, attribute: Variable) -> dict[str, Any] | None:
-    kind, arguments = vt_types.generic(attribute.annotation)
-    if attribute.has_value and kind not in ("Cell", "Map"):
+    hint = resolve(attribute.hint, attribute.scope)
+    kind, arguments = get_origin(hint) or hint, get_args(hint)
+    count = 1 if kind is vtchain.Cell else 2 if kind is vtchain.Map else None
+    if attribute.has_value and not count:
         return None  # a constant
-    if attribute.has_value or len(arguments) != {"Cell": 1, "Map": 2}.get(kind):
+    if attribute.has_value or len(arguments) != count:
         raise DeclarationError(
             attribute.where,
             f"declare {attribute.name} as Cell[Value] or Map[Key, Value], "
             "without a value",
         )
-    container, parts = vt_types.generic(arguments[0])
-    if kind == "Map" and container in ("tuple", "Tuple"):
-        arguments = parts + arguments[1:]
-    types = [vt_types.parse(argument, attribute.where) for argument in arguments]
+    key = resolve(arguments[0], attribute.scope)
+    if kind is vtchain.Map and get_origin(key) is tuple:
+        arguments = get_args(key) + arguments[1:]
+    types = [vt_types.parse(argument, attribute) for argument in arguments]
     name = _camel_case(attribute.name)
-    storage = getattr(vtchain, kind)(name, [decode for _, decode in types])
+    storage = kind(name, [decode for _, decode in types])
     storage._is_mutable = vt_types.is_mutable(types[-1][0])
     setattr(cls, attribute.name, storage)
     described: dict[str, Any] = {"name": name, "value": types[-1][0]}
-    if kind == "Map":
+    if kind is vtchain.Map:
         described["key"] = [key for key, _ in types[:-1]]
     return described
 
@@ -189,7 +163,7 @@ def declare_indexes(cls: type, storage: list[dict[str, Any]]) -> None:
         if not isinstance(index, vtchain.Index):
             continue
         if _camel_case(index._of) not in maps:
-            where = index._where or reader.declaration(cls).where
+            where = index._where or vt_reflect.place(cls)
             raise DeclarationError(where, f"the contract has no Map {index._of}")
         index._index = _camel_case(name)
         described = dict(index._described, name=index._index)
@@ -198,11 +172,11 @@ def declare_indexes(cls: type, storage: list[dict[str, Any]]) -> None:
 
 
 def describe_event(cls: Any) -> dict[str, Any]:
-    if not reader.is_dataclass(cls):
-        where = reader.declaration(cls).where
-        raise DeclarationError(where, "an event needs @dataclass")
-    cls._fields = [field.name for field in reader.record_fields(cls)]
-    return {"name": cls.__name__, "fields": vt_types.describe_fields(cls)}
+    if "__dataclass_fields__" not in vars(cls):
+        raise DeclarationError(vt_reflect.place(cls), "an event needs @dataclass")
+    fields = vt_reflect.record_fields(cls) or []
+    cls._fields = [field.name for field in fields]
+    return {"name": cls.__name__, "fields": vt_types.describe_fields(fields)}
 
 
 def contract_class() -> Any:
@@ -232,9 +206,9 @@ def fail(error: BaseException, method: Method) -> None:
 
 def describe_storage(cls: type) -> list[dict[str, Any]]:
     declared = [
-        declare_storage(cls, attribute)
+        declare_storage(cls, vt_reflect.read_attribute(each, name))
         for each in lineage(cls, vtchain.Contract)
-        for attribute in reader.declaration(each).attributes
+        for name in inspect.get_annotations(each)
     ]
     storage = [each for each in declared if each]
     for each in lineage(cls, vtchain.Contract):
@@ -242,17 +216,15 @@ def describe_storage(cls: type) -> list[dict[str, Any]]:
     return storage
 
 
-def load(given_reader: Any) -> Callable[[], None]:
-    """Returns the function that runs one call."""
-    global reader
-    reader = vt_types.reader = given_reader
+def make_dispatcher() -> Callable[[], None]:
     cls = contract_class()
     storage = describe_storage(cls)
     for remote in subclasses(vtchain.Remote):
-        for function in public_functions(remote, vtchain.Remote):
-            setattr(remote, function.name, remote_method(function))
+        for name, function in public_functions(remote, vtchain.Remote).items():
+            setattr(remote, name, remote_method(name, function))
     contract = cls()
-    methods = [Method(contract, f) for f in public_functions(cls, vtchain.Contract)]
+    functions = public_functions(cls, vtchain.Contract)
+    methods = [Method(contract, *each) for each in functions.items()]
     by_name = {method.described["name"]: method for method in methods}
     interface = {
         "name": cls.__name__,
@@ -277,4 +249,15 @@ def load(given_reader: Any) -> Callable[[], None]:
         elif values == ["$interface"]:
             _send(vtchain._RETURN, _host.dumps([interface]))
 
+    return dispatch
+
+
+def load() -> Callable[[], None]:
+    """Returns the function that runs one call."""
+    vt_effects.notice_coroutines()
+    vt_reflect.load()
+    with _host.side_by_side():
+        dispatch = make_dispatcher()
+    vt_effects.prepare(vt_reflect.defined)
+    vt_reflect.lines_of.cache_clear()
     return dispatch

@@ -109,6 +109,7 @@ def compile_sdk() -> None:
         fillers.extend(map(sys.intern, names.split()))
     for file in files:
         sdk[file] = marshal.dumps(code_of(file))
+        sources[file] = ""  # which would otherwise be in the image twice
 
 
 def code_of(file: str) -> Any:
@@ -209,8 +210,8 @@ def vt_load() -> str | None:
     try:
         compile_sdk()
         with side_by_side():
-            reader = __import__("vt_reflect")
-        vt_call = reader.load()
+            contract = __import__("vt_contract")
+        vt_call = contract.load()
         prepare_for_calls()
     except BaseException as error:
         where = getattr(error, "where", None) or origin(error) or "contract.py:1"

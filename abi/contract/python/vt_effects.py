@@ -20,7 +20,7 @@ from types import CodeType, FunctionType, ModuleType, SimpleNamespace
 from typing import Any, Iterator
 
 import vtchain
-from vt_model import DeclarationError
+from vt_reflect import DeclarationError
 from vtchain import _host
 
 CONTAINERS = (list, dict, set, bytearray, deque)

@@ -4,27 +4,23 @@ import __future__
 
 import builtins
 import dataclasses
+import decimal
 import functools
 import gc
 import inspect
+import re
 import sys
 import types
 import typing
-from typing import Any, Callable
+from typing import Any, Callable, NamedTuple
 
-import vt_contract
-import vt_effects
-import vt_records
-import vt_types
 import vtchain
-from vt_model import Class, DeclarationError, Function, Variable
 from vtchain import _host
 
-BUILT_IN_NAMES = frozenset(vt_types.known)
+FLAGS = ("view", "payable", "reentrant", "internal")
 VARIADIC = {inspect.Parameter.VAR_POSITIONAL: "*", inspect.Parameter.VAR_KEYWORD: "**"}
 
 build_class = builtins.__build_class__
-check_call = vt_effects.check_call
 # The contract's classes, in the order of their definition.
 defined: list[Any] = []
 # By module and qualified name of a class: its first line, and its functions.
@@ -33,6 +29,24 @@ members: dict[tuple[str, str], dict[str, Any]] = {}
 flags: dict[Any, list[str]] = {}
 # Each use of a flag: its name, what it got, and the lines that were running.
 flags_applied: list[tuple[str, Any, list[tuple[str, int]]]] = []
+
+
+class DeclarationError(Exception):
+    """A mistake in a declaration, with its file and line."""
+
+    def __init__(self, where: str, message: str) -> None:
+        super().__init__(message)
+        self.where = where
+
+
+class Variable(NamedTuple):
+    """A parameter, a result or an attribute. `scope` has the names of its module."""
+
+    where: str
+    name: str
+    hint: Any
+    scope: dict[str, Any]
+    has_value: bool = False
 
 
 class Alias(type):
@@ -45,6 +59,10 @@ class Alias(type):
         return isinstance(value, cls.__bases__[0])
 
 
+for alias in ("Amount", "Int32", "BigInt", "Address", "Asset", "DecimalStr"):
+    setattr(vtchain, alias, Alias(alias, (getattr(vtchain, alias),), {}))
+
+
 def build_and_record_class(body: Any, *args: Any, **kwargs: Any) -> Any:
     cls = build_class(body, *args, **kwargs)
     if _host.is_own(body.__code__.co_filename) and isinstance(cls, type):
@@ -53,36 +71,30 @@ def build_and_record_class(body: Any, *args: Any, **kwargs: Any) -> Any:
     return cls
 
 
-def name_in_annotations(cls: type) -> str:
-    """A contract may have its own class Address, for example."""
-    is_built_in = isinstance(cls, Alias) or cls.__module__ in ("builtins", "decimal")
-    clashes = cls.__name__ in BUILT_IN_NAMES and not is_built_in
-    return f"{cls.__name__}_" if clashes else cls.__name__
+def evaluate(text: str, scope: dict[str, Any]) -> Any:
+    try:
+        return eval(text, scope)
+    except (NameError, TypeError):  # as for an import under `if TYPE_CHECKING`
+        names = vars(typing) | vars(decimal) | vars(vtchain)
+        names |= {cls.__name__: cls for cls in defined} | scope
+        return eval(re.sub(r"\w+\.|['\"]", "", text), names)
 
 
-def text_of(hint: Any, scope: dict[str, Any]) -> str:
-    """Writes an annotation without aliases, for vt_types.parse."""
+def resolve(hint: Any, scope: dict[str, Any]) -> Any:
+    """Returns the type that a text or an alias stands for, or else the text."""
     if isinstance(hint, (str, typing.ForwardRef)):
         text = hint if isinstance(hint, str) else hint.__forward_arg__
         try:
-            return text_of(eval(text, scope), scope)
-        except (NameError, TypeError, SyntaxError):  # as under `if TYPE_CHECKING`
-            return text.replace("'", '"')
-    if hint in (None, types.NoneType):
-        return "None"
+            return resolve(evaluate(text, scope), scope)
+        except (NameError, TypeError, SyntaxError):
+            return text
     if isinstance(hint, typing.NewType):
-        return text_of(hint.__supertype__, scope)
+        return resolve(hint.__supertype__, scope)
     if type(hint).__name__ == "TypeAliasType":
-        return text_of(hint.__value__, scope)
-    origin: Any = typing.get_origin(hint)
-    if origin is None:
-        return name_in_annotations(hint) if isinstance(hint, type) else repr(hint)
-    if origin in (typing.Annotated, typing.Final):
-        return text_of(hint.__args__[0], scope)
-    parts = [text_of(each, scope) for each in typing.get_args(hint)]
-    if origin in (typing.Union, types.UnionType):
-        return " | ".join(parts)
-    return f"{origin.__name__}[{', '.join(parts)}]"
+        return resolve(hint.__value__, scope)
+    if typing.get_origin(hint) in (typing.Annotated, typing.Final):
+        return resolve(hint.__args__[0], scope)
+    return hint
 
 
 @functools.cache
@@ -104,8 +116,8 @@ def place(cls: type, start: str = "class ") -> str:
 def read_attribute(cls: type, name: str) -> Variable:
     owner = next(each for each in cls.__mro__ if name in inspect.get_annotations(each))
     scope = vars(sys.modules[owner.__module__])
-    annotation = text_of(owner.__annotations__[name], scope)
-    return Variable(place(owner, f"{name}:"), name, annotation, name in vars(owner))
+    hint = owner.__annotations__[name]
+    return Variable(place(owner, f"{name}:"), name, hint, scope, name in vars(owner))
 
 
 def line_of_def(code: types.CodeType) -> int:
@@ -115,46 +127,43 @@ def line_of_def(code: types.CodeType) -> int:
     return line
 
 
-def read_function(cls: type, function: Any) -> Function:
-    code = function.__code__
-    line = line_of_def(code)
-    decorators = list(flags.get(function, ()))
-    member = vars(cls)[function.__name__]
-    if isinstance(member, (property, functools.cached_property, staticmethod)):
-        decorators.append("property")
-    is_async = code.co_flags & (inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR)
-    read = Function(f"{code.co_filename}:{line}", code.co_name, is_async, decorators)
-    hints = {
-        name: text_of(hint, function.__globals__)
-        for name, hint in function.__annotations__.items()
-    }
-    for each in list(inspect.signature(function).parameters.values())[1:]:
-        name = VARIADIC.get(each.kind, "") + each.name  # type: ignore[call-overload]
+def read_signature(function: Any) -> tuple[list[Variable], Variable]:
+    """Returns the parameters after self, and the result."""
+    code, name, scope = function.__code__, function.__name__, function.__globals__
+    where = f"{code.co_filename}:{line_of_def(code)}"
+    signature = inspect.signature(function)
+    if code.co_flags & (inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR):
+        raise DeclarationError(
+            where,
+            f"{name} cannot be async. Storage and calls to other contracts answer at "
+            "once, so remove async and await.",
+        )
+    if signature.return_annotation is signature.empty:
+        raise DeclarationError(where, f"{name} needs a result type, such as -> None")
+    parameters = []
+    for each in list(signature.parameters.values())[1:]:
+        label = VARIADIC.get(each.kind, "") + each.name  # type: ignore[call-overload]
         has_default = each.default is not each.empty
         if each.kind is (each.POSITIONAL_ONLY if has_default else each.KEYWORD_ONLY):
-            raise DeclarationError(read.where, f"remove the / or * beside {name}")
-        variable = Variable(read.where, name, hints.get(name, ""), has_default)
-        read.parameters.append(variable)
-    read.returns = hints.get("return", "")
-    return read
+            raise DeclarationError(where, f"remove the / or * beside {label}")
+        parameters.append(Variable(where, label, each.annotation, scope, has_default))
+    result = resolve(signature.return_annotation, scope)
+    return parameters, Variable(where, name, result, scope)
 
 
-@functools.cache
-def declaration(cls: type) -> Class:
-    read = Class(place(cls))
-    annotated = inspect.get_annotations(cls)
-    read.attributes = [read_attribute(cls, name) for name in annotated]
-    own = members.get((cls.__module__, cls.__qualname__), {})
-    read.functions = [
-        read_function(cls, function)
-        for name, function in own.items()
-        if name in vars(cls) and not name.startswith("_")
-    ]
-    return read
+def lineage(cls: type, root: type) -> list[type]:
+    """Returns the class and its ancestors below `root`, the oldest first."""
+    return [each for each in reversed(cls.__mro__) if root in each.__mro__[1:]]
 
 
-def is_dataclass(cls: Any) -> bool:
-    return "__dataclass_fields__" in vars(cls)
+def public_functions(cls: type, root: type) -> dict[str, Any]:
+    found: dict[str, Any] = {}
+    for each in lineage(cls, root):
+        own = members.get((each.__module__, each.__qualname__), {})
+        for name in [name for name in own if name in vars(each) and name[0] != "_"]:
+            found.pop(name, None)  # An override takes its place in the subclass.
+            found[name] = own[name]
+    return found
 
 
 def record_fields(cls: Any) -> list[Variable] | None:
@@ -165,32 +174,6 @@ def record_fields(cls: Any) -> list[Variable] | None:
     else:
         return None
     return [read_attribute(cls, name) for name in names]
-
-
-def is_frozen(cls: Any) -> bool:
-    return issubclass(cls, tuple) or cls.__dataclass_params__.frozen
-
-
-def decoder(cls: Any, steps: list[tuple[str, Callable[[Any], Any]]]) -> Any:
-    """Returns a function that makes a record. `steps` decode its fields."""
-    fields = () if issubclass(cls, tuple) else dataclasses.fields(cls)
-    is_plain = all(field.init and not field.kw_only for field in fields)
-    if is_plain and not hasattr(cls, "__post_init__"):
-        return lambda record: cls(*[decode(record.get(key)) for key, decode in steps])
-
-    def construct(values: list[Any]) -> Any:
-        given = [pair for pair in zip(fields, values) if pair[0].init]
-        return cls(
-            *(value for field, value in given if not field.kw_only),
-            **{field.name: value for field, value in given if field.kw_only},
-        )
-
-    names = [field.name for field in fields]
-    return vt_records.decoder(construct, names, steps)
-
-
-def enum_members(cls: Any) -> list[Any]:
-    return list(dict.fromkeys(cls.__members__.values()))
 
 
 def find_members() -> None:
@@ -289,12 +272,9 @@ def final_class(cls: type) -> Any:
     return final if is_same else cls
 
 
-def load() -> Callable[[], None]:
-    for name in ("Amount", "Int32", "BigInt", "Address", "Asset", "DecimalStr"):
-        setattr(vtchain, name, Alias(name, (getattr(vtchain, name),), {}))
-    for name in vt_contract.FLAGS:
+def load() -> None:
+    for name in FLAGS:
         setattr(vtchain, name, flag(name))
-    vt_effects.notice_coroutines()
     try:
         import_contract()
         may_be_annotation = False
@@ -306,14 +286,6 @@ def load() -> Callable[[], None]:
         import_contract()
     defined[:] = dict.fromkeys(map(final_class, defined))
     gc.collect()
-    for cls in defined:
-        vt_types.add_class(name_in_annotations(cls), cls)
     find_members()
     read_flags()
-    with _host.side_by_side():
-        dispatch = vt_contract.load(sys.modules[__name__])
-    vt_effects.prepare(defined)
     flags_applied.clear()
-    lines_of.cache_clear()
-    declaration.cache_clear()
-    return dispatch

@@ -3,46 +3,42 @@
 
 A decoder turns parsed JSON into the value that a contract sees.
 """
-from __future__ import annotations
-
+import dataclasses
+import inspect
 from binascii import unhexlify
+from decimal import Decimal
 from enum import Enum
-from typing import Any, Callable
+from types import NoneType, UnionType
+from typing import Any, Callable, Union, get_args, get_origin
 
-from vt_model import DeclarationError, Variable, split
-from vtchain import _camel_case, _host, _plain
-from vtchain import _records
+import vtchain
+from vt_reflect import DeclarationError, Variable, record_fields, resolve
+from vtchain import _camel_case, _plain, _records, chain
+
+Decoder = Callable[[Any], Any]
 
 
 def same(value: Any) -> Any:
     return value
 
 
-known: dict[str, tuple[str, Callable[[Any], Any]]] = {
-    "bool": ("bool", same),
-    "Int32": ("int32", same),
-    "int": ("int", int),
-    "Amount": ("amount", int),
-    "BigInt": ("bigint", int),
-    "DecimalStr": ("decimal", same),
-    "Decimal": ("decimal", _host.Decimal),
-    "str": ("string", same),
-    "bytes": ("bytes", unhexlify),
-    "Address": ("address", same),
-    "Asset": ("asset", same),
+known: dict[type, tuple[str, Decoder]] = {
+    bool: ("bool", same),
+    vtchain.Int32: ("int32", same),
+    int: ("int", int),
+    vtchain.Amount: ("amount", int),
+    vtchain.BigInt: ("bigint", int),
+    vtchain.DecimalStr: ("decimal", same),
+    Decimal: ("decimal", Decimal),
+    str: ("string", same),
+    bytes: ("bytes", unhexlify),
+    vtchain.Address: ("address", same),
+    vtchain.Asset: ("asset", same),
 }
-# The contract's classes by name; None if two have the same.
-classes: dict[str, Any] = {}
 # The records and enums that the interface uses.
 described: list[dict[str, Any]] = []
 # The types of the records' fields; None if the record itself can be changed.
 records: dict[str, list[str] | None] = {}
-# The module vt_reflect, which imports this one.
-reader: Any = None
-
-
-def add_class(name: str, cls: Any) -> None:
-    classes[name] = None if name in classes else cls
 
 
 def is_mutable(kind: str, outer: tuple[str, ...] = ()) -> bool:
@@ -54,80 +50,101 @@ def is_mutable(kind: str, outer: tuple[str, ...] = ()) -> bool:
     return fields is None or any(is_mutable(each, outer + (kind,)) for each in fields)
 
 
-def generic(annotation: str) -> tuple[str, list[str]]:
-    """Splits `module.Name[A, B]` into "Name" and its arguments."""
-    text = annotation.replace('"', "").replace(";", ",").strip()
-    name, _, arguments = text.partition("[")
-    parts = split(arguments[:-1], ",")
-    return name.split(".")[-1].strip(), [part for part in parts if part]
-
-
-def parse(annotation: str, where: str) -> tuple[str, Callable[[Any], Any]]:
+def parse(hint: Any, at: Variable) -> tuple[str, Decoder]:
     """Returns the type's name in the interface, and its decoder."""
-    if annotation in known:
-        return known[annotation]
-    options = split(annotation.replace('"', ""), "|")
-    name, arguments = generic(annotation)
-    if len(options) == 2 and "None" in options:
-        options.remove("None")
-        name, arguments = "Optional", options
-    if name in ("Optional", "list", "List") and len(arguments) == 1:
-        inner, decode = parse(arguments[0], where)
-        if name == "Optional":
-            return inner + "?", lambda value: None if value is None else decode(value)
+    hint = resolve(hint, at.scope)
+    origin, parts = get_origin(hint), get_args(hint)
+    if origin in (Union, UnionType) and len(parts) == 2 and NoneType in parts:
+        inner, decode = parse(parts[parts[0] is NoneType], at)
+        return inner + "?", lambda value: None if value is None else decode(value)
+    if origin is list and len(parts) == 1:
+        inner, decode = parse(parts[0], at)
         return inner + "[]", lambda items: [decode(item) for item in items]
-    if len(options) > 1 or arguments or not (name in known or declare(name)):
+    if not isinstance(hint, type) or not (hint in known or declare(hint, at)):
         raise DeclarationError(
-            where,
-            f"the chain has no type {annotation}. Use bool, int, str, bytes, Decimal, "
-            "a type of vtchain, a list, T | None, or a dataclass or Enum with a unique "
-            "name.",
+            at.where,
+            f"the chain has no type {inspect.formatannotation(hint)}. Use bool, int, "
+            "str, bytes, Decimal, a type of vtchain, a list, T | None, a dataclass or "
+            "an Enum.",
         )
-    return known[name]
+    return known[hint]
 
 
-def parse_variable(variable: Variable) -> tuple[str, Callable[[Any], Any]]:
-    if not variable.annotation or variable.name.startswith("*"):
+def parse_variable(variable: Variable) -> tuple[str, Decoder]:
+    if variable.hint is inspect.Parameter.empty or variable.name.startswith("*"):
         raise DeclarationError(
             variable.where, f"{variable.name} must be a plain name with an annotation"
         )
-    return parse(variable.annotation, variable.where)
+    return parse(variable.hint, variable)
 
 
-def describe_fields(cls: Any) -> list[dict[str, str]]:
+def describe_fields(fields: list[Variable]) -> list[dict[str, str]]:
     return [
         {"name": _camel_case(field.name), "type": parse_variable(field)[0]}
-        for field in reader.record_fields(cls)
+        for field in fields
     ]
 
 
-def declare(name: str) -> bool:
-    """Adds a dataclass or an enum to the interface."""
-    cls = classes.get(name)
-    if cls is not None and issubclass(cls, Enum):
-        declare_enum(name, cls)
-    elif cls is not None and reader.record_fields(cls) is not None:
-        declare_record(name, cls)
-    return name in known
+def declare(cls: type, at: Variable) -> bool:
+    """Adds a record or an enum to the interface."""
+    name = cls.__name__
+    if any(name == other for other, _ in known.values()):
+        raise DeclarationError(at.where, f"two types are named {name}. Rename one.")
+    if issubclass(cls, Enum):
+        members = {_plain(member): member for member in cls.__members__.values()}
+        known[cls] = (name, lambda value: members[value])
+        described.append({"name": name, "values": list(members)})
+    elif (fields := record_fields(cls)) is not None:
+        declare_record(cls, fields)
+    return cls in known
 
 
-def declare_enum(name: str, cls: Any) -> None:
-    values = [_plain(member) for member in reader.enum_members(cls)]
-    members = dict(zip(values, reader.enum_members(cls)))
-    known[name] = (cls.__name__, lambda value: members[value])
-    described.append({"name": cls.__name__, "values": values})
-
-
-def declare_record(name: str, cls: Any) -> None:
-    fields = reader.record_fields(cls)
-    steps: list[tuple[str, Callable[[Any], Any]]] = []
+def declare_record(cls: Any, fields: list[Variable]) -> None:
+    steps: list[tuple[str, Decoder]] = []
     # A record may refer to itself, so it is known before its fields are.
-    known[name] = (cls.__name__, reader.decoder(cls, steps))
+    known[cls] = (cls.__name__, record_decoder(cls, steps))
     cls._keys = [(field.name, _camel_case(field.name)) for field in fields]
-    _records[cls] = ({field.name for field in fields}, known[name][1])
-    for field in fields:
-        steps.append((_camel_case(field.name), parse_variable(field)[1]))
-    shown = describe_fields(cls)
+    _records[cls] = ({field.name for field in fields}, known[cls][1])
+    steps += [(_camel_case(field.name), parse_variable(field)[1]) for field in fields]
+    shown = describe_fields(fields)
     described.append({"name": cls.__name__, "fields": shown})
-    kinds = [field["type"] for field in shown]
-    records[cls.__name__] = kinds if reader.is_frozen(cls) else None
+    is_frozen = issubclass(cls, tuple) or cls.__dataclass_params__.frozen
+    records[cls.__name__] = [field["type"] for field in shown] if is_frozen else None
+
+
+def state_of(record: Any, name: str) -> Any:
+    try:
+        return _plain(getattr(record, name, ...))
+    except TypeError:
+        return ...
+
+
+def record_decoder(cls: Any, steps: list[tuple[str, Decoder]]) -> Decoder:
+    """Returns a function that makes a record. `steps` decode its fields."""
+    fields = () if issubclass(cls, tuple) else dataclasses.fields(cls)
+    is_plain = all(field.init and not field.kw_only for field in fields)
+    if is_plain and not hasattr(cls, "__post_init__"):
+        return lambda record: cls(*[decode(record.get(key)) for key, decode in steps])
+
+    def construct(values: list[Any]) -> Any:
+        given = [pair for pair in zip(fields, values) if pair[0].init]
+        return cls(
+            *(value for field, value in given if not field.kw_only),
+            **{field.name: value for field, value in given if field.kw_only},
+        )
+
+    def make(record: dict[str, Any]) -> Any:
+        values = [decode(record.get(key)) for key, decode in steps]
+        # The arguments of a timer come from the contract itself.
+        if not vtchain._is_decoding_stored and chain.caller != chain.address:
+            return construct(values)
+        # __post_init__ ran when the value was first made, and must not change it
+        # twice. It runs again for its checks, and for attributes that are no fields.
+        states = _plain(values)
+        made = construct(values)
+        for field, before, (key, decode) in zip(fields, states, steps):
+            if state_of(made, field.name) != before:
+                object.__setattr__(made, field.name, decode(record.get(key)))
+        return made
+
+    return make

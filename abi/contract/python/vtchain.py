@@ -36,7 +36,6 @@ _PAGE_ROWS = 64
 _host: Any = __import__("vt_boot")
 _running = False
 _is_decoding_stored = False
-_flags_applied: list[tuple[str, Any]] = []
 
 # What a call that is no view has read or stored and could change, by the value's id.
 _is_checking = False
@@ -206,18 +205,12 @@ def _check_effects() -> None:
         raise _lost("UnemittedEvent", where, message)
 
 
-def _flag(name: str) -> Callable[[T], T]:
-    def decorate(method: T) -> T:
-        _flags_applied.append((name, method))
-        return method
-
-    return decorate
+def _flag(method: T) -> T:
+    """For type checkers. vt_reflect replaces it with a function for each flag."""
+    return method
 
 
-view = _flag("view")
-payable = _flag("payable")
-reentrant = _flag("reentrant")
-internal = _flag("internal")
+view = payable = reentrant = internal = _flag
 
 
 class Contract:
@@ -363,7 +356,8 @@ class _Storage(_Handle):
 
     def stored_as(self, annotation: str) -> Any:
         """Returns this storage with the value type of the previous version."""
-        decode = __import__("vt_types").parse(annotation, "")[1]
+        variable = __import__("vt_reflect").Variable("", "", annotation, {})
+        decode = __import__("vt_types").parse_variable(variable)[1]
         return type(self)(self._name, self._decoders[:-1] + [decode])
 
 
