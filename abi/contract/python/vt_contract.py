@@ -2,9 +2,11 @@
 """Makes the interface of a contract, and dispatches calls."""
 import functools
 import inspect
+from operator import attrgetter
 from types import GeneratorType, NoneType
 from typing import Any, Callable, get_args, get_origin
 
+import vt_cache
 import vt_effects
 import vt_reflect
 import vt_types
@@ -26,6 +28,9 @@ ADVICE = {
     "'Index'": ". Use items(), first() or page().",
 }
 
+# Only through these can a callee read or change this contract's storage.
+reentrant: list["Method"] = []
+
 
 def subclasses(root: type) -> list[Any]:
     return [cls for cls in vt_reflect.defined if issubclass(cls, root)]
@@ -33,11 +38,6 @@ def subclasses(root: type) -> list[Any]:
 
 def result_type(result: Variable) -> tuple[str, vt_types.Decoder] | None:
     return None if result.hint in (None, NoneType) else vt_types.parse_variable(result)
-
-
-def checks_changes() -> bool:
-    """The build adds this file for `stored_values = copies`."""
-    return "vt_copies" not in _host.sources
 
 
 class Method:
@@ -53,7 +53,9 @@ class Method:
         self.run = getattr(contract, name)
         self.returns = result is not None
         self.bounds = BOUNDS.get(result[0].rstrip("?")) if result else None
-        self.is_checked = "view" not in flags and checks_changes()
+        self.may_write = "view" not in flags
+        if "reentrant" in flags:
+            reentrant.append(self)
         stem = _camel_case(name).lower().rstrip("0123456789")
         self.is_converter = "internal" in flags and stem[:7] + stem[-1:] == "migratev"
         self.parameters = []
@@ -89,7 +91,7 @@ class Method:
                 args.append(decode(value))
             elif value is not None:
                 kwargs[name] = decode(value)
-        vtchain._is_checking = self.is_checked
+        vtchain._may_write = self.may_write
         result = self.run(*args, **kwargs)
         if type(result) is GeneratorType:
             raise TypeError("a method cannot be a generator. Return a list.")
@@ -103,8 +105,8 @@ class Method:
         # Dropping the result also reveals a coroutine that nothing has awaited.
         result = self.encode(result) if self.returns else None
         vt_effects.check_call(self.where)
-        if vtchain._copies or vtchain._unemitted:
-            vtchain._check_effects()
+        if vt_cache.active:
+            vt_cache.flush()
         if result:
             _send(vtchain._RETURN, _host.dumps(result))
 
@@ -121,10 +123,13 @@ def remote_method(name: str, function: Any) -> Callable[..., Any]:
         values = list(args) + [kwargs.pop(name, None) for name in names[len(args):]]
         if kwargs:
             raise TypeError(f"{name} got an unexpected {min(kwargs)}")
-        vtchain._Storage._calls += 1
+        if reentrant:
+            vt_cache.flush(evict=True)
         answer = _request(
             vtchain._CALL, self._address, [method] + values, *self._options
         )
+        if vtchain._may_write and any(each.may_write for each in reentrant):
+            vt_cache.refresh()
         return _decode_stored(result[1], answer) if result else None
 
     return call
@@ -148,6 +153,8 @@ def declare_storage(cls: type, attribute: Variable) -> dict[str, Any] | None:
     types = [vt_types.parse(argument, attribute) for argument in arguments]
     name = _camel_case(attribute.name)
     storage = kind(name, [decode for _, decode in types])
+    storage._class = vt_types.class_of(types[-1][0])
+    storage._cache = vt_cache.Cache(storage)
     storage._is_mutable = vt_types.is_mutable(types[-1][0])
     setattr(cls, attribute.name, storage)
     described: dict[str, Any] = {"name": name, "value": types[-1][0]}
@@ -167,8 +174,13 @@ def declare_indexes(cls: type, storage: list[dict[str, Any]]) -> None:
             raise DeclarationError(where, f"the contract has no Map {index._of}")
         index._index = _camel_case(name)
         described = dict(index._described, name=index._index)
-        maps[_camel_case(index._of)].setdefault("indexes", []).append(described)
+        indexes = maps[_camel_case(index._of)].setdefault("indexes", [])
+        indexes.append(described)
         index._map = getattr(contract_class(), index._of)
+        keys = {key for each in indexes for key in each.get("fields", ())}
+        fields = getattr(index._map._class, "_keys", ())
+        if names := [name for name, key, _ in fields if key in keys]:
+            index._map._cache.indexed = attrgetter(*names)
 
 
 def describe_event(cls: Any) -> dict[str, Any]:
@@ -252,6 +264,24 @@ def make_dispatcher() -> Callable[[], None]:
     return dispatch
 
 
+def warm_up() -> None:
+    """CPython specializes code that has run a few times. Unless that happens before the
+    image is recorded, every call pays for it again.
+    """
+    answers = {vtchain._GET: '["1"]', vtchain._SCAN: '[["a",["1"]]]'}
+    request, vtchain._running = _host.request, True
+    _host.request = lambda operation, text: answers.get(operation, "null")
+    for is_mutable in (True, False) * 3:
+        rows: Any = vtchain.Map("rows", [vt_types.same, list])
+        rows._cache, rows._is_mutable = vt_cache.Cache(rows), is_mutable
+        for key, row in rows.items(limit=1):
+            rows[key] = row + [1]
+            rows["b"].append(1)
+        vt_cache.flush()
+    vt_cache.active.clear()
+    _host.request, vtchain._running = request, False
+
+
 def load() -> Callable[[], None]:
     """Returns the function that runs one call."""
     vt_effects.notice_coroutines()
@@ -260,4 +290,5 @@ def load() -> Callable[[], None]:
         dispatch = make_dispatcher()
     vt_effects.prepare(vt_reflect.defined)
     vt_reflect.lines_of.cache_clear()
+    warm_up()
     return dispatch

@@ -33,6 +33,8 @@ BYTES_OVERHEAD = bytes.__basicsize__ + 4
 
 fillers: list[object] = []
 sources: dict[str, str] = {}
+# The files of the contract, as opposed to those of the SDK.
+own: dict[str, None] = {}
 compiled: dict[str, CodeType] = {}
 sdk: dict[str, bytes] = {}
 compiler_flags = 0
@@ -93,16 +95,11 @@ def prepare_for_calls() -> None:
     sys._clear_type_cache()
 
 
-def is_own(file: str) -> bool:
-    """Is this a file of the contract, and not of the SDK or the library?"""
-    return file in sources and not file.startswith(("vt_", "vtchain."))
-
-
 def compile_sdk() -> None:
     """Every call runs the SDK. Compiling it in place would scatter its names and its
     code among the compiler's own objects.
     """
-    files = [file for file in sources if not is_own(file)]
+    files = [file for file in sources if file not in own]
     text = " ".join(sources[file] for file in files)
     names = " ".join(dict.fromkeys(re.findall(r"\w+", text)))
     with side_by_side():
@@ -115,7 +112,7 @@ def compile_sdk() -> None:
 def code_of(file: str) -> Any:
     if file in sdk:
         return marshal.loads(sdk.pop(file))
-    if not is_own(file):
+    if file not in own:
         return compile(sources[file], file, "exec", optimize=2)
     if file not in compiled:
         compiled[file] = compile(sources[file], file, "exec", compiler_flags)
@@ -180,12 +177,12 @@ log = Log()
 
 def origin(error: BaseException) -> str | None:
     """Returns file:line of the innermost frame in the contract's own source."""
-    if isinstance(error, SyntaxError) and is_own(error.filename or ""):
+    if isinstance(error, SyntaxError) and error.filename in own:
         return f"{error.filename}:{error.lineno}"
     where = None
     step = error.__traceback__
     while step:
-        if is_own(step.tb_frame.f_code.co_filename):
+        if step.tb_frame.f_code.co_filename in own:
             where = f"{step.tb_frame.f_code.co_filename}:{step.tb_lineno}"
         step = step.tb_next
     return where
@@ -193,14 +190,16 @@ def origin(error: BaseException) -> str | None:
 
 def here() -> str | None:
     """Returns file:line of the contract's own source that is running."""
-    frame: FrameType | None = sys._getframe(1)
-    while frame and not is_own(frame.f_code.co_filename):
+    frame: FrameType | None = sys._getframe(2)
+    while frame and frame.f_code.co_filename not in own:
         frame = frame.f_back
     return f"{frame.f_code.co_filename}:{frame.f_lineno}" if frame else None
 
 
 def vt_add(name: str, text: str) -> None:
     sources[name] = text
+    if not name.startswith(("vt_", "vtchain.")):
+        own[name] = None
 
 
 def vt_load() -> str | None:

@@ -241,7 +241,7 @@ def watch(found: Variables, classes: list[type]) -> None:
     for cls in classes:
         found.add_namespace(f"{cls.__name__}.", cls)
     for each in gc.get_objects():
-        if type(each) is FunctionType and _host.is_own(each.__code__.co_filename):
+        if type(each) is FunctionType and each.__code__.co_filename in _host.own:
             found.add_function(each)
     if found.names or found.containers or found.extensible:
         variables = found
@@ -253,7 +253,7 @@ def prepare(classes: list[type]) -> None:
     """Runs once the contract is loaded."""
     found = Variables(classes)
     modules = {getattr(each, "__file__", None): each for each in sys.modules.values()}
-    for file in [file for file in _host.sources if _host.is_own(file)]:
+    for file in _host.own:
         try:
             codes = list(all_code(_host.code_of(file)))
         except SyntaxError:
@@ -293,11 +293,13 @@ def check_call(method_place: str = "") -> None:
         raise error
     if _host.log.line:
         _host.log.end_line()
-    if variables and vtchain._is_checking:
+    if variables and vtchain._may_write:
         for label in variables.changed():
-            raise vtchain._lost(
-                "UnstoredChange",
-                method_place,
+            message = (
                 f"{label} was changed, but only storage lasts beyond a call. Use a "
-                "Cell or a Map, a local variable, or functools.cache.",
+                "Cell or a Map, a local variable, or functools.cache."
             )
+            raise vtchain._error("UnstoredChange", message, method_place)
+    for event, place in vtchain._unemitted.values():
+        message = f"a {type(event).__name__} was made without .emit()."
+        raise vtchain._error("UnemittedEvent", message, place)

@@ -65,7 +65,7 @@ for alias in ("Amount", "Int32", "BigInt", "Address", "Asset", "DecimalStr"):
 
 def build_and_record_class(body: Any, *args: Any, **kwargs: Any) -> Any:
     cls = build_class(body, *args, **kwargs)
-    if _host.is_own(body.__code__.co_filename) and isinstance(cls, type):
+    if body.__code__.co_filename in _host.own and isinstance(cls, type):
         first_lines[cls.__module__, cls.__qualname__] = body.__code__.co_firstlineno
         defined.append(cls)
     return cls
@@ -232,7 +232,7 @@ def read_flags() -> None:
         found = [below[line] for line in lines if line in below][:1]
         found = found or wrapped_members(decorated, functions)
         if len(found) > 1:
-            file, line = next(each for each in lines if _host.is_own(each[0]))
+            file, line = next(each for each in lines if each[0] in _host.own)
             raise DeclarationError(
                 f"{file}:{line}",
                 f"{name} could mean several methods here. Write @{name} above one.",
@@ -242,7 +242,12 @@ def read_flags() -> None:
 
 
 def import_contract() -> None:
-    stems = {file.split("/")[0].removesuffix(".py") for file in own_modules()}
+    # As on a disk, a folder without __init__.py does not hide the library.
+    stems = {
+        file.split("/")[0].removesuffix(".py") for file in _host.own
+        if file.endswith("/__init__.py")
+        or file.split("/")[0] not in sys.stdlib_module_names
+    }
     for name in [name for name in sys.modules if name.split(".")[0] in stems]:
         del sys.modules[name]  # A module of the contract hides one of the library.
     for each in (defined, flags_applied, _host.compiled):
@@ -252,17 +257,6 @@ def import_contract() -> None:
         __import__("contract")
     finally:
         setattr(builtins, "__build_class__", build_class)
-
-
-def own_modules() -> list[str]:
-    return [
-        file for file in _host.sources
-        if _host.is_own(file) and (
-            file.endswith("/__init__.py")
-            or "/" not in file
-            or file.split("/")[0] not in sys.stdlib_module_names
-        )
-    ]
 
 
 def final_class(cls: type) -> Any:

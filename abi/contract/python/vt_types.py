@@ -17,9 +17,19 @@ from vtchain import _camel_case, _plain, _records, chain
 
 Decoder = Callable[[Any], Any]
 
+# The classes of the objects inside a value that can change or lead to such objects.
+containers: set[type] = {list, tuple, dict, bytearray}
+# The addresses and assets that came from the node, which spells each in one way.
+canonical: set[str] = set()
+
 
 def same(value: Any) -> Any:
     return value
+
+
+def note_canonical(text: str) -> str:
+    canonical.add(text)
+    return text
 
 
 known: dict[type, tuple[str, Decoder]] = {
@@ -32,8 +42,8 @@ known: dict[type, tuple[str, Decoder]] = {
     Decimal: ("decimal", Decimal),
     str: ("string", same),
     bytes: ("bytes", unhexlify),
-    vtchain.Address: ("address", same),
-    vtchain.Asset: ("asset", same),
+    vtchain.Address: ("address", note_canonical),
+    vtchain.Asset: ("asset", note_canonical),
 }
 # The records and enums that the interface uses.
 described: list[dict[str, Any]] = []
@@ -48,6 +58,11 @@ def is_mutable(kind: str, outer: tuple[str, ...] = ()) -> bool:
         return kind.endswith("]")
     fields = records[kind]
     return fields is None or any(is_mutable(each, outer + (kind,)) for each in fields)
+
+
+def class_of(kind: str) -> Any:
+    """Returns the class of a type of the interface, or of its items, or None."""
+    return next((cls for cls in known if known[cls][0] == kind.rstrip("?[]")), None)
 
 
 def parse(hint: Any, at: Variable) -> tuple[str, Decoder]:
@@ -88,7 +103,7 @@ def describe_fields(fields: list[Variable]) -> list[dict[str, str]]:
 def declare(cls: type, at: Variable) -> bool:
     """Adds a record or an enum to the interface."""
     name = cls.__name__
-    if any(name == other for other, _ in known.values()):
+    if class_of(name):
         raise DeclarationError(at.where, f"two types are named {name}. Rename one.")
     if issubclass(cls, Enum):
         members = {_plain(member): member for member in cls.__members__.values()}
@@ -103,10 +118,14 @@ def declare_record(cls: Any, fields: list[Variable]) -> None:
     steps: list[tuple[str, Decoder]] = []
     # A record may refer to itself, so it is known before its fields are.
     known[cls] = (cls.__name__, record_decoder(cls, steps))
-    cls._keys = [(field.name, _camel_case(field.name)) for field in fields]
+    containers.add(cls)
     _records[cls] = ({field.name for field in fields}, known[cls][1])
     steps += [(_camel_case(field.name), parse_variable(field)[1]) for field in fields]
     shown = describe_fields(fields)
+    cls._keys = [
+        (field.name, each["name"], class_of(each["type"]))
+        for field, each in zip(fields, shown)
+    ]
     described.append({"name": cls.__name__, "fields": shown})
     is_frozen = issubclass(cls, tuple) or cls.__dataclass_params__.frozen
     records[cls.__name__] = [field["type"] for field in shown] if is_frozen else None

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from binascii import hexlify, unhexlify
 from enum import Enum
+from operator import call
 from typing import Any, Callable, Generic, Iterator, TypeVar, overload
 
 # These select the type on the chain. vt_reflect makes them distinct.
@@ -35,17 +36,10 @@ _PAGE_ROWS = 64
 
 _host: Any = __import__("vt_boot")
 _running = False
+_may_write = False
 _is_decoding_stored = False
-
-# What a call that is no view has read or stored and could change, by the value's id.
-_is_checking = False
-_copies: dict[int, _Copy] = {}
-# The copies inside the value that is being stored.
-_storing: list[_Copy] = []
 # By the class of a record: the attributes that may be there, and its decoder.
 _records: dict[type, tuple[set[str], Callable[[Any], Any]]] = {}
-# The copy that is being checked after the method has returned.
-_examined: _Copy | None = None
 _unemitted: dict[int, tuple[Event, str | None]] = {}
 
 
@@ -62,55 +56,66 @@ def _camel_case(name: str) -> str:
     return words[0] + "".join(word[:1].upper() + word[1:] for word in words[1:])
 
 
-def _plain(value: Any) -> Any:
-    """Converts a value to what JSON can hold."""
+def _plain(value: Any, declared: type | None = None) -> Any:
+    """Converts a value to what JSON can hold. With the class that is declared for it or
+    its items, this refuses what storage would not give back.
+    """
     kind = type(value)
     if kind is str or value is None or kind is bool:
         return value
     if kind is int:
         return value if -0x3FFFFFFF < value < 0x3FFFFFFF else str(value)
-    if id(value) in _copies:
-        _storing.append(_copies[id(value)])
     if kind is list or kind is tuple:
-        return [_plain(item) for item in value]
+        return [_plain(item, declared) for item in value]
     if kind is bytes or kind is bytearray:
         return hexlify(value).decode()
-    if hasattr(kind, "_keys"):
-        plain = {key: _plain(getattr(value, name)) for name, key in kind._keys}
-        if _examined and kind in _records:
-            if not _records[kind][0].issuperset(getattr(value, "__dict__", ())):
-                _check_attributes(value, plain, _examined.where)
-        return plain
-    return _plain_other(value)
+    if not hasattr(kind, "_keys"):
+        return _plain_other(value, declared)
+    if not declared:
+        return {key: _plain(getattr(value, name)) for name, key, _ in kind._keys}
+    if kind is not declared:
+        raise _wrong_class(kind, declared)
+    plain = {key: _plain(getattr(value, name), cls) for name, key, cls in kind._keys}
+    if not _records[kind][0].issuperset(getattr(value, "__dict__", ())):
+        _check_attributes(value, plain)
+    return plain
 
 
-def _check_attributes(record: Any, plain: Any, where: str | None) -> None:
+def _wrong_class(kind: type, declared: type) -> TypeError:
+    return TypeError(
+        f"storage would turn this {kind.__name__} into a plain {declared.__name__}. "
+        f"Convert it, or declare a field or a Map of the type {kind.__name__}."
+    )
+
+
+def _check_attributes(record: Any, plain: Any) -> None:
     """Only fields are kept. A constructor or a cached_property makes its own again."""
     kind = type(record)
     known, decode = _records[kind]
-    for name in [name for name in record.__dict__ if name not in known]:
-        known.add(name)
-        if name[0] == "_" or hasattr(getattr(kind, name, None), "__get__"):
-            continue
+    for name in [name for name in vars(record) if name not in known]:
+        is_lost = name[0] != "_" and not hasattr(getattr(kind, name, None), "__get__")
         try:
-            if name in _decode_stored(decode, plain).__dict__:
-                continue
+            is_lost = is_lost and name not in vars(_decode_stored(decode, plain))
         except Exception:
-            continue  # The constructor refuses these values, so nothing is known.
-        message = (
-            f"{kind.__name__} has no field {name}, so its value would be lost. "
-            "Correct the name, declare the field, or start the name with _."
-        )
-        raise _lost("UnstoredChange", where, message)
+            is_lost = False  # The constructor refuses the values, so nothing is known.
+        if is_lost:
+            message = (
+                f"{kind.__name__} has no field {name}, so its value would be lost. "
+                "Correct the name, declare the field, or start the name with _."
+            )
+            raise _error("UnstoredChange", message)
+        known.add(name)
 
 
-def _plain_other(value: Any) -> Any:
+def _plain_other(value: Any, declared: type | None) -> Any:
     if isinstance(value, Enum):
         return value.value if type(value.value) is str else value.name
-    if isinstance(value, _host.Decimal):
+    if type(value) is _host.Decimal:
         return format(value, "f")
-    for kind in (int, str, list, tuple):
+    for kind in (int, str, list, tuple, _host.Decimal):
         if isinstance(value, kind):
+            if declared:
+                raise _wrong_class(type(value), kind)
             return _plain(kind(value))
     advice = " Divide with //, or use Decimal." if type(value) is float else ""
     raise TypeError(f"the chain has no type for a {type(value).__name__}.{advice}")
@@ -131,78 +136,19 @@ def _send(operation: int, text: str) -> Any:
     answer = _host.request(operation, text)
     if answer == "null":
         return None
-    if not answer.startswith("!"):
+    if answer[0] != "!":
         return _host.loads(answer)
-    name, message = _host.loads(answer[1:])[:2]
-    error = ContractError(message)
-    error.name = name
-    raise error
+    raise _error(*_host.loads(answer[1:])[:2])
 
 
 def _request(operation: int, *parts: Any) -> Any:
     return _send(operation, _host.dumps([_plain(part) for part in parts]))
 
 
-def _lost(name: str, where: str | None, message: str) -> ContractError:
-    error = ContractError(
-        message + " `stored_values = copies` in contract.ini turns this check off."
-    )
-    error.name = name
-    setattr(error, "_where", where)
+def _error(name: str, message: str, where: str | None = None) -> ContractError:
+    error = ContractError(message)
+    vars(error).update(name=name, _where=where)
     return error
-
-
-class _Copy:
-    """A mutable value that stands for keys, and its state when it was last stored."""
-
-    def __init__(self, value: Any, saved: Any, is_new: bool, home: str = "") -> None:
-        self.home = home  # the key that it was read from, until that is written
-        self.places: list[str] = []
-        self.value = value
-        self.saved = self.first = saved
-        self.is_new = is_new
-        self.where = _host.here()
-        _copies[id(value)] = self
-
-    def stand_for(self, place: str) -> None:
-        self.places.append(place)
-        _Storage._copies_at.setdefault(place, []).append(self)
-
-    def state(self) -> Any:
-        try:
-            return _plain(self.value)
-        except (TypeError, AttributeError):
-            return None
-
-    def examine(self) -> Any:
-        """Returns the state, and objects to attributes that are not fields."""
-        global _examined
-        _examined = self
-        try:
-            return self.state()
-        finally:
-            _examined = None
-
-
-def _check_effects() -> None:
-    for copy in _copies.values():
-        if copy.examine() != copy.saved:
-            raise _lost(
-                "UnstoredChange",
-                copy.where,
-                f"the value of {copy.places[-1]} is a copy, which was changed and not "
-                "stored. Store it again, or change a copy.deepcopy() of it.",
-            )
-        if copy.home and copy.saved != copy.first:
-            message = (
-                f"the value of {copy.home} was changed and stored only under another "
-                "key. Write or delete its own key, or change a copy.deepcopy() of it."
-            )
-            raise _lost("UnstoredChange", copy.where, message)
-    for event, where in _unemitted.values():
-        name = type(event).__name__
-        message = f"a {name} was made without .emit()."
-        raise _lost("UnemittedEvent", where, message)
 
 
 def _flag(method: T) -> T:
@@ -229,7 +175,7 @@ class Event:
 
     def __new__(cls, *args: Any, **kwargs: Any) -> Any:
         event = object.__new__(cls)
-        if _is_checking and not hasattr(cls, "_keys"):  # which a record has
+        if _may_write and cls not in _records:
             _unemitted[id(event)] = (event, _host.here())
         return event
 
@@ -275,90 +221,76 @@ class _Handle:
 
 
 class _Storage(_Handle):
-    # Scans drop the rows that they have buffered when one of these counts changes.
-    _calls = 0
-    _writes: dict[str, int] = {}
-    _last_keys: dict[str, Any] = {}
-    _copies_at: dict[str, list[_Copy]] = {}
+    # How often a call back into this contract may have changed any storage.
+    _refreshes = 0
+    # These are set by vt_contract: the class of the values or their items, and the
+    # vt_cache.Cache, which is needed only for values that can be changed in place.
+    _class: type | None = None
+    _cache: Any = None
     _is_mutable = False
 
     def __init__(self, name: str, decoders: list[Callable[[Any], Any]]) -> None:
         self._name = name
         self._decoders = decoders  # of each part of the key, and of the value
+        self._written: list[tuple[Any, ...]] = []  # the keys, for running scans
 
     def __setattr__(self, name: str, value: object) -> None:
         if name[0] != "_":
             raise AttributeError(f"{self._name}.{name} is not stored. Use set() or [].")
         object.__setattr__(self, name, value)
 
-    def _place(self, key: tuple[Any, ...]) -> str:
-        return self._name + (str(_host.dumps(_plain(key))) if key else "")
-
-    def _decode(self, key: tuple[Any, ...], stored: Any) -> Any:
+    def _decode(self, stored: Any) -> Any:
         kind = type(stored)
-        if kind is not dict and kind is not list:  # No record, and it cannot change.
+        if kind is not dict and kind is not list:  # It has no record.
             return self._decoders[-1](stored)
-        value = _decode_stored(self._decoders[-1], stored)
-        if self._is_mutable and _is_checking:
-            place = self._place(key)
-            _Copy(value, _plain(value), False, place).stand_for(place)
-        return value
+        return _decode_stored(self._decoders[-1], stored)
 
-    def _get(self, key: tuple[Any, ...], default: Any) -> Any:
+    def _read(self, key: tuple[Any, ...]) -> Any:
         parts = [self._name]
         for part in key:
-            parts.append(_plain(part))
-        value = _send(_GET, _host.dumps(parts))
-        if value is not None:
-            return self._decode(key, value)
-        if self._is_mutable and _is_checking and default is not None:
-            place = self._place(key)
-            copy = _copies.get(id(default))
-            if not copy:
-                copy = _Copy(default, None, True, place)
-                copy.saved = copy.first = copy.state()
-            # A row that serves as the default still belongs to its own key alone.
-            if copy.is_new:
-                copy.stand_for(place)
-        return default
+            parts.append(part if type(part) is str else _plain(part))
+        return _send(_GET, _host.dumps(parts))
+
+    def _write(self, key: tuple[Any, ...], state: Any) -> None:
+        parts = []
+        for part in key:
+            parts.append(part if type(part) is str else _plain(part))
+        _send(_PUT, _host.dumps([self._name, *parts, state]))
+        self._written.append(tuple(parts))
+
+    def _get(self, key: tuple[Any, ...], default: Any) -> Any:
+        if self._is_mutable:
+            value = self._cache.get(self._cache.key_of(key))
+            return default if value is None else value
+        stored = self._read(key)
+        return default if stored is None else self._decode(stored)
 
     def _put(self, key: tuple[Any, ...], value: Any) -> None:
-        _storing.clear()
-        parts = [self._name]
-        for part in key + (value,):
-            parts.append(_plain(part))
-        _send(_PUT, _host.dumps(parts))
-        if key:  # Only a Map has scans.
-            self._writes[self._name] = self._writes.get(self._name, 0) + 1
-            self._last_keys[self._name] = key
-        is_mutable = self._is_mutable and value is not None or type(value) is bytearray
-        if _copies or is_mutable and _is_checking:
-            for each in _storing[:]:
-                each.saved = parts[-1] if each.value is value else each.state()
-            place = self._place(key)
-            released = self._copies_at.pop(place, ())
-            if is_mutable:
-                copy = _copies.get(id(value)) or _Copy(value, parts[-1], True)
-                copy.stand_for(place)
-            for each in released:
-                each.places.remove(place)
-                if each.home == place:
-                    each.home = ""
-                if not each.places:
-                    if value is not None and each.saved is not each.first:
-                        each.examine()  # It was stored, and the end will not see it.
-                    del _copies[id(each.value)]
+        if type(value) is bytearray:
+            self._is_mutable = True
+        if self._is_mutable:
+            self._cache.put(key, value, _plain(value, self._class))
+        else:
+            self._write(key, _plain(value, self._class))
 
     def _set(self, key: tuple[Any, ...], value: Any) -> None:
         if value is None:
             raise TypeError(f"{self._name} cannot hold None. Delete the value.")
         self._put(key, value)
 
+    def _setdefault(self, key: tuple[Any, ...], default: Any) -> Any:
+        value = self._get(key, None)
+        if value is None:
+            self._set(key, value := default)
+        return value
+
     def stored_as(self, annotation: str) -> Any:
-        """Returns this storage with the value type of the previous version."""
+        """Returns this storage for reading copies of the previous version's values."""
         variable = __import__("vt_reflect").Variable("", "", annotation, {})
         decode = __import__("vt_types").parse_variable(variable)[1]
-        return type(self)(self._name, self._decoders[:-1] + [decode])
+        old = type(self)(self._name, self._decoders[:-1] + [decode])
+        vars(old).update(_put=self._put, _written=self._written)
+        return old
 
 
 class Cell(_Storage, Generic[V]):
@@ -376,11 +308,17 @@ class Cell(_Storage, Generic[V]):
     def set(self, value: V) -> None:
         self._set((), value)
 
+    def setdefault(self, default: V) -> V:
+        value: V = self._setdefault((), default)
+        return value
+
     def delete(self) -> None:
         self._put((), None)
 
 
 def _parts(key: Any) -> tuple[Any, ...]:
+    if type(key) is str or type(key) is int:  # isinstance costs far more gas.
+        return (key,)
     return tuple(key) if isinstance(key, (tuple, list)) else (key,)
 
 
@@ -407,7 +345,7 @@ class Map(_Storage, Generic[K, V]):
         return value
 
     def __contains__(self, key: K) -> bool:
-        return _request(_GET, self._name, *_parts(key)) is not None
+        return self._read(_parts(key)) is not None
 
     def __setitem__(self, key: K, value: V) -> None:
         self._set(_parts(key), value)
@@ -417,6 +355,22 @@ class Map(_Storage, Generic[K, V]):
 
     def __iter__(self) -> Iterator[K]:
         return (key for key, _ in self.items())
+
+    keys = __iter__
+
+    def values(self) -> Iterator[V]:
+        return (value for _, value in self.items())
+
+    def setdefault(self, key: K, default: V) -> V:
+        value: V = self._setdefault(_parts(key), default)
+        return value
+
+    def pop(self, key: K, *default: T) -> V | T:
+        value = self.get(key) if default else self[key]
+        if value is None:
+            return default[0]
+        del self[key]
+        return value
 
     def items(
         self,
@@ -455,7 +409,10 @@ class Map(_Storage, Generic[K, V]):
         without one, this is a plain scan."""
         name, prefix, parts = self._name, _bound(prefix), len(self._decoders) - 1
         left = (1 << 62) if limit is None else limit
-        size = _PAGE_ROWS
+        size, is_indexed = _PAGE_ROWS, span and span[0]
+        cache, place = self._is_mutable and self._cache, _host.here()
+        passed: set[tuple[Any, ...]] = set()
+        ahead = cache and is_indexed and cache.update_indexes(cache.entries)
         while left > 0:
             if span:
                 where = (span[0], prefix, span[1], span[2], after, span[3])
@@ -468,14 +425,27 @@ class Map(_Storage, Generic[K, V]):
             for row in rows:
                 left -= 1
                 after = row[-1] if span else row[:parts]
-                key: Any = tuple(self._decoders[i](row[i]) for i in range(parts))
-                calls, writes = _Storage._calls, self._writes.get(name, 0)
-                yield key if parts > 1 else key[0], self._decode(key, row[parts]), after
-                writes = self._writes.get(name, 0) - writes
-                # In key order, writing the row itself leaves the others as they are.
-                if writes == 1 and not (span and span[0]):
-                    writes = self._last_keys[name] != key
-                if writes or calls != _Storage._calls:
+                refreshes, count = _Storage._refreshes, len(self._written)
+                if parts > 1:
+                    key: Any = tuple(map(call, self._decoders, row[:parts]))
+                    passed.add(plain := tuple(map(_plain, key)))
+                else:
+                    key = self._decoders[0](row[0])
+                    passed.add(plain := (_plain(key),))
+                if cache:
+                    value = cache.get(plain, row[parts], place)
+                    added = len(cache.added)
+                else:
+                    value = self._decode(row[parts])
+                yield key, value, after
+                if cache and is_indexed and left > 0:
+                    ahead.update(cache.added[added:])
+                    ahead = cache.update_indexes(ahead - passed)
+                # In key order, writing rows that were passed leaves the others valid.
+                written = self._written[count:]
+                if refreshes != _Storage._refreshes or written and (
+                    is_indexed or not passed.issuperset(written)
+                ):
                     size = 1
                     break
 

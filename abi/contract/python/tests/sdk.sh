@@ -18,6 +18,15 @@ END
 project cpython "$sdk/tests/cpython"
 expect 0 '' "$vtchain" contract test "$tmp/cpython"
 
+project differential "$sdk/tests/differential"
+{
+    echo 'deploy c'
+    for seed in $(seq "${VT_TEST_SEEDS:-20}"); do
+        printf '%s\n' "call c run $seed" 'call c check'
+    done
+} >"$tmp/differential/seeds.test"
+expect 0 '' "$vtchain" contract test "$tmp/differential"
+
 # __post_init__ runs on each read, but does not change what was stored.
 project records <<'END'
 from dataclasses import dataclass
@@ -35,13 +44,14 @@ class Line:
         self.limit = self.limit or 100
 class A(Contract):
     line: Cell[Line]
-    def g(self, line: Line) -> Line:
+    def g(self, line: Line) -> None:
         line.count, line.limit = 3, None
         self.line.set(line)
+    def h(self) -> Line:
         return self.line.get()
 END
-printf '%s\n' 'deploy c' 'call c g {"due": 1, "count": 1} => {"due": 2, "count": 3, "total": 10}' \
-    >"$tmp/records/records.test"
+printf '%s\n' 'deploy c' 'call c g {"due": 1, "count": 1}' \
+    'call c h => {"due": 2, "count": 3, "total": 10}' >"$tmp/records/records.test"
 expect 0 '' "$vtchain" contract test "$tmp/records"
 
 # Another interpreter would give other results, so this setting is not ignored.

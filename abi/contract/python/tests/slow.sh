@@ -38,9 +38,3 @@ class A(Contract):
     def g(self) -> None: pass
     g = internal(lambda self, both=(f, g): both[1](self))
 END
-
-project scratch "$sdk/tests/everything"
-echo 'stored_values = copies' >>"$tmp/scratch/contract.ini"
-printf '%s\n' 'deploy c' 'call c order 1' 'call c pay nothing' 'call c announce' \
-    >"$tmp/scratch/effects.test"
-expect 0 '' "$vtchain" contract test "$tmp/scratch"

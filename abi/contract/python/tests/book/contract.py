@@ -45,7 +45,6 @@ class Book(Contract):
         for id, invoice in self.by_customer.items(customer):
             seen.append(id)
             invoice.due += fee
-            self.invoices[id] = invoice
         return seen + self.of_customer(customer, None, None, False)
 
     @view

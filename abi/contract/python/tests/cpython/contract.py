@@ -170,7 +170,7 @@ class Checks(Contract):
             self.members.append(what)
         if what == "counter":
             next(numbers)
-        if what == "copy":
+        if what == "row":
             self.prices["a"].net += 1
         if what == "async":
             self._check()

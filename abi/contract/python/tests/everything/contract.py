@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 from __future__ import annotations
 
+import copy
 import random
 import time
 from dataclasses import dataclass, replace
@@ -56,7 +57,7 @@ class Everything(Base):
 
     @view
     def advance(self, key: str) -> Sample | None:
-        sample = self.samples.get(key)
+        sample = copy.deepcopy(self.samples.get(key))
         if sample is None:
             return None
         sample.tree.children[0].weight += 1

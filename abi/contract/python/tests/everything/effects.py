@@ -2,7 +2,10 @@
 from dataclasses import dataclass
 from typing import Any
 
-from vtchain import Cell, Contract, Event, Map, view
+from vtchain import (
+    Address, Amount, Cell, Contract, ContractError, Event, Index, Map, Remote,
+    chain, internal, reentrant, view,
+)
 
 
 @dataclass
@@ -12,13 +15,34 @@ class Order:
 
 
 @dataclass
+class Rush(Order):
+    pass
+
+
+@dataclass
+class Seat:
+    number: Amount
+
+
+@dataclass
 class Paid(Event):
     key: int
+
+
+class Itself(Remote):
+    def rotate(self) -> None:
+        raise NotImplementedError
+
+    def is_paid(self, key: int) -> bool:
+        raise NotImplementedError
 
 
 class Effects(Contract):
     orders: Map[int, Order]
     archive: Cell[list[Order]]
+    seats: Map[Address, Seat]
+    by_number: Index[Address, Seat] = Index("seats", "number", unique=True)
+    blob: Cell[bytes]
 
     def order(self, count: int) -> None:
         for key in range(count):
@@ -26,55 +50,89 @@ class Effects(Contract):
 
     def pay(self, then: str) -> None:
         order = self.orders[0]
-        if then == "write first":
-            self.orders[0] = order
-        order.lines.append(1)
+        order.paid = True
         if then == "store":
             self.orders[0] = order
-        if then.startswith("archive"):
-            self.archive.set([order])
-        if then == "misplace":
-            self.orders[1] = order
-            self.orders[1] = Order(False, [])
-        if then.endswith("delete"):
-            del self.orders[0]
+            self.orders[0] = order
         if then == "undo":
-            order.lines.pop()
+            order.paid = False
+        if then == "archive":
+            self.archive.setdefault([]).append(self.orders.pop(0))
+            order.lines.append(1)
+        if then == "fail":
+            raise ValueError(self.orders.pop(9, "no such order"))
 
-    def reuse(self, then: str) -> None:
-        order = self.orders[0] if then.startswith("read") else Order(False, [])
-        self.orders[0] = order
-        if then.endswith("move"):
-            self.orders[1] = order
-        if then.endswith(("delete", "move")):
-            del self.orders[0]
-        if then.endswith("replace"):
-            self.orders[0] = Order(False, [])
-        order.lines.append(1)
-        if then == "store":
-            self.orders[1] = order
-        if then == "assign":
-            setattr(self.archive, "value", [order])
+    def pay_later(self) -> None:
+        chain.schedule(chain.time + 1000, "pay_all", [], 50_000_000)
+
+    @internal
+    def pay_all(self) -> None:
+        for order in self.orders.values():
+            order.paid = True
+
+    def fill_blob(self) -> None:
+        data: Any = bytearray(1)
+        self.blob.set(data)
+        data[0] = 7
 
     def mistype(self, name: str, then: str) -> None:
         order = self.orders[1]
         setattr(order, name, True)
-        if then != "nothing":
-            self.orders[1] = order
-        if then == "twice":
-            self.orders[1] = self.orders[1]
-
-    def settle(self) -> None:
-        order = self.orders.get(9, self.orders[0])
-        del self.orders[0]
-        order.paid = True
-
-    def start(self, then: str) -> None:
-        order = self.orders.get(9, Order(False, []))
-        order.paid = then != "read"
         if then == "store":
-            self.orders[9] = order
-            del self.orders[9]
+            self.orders[1] = order
+
+    def rush(self, how: str) -> None:
+        if how == "assign":
+            self.orders[0] = Rush(False, [])
+        if how == "append":
+            self.archive.setdefault([]).append(Rush(False, []))
+        if how == "list":
+            self.orders[0].lines = type("Lines", (list,), {})()
+
+    def seat(self, guest: Address, number: Amount) -> None:
+        self.seats[guest] = Seat(number)
+
+    def reseat(self, guest: Address, how: str) -> list[Amount]:
+        mine, other = self.seats[chain.caller], self.seats[guest]
+        if how.startswith("swap"):
+            mine.number, other.number = other.number, mine.number
+        if how.endswith("store"):
+            self.seats[guest] = other
+        if how == "spell":
+            self.seats[guest.upper()].number += 10
+            other.number += 10
+        if how == "clash":
+            mine.number = other.number
+        if how == "retry":
+            before, mine.number = mine.number, other.number
+            try:
+                self.seats[chain.caller] = mine
+            except ContractError:
+                mine.number = before + 5
+        if how == "negative":
+            mine.number = -1
+        return [seat.number for _, seat in self.by_number.items()]
+
+    @reentrant
+    def rotate(self) -> None:
+        archive = self.archive.get([])
+        archive.append(archive.pop(0))
+        self.orders[0].lines.append(5)
+
+    @view
+    @reentrant
+    def is_paid(self, key: int) -> bool:
+        return self.orders[key].paid
+
+    def call_back(self) -> list[bool]:
+        first, second = Order(False, [1]), Order(False, [2])
+        self.archive.set([first, second])
+        self.orders[1] = shared = self.orders[0]
+        shared.paid = True
+        itself = Itself(chain.address)
+        itself.rotate()
+        first.paid = True
+        return [itself.is_paid(1), shared.lines == [5], self.orders[1].lines == []]
 
     def confuse(self, how: str) -> int:
         orders: Any = self.orders
@@ -84,15 +142,13 @@ class Effects(Contract):
             return len(f"{self.archive}")
         if how == "count":
             return len(orders)
-        if how == "values":
-            orders.values()
+        if how == "clear":
+            orders.clear()
+        if how == "assign":
+            setattr(self.archive, "value", [])
         if how == "overflow":
             return 1 << 63
         return len(list(orders)) if orders == self.orders and {orders} else 0
-
-    def pay_all(self) -> None:
-        for _, order in self.orders.items():
-            order.paid = True
 
     def announce(self) -> None:
         Paid(0)

@@ -1,0 +1,268 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Keeps one object for each key during a call, and stores the objects that changed.
+
+Assignments and deletions go to the node at once, so it always knows which keys exist.
+A change inside an object is found by comparing the object with a snapshot.
+"""
+from gc import get_referents
+from operator import call, is_, length_hint
+from sys import getrefcount
+from types import NoneType
+from typing import Any, Callable, Iterable, NoReturn
+
+import vtchain
+from vt_types import canonical, containers, same
+from vtchain import ContractError, _host, _plain, _request, chain
+
+Key = tuple[Any, ...]
+EVICTION_INTERVAL = 32
+
+# The caches that this call has filled, in the order of their first use.
+active: dict["Cache", None] = {}
+
+
+class Entry:
+    """An object that the contract has read or stored, and its state in storage."""
+
+    __slots__ = (
+        "key", "value", "where", "is_written", "saved", "indexed", "nodes", "parts",
+        "sizes",
+    )
+
+    def __init__(self, key: Key, value: Any, where: str | None) -> None:
+        self.key = key
+        self.value = value
+        self.where = where
+        self.is_written = False
+
+    def save(self, state: Any, indexed: Callable[[Any], Any] | None) -> None:
+        """The snapshot has the lists and records inside the value, and all that they
+        refer to. That takes far less gas than encoding the value, since it runs in C.
+        """
+        self.saved = state
+        self.indexed = indexed and indexed(self.value)
+        found, level, parts = {id(self.value): self.value}, [self.value], []
+        while level:
+            parts += (level := get_referents(*level))
+            level = [
+                found.setdefault(id(part), part) for part in level
+                if type(part) in containers and id(part) not in found
+            ]
+        self.nodes, self.parts = list(found.values()), parts
+        self.sizes = list(map(length_hint, self.nodes))
+
+    def is_untouched(self) -> bool:
+        parts = get_referents(*self.nodes)
+        return (
+            len(parts) == len(self.parts)
+            and all(map(is_, parts, self.parts))
+            and list(map(length_hint, self.nodes)) == self.sizes
+            and bytearray not in map(type, self.nodes)  # whose bytes are no objects
+        )
+
+
+def is_equal(one: Any, other: Any) -> bool:
+    """Compares two states. JSON has a number either as such or as a string."""
+    if one == other:
+        return True
+    if type(one) is type(other) is dict and one.keys() == other.keys():
+        return all(map(is_equal, one.values(), map(other.get, one)))
+    if type(one) is type(other) is list:
+        return len(one) == len(other) and all(map(is_equal, one, other))
+    return {type(one), type(other)} == {int, str} and str(one) == str(other)
+
+
+class Cache:
+    """The entries of one Cell or Map."""
+
+    # Returns the fields of a record by which the map's indexes are sorted.
+    indexed: Callable[[Any], Any] | None = None
+
+    def __init__(self, storage: Any) -> None:
+        self.storage = storage
+        self.entries: dict[Key, Entry] = {}
+        self.added: list[Key] = []  # for running scans of an index
+        self.limit = EVICTION_INTERVAL
+
+    def key_of(self, parts: Key) -> Key:
+        """The node accepts several spellings of an address, an asset or a number. They
+        must lead to one object, so it is asked for the spelling of an existing row.
+        """
+        storage = self.storage
+        for part, decode in zip(parts, storage._decoders):
+            is_text = decode is not same and type(part) in (str, NoneType)
+            if is_text and part not in canonical and part != chain._caller:
+                for row in _request(vtchain._SCAN, storage._name, parts, None, 1):
+                    parts = tuple(map(call, storage._decoders, row[:-1]))
+                break
+        return tuple(map(_plain, parts))
+
+    def add(self, key: Key, value: Any, state: Any, where: str | None) -> Entry:
+        if len(self.entries) >= self.limit:
+            self.evict()
+        active[self] = None
+        self.added.append(key)
+        entry = self.entries[key] = Entry(key, value, where or _host.here())
+        entry.save(state, self.indexed)
+        return entry
+
+    def get(self, key: Key, stored: Any = None, where: str | None = None) -> Any:
+        """Returns the key's object or None. A scan has the stored value already."""
+        if key in self.entries:
+            return self.entries[key].value
+        if stored is None and (stored := self.storage._read(key)) is None:
+            return None
+        return self.add(key, self.storage._decode(stored), stored, where).value
+
+    def put(self, parts: Key, value: Any, state: Any) -> None:
+        key = self.key_of(parts)
+        entry = self.entries.get(key)
+        if not (entry and entry.is_written and entry.saved == state):
+            try:
+                self.storage._write(key, state)
+            except ContractError as error:
+                # The other row may have given up the unique value in this call.
+                moved = self.moved(self.entries) if error.name == "Duplicate" else []
+                if all(each.value is value for each in moved):
+                    raise
+                self.write_back(moved)
+                self.storage._write(key, state)
+        self.entries.pop(key, None)
+        if value is not None:
+            key = key if entry else self.key_of(parts)  # The row exists only now.
+            self.add(key, value, state, None).is_written = True
+
+    def write(self, entry: Entry) -> None:
+        if entry.is_untouched():
+            return
+        # A view stores nothing, so it may give a row any attribute.
+        state = _plain(entry.value, self.storage._class if vtchain._may_write else None)
+        if not is_equal(state, entry.saved):
+            self.storage._write(entry.key, state)
+            entry.is_written = True
+        entry.save(state, self.indexed)
+
+    def write_back(self, entries: Iterable[Entry], is_retry: bool = False) -> None:
+        """Rows may have exchanged unique values, so one that clashes leaves the indexes
+        until the others are written.
+        """
+        clashing = []
+        for entry in entries:
+            try:
+                self.write(entry)
+            except Exception as error:
+                if is_retry or getattr(error, "name", None) != "Duplicate":
+                    self.fail(entry, error)
+                self.storage._write(entry.key, None)
+                clashing.append(entry)
+        if clashing:
+            self.write_back(clashing, True)
+
+    def fail(self, entry: Entry, error: Exception) -> NoReturn:
+        """Ends the call. No handler could expect this error where it arises."""
+        name = isinstance(error, ContractError) and error.name or type(error).__name__
+        place = self.storage._name + (_host.dumps(entry.key) if entry.key else "")
+        message = f"{place} was changed and cannot be stored: {error}"
+        if name == "ReadOnly":
+            message += ". Change a copy.deepcopy() of it."
+        _request(vtchain._FAIL, name, message, entry.where or "")
+        raise error
+
+    def moved(self, keys: Iterable[Key]) -> list[Entry]:
+        """Returns those entries whose places in the indexes are out of date."""
+        indexed, entries = self.indexed, map(self.entries.__getitem__, keys)
+        return [e for e in entries if indexed(e.value) != e.indexed] if indexed else []
+
+    def update_indexes(self, ahead: Iterable[Key]) -> set[Key]:
+        """Lets a scan of an index see the changes to the rows that it has yet to pass.
+        Returns those of the keys that still have entries.
+        """
+        ahead = set(filter(self.entries.__contains__, ahead))
+        if ahead and self.moved(ahead):
+            self.write_back(self.moved(self.entries))
+        return ahead
+
+    def evict(self) -> None:
+        """Stores and forgets the objects that the contract can no longer reach, which
+        bounds the memory of a long scan.
+        """
+        for entry in list(self.entries.values()):
+            # Its references are the entry, the snapshot and the argument. An object
+            # inside it has its parent in place of the entry, and one in `parts`.
+            if getrefcount(entry.value) == 3:
+                try:
+                    self.write(entry)
+                except Exception:
+                    continue  # The contract may yet read the row again and correct it.
+                if sum(map(getrefcount, entry.nodes)) == 4 * len(entry.nodes) - 1:
+                    del self.entries[entry.key]
+        self.limit = 2 * len(self.entries) + EVICTION_INTERVAL
+
+    def reload(self, entry: Entry) -> bool:
+        """Returns whether the entry's object was changed."""
+        stored = self.storage._read(entry.key)
+        if stored is None:
+            del self.entries[entry.key]
+        elif not is_equal(stored, entry.saved):
+            entry.value = merge(entry.value, self.storage._decode(stored))
+            entry.save(stored, self.indexed)
+            return True
+        return False
+
+
+def merge(held: Any, fresh: Any) -> Any:
+    """Returns `held` after giving it the contents of `fresh`, or else `fresh`."""
+    if _plain(held) == _plain(fresh):
+        return held
+    if type(held) is type(fresh) is list:
+        held[:] = merge_items(held, fresh)
+        return held
+    if type(held) is not type(fresh) or type(held) not in vtchain._records:
+        return fresh
+    for name, _, _ in held._keys:
+        value = merge(getattr(held, name), getattr(fresh, name))
+        if value is not getattr(held, name):
+            try:
+                setattr(held, name, value)
+            except AttributeError:  # The record is frozen, so it was replaced.
+                return fresh
+    return held
+
+
+def merge_items(held: list[Any], fresh: list[Any]) -> list[Any]:
+    """An unchanged item keeps its object wherever it is now, and a changed one keeps
+    the object of its position.
+    """
+    old, new = ([_host.dumps(_plain(item)) for item in each] for each in (held, fresh))
+    sources = {i: i for i, (one, other) in enumerate(zip(old, new)) if one == other}
+    shifted: dict[str, list[int]] = {}
+    for i in reversed(range(len(old))):
+        if i not in sources:
+            shifted.setdefault(old[i], []).append(i)
+    for i, text in enumerate(new):
+        if i not in sources and shifted.get(text):
+            sources[i] = shifted[text].pop()
+    for i in set(range(len(old))).difference(sources.values()):
+        sources.setdefault(i, i)
+    return [
+        merge(held[sources[i]], item) if i in sources else item
+        for i, item in enumerate(fresh)
+    ]
+
+
+def flush(evict: bool = False) -> None:
+    for cache in active:
+        if evict:
+            cache.evict()
+        cache.write_back(cache.entries.values())
+
+
+def refresh() -> None:
+    """Takes over what a call back into this contract has stored."""
+    vtchain._Storage._refreshes += 1
+    held = [(cache, entry) for cache in active for entry in cache.entries.values()]
+    if any([cache.reload(entry) for cache, entry in held]):
+        # Keys that shared an object no longer do if their values now differ.
+        for cache, entry in held:
+            if not is_equal(_plain(entry.value), entry.saved):
+                cache.entries.pop(entry.key, None)
