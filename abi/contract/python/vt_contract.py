@@ -203,7 +203,7 @@ def message_of(error: BaseException) -> str:
     text = str(error)[:MESSAGE_MAX]
     if isinstance(error, (TypeError, AttributeError)):
         text += "".join([ADVICE[kind] for kind in ADVICE if kind in text][:1])
-    return text
+    return text + _host.advice(error)
 
 
 def fail(error: BaseException, method: Method) -> None:

@@ -3,6 +3,8 @@
 
 It makes the other files importable.
 """
+import __future__
+
 import decimal
 import gc
 import io
@@ -19,12 +21,10 @@ runtime: Any = sys.modules["__main__"]
 request = runtime.request
 Decimal = decimal.Decimal
 
-MISSING_MODULES = {
-    "asyncio": "contracts have no event loop. Storage and calls to other contracts "
-    "answer at once, so remove async and await.",
-    "zoneinfo": "contracts have no database of time zones, because it changes. Use "
-    "datetime.timezone with an offset.",
-}
+# Libraries import these tools at their top, for functions that a contract never calls.
+DEVELOPER_TOOLS = ("doctest", "pdb", "pydoc")
+PIECE_SIZE = 16384
+DEFINITION = re.compile(r"\n\n(?=def |class |@)")
 
 SMALL_HOLE_MAX = 16384
 LARGE_HOLE_MAX = 1 << 19
@@ -35,7 +35,8 @@ fillers: list[object] = []
 sources: dict[str, str] = {}
 # The files of the contract, as opposed to those of the SDK.
 own: dict[str, None] = {}
-compiled: dict[str, CodeType] = {}
+folders: set[str] = set()
+compiled: dict[str, list[CodeType]] = {}
 sdk: dict[str, bytes] = {}
 compiler_flags = 0
 
@@ -99,23 +100,43 @@ def compile_sdk() -> None:
     """Every call runs the SDK. Compiling it in place would scatter its names and its
     code among the compiler's own objects.
     """
-    files = [file for file in sources if file not in own]
+    files = [file for file in sources if file not in own and file.endswith(".py")]
     text = " ".join(sources[file] for file in files)
     names = " ".join(dict.fromkeys(re.findall(r"\w+", text)))
     with side_by_side():
         fillers.extend(map(sys.intern, names.split()))
     for file in files:
-        sdk[file] = marshal.dumps(code_of(file))
+        sdk[file] = marshal.dumps([compile(sources[file], file, "exec", optimize=2)])
         sources[file] = ""  # which would otherwise be in the image twice
+
+
+def compile_own(file: str) -> list[CodeType]:
+    """For each f-string, CPython copies the rest of the text that it compiles. Pieces
+    that end before a definition keep the time linear in the size of the file.
+    """
+    text, flags = sources[file], compiler_flags
+    pieces, start, size = [], 0, PIECE_SIZE
+    while start < len(text):
+        match = DEFINITION.search(text, start + size)
+        end = match.end() if match else len(text)
+        piece = "\n" * text.count("\n", 0, start) + text[start:end]
+        try:
+            pieces.append(compile(piece, file, "exec", flags))
+        except SyntaxError:
+            if not match:
+                raise
+            size *= 2  # The match may lie inside a string.
+            continue
+        flags |= pieces[-1].co_flags & __future__.annotations.compiler_flag
+        start, size = end, PIECE_SIZE
+    return pieces
 
 
 def code_of(file: str) -> Any:
     if file in sdk:
         return marshal.loads(sdk.pop(file))
-    if file not in own:
-        return compile(sources[file], file, "exec", optimize=2)
     if file not in compiled:
-        compiled[file] = compile(sources[file], file, "exec", compiler_flags)
+        compiled[file] = compile_own(file)
         if file == "contract.py":
             # A copy has each method's parts together, whatever the size of the file.
             packed = marshal.dumps(compiled.pop(file))
@@ -138,11 +159,10 @@ class Files:
                 spec.has_location = True
                 return spec
         # As on a disk, a folder without __init__.py does not hide the library.
-        is_folder = any(file.startswith(f"{stem}/") for file in sources)
-        if is_folder and name not in sys.stdlib_module_names:
+        if stem in folders and name not in sys.stdlib_module_names:
             return ModuleSpec(name, loader, is_package=True)
-        if name in MISSING_MODULES:
-            raise ModuleNotFoundError(MISSING_MODULES[name], name=name)
+        if name in DEVELOPER_TOOLS:
+            return ModuleSpec(name, loader)
         return None
 
     @staticmethod
@@ -151,8 +171,17 @@ class Files:
 
     @staticmethod
     def exec_module(module: Any) -> None:
-        if module.__spec__.origin:
-            exec(code_of(module.__spec__.origin), vars(module))
+        def refuse(name: str) -> None:
+            if name.startswith("_"):
+                raise AttributeError(name)
+            tool = module.__name__
+            raise ModuleNotFoundError(f"{tool}.{name} is missing", name=tool)
+
+        if file := module.__spec__.origin:
+            for piece in code_of(file):
+                exec(piece, vars(module))
+        elif module.__name__ in DEVELOPER_TOOLS:
+            module.__getattr__ = refuse
 
 
 class Log(io.TextIOBase):
@@ -188,6 +217,22 @@ def origin(error: BaseException) -> str | None:
     return where
 
 
+def advice(error: BaseException) -> str:
+    """Returns the cure for a missing module or a lack of memory."""
+    if isinstance(error, MemoryError):
+        return "a contract has about 48 MiB. Remove modules, or keep less in memory."
+    if not isinstance(error, ModuleNotFoundError):
+        return ""
+    package = (error.name or "").split(".")[0]
+    if package == "asyncio":
+        return ". Contracts have no event loop, so remove async and await."
+    if package == "zoneinfo":
+        return ". The build adds it only for the statement `import zoneinfo`."
+    if package in sys.stdlib_module_names:
+        return ". It needs files, a network or other processes, so remove its use."
+    return ". Run `pip install --target . PACKAGE` for a library in pure Python."
+
+
 def here() -> str | None:
     """Returns file:line of the contract's own source that is running."""
     frame: FrameType | None = sys._getframe(2)
@@ -197,9 +242,15 @@ def here() -> str | None:
 
 
 def vt_add(name: str, text: str) -> None:
+    if name == "vt_others":  # The build packs files in the runtime's own format.
+        for file in runtime.source_files(text.encode()):
+            vt_add(*file)
+        return
     sources[name] = text
     if not name.startswith(("vt_", "vtchain.")):
         own[name] = None
+        while name := name.rpartition("/")[0]:
+            folders.add(name)
 
 
 def vt_load() -> str | None:
@@ -210,12 +261,14 @@ def vt_load() -> str | None:
         compile_sdk()
         with side_by_side():
             contract = __import__("vt_contract")
+        if "vt_zones" in sources:
+            __import__("vt_zoneinfo")
         vt_call = contract.load()
         prepare_for_calls()
     except BaseException as error:
         where = getattr(error, "where", None) or origin(error) or "contract.py:1"
         text = error.msg if isinstance(error, SyntaxError) else error
-        return f"{where}: {type(error).__name__}: {text}"
+        return f"{where}: {type(error).__name__}: {text}{advice(error)}"
     return None
 
 

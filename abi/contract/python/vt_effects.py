@@ -17,7 +17,7 @@ from functools import cached_property
 from opcode import opmap
 from operator import length_hint
 from types import CodeType, FunctionType, ModuleType, SimpleNamespace
-from typing import Any, Iterator
+from typing import Any, Iterable, Iterator
 
 import vtchain
 from vt_reflect import DeclarationError
@@ -170,11 +170,11 @@ def without_defaults(container: Any) -> Any:
     return {key: value for key, value in container.items() if value != default}
 
 
-def all_code(code: CodeType) -> Iterator[CodeType]:
-    yield code
-    for constant in code.co_consts:
-        if type(constant) is CodeType:
-            yield from all_code(constant)
+def all_code(constants: Iterable[object]) -> Iterator[CodeType]:
+    for code in constants:
+        if type(code) is CodeType:
+            yield code
+            yield from all_code(code.co_consts)
 
 
 def operand(operations: bytes, operands: bytes, at: int) -> int:
@@ -234,14 +234,14 @@ def examine(file: str, codes: list[CodeType]) -> None:
                 __import__(name)
 
 
-def watch(found: Variables, classes: list[type]) -> None:
+def watch(found: Variables, classes: list[type], files: set[str]) -> None:
     """Adds the variables of classes and functions to those of the modules."""
     global variables
     classes = [cls for cls in classes if not issubclass(cls, (Enum, tuple))]
     for cls in classes:
         found.add_namespace(f"{cls.__name__}.", cls)
     for each in gc.get_objects():
-        if type(each) is FunctionType and each.__code__.co_filename in _host.own:
+        if type(each) is FunctionType and each.__code__.co_filename in files:
             found.add_function(each)
     if found.names or found.containers or found.extensible:
         variables = found
@@ -251,15 +251,19 @@ def watch(found: Variables, classes: list[type]) -> None:
 
 def prepare(classes: list[type]) -> None:
     """Runs once the contract is loaded."""
-    found = Variables(classes)
+    # What an installed library changes is a cache, which the contract cannot avoid.
+    files = _host.own.keys() - _host.sources["vt_installed"].split()
     modules = {getattr(each, "__file__", None): each for each in sys.modules.values()}
+    watched = {modules[file].__name__ for file in files if file in modules}
+    classes = [cls for cls in classes if cls.__module__ in watched]
+    found = Variables(classes)
     for file in _host.own:
         try:
             codes = list(all_code(_host.code_of(file)))
         except SyntaxError:
             continue  # Nothing has imported this file so far.
         examine(file, codes)
-        if file in modules:
+        if file in modules and file in files:
             found.add_namespace("", modules[file])
             for code in codes:
                 for name in names_used(code, "STORE_GLOBAL"):
@@ -268,7 +272,7 @@ def prepare(classes: list[type]) -> None:
                     if type(value) is FunctionType:
                         found.targets.add(value)
         _host.sources[file] = ""  # which would otherwise be in the image twice
-    watch(found, classes)
+    watch(found, classes, files)
     # With a seed from the top level, every call would draw the same numbers.
     vars(random)["_inst"].is_seeded = False
     check_call()
@@ -297,7 +301,8 @@ def check_call(method_place: str = "") -> None:
         for label in variables.changed():
             message = (
                 f"{label} was changed, but only storage lasts beyond a call. Use a "
-                "Cell or a Map, a local variable, or functools.cache."
+                "Cell or a Map, a local variable, or functools.cache. If it is a "
+                "library's cache, add the library with `pip install --target .`."
             )
             raise vtchain._error("UnstoredChange", message, method_place)
     for event, place in vtchain._unemitted.values():

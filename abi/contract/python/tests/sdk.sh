@@ -54,6 +54,56 @@ printf '%s\n' 'deploy c' 'call c g {"due": 1, "count": 1}' \
     'call c h => {"due": 2, "count": 3, "total": 10}' >"$tmp/records/records.test"
 expect 0 '' "$vtchain" contract test "$tmp/records"
 
+# A library of many files, which pip has installed, and named time zones.
+project library <<'END'
+from datetime import datetime
+from zoneinfo import ZoneInfo
+from formats import country9, load
+from vtchain import Contract
+ZONES = ("Europe/Berlin", 'Etc/GMT+8')
+class A(Contract):
+    def length(self, country: int) -> int:
+        return load(country).LENGTH + country9.LENGTH
+    def local(self, zone: str, seconds: int) -> str:
+        return f"{datetime.fromtimestamp(seconds, ZoneInfo(zone)):%F %R %Z}"
+    def help(self) -> None:
+        __import__("pydoc").getdoc(A)
+END
+mkdir "$tmp/library/formats" "$tmp/library/formats-1.dist-info"
+for n in $(seq 260); do echo "LENGTH = $n" >"$tmp/library/formats/country$n.py"; done
+echo 'formats/__init__.py,,' >"$tmp/library/formats-1.dist-info/RECORD"
+cat >"$tmp/library/formats/__init__.py" <<'END'
+import importlib, pydoc
+cache = {}
+def load(n):
+    return cache.setdefault(n, importlib.import_module(f"formats.country{n}"))
+END
+cat >"$tmp/library/library.test" <<'END'
+deploy c
+call c length 99 => 108
+call c local Europe/Berlin 1711846799 => "2024-03-31 01:59 CET"
+call c local Europe/Berlin 1711846800 => "2024-03-31 03:00 CEST"
+call c local Etc/GMT+8 0 => "1969-12-31 16:00 -08"
+call c local Asia/Tokyo 0 => error ZoneInfoNotFoundError "write it as a string"
+call c help => error ModuleNotFoundError "pydoc.getdoc is missing"
+END
+expect 0 '' "$vtchain" contract test "$tmp/library"
+expect 0 '' grep '^tzdata 2' "$tmp/library/build/tools"
+rm -r "$tmp/library/formats"
+expect 3 'install tzdata' env TZDIR="$tmp" "$sdk/build" "$tmp/library" "$tmp/out"
+mkdir "$tmp/library/tables"
+seq 700000 >"$tmp/library/tables/all.py"
+expect 1 'of them in tables' "$sdk/build" "$tmp/library" "$tmp/out"
+
+# A long file is compiled in pieces, which keep its strings, flags and line numbers.
+awk 'BEGIN {
+    print "from __future__ import annotations\nTEXT = \"\"\""
+    for (i = 0; i < 4; i++) printf "%8000s\n\ndef inside(\n", ""
+    print "\"\"\""
+    for (i = 0; i < 4; i++) printf "\ndef f() -> 1 // 0: pass # %8000s\n", ""
+    print "raise ValueError(TEXT.count(\"inside\"))"
+}' | refused 'contract.py:24: ValueError: 4'
+
 # Another interpreter would give other results, so this setting is not ignored.
 printf '[python]\ninterpreter = micropython\n' >>"$tmp/records/contract.ini"
 expect 4 'contract.ini:5: Python contracts run on CPython' "$vtchain" contract build "$tmp/records"
@@ -90,7 +140,7 @@ END
 refused_class 'contract.py:3: RuntimeError: the chain can be used only' <<'END'
 owner = chain.caller
 END
-refused "contract.py:2: ModuleNotFoundError: No module named 'numpy'" <<'END'
+refused "contract.py:2: ModuleNotFoundError: No module named 'numpy'. Run" <<'END'
 
 import numpy
 END
@@ -98,7 +148,8 @@ refused 'must define one subclass of vtchain.Contract' </dev/null
 
 # tests/lint/python.sh checks the SDK itself.
 need mypy python3
-for folder in templates/counter templates/token tests/everything tests/book; do
+for folder in templates/counter templates/token tests/everything tests/book \
+    tests/differential; do
     expect 0 '' env MYPYPATH="$sdk:$sdk/$folder" mypy --strict --cache-dir="$tmp/cache" \
         "$sdk/$folder/contract.py"
 done

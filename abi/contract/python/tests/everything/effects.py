@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
+import weakref
 from dataclasses import dataclass
 from typing import Any
 
@@ -61,6 +62,19 @@ class Effects(Contract):
             order.lines.append(1)
         if then == "fail":
             raise ValueError(self.orders.pop(9, "no such order"))
+
+    def count_writes(self, then: str) -> int:
+        before = len(self.orders._written)
+        self.pay(then)
+        Itself(chain.address).is_paid(0)
+        return len(self.orders._written) - before
+
+    def frees_rows(self) -> bool:
+        rows = []
+        for key, order in self.orders.items():
+            rows.append(weakref.ref(order))
+            order.paid = key % 2 == 0
+        return sum(row() is not None for row in rows) < len(rows) // 2
 
     def pay_later(self) -> None:
         chain.schedule(chain.time + 1000, "pay_all", [], 50_000_000)
