@@ -4,36 +4,31 @@
 Assignments and deletions go to the node at once, so it always knows which keys exist.
 A change inside an object is found by comparing the object with a snapshot.
 """
+from dataclasses import dataclass
 from gc import get_referents
 from operator import call, is_, length_hint
 from sys import getrefcount
 from types import NoneType
-from typing import Any, Callable, Iterable, NoReturn
+from typing import Any, Callable, Iterable
 
 import vtchain
 from vt_types import canonical, containers, same
-from vtchain import ContractError, _host, _plain, _request, chain
+from vtchain import ContractError, _Key, _host, _plain, _plain_key, _request
 
-Key = tuple[Any, ...]
 EVICTION_INTERVAL = 32
 
 # The caches that this call has filled, in the order of their first use.
 active: dict["Cache", None] = {}
 
 
+@dataclass
 class Entry:
     """An object that the contract has read or stored, and its state in storage."""
 
-    __slots__ = (
-        "key", "value", "where", "is_written", "saved", "indexed", "nodes", "parts",
-        "sizes",
-    )
-
-    def __init__(self, key: Key, value: Any, where: str | None) -> None:
-        self.key = key
-        self.value = value
-        self.where = where
-        self.is_written = False
+    key: _Key
+    value: Any
+    where: str | None
+    is_written: bool = False
 
     def save(self, state: Any, indexed: Callable[[Any], Any] | None) -> None:
         """The snapshot has the lists and records inside the value, and all that they
@@ -80,24 +75,25 @@ class Cache:
 
     def __init__(self, storage: Any) -> None:
         self.storage = storage
-        self.entries: dict[Key, Entry] = {}
-        self.added: list[Key] = []  # for running scans of an index
+        self.entries: dict[_Key, Entry] = {}
+        self.added: list[_Key] = []  # for running scans of an index
         self.limit = EVICTION_INTERVAL
 
-    def key_of(self, parts: Key) -> Key:
+    def key_of(self, given: Any) -> _Key:
         """The node accepts several spellings of an address, an asset or a number. They
         must lead to one object, so it is asked for the spelling of an existing row.
         """
-        storage = self.storage
-        for part, decode in zip(parts, storage._decoders):
+        key, decoders = _plain_key(given), self.storage._decoders
+        caller = vtchain._answers.get(vtchain._CALLER, "")
+        parts = given if isinstance(given, (tuple, list)) else (given,)
+        for part, decode in zip(parts, decoders):
             is_text = decode is not same and type(part) in (str, NoneType)
-            if is_text and part not in canonical and part != chain._caller:
-                for row in _request(vtchain._SCAN, storage._name, parts, None, 1):
-                    parts = tuple(map(call, storage._decoders, row[:-1]))
-                break
-        return tuple(map(_plain, parts))
+            if is_text and part not in canonical and part != caller:
+                rows = _request(vtchain._SCAN, self.storage._name, key, None, 1)
+                return _plain_key([*map(call, decoders, rows[0][:-1])]) if rows else key
+        return key
 
-    def add(self, key: Key, value: Any, state: Any, where: str | None) -> Entry:
+    def add(self, key: _Key, value: Any, state: Any, where: str | None) -> Entry:
         if len(self.entries) >= self.limit:
             self.evict()
         active[self] = None
@@ -106,7 +102,7 @@ class Cache:
         entry.save(state, self.indexed)
         return entry
 
-    def get(self, key: Key, stored: Any = None, where: str | None = None) -> Any:
+    def get(self, key: _Key, stored: Any = None, where: str | None = None) -> Any:
         """Returns the key's object or None. A scan has the stored value already."""
         if key in self.entries:
             return self.entries[key].value
@@ -114,8 +110,8 @@ class Cache:
             return None
         return self.add(key, self.storage._decode(stored), stored, where).value
 
-    def put(self, parts: Key, value: Any, state: Any) -> None:
-        key = self.key_of(parts)
+    def put(self, given: Any, value: Any, state: Any) -> None:
+        key = self.key_of(given)
         entry = self.entries.get(key)
         if not (entry and entry.is_written and entry.saved == state):
             try:
@@ -129,7 +125,7 @@ class Cache:
                 self.storage._write(key, state)
         self.entries.pop(key, None)
         if value is not None:
-            key = key if entry else self.key_of(parts)  # The row exists only now.
+            key = key if entry else self.key_of(given)  # The row exists only now.
             self.add(key, value, state, None).is_written = True
 
     def write(self, entry: Entry) -> None:
@@ -151,29 +147,25 @@ class Cache:
             try:
                 self.write(entry)
             except Exception as error:
-                if is_retry or getattr(error, "name", None) != "Duplicate":
-                    self.fail(entry, error)
+                name, message, _ = _host.describe(error, "")
+                if is_retry or name != "Duplicate":
+                    # This ends the call, since no handler expects the error here.
+                    row = f"{self.storage._name}{list(entry.key) or ''}"
+                    message = f"{row} was changed and cannot be stored: {message}"
+                    if name == "ReadOnly":
+                        message += ". Change a copy.deepcopy() of it."
+                    _request(vtchain._FAIL, name, message, entry.where or "")
                 self.storage._write(entry.key, None)
                 clashing.append(entry)
         if clashing:
             self.write_back(clashing, True)
 
-    def fail(self, entry: Entry, error: Exception) -> NoReturn:
-        """Ends the call. No handler could expect this error where it arises."""
-        name = isinstance(error, ContractError) and error.name or type(error).__name__
-        place = self.storage._name + (_host.dumps(entry.key) if entry.key else "")
-        message = f"{place} was changed and cannot be stored: {error}"
-        if name == "ReadOnly":
-            message += ". Change a copy.deepcopy() of it."
-        _request(vtchain._FAIL, name, message, entry.where or "")
-        raise error
-
-    def moved(self, keys: Iterable[Key]) -> list[Entry]:
+    def moved(self, keys: Iterable[_Key]) -> list[Entry]:
         """Returns those entries whose places in the indexes are out of date."""
         indexed, entries = self.indexed, map(self.entries.__getitem__, keys)
         return [e for e in entries if indexed(e.value) != e.indexed] if indexed else []
 
-    def update_indexes(self, ahead: Iterable[Key]) -> set[Key]:
+    def update_indexes(self, ahead: Iterable[_Key]) -> set[_Key]:
         """Lets a scan of an index see the changes to the rows that it has yet to pass.
         Returns those of the keys that still have entries.
         """

@@ -3,7 +3,7 @@
 import functools
 import inspect
 from operator import attrgetter
-from types import GeneratorType, NoneType
+from types import GeneratorType
 from typing import Any, Callable, get_args, get_origin
 
 import vt_cache
@@ -14,30 +14,18 @@ import vtchain
 from vt_reflect import DeclarationError, Variable, lineage, public_functions, resolve
 from vtchain import _camel_case, _decode_stored, _host, _plain, _request, _send
 
-MESSAGE_MAX = 1000
 # The node refuses other results too, but it does not know the method's line.
 BOUNDS = {
     "int32": (-(1 << 31), 1 << 31),
     "int": (-(1 << 63), 1 << 63),
     "amount": (0, 1 << 128),
 }
-# For the errors in which the interpreter names one of these classes.
-ADVICE = {
-    "'Cell'": ". Use get(), set() or delete().",
-    "'Map'": ". Use [], in, del, get() or items(), and count its rows in a Cell.",
-    "'Index'": ". Use items(), first() or page().",
-}
-
 # Only through these can a callee read or change this contract's storage.
 reentrant: list["Method"] = []
 
 
 def subclasses(root: type) -> list[Any]:
     return [cls for cls in vt_reflect.defined if issubclass(cls, root)]
-
-
-def result_type(result: Variable) -> tuple[str, vt_types.Decoder] | None:
-    return None if result.hint in (None, NoneType) else vt_types.parse_variable(result)
 
 
 class Method:
@@ -49,38 +37,27 @@ class Method:
             message = f"make {name} a plain method, or private"
             raise DeclarationError(self.where, message)
         flags = vt_reflect.flags.get(function, [])
-        result = result_type(returned)
+        result = returned.hint and vt_types.parse(returned)
         self.run = getattr(contract, name)
-        self.returns = result is not None
+        self.returns = bool(result)
         self.bounds = BOUNDS.get(result[0].rstrip("?")) if result else None
         self.may_write = "view" not in flags
         if "reentrant" in flags:
             reentrant.append(self)
         stem = _camel_case(name).lower().rstrip("0123456789")
         self.is_converter = "internal" in flags and stem[:7] + stem[-1:] == "migratev"
-        self.parameters = []
-        self.described: dict[str, Any] = {"name": _camel_case(name), "params": []}
+        self.parameters, params = [], []
         for parameter in parameters:
-            kind, decode = vt_types.parse_variable(parameter)
+            kind, decode = vt_types.parse(parameter)
             if parameter.has_value and not kind.endswith("?"):
                 kind += "?"
             if self.is_converter:
                 decode = functools.partial(_decode_stored, decode)
             self.parameters.append((parameter.name, parameter.has_value, decode))
-            self.described["params"].append(
-                {"name": _camel_case(parameter.name), "type": kind}
-            )
-        if result:
-            self.described["returns"] = result[0]
+            params.append({"name": _camel_case(parameter.name), "type": kind})
+        self.described: dict[str, Any] = {"name": _camel_case(name), "params": params}
+        self.described |= {"returns": result[0]} if result else {}
         self.described |= dict.fromkeys(flags, True)
-
-    def encode(self, result: Any) -> list[Any]:
-        # The node refuses a converter that returns nothing, and deletes for null.
-        if self.is_converter and result is None:
-            return []
-        if self.is_converter and result is vtchain.DELETE_ROW:
-            return [None]
-        return [_plain(result)]
 
     def call(self, values: list[Any]) -> None:
         args: list[Any] = []
@@ -98,36 +75,34 @@ class Method:
         if self.bounds and type(result) is int:
             low, high = self.bounds
             if not low <= result < high:
-                raise TypeError(
-                    f"the result {result} is not from {low} to {high - 1}. For other "
-                    "numbers, declare it as BigInt."
-                )
+                cause = f"the result {result} is not from {low} to {high - 1}"
+                raise TypeError(f"{cause}. For other numbers, declare it as BigInt.")
         # Dropping the result also reveals a coroutine that nothing has awaited.
-        result = self.encode(result) if self.returns else None
+        if not self.returns or self.is_converter and result is None:
+            result = None  # The node refuses a converter that returns nothing.
+        else:
+            is_deleted = self.is_converter and result is vtchain.DELETE_ROW
+            result = [None if is_deleted else _plain(result)]
         vt_effects.check_call(self.where)
-        if vt_cache.active:
-            vt_cache.flush()
+        vt_cache.flush()
         if result:
             _send(vtchain._RETURN, _host.dumps(result))
 
 
 def remote_method(name: str, function: Any) -> Callable[..., Any]:
     parameters, returned = vt_reflect.read_signature(function)
-    method = _camel_case(name)
-    names = [parameter.name for parameter in parameters]
-    result = result_type(returned)
+    method, names = _camel_case(name), [each.name for each in parameters]
+    result = returned.hint and vt_types.parse(returned)
     for parameter in parameters:
-        vt_types.parse_variable(parameter)  # prepares records for encoding
+        vt_types.parse(parameter)  # prepares records for encoding
 
     def call(self: vtchain.Remote, *args: Any, **kwargs: Any) -> Any:
-        values = list(args) + [kwargs.pop(name, None) for name in names[len(args):]]
+        values = [method, *args, *(kwargs.pop(key, None) for key in names[len(args):])]
         if kwargs:
             raise TypeError(f"{name} got an unexpected {min(kwargs)}")
         if reentrant:
             vt_cache.flush(evict=True)
-        answer = _request(
-            vtchain._CALL, self._address, [method] + values, *self._options
-        )
+        answer = _request(vtchain._CALL, self._address, values, *self._options)
         if vtchain._may_write and any(each.may_write for each in reentrant):
             vt_cache.refresh()
         return _decode_stored(result[1], answer) if result else None
@@ -142,20 +117,17 @@ def declare_storage(cls: type, attribute: Variable) -> dict[str, Any] | None:
     if attribute.has_value and not count:
         return None  # a constant
     if attribute.has_value or len(arguments) != count:
-        raise DeclarationError(
-            attribute.where,
-            f"declare {attribute.name} as Cell[Value] or Map[Key, Value], "
-            "without a value",
-        )
+        form = "Cell[Value] or Map[Key, Value], without a value"
+        raise DeclarationError(attribute.where, f"declare {attribute.name} as {form}")
     key = resolve(arguments[0], attribute.scope)
     if kind is vtchain.Map and get_origin(key) is tuple:
         arguments = get_args(key) + arguments[1:]
-    types = [vt_types.parse(argument, attribute) for argument in arguments]
+    types = [vt_types.parse(attribute, argument) for argument in arguments]
     name = _camel_case(attribute.name)
     storage = kind(name, [decode for _, decode in types])
     storage._class = vt_types.class_of(types[-1][0])
     storage._cache = vt_cache.Cache(storage)
-    storage._is_mutable = vt_types.is_mutable(types[-1][0])
+    storage._is_mutable = types[-1][0] not in vt_types.immutable
     setattr(cls, attribute.name, storage)
     described: dict[str, Any] = {"name": name, "value": types[-1][0]}
     if kind is vtchain.Map:
@@ -165,8 +137,7 @@ def declare_storage(cls: type, attribute: Variable) -> dict[str, Any] | None:
 
 def declare_indexes(cls: type, storage: list[dict[str, Any]]) -> None:
     maps = {each["name"]: each for each in storage if "key" in each}
-    for name in sorted(cls.__dict__):
-        index = cls.__dict__[name]
+    for name, index in sorted(vars(cls).items()):
         if not isinstance(index, vtchain.Index):
             continue
         if _camel_case(index._of) not in maps:
@@ -176,11 +147,12 @@ def declare_indexes(cls: type, storage: list[dict[str, Any]]) -> None:
         described = dict(index._described, name=index._index)
         indexes = maps[_camel_case(index._of)].setdefault("indexes", [])
         indexes.append(described)
-        index._map = getattr(contract_class(), index._of)
+        rows = getattr(contract_class(), index._of)
+        index._rows = rows._rows
         keys = {key for each in indexes for key in each.get("fields", ())}
-        fields = getattr(index._map._class, "_keys", ())
+        fields = getattr(rows._class, "_keys", ())
         if names := [name for name, key, _ in fields if key in keys]:
-            index._map._cache.indexed = attrgetter(*names)
+            rows._cache.indexed = attrgetter(*names)
 
 
 def describe_event(cls: Any) -> dict[str, Any]:
@@ -199,38 +171,16 @@ def contract_class() -> Any:
     return leaves[0]
 
 
-def message_of(error: BaseException) -> str:
-    text = str(error)[:MESSAGE_MAX]
-    if isinstance(error, (TypeError, AttributeError)):
-        text += "".join([ADVICE[kind] for kind in ADVICE if kind in text][:1])
-    return text + _host.advice(error)
-
-
-def fail(error: BaseException, method: Method) -> None:
-    name = isinstance(error, vtchain.ContractError) and error.name
-    _request(
-        vtchain._FAIL,
-        name or type(error).__name__,
-        message_of(error),
-        getattr(error, "_where", None) or _host.origin(error) or method.where,
-    )
-
-
-def describe_storage(cls: type) -> list[dict[str, Any]]:
-    declared = [
-        declare_storage(cls, vt_reflect.read_attribute(each, name))
-        for each in lineage(cls, vtchain.Contract)
-        for name in inspect.get_annotations(each)
-    ]
-    storage = [each for each in declared if each]
-    for each in lineage(cls, vtchain.Contract):
-        declare_indexes(each, storage)
-    return storage
-
-
 def make_dispatcher() -> Callable[[], None]:
     cls = contract_class()
-    storage = describe_storage(cls)
+    storage = [
+        described
+        for each in lineage(cls, vtchain.Contract)
+        for name in inspect.get_annotations(each)
+        if (described := declare_storage(cls, vt_reflect.read_attribute(each, name)))
+    ]
+    for each in lineage(cls, vtchain.Contract):
+        declare_indexes(each, storage)
     for remote in subclasses(vtchain.Remote):
         for name, function in public_functions(remote, vtchain.Remote).items():
             setattr(remote, name, remote_method(name, function))
@@ -257,7 +207,7 @@ def make_dispatcher() -> Callable[[], None]:
             try:
                 method.call(values[1:])
             except BaseException as error:
-                fail(error, method)
+                _request(vtchain._FAIL, *_host.describe(error, method.where))
         elif values == ["$interface"]:
             _send(vtchain._RETURN, _host.dumps([interface]))
 
@@ -284,7 +234,6 @@ def warm_up() -> None:
 
 def load() -> Callable[[], None]:
     """Returns the function that runs one call."""
-    vt_effects.notice_coroutines()
     vt_reflect.load()
     with _host.side_by_side():
         dispatch = make_dispatcher()

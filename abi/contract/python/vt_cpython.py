@@ -1,11 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The first file of a contract, which the runtime runs as vt_boot.
-
-It makes the other files importable.
-"""
+"""The runtime runs this file first, as vt_boot. It makes the others importable."""
 import __future__
 
-import decimal
 import gc
 import io
 import json
@@ -14,15 +10,27 @@ import re
 import sys
 from contextlib import contextmanager
 from importlib.machinery import ModuleSpec
+from traceback import walk_tb
 from types import CodeType, FrameType
 from typing import Any, Callable, Iterator
 
 runtime: Any = sys.modules["__main__"]
 request = runtime.request
-Decimal = decimal.Decimal
 
 # Libraries import these tools at their top, for functions that a contract never calls.
 DEVELOPER_TOOLS = ("doctest", "pdb", "pydoc")
+# A class of errors, a part of the message, and the cure. The first match counts.
+MISUSE = (TypeError, AttributeError)
+ADVICE: list[tuple[Any, str, str]] = [
+    (MISUSE, "'Cell'", "Use get(), set() or delete()."),
+    (MISUSE, "'Map'", "Use [], in, get() or items(), and count its rows in a Cell."),
+    (MISUSE, "'Index'", "Use items(), first() or page()."),
+    (MemoryError, "", "A contract has about 48 MiB. Import less, or hold fewer rows."),
+    (ModuleNotFoundError, "'asyncio", "There is no event loop, so remove async."),
+    (ModuleNotFoundError, "", "Add a library with `pip install --target . NAME`, or "
+     "remove the import if it needs files, a network or other processes."),
+]
+MESSAGE_MAX = 1000
 PIECE_SIZE = 16384
 DEFINITION = re.compile(r"\n\n(?=def |class |@)")
 
@@ -39,6 +47,7 @@ folders: set[str] = set()
 compiled: dict[str, list[CodeType]] = {}
 sdk: dict[str, bytes] = {}
 compiler_flags = 0
+vt_call: Callable[[], None]
 
 # json.dumps and json.loads spend most of their time on making these anew.
 _json = __import__("_json")
@@ -161,9 +170,7 @@ class Files:
         # As on a disk, a folder without __init__.py does not hide the library.
         if stem in folders and name not in sys.stdlib_module_names:
             return ModuleSpec(name, loader, is_package=True)
-        if name in DEVELOPER_TOOLS:
-            return ModuleSpec(name, loader)
-        return None
+        return ModuleSpec(name, loader) if name in DEVELOPER_TOOLS else None
 
     @staticmethod
     def create_module(spec: ModuleSpec) -> None:
@@ -172,10 +179,8 @@ class Files:
     @staticmethod
     def exec_module(module: Any) -> None:
         def refuse(name: str) -> None:
-            if name.startswith("_"):
-                raise AttributeError(name)
-            tool = module.__name__
-            raise ModuleNotFoundError(f"{tool}.{name} is missing", name=tool)
+            kind = AttributeError if name[0] == "_" else ModuleNotFoundError
+            raise kind(f"{module.__name__}.{name} is missing")
 
         if file := module.__spec__.origin:
             for piece in code_of(file):
@@ -204,33 +209,20 @@ class Log(io.TextIOBase):
 log = Log()
 
 
-def origin(error: BaseException) -> str | None:
-    """Returns file:line of the innermost frame in the contract's own source."""
-    if isinstance(error, SyntaxError) and error.filename in own:
-        return f"{error.filename}:{error.lineno}"
-    where = None
-    step = error.__traceback__
-    while step:
-        if step.tb_frame.f_code.co_filename in own:
-            where = f"{step.tb_frame.f_code.co_filename}:{step.tb_lineno}"
-        step = step.tb_next
-    return where
-
-
-def advice(error: BaseException) -> str:
-    """Returns the cure for a missing module or a lack of memory."""
-    if isinstance(error, MemoryError):
-        return "a contract has about 48 MiB. Remove modules, or keep less in memory."
-    if not isinstance(error, ModuleNotFoundError):
-        return ""
-    package = (error.name or "").split(".")[0]
-    if package == "asyncio":
-        return ". Contracts have no event loop, so remove async and await."
-    if package == "zoneinfo":
-        return ". The build adds it only for the statement `import zoneinfo`."
-    if package in sys.stdlib_module_names:
-        return ". It needs files, a network or other processes, so remove its use."
-    return ". Run `pip install --target . PACKAGE` for a library in pure Python."
+def describe(error: BaseException, fallback: str) -> tuple[str, str, str]:
+    """Returns the error's name, its message, and its innermost line in the contract."""
+    named = getattr(sys.modules.get("vtchain"), "ContractError", ())
+    name = isinstance(error, named) and getattr(error, "name") or type(error).__name__
+    lines = [(f.f_code.co_filename, line) for f, line in walk_tb(error.__traceback__)]
+    text = str(error)[:MESSAGE_MAX]
+    if isinstance(error, SyntaxError):
+        text, lines = error.msg, [*lines, (error.filename or "", error.lineno or 1)]
+    for kind, part, cure in ADVICE:
+        if isinstance(error, kind) and part in text:
+            text = f"{text}. {cure}" if text else cure
+            break
+    places = [fallback] + [f"{file}:{line}" for file, line in lines if file in own]
+    return name, text, getattr(error, "_where", None) or places[-1]
 
 
 def here() -> str | None:
@@ -266,10 +258,5 @@ def vt_load() -> str | None:
         vt_call = contract.load()
         prepare_for_calls()
     except BaseException as error:
-        where = getattr(error, "where", None) or origin(error) or "contract.py:1"
-        text = error.msg if isinstance(error, SyntaxError) else error
-        return f"{where}: {type(error).__name__}: {text}{advice(error)}"
+        return "{2}: {0}: {1}".format(*describe(error, "contract.py:1"))
     return None
-
-
-vt_call: Callable[[], None]

@@ -26,9 +26,11 @@ from vtchain import _host
 CONTAINERS = (list, dict, set, bytearray, deque)
 LAZY = inspect.CO_GENERATOR | inspect.CO_ASYNC_GENERATOR
 MISSING = object()
+PADDING = bytes([opmap["CACHE"], opmap["EXTENDED_ARG"]])
 
-unawaited: list[tuple[str, str]] = []
+unawaited: list[Exception] = []
 has_coroutines = False
+variables: "Variables | None" = None
 
 
 class Variables:
@@ -51,8 +53,8 @@ class Variables:
         self.extensible: list[tuple[str, object, set[str]]] = []
         self.namespaces: list[Any] = []
         self.sizes: list[int] = []
-        # The functions to whose attributes the source assigns.
-        self.targets: set[FunctionType] = set()
+        # The ids of the globals to whose attributes the source assigns.
+        self.targets: set[int] = set()
 
     def add_attribute(self, label: str, owner: object, name: str) -> None:
         value = getattr(owner, name, MISSING)
@@ -76,7 +78,7 @@ class Variables:
     def add_function(self, function: FunctionType) -> None:
         code = function.__code__
         # Watching every function for new attributes would cost each call too much.
-        is_target = function in self.targets or code.co_name in code.co_freevars
+        is_target = id(function) in self.targets or code.co_name in code.co_freevars
         if is_target or any(is_variable(*each) for each in vars(function).items()):
             self.add_namespace(f"{function.__name__}.", function)
             self.add_extensible(f"{function.__name__}.", function)
@@ -133,9 +135,6 @@ class Variables:
             yield from self.added()
 
 
-variables: Variables | None = None
-
-
 def is_variable(name: str, value: object) -> bool:
     is_code = callable(value) or hasattr(type(value), "__get__")
     is_sdk = name in ("_keys", "_fields") or type(value).__module__ == "vtchain"
@@ -177,43 +176,17 @@ def all_code(constants: Iterable[object]) -> Iterator[CodeType]:
             yield from all_code(code.co_consts)
 
 
-def operand(operations: bytes, operands: bytes, at: int) -> int:
-    is_wide = operations[at - 1] == opmap["EXTENDED_ARG"]
-    return operands[at] + (operands[at - 1] << 8 if is_wide else 0)
-
-
 def names_used(code: CodeType, operation: str) -> Iterator[str]:
-    """Yields the names that are operands of an operation. dis would take too long."""
+    """Yields the names that are operands of an operation; dis would take too long. For
+    STORE_ATTR, it yields the global `name` of each `name.attribute = value`.
+    """
     operations, operands = code.co_code[::2], code.co_code[1::2]
-    at = -1
-    while (at := operations.find(opmap[operation], at + 1)) >= 0:
-        yield code.co_names[operand(operations, operands, at)]
-
-
-def assigned_globals(code: CodeType) -> Iterator[str]:
-    """Yields the `name` of each `name.attribute = value`, or more for setattr."""
-    if "setattr" in code.co_names:
-        yield from code.co_names
-    operations, operands = code.co_code[::2], code.co_code[1::2]
-    padding = bytes([opmap["CACHE"], opmap["EXTENDED_ARG"]])
-    at = -1
-    while (at := operations.find(opmap["STORE_ATTR"], at + 1)) >= 0:
-        load = len(operations[:at].rstrip(padding)) - 1
-        if operations[load] == opmap["LOAD_GLOBAL"]:
-            yield code.co_names[operand(operations, operands, load) >> 1]
-
-
-def check_generators(statements: list[Any], file: str, names: set[str]) -> None:
-    for each in statements:
-        if isinstance(each, ast.Expr) and isinstance(each.value, ast.Call):
-            name = ast.unparse(each.value.func).removeprefix("self.")
-            if name in names:
-                raise DeclarationError(
-                    f"{file}:{each.lineno}",
-                    f"{name} is a generator, so this runs nothing. Iterate over it.",
-                )
-        for part in ("body", "orelse", "finalbody", "handlers", "cases"):
-            check_generators(getattr(each, part, []), file, names)
+    is_attribute, found = operation == "STORE_ATTR", -1
+    while (found := operations.find(opmap[operation], found + 1)) >= 0:
+        at = len(operations[:found].rstrip(PADDING)) - 1 if is_attribute else found
+        if not is_attribute or operations[at] == opmap["LOAD_GLOBAL"]:
+            high = operands[at - 1] * (operations[at - 1] == opmap["EXTENDED_ARG"])
+            yield code.co_names[(high << 8 | operands[at]) >> is_attribute]
 
 
 def examine(file: str, codes: list[CodeType]) -> None:
@@ -225,7 +198,11 @@ def examine(file: str, codes: list[CodeType]) -> None:
     starts = tuple(f"{owner}{name}(" for name in names for owner in ("", "self."))
     source = _host.sources[file]
     if starts and any(line.lstrip().startswith(starts) for line in source.split("\n")):
-        check_generators(ast.parse(source).body, file, names)
+        for each in ast.walk(ast.parse(source)):
+            if isinstance(each, ast.Expr) and isinstance(call := each.value, ast.Call):
+                if (name := ast.unparse(call.func).removeprefix("self.")) in names:
+                    text = f"{name} is a generator, so iterate over it to run it."
+                    raise DeclarationError(f"{file}:{each.lineno}", text)
     # An import inside a function would otherwise run in every call.
     for name in [name for code in codes for name in names_used(code, "IMPORT_NAME")]:
         is_library = name in _host.runtime.modules
@@ -268,9 +245,9 @@ def prepare(classes: list[type]) -> None:
             for code in codes:
                 for name in names_used(code, "STORE_GLOBAL"):
                     found.add_attribute(name, modules[file], name)
-                for value in map(vars(modules[file]).get, assigned_globals(code)):
-                    if type(value) is FunctionType:
-                        found.targets.add(value)
+                is_dynamic = "setattr" in code.co_names
+                names = code.co_names if is_dynamic else names_used(code, "STORE_ATTR")
+                found.targets.update(id(vars(modules[file]).get(n)) for n in names)
         _host.sources[file] = ""  # which would otherwise be in the image twice
     watch(found, classes, files)
     # With a seed from the top level, every call would draw the same numbers.
@@ -278,23 +255,22 @@ def prepare(classes: list[type]) -> None:
     check_call()
 
 
-def notice_coroutines() -> None:
-    def notice(coroutine: Any) -> None:
-        code = coroutine.cr_code
-        where = _host.here() or f"{code.co_filename}:{code.co_firstlineno}"
-        unawaited.append((where, code.co_name))
+def notice_unawaited(coroutine: Any) -> None:
+    code = coroutine.cr_code
+    error = RuntimeError(f"{code.co_name} is never awaited. Remove async and await.")
+    vars(error)["_where"] = _host.here() or f"{code.co_filename}:{code.co_firstlineno}"
+    unawaited.append(error)
 
-    setattr(warnings, "_warn_unawaited_coroutine", notice)
+
+setattr(warnings, "_warn_unawaited_coroutine", notice_unawaited)
 
 
 def check_call(method_place: str = "") -> None:
     """Runs after a method has returned."""
     if has_coroutines:
         gc.collect()
-    for where, name in unawaited:
-        error = RuntimeError(f"{name} is never awaited. Remove async and await.")
-        vars(error).update(where=where, _where=where)
-        raise error
+    if unawaited:
+        raise unawaited[0]
     if _host.log.line:
         _host.log.end_line()
     if variables and vtchain._may_write:

@@ -12,13 +12,12 @@ import re
 import sys
 import types
 import typing
-from typing import Any, Callable, NamedTuple
+from traceback import walk_stack
+from types import NoneType
+from typing import Any, NamedTuple
 
 import vtchain
 from vtchain import _host
-
-FLAGS = ("view", "payable", "reentrant", "internal")
-VARIADIC = {inspect.Parameter.VAR_POSITIONAL: "*", inspect.Parameter.VAR_KEYWORD: "**"}
 
 build_class = builtins.__build_class__
 # The contract's classes, in the order of their definition.
@@ -36,7 +35,7 @@ class DeclarationError(Exception):
 
     def __init__(self, where: str, message: str) -> None:
         super().__init__(message)
-        self.where = where
+        self._where = where
 
 
 class Variable(NamedTuple):
@@ -94,7 +93,7 @@ def resolve(hint: Any, scope: dict[str, Any]) -> Any:
         return resolve(hint.__value__, scope)
     if typing.get_origin(hint) in (typing.Annotated, typing.Final):
         return resolve(hint.__args__[0], scope)
-    return hint
+    return None if hint is NoneType else hint
 
 
 @functools.cache
@@ -102,15 +101,17 @@ def lines_of(file: str) -> list[str]:
     return str(_host.sources.get(file, "")).split("\n")
 
 
+def find_line(file: str, first: int, *starts: str) -> int:
+    lines = lines_of(file)
+    numbers = range(first, len(lines) + 1)
+    return next((n for n in numbers if lines[n - 1].lstrip().startswith(starts)), first)
+
+
 def place(cls: type, start: str = "class ") -> str:
     """Returns file:line of the class's first line that starts like this."""
     file = getattr(sys.modules[cls.__module__], "__file__", "contract.py")
     first = first_lines.get((cls.__module__, cls.__qualname__), 1)
-    lines = lines_of(file)
-    for index in range(first - 1, len(lines)):
-        if lines[index].lstrip().startswith(start):
-            return f"{file}:{index + 1}"
-    return f"{file}:{first}"
+    return f"{file}:{find_line(file, first, start)}"
 
 
 def read_attribute(cls: type, name: str) -> Variable:
@@ -121,10 +122,7 @@ def read_attribute(cls: type, name: str) -> Variable:
 
 
 def line_of_def(code: types.CodeType) -> int:
-    lines, line = lines_of(code.co_filename), code.co_firstlineno
-    while not lines[line - 1].lstrip().startswith(("def ", "async ")):
-        line += 1  # past the decorators
-    return line
+    return find_line(code.co_filename, code.co_firstlineno, "def ", "async ")
 
 
 def read_signature(function: Any) -> tuple[list[Variable], Variable]:
@@ -133,17 +131,16 @@ def read_signature(function: Any) -> tuple[list[Variable], Variable]:
     where = f"{code.co_filename}:{line_of_def(code)}"
     signature = inspect.signature(function)
     if code.co_flags & (inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR):
-        raise DeclarationError(
-            where,
-            f"{name} cannot be async. Storage and calls to other contracts answer at "
-            "once, so remove async and await.",
-        )
+        cure = "Storage and other contracts answer at once, so remove async and await."
+        raise DeclarationError(where, f"{name} cannot be async. {cure}")
     if signature.return_annotation is signature.empty:
         raise DeclarationError(where, f"{name} needs a result type, such as -> None")
     parameters = []
     for each in list(signature.parameters.values())[1:]:
-        label = VARIADIC.get(each.kind, "") + each.name  # type: ignore[call-overload]
-        has_default = each.default is not each.empty
+        has_default, label = each.default is not each.empty, each.name
+        if each.annotation is each.empty or str(each).startswith("*"):
+            message = f"{label} must be a plain name with an annotation"
+            raise DeclarationError(where, message)
         if each.kind is (each.POSITIONAL_ONLY if has_default else each.KEYWORD_ONLY):
             raise DeclarationError(where, f"remove the / or * beside {label}")
         parameters.append(Variable(where, label, each.annotation, scope, has_default))
@@ -168,12 +165,9 @@ def public_functions(cls: type, root: type) -> dict[str, Any]:
 
 def record_fields(cls: Any) -> list[Variable] | None:
     if dataclasses.is_dataclass(cls):
-        names = [field.name for field in dataclasses.fields(cls)]
-    elif issubclass(cls, tuple) and inspect.get_annotations(cls):  # a NamedTuple
-        names = list(inspect.get_annotations(cls))
-    else:
-        return None
-    return [read_attribute(cls, name) for name in names]
+        return [read_attribute(cls, field.name) for field in dataclasses.fields(cls)]
+    names = inspect.get_annotations(cls) if issubclass(cls, tuple) else ()
+    return [read_attribute(cls, name) for name in names] or None  # for a NamedTuple
 
 
 def find_members() -> None:
@@ -192,16 +186,10 @@ def find_members() -> None:
             members.setdefault(key, {})[name] = function
 
 
-def flag(name: str) -> Callable[[Any], Any]:
-    def decorate(method: Any) -> Any:
-        lines = []
-        frame: Any = sys._getframe()
-        while frame := frame.f_back:
-            lines.append((frame.f_code.co_filename, frame.f_lineno))
-        flags_applied.append((name, method, lines))
-        return method
-
-    return decorate
+def apply_flag(name: str, method: Any) -> Any:
+    lines = [(f.f_code.co_filename, line) for f, line in walk_stack(sys._getframe())]
+    flags_applied.append((name, method, lines))
+    return method
 
 
 def wrapped_members(decorated: Any, functions: set[Any]) -> list[Any]:
@@ -233,10 +221,8 @@ def read_flags() -> None:
         found = found or wrapped_members(decorated, functions)
         if len(found) > 1:
             file, line = next(each for each in lines if each[0] in _host.own)
-            raise DeclarationError(
-                f"{file}:{line}",
-                f"{name} could mean several methods here. Write @{name} above one.",
-            )
+            message = f"{name} could mean several methods. Write @{name} above one."
+            raise DeclarationError(f"{file}:{line}", message)
         for function in found:
             flags.setdefault(function, []).insert(0, name)
 
@@ -267,16 +253,14 @@ def final_class(cls: type) -> Any:
 
 
 def load() -> None:
-    for name in FLAGS:
-        setattr(vtchain, name, flag(name))
+    for name in ("view", "payable", "reentrant", "internal"):
+        setattr(vtchain, name, functools.partial(apply_flag, name))
     try:
         import_contract()
-        may_be_annotation = False
     except (NameError, TypeError):
-        may_be_annotation = True
-    if may_be_annotation:
         # Annotations may name what is defined later.
         _host.compiler_flags = __future__.annotations.compiler_flag
+    if _host.compiler_flags:  # Outside of the handler, the first attempt is garbage.
         import_contract()
     defined[:] = dict.fromkeys(map(final_class, defined))
     gc.collect()

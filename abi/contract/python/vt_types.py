@@ -6,6 +6,7 @@ A decoder turns parsed JSON into the value that a contract sees.
 import dataclasses
 import inspect
 from binascii import unhexlify
+from contextlib import suppress
 from decimal import Decimal
 from enum import Enum
 from types import NoneType, UnionType
@@ -47,17 +48,8 @@ known: dict[type, tuple[str, Decoder]] = {
 }
 # The records and enums that the interface uses.
 described: list[dict[str, Any]] = []
-# The types of the records' fields; None if the record itself can be changed.
-records: dict[str, list[str] | None] = {}
-
-
-def is_mutable(kind: str, outer: tuple[str, ...] = ()) -> bool:
-    """Can a value of this type of the interface be changed in place?"""
-    kind = kind.rstrip("?")
-    if kind not in records or kind in outer:
-        return kind.endswith("]")
-    fields = records[kind]
-    return fields is None or any(is_mutable(each, outer + (kind,)) for each in fields)
+# The types whose values cannot be changed in place.
+immutable = {name for name, _ in known.values()}
 
 
 def class_of(kind: str) -> Any:
@@ -65,15 +57,17 @@ def class_of(kind: str) -> Any:
     return next((cls for cls in known if known[cls][0] == kind.rstrip("?[]")), None)
 
 
-def parse(hint: Any, at: Variable) -> tuple[str, Decoder]:
-    """Returns the type's name in the interface, and its decoder."""
-    hint = resolve(hint, at.scope)
+def parse(at: Variable, part: Any = None) -> tuple[str, Decoder]:
+    """Returns the name in the interface and the decoder of a variable's type, or of a
+    part of that type.
+    """
+    hint = resolve(part or at.hint, at.scope)
     origin, parts = get_origin(hint), get_args(hint)
     if origin in (Union, UnionType) and len(parts) == 2 and NoneType in parts:
-        inner, decode = parse(parts[parts[0] is NoneType], at)
+        inner, decode = parse(at, parts[parts[0] is NoneType])
         return inner + "?", lambda value: None if value is None else decode(value)
     if origin is list and len(parts) == 1:
-        inner, decode = parse(parts[0], at)
+        inner, decode = parse(at, parts[0] or NoneType)
         return inner + "[]", lambda items: [decode(item) for item in items]
     if not isinstance(hint, type) or not (hint in known or declare(hint, at)):
         raise DeclarationError(
@@ -85,17 +79,9 @@ def parse(hint: Any, at: Variable) -> tuple[str, Decoder]:
     return known[hint]
 
 
-def parse_variable(variable: Variable) -> tuple[str, Decoder]:
-    if variable.hint is inspect.Parameter.empty or variable.name.startswith("*"):
-        raise DeclarationError(
-            variable.where, f"{variable.name} must be a plain name with an annotation"
-        )
-    return parse(variable.hint, variable)
-
-
 def describe_fields(fields: list[Variable]) -> list[dict[str, str]]:
     return [
-        {"name": _camel_case(field.name), "type": parse_variable(field)[0]}
+        {"name": _camel_case(field.name), "type": parse(field)[0]}
         for field in fields
     ]
 
@@ -108,6 +94,7 @@ def declare(cls: type, at: Variable) -> bool:
     if issubclass(cls, Enum):
         members = {_plain(member): member for member in cls.__members__.values()}
         known[cls] = (name, lambda value: members[value])
+        immutable.add(name)
         described.append({"name": name, "values": list(members)})
     elif (fields := record_fields(cls)) is not None:
         declare_record(cls, fields)
@@ -120,7 +107,7 @@ def declare_record(cls: Any, fields: list[Variable]) -> None:
     known[cls] = (cls.__name__, record_decoder(cls, steps))
     containers.add(cls)
     _records[cls] = ({field.name for field in fields}, known[cls][1])
-    steps += [(_camel_case(field.name), parse_variable(field)[1]) for field in fields]
+    steps += [(_camel_case(field.name), parse(field)[1]) for field in fields]
     shown = describe_fields(fields)
     cls._keys = [
         (field.name, each["name"], class_of(each["type"]))
@@ -128,14 +115,8 @@ def declare_record(cls: Any, fields: list[Variable]) -> None:
     ]
     described.append({"name": cls.__name__, "fields": shown})
     is_frozen = issubclass(cls, tuple) or cls.__dataclass_params__.frozen
-    records[cls.__name__] = [field["type"] for field in shown] if is_frozen else None
-
-
-def state_of(record: Any, name: str) -> Any:
-    try:
-        return _plain(getattr(record, name, ...))
-    except TypeError:
-        return ...
+    if is_frozen and all(each["type"].rstrip("?") in immutable for each in shown):
+        immutable.add(cls.__name__)
 
 
 def record_decoder(cls: Any, steps: list[tuple[str, Decoder]]) -> Decoder:
@@ -162,8 +143,10 @@ def record_decoder(cls: Any, steps: list[tuple[str, Decoder]]) -> Decoder:
         states = _plain(values)
         made = construct(values)
         for field, before, (key, decode) in zip(fields, states, steps):
-            if state_of(made, field.name) != before:
-                object.__setattr__(made, field.name, decode(record.get(key)))
+            with suppress(TypeError):  # The chain has no type for the new value.
+                if _plain(getattr(made, field.name, ...)) == before:
+                    continue
+            object.__setattr__(made, field.name, decode(record.get(key)))
         return made
 
     return make

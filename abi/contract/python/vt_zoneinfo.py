@@ -23,10 +23,6 @@ def available_timezones() -> set[str]:
     return set(zones)
 
 
-def find_tzfile(key: str) -> None:
-    return None
-
-
 def load_tzdata(key: str) -> io.BytesIO:
     if key not in zones:
         raise ZoneInfoNotFoundError(
@@ -57,6 +53,7 @@ def load_data(file: io.BytesIO) -> tuple[Any, ...]:
 for name in ("zoneinfo", "zoneinfo._common", "zoneinfo._tzpath"):
     sys.modules[name] = sys.modules[__name__]
 __all__ = ["ZoneInfo", "ZoneInfoNotFoundError", "available_timezones"]
+find_tzfile = dict[str, str]().get  # No zone has a file.
 ZoneInfo = __import__("_zoneinfo").ZoneInfo
 # ZoneInfo returns an instance that is still alive, so no call has to read a zone.
 loaded = [ZoneInfo(key) for key in zones]

@@ -7,9 +7,10 @@ checks every value against the interface, so nothing here repeats those checks.
 from __future__ import annotations
 
 from binascii import hexlify, unhexlify
+from decimal import Decimal
 from enum import Enum
 from operator import call
-from typing import Any, Callable, Generic, Iterator, TypeVar, overload
+from typing import Any, Callable, Generic, Iterator, NoReturn, TypeVar, overload
 
 # These select the type on the chain. vt_reflect makes them distinct.
 Amount = int
@@ -26,11 +27,11 @@ DELETE_ROW: Any = object()
 K = TypeVar("K")
 V = TypeVar("V")
 T = TypeVar("T")
+_Key = tuple[Any, ...]
 
 (
     _INPUT, _RETURN, _FAIL, _GET, _PUT, _SCAN, _CALLER, _CONTEXT, _BALANCE, _TRANSFER,
-    _CALL, _EMIT, _SCHEDULE, _CANCEL, _HASH, _VERIFY, _ROLES, _LOG, _ASSETS,
-    _RANGE,
+    _CALL, _EMIT, _SCHEDULE, _CANCEL, _HASH, _VERIFY, _ROLES, _LOG, _ASSETS, _RANGE,
 ) = range(20)
 _PAGE_ROWS = 64
 
@@ -40,6 +41,8 @@ _may_write = False
 _is_decoding_stored = False
 # By the class of a record: the attributes that may be there, and its decoder.
 _records: dict[type, tuple[set[str], Callable[[Any], Any]]] = {}
+# Each call starts from the state after loading, in which these are empty.
+_answers: dict[int, Any] = {}
 _unemitted: dict[int, tuple[Event, str | None]] = {}
 
 
@@ -50,8 +53,6 @@ class ContractError(Exception):
 
 
 def _camel_case(name: str) -> str:
-    if "_" not in name:
-        return name
     words = name.rstrip("_").split("_")
     return words[0] + "".join(word[:1].upper() + word[1:] for word in words[1:])
 
@@ -99,20 +100,18 @@ def _check_attributes(record: Any, plain: Any) -> None:
         except Exception:
             is_lost = False  # The constructor refuses the values, so nothing is known.
         if is_lost:
-            message = (
-                f"{kind.__name__} has no field {name}, so its value would be lost. "
-                "Correct the name, declare the field, or start the name with _."
-            )
-            raise _error("UnstoredChange", message)
+            cause = f"{kind.__name__} has no field {name}, so its value would be lost"
+            cure = "Correct the name, declare the field, or start the name with _"
+            raise _error("UnstoredChange", f"{cause}. {cure}.")
         known.add(name)
 
 
 def _plain_other(value: Any, declared: type | None) -> Any:
     if isinstance(value, Enum):
         return value.value if type(value.value) is str else value.name
-    if type(value) is _host.Decimal:
+    if type(value) is Decimal:
         return format(value, "f")
-    for kind in (int, str, list, tuple, _host.Decimal):
+    for kind in (int, str, list, tuple, Decimal):
         if isinstance(value, kind):
             if declared:
                 raise _wrong_class(type(value), kind)
@@ -134,11 +133,9 @@ def _send(operation: int, text: str) -> Any:
     if not _running:
         raise RuntimeError("the chain can be used only inside a method")
     answer = _host.request(operation, text)
-    if answer == "null":
-        return None
-    if answer[0] != "!":
-        return _host.loads(answer)
-    raise _error(*_host.loads(answer[1:])[:2])
+    if answer[0] == "!":
+        raise _error(*_host.loads(answer[1:])[:2])
+    return None if answer == "null" else _host.loads(answer)
 
 
 def _request(operation: int, *parts: Any) -> Any:
@@ -181,43 +178,30 @@ class Event:
 
     def emit(self) -> None:
         _unemitted.pop(id(self), None)
-        values = [getattr(self, name) for name in self._fields]
-        _request(_EMIT, type(self).__name__, *values)
+        _request(_EMIT, type(self).__name__, *[getattr(self, n) for n in self._fields])
 
 
 class Remote:
     """The base of classes that declare the methods of another contract."""
 
     def __init__(
-        self,
-        address: Address,
-        amount: Amount = 0,
-        asset: Asset | None = None,
+        self, address: Address, amount: Amount = 0, asset: Asset | None = None,
         gas: int | None = None,
     ) -> None:
-        self._address = address
-        self._options = (amount, asset, gas)
+        self._address, self._options = address, (amount, asset, gas)
 
 
 class _Handle:
     """A Cell, a Map or an Index, which must not pass for the value that it holds."""
 
-    def _misuse(self) -> TypeError:
-        return TypeError(f"a '{type(self).__name__}' is not a plain value")
-
-    def __bool__(self) -> bool:
-        raise self._misuse()
+    def _misuse(self) -> NoReturn:
+        raise TypeError(f"a '{type(self).__name__}' is not a plain value")
 
     def __eq__(self, other: object) -> bool:
-        if not isinstance(other, _Handle):
-            raise self._misuse()
-        return self is other
+        return self is other if isinstance(other, _Handle) else self._misuse()
 
-    def __hash__(self) -> int:
-        return id(self)
-
-    def __str__(self) -> str:
-        raise self._misuse()
+    __bool__ = __str__ = _misuse
+    __hash__ = object.__hash__
 
 
 class _Storage(_Handle):
@@ -232,7 +216,7 @@ class _Storage(_Handle):
     def __init__(self, name: str, decoders: list[Callable[[Any], Any]]) -> None:
         self._name = name
         self._decoders = decoders  # of each part of the key, and of the value
-        self._written: list[tuple[Any, ...]] = []  # the keys, for running scans
+        self._written: list[_Key] = []  # the keys, for running scans
 
     def __setattr__(self, name: str, value: object) -> None:
         if name[0] != "_":
@@ -240,54 +224,45 @@ class _Storage(_Handle):
         object.__setattr__(self, name, value)
 
     def _decode(self, stored: Any) -> Any:
-        kind = type(stored)
-        if kind is not dict and kind is not list:  # It has no record.
-            return self._decoders[-1](stored)
-        return _decode_stored(self._decoders[-1], stored)
+        decode, has_record = self._decoders[-1], type(stored) in (dict, list)
+        return _decode_stored(decode, stored) if has_record else decode(stored)
 
-    def _read(self, key: tuple[Any, ...]) -> Any:
-        parts = [self._name]
-        for part in key:
-            parts.append(part if type(part) is str else _plain(part))
-        return _send(_GET, _host.dumps(parts))
+    def _read(self, key: _Key) -> Any:
+        return _send(_GET, _host.dumps([self._name, *key]))
 
-    def _write(self, key: tuple[Any, ...], state: Any) -> None:
-        parts = []
-        for part in key:
-            parts.append(part if type(part) is str else _plain(part))
-        _send(_PUT, _host.dumps([self._name, *parts, state]))
-        self._written.append(tuple(parts))
+    def _write(self, key: _Key, state: Any) -> None:
+        _send(_PUT, _host.dumps([self._name, *key, state]))
+        self._written.append(key)
 
-    def _get(self, key: tuple[Any, ...], default: Any) -> Any:
+    def _get(self, key: Any, default: Any) -> Any:
         if self._is_mutable:
             value = self._cache.get(self._cache.key_of(key))
-            return default if value is None else value
-        stored = self._read(key)
-        return default if stored is None else self._decode(stored)
+        elif (value := self._read(_plain_key(key))) is not None:
+            return self._decode(value)
+        return default if value is None else value
 
-    def _put(self, key: tuple[Any, ...], value: Any) -> None:
-        if type(value) is bytearray:
+    def _put(self, key: Any, value: Any) -> None:
+        if self._is_mutable or type(value) is bytearray:
             self._is_mutable = True
-        if self._is_mutable:
             self._cache.put(key, value, _plain(value, self._class))
         else:
-            self._write(key, _plain(value, self._class))
+            self._write(_plain_key(key), _plain(value, self._class))
 
-    def _set(self, key: tuple[Any, ...], value: Any) -> None:
+    def _set(self, key: Any, value: Any) -> None:
         if value is None:
             raise TypeError(f"{self._name} cannot hold None. Delete the value.")
         self._put(key, value)
 
-    def _setdefault(self, key: tuple[Any, ...], default: Any) -> Any:
-        value = self._get(key, None)
+    def _setdefault(self, key: Any, default: T) -> T:
+        value: T | None = self._get(key, None)
         if value is None:
-            self._set(key, value := default)
-        return value
+            self._set(key, default)
+        return default if value is None else value
 
     def stored_as(self, annotation: str) -> Any:
         """Returns this storage for reading copies of the previous version's values."""
         variable = __import__("vt_reflect").Variable("", "", annotation, {})
-        decode = __import__("vt_types").parse_variable(variable)[1]
+        decode = __import__("vt_types").parse(variable)[1]
         old = type(self)(self._name, self._decoders[:-1] + [decode])
         vars(old).update(_put=self._put, _written=self._written)
         return old
@@ -309,24 +284,42 @@ class Cell(_Storage, Generic[V]):
         self._set((), value)
 
     def setdefault(self, default: V) -> V:
-        value: V = self._setdefault((), default)
-        return value
+        return self._setdefault((), default)
 
     def delete(self) -> None:
         self._put((), None)
 
 
-def _parts(key: Any) -> tuple[Any, ...]:
-    if type(key) is str or type(key) is int:  # isinstance costs far more gas.
+def _plain_key(key: Any) -> _Key:
+    if type(key) is str:  # isinstance costs far more gas.
         return (key,)
-    return tuple(key) if isinstance(key, (tuple, list)) else (key,)
+    return tuple(map(_plain, key if isinstance(key, (tuple, list)) else (key,)))
 
 
-def _bound(key: Any) -> Any:
-    return None if key is None else _parts(key)
+def _bound(key: Any) -> _Key | None:
+    return None if key is None else _plain_key(key)
 
 
-class Map(_Storage, Generic[K, V]):
+class _Order(_Handle, Generic[K, V]):
+    """What a Map and an Index share. An Index gets `_rows` from its Map."""
+
+    _index: str | None = None
+    _rows: Callable[..., Iterator[tuple[K, V, Any]]]
+
+    def _span(
+        self, prefix: Any, start: Any = None, stop: Any = None, reverse: bool = False
+    ) -> _Key:
+        return self._index, _bound(prefix), _bound(start), _bound(stop), reverse
+
+    def page(
+        self, size: int, after: str | None = None, prefix: Any = (), **bounds: Any
+    ) -> tuple[list[tuple[K, V]], str | None]:
+        """Returns up to `size` rows, and the `after` of the next page or None."""
+        rows = list(self._rows(self._span(prefix, **bounds), after, size))
+        return [row[:2] for row in rows], rows[-1][2] if 0 < size == len(rows) else None
+
+
+class Map(_Storage, _Order[K, V]):
     """Stored values in key order. A tuple is a key of several parts."""
 
     @overload
@@ -336,22 +329,21 @@ class Map(_Storage, Generic[K, V]):
     def get(self, key: K, default: V) -> V: ...
 
     def get(self, key: K, default: Any = None) -> Any:
-        return self._get(_parts(key), default)
+        return self._get(key, default)
 
     def __getitem__(self, key: K) -> V:
-        value = self.get(key)
-        if value is None:
+        if (value := self.get(key)) is None:
             raise KeyError(key)
         return value
 
     def __contains__(self, key: K) -> bool:
-        return self._read(_parts(key)) is not None
+        return self._read(_plain_key(key)) is not None
 
     def __setitem__(self, key: K, value: V) -> None:
-        self._set(_parts(key), value)
+        self._set(key, value)
 
     def __delitem__(self, key: K) -> None:
-        self._put(_parts(key), None)
+        self._put(key, None)
 
     def __iter__(self) -> Iterator[K]:
         return (key for key, _ in self.items())
@@ -362,63 +354,36 @@ class Map(_Storage, Generic[K, V]):
         return (value for _, value in self.items())
 
     def setdefault(self, key: K, default: V) -> V:
-        value: V = self._setdefault(_parts(key), default)
-        return value
+        return self._setdefault(key, default)
 
     def pop(self, key: K, *default: T) -> V | T:
         value = self.get(key) if default else self[key]
-        if value is None:
-            return default[0]
-        del self[key]
-        return value
+        if value is not None:
+            del self[key]
+        return default[0] if value is None else value
 
     def items(
-        self,
-        prefix: Any = (),
-        after: K | None = None,
-        limit: int | None = None,
-        *,
-        start: Any = None,
-        stop: Any = None,
-        reverse: bool = False,
+        self, prefix: Any = (), after: K | None = None, limit: int | None = None,
+        *, start: Any = None, stop: Any = None, reverse: bool = False,
     ) -> Iterator[tuple[K, V]]:
         is_range = start is not None or stop is not None or reverse
         if is_range and after is not None:
             raise TypeError("after excludes start, stop and reverse. Use page().")
-        span = (None, _bound(start), _bound(stop), reverse) if is_range else None
-        return (row[:2] for row in self._rows(prefix, span, _bound(after), limit))
-
-    def page(
-        self, size: int, after: str | None = None, prefix: Any = (), **bounds: Any
-    ) -> tuple[list[tuple[K, V]], str | None]:
-        """Returns up to `size` rows, and the `after` of the next page or None."""
-        return self._page(None, size, after, prefix, **bounds)
-
-    def _page(
-        self, index: str | None, size: int, after: str | None, prefix: Any,
-        start: Any = None, stop: Any = None, reverse: bool = False,
-    ) -> tuple[list[tuple[K, V]], str | None]:
-        span = (index, _bound(start), _bound(stop), reverse)
-        rows = list(self._rows(prefix, span, after, size))
-        return [row[:2] for row in rows], rows[-1][2] if 0 < size == len(rows) else None
+        span = self._span(prefix, start, stop, reverse) if is_range else None
+        return (row[:2] for row in self._rows(span, _bound(after), limit, prefix))
 
     def _rows(
-        self, prefix: Any, span: Any, after: Any, limit: int | None
+        self, span: Any, after: Any, limit: int | None, prefix: Any = None
     ) -> Iterator[tuple[K, V, Any]]:
-        """Yields key, value and cursor. A span is (index, start, stop, reverse);
-        without one, this is a plain scan."""
-        name, prefix, parts = self._name, _bound(prefix), len(self._decoders) - 1
-        left = (1 << 62) if limit is None else limit
-        size, is_indexed = _PAGE_ROWS, span and span[0]
+        """Yields key, value and cursor. Without a span, this is a plain scan."""
+        name, parts = self._name, len(self._decoders) - 1
+        size, left = _PAGE_ROWS, (1 << 62) if limit is None else limit
         cache, place = self._is_mutable and self._cache, _host.here()
-        passed: set[tuple[Any, ...]] = set()
-        ahead = cache and is_indexed and cache.update_indexes(cache.entries)
+        is_indexed, passed = span and span[0], set[_Key]()
+        ahead: Any = cache and is_indexed and cache.update_indexes(cache.entries)
         while left > 0:
-            if span:
-                where = (span[0], prefix, span[1], span[2], after, span[3])
-                rows = _request(_RANGE, name, *(where + (min(left, size),)))
-            else:
-                rows = _request(_SCAN, name, prefix, after, min(left, size))
+            where = (*span[:4], after, span[4]) if span else (_bound(prefix), after)
+            rows = _request(_RANGE if span else _SCAN, name, *where, min(left, size))
             if not rows:
                 return
             size = min(2 * size, _PAGE_ROWS)
@@ -428,117 +393,79 @@ class Map(_Storage, Generic[K, V]):
                 refreshes, count = _Storage._refreshes, len(self._written)
                 if parts > 1:
                     key: Any = tuple(map(call, self._decoders, row[:parts]))
-                    passed.add(plain := tuple(map(_plain, key)))
+                    passed.add(plain := _plain_key(key))
                 else:
-                    key = self._decoders[0](row[0])
-                    passed.add(plain := (_plain(key),))
+                    passed.add(plain := (_plain(key := self._decoders[0](row[0])),))
                 if cache:
-                    value = cache.get(plain, row[parts], place)
-                    added = len(cache.added)
-                else:
-                    value = self._decode(row[parts])
-                yield key, value, after
+                    value, added = cache.get(plain, row[parts], place), len(cache.added)
+                yield key, value if cache else self._decode(row[parts]), after
                 if cache and is_indexed and left > 0:
                     ahead.update(cache.added[added:])
                     ahead = cache.update_indexes(ahead - passed)
                 # In key order, writing rows that were passed leaves the others valid.
                 written = self._written[count:]
-                if refreshes != _Storage._refreshes or written and (
-                    is_indexed or not passed.issuperset(written)
-                ):
+                is_stale = written and (is_indexed or not passed.issuperset(written))
+                if is_stale or refreshes != _Storage._refreshes:
                     size = 1
                     break
 
 
-class Index(_Handle, Generic[K, V]):
+class Index(_Order[K, V]):
     """The rows of the Map named `of`, in the order of some fields of their values."""
 
-    _map: Map[K, V]
-    _index: str
-
     def __init__(self, of: str, *fields: str, unique: bool = False) -> None:
-        self._of = of
-        self._where = _host.here()
+        self._of, self._where = of, _host.here()
         self._described: dict[str, Any] = {"unique": True} if unique else {}
         if fields:
             self._described["fields"] = [_camel_case(field) for field in fields]
 
     def items(
-        self,
-        prefix: Any = (),
-        limit: int | None = None,
-        *,
-        start: Any = None,
-        stop: Any = None,
-        reverse: bool = False,
+        self, prefix: Any = (), limit: int | None = None,
+        *, start: Any = None, stop: Any = None, reverse: bool = False,
     ) -> Iterator[tuple[K, V]]:
-        span = (self._index, _bound(start), _bound(stop), reverse)
-        return (row[:2] for row in self._map._rows(prefix, span, None, limit))
+        span = self._span(prefix, start, stop, reverse)
+        return (row[:2] for row in self._rows(span, None, limit))
 
     def first(self, prefix: Any = (), **bounds: Any) -> tuple[K, V] | None:
-        rows = list(self.items(prefix, 1, **bounds))
-        return rows[0] if rows else None
-
-    def page(
-        self, size: int, after: str | None = None, prefix: Any = (), **bounds: Any
-    ) -> tuple[list[tuple[K, V]], str | None]:
-        return self._map._page(self._index, size, after, prefix, **bounds)
+        return next(self.items(prefix, 1, **bounds), None)
 
 
-def _bytes(data: bytes | str) -> bytes:
-    return data.encode() if isinstance(data, str) else data
+def _hash(name: str, data: bytes | str) -> bytes:
+    data = data.encode() if isinstance(data, str) else data
+    return unhexlify(_request(_HASH, name, data))
+
+
+def _ask(operation: int) -> Any:
+    if operation not in _answers:
+        _answers[operation] = _send(operation, "[]")
+    return _answers[operation]
+
+
+class _Member(Generic[T]):
+    """A member of `chain` that is a part of the node's answer to an operation."""
+
+    def __init__(self, operation: int, index: int, convert: Callable[[Any], T]) -> None:
+        self.operation, self.index, self.convert = operation, index, convert
+
+    def __get__(self, chain: object, cls: object = None) -> T:
+        return self.convert(_ask(self.operation)[self.index])
 
 
 class _Chain:
-    # Each call starts from the state after loading, so these start out empty.
-    _caller = ""
-    _context: Any = None
-
-    def _from_context(self, index: int) -> Any:
-        self._context = self._context or _send(_CONTEXT, "[]")
-        return self._context[index]
+    __slots__ = ()  # which keeps the members from being assigned
+    address = _Member[Address](_CONTEXT, 0, str)
+    owner = _Member[Address | None](_CONTEXT, 1, lambda owner: owner and str(owner))
+    height = _Member(_CONTEXT, 2, int)
+    time = _Member(_CONTEXT, 3, int)
+    id = _Member(_CONTEXT, 4, str)
+    asset = _Member[Asset](_CONTEXT, 5, str)
+    amount = _Member[Amount](_CONTEXT, 6, int)
+    token = _Member[Asset](_ASSETS, 0, str)
+    gas_asset = _Member[Asset](_ASSETS, 1, str)
 
     @property
     def caller(self) -> Address:
-        self._caller = self._caller or _send(_CALLER, "[]")
-        return self._caller
-
-    @property
-    def address(self) -> Address:
-        return str(self._from_context(0))
-
-    @property
-    def owner(self) -> Address | None:
-        owner: Address | None = self._from_context(1)
-        return owner
-
-    @property
-    def height(self) -> int:
-        return int(self._from_context(2))
-
-    @property
-    def time(self) -> int:
-        return int(self._from_context(3))
-
-    @property
-    def id(self) -> str:
-        return str(self._from_context(4))
-
-    @property
-    def asset(self) -> Asset:
-        return str(self._from_context(5))
-
-    @property
-    def amount(self) -> Amount:
-        return int(self._from_context(6))
-
-    @property
-    def token(self) -> Asset:
-        return str(_send(_ASSETS, "[]")[0])
-
-    @property
-    def gas_asset(self) -> Asset:
-        return str(_send(_ASSETS, "[]")[1])
+        return str(_ask(_CALLER))
 
     def balance(self, address: Address, asset: Asset | None = None) -> Amount:
         return int(_request(_BALANCE, address, asset))
@@ -553,21 +480,19 @@ class _Chain:
         _request(_CANCEL, timer)
 
     def sha256(self, data: bytes | str) -> bytes:
-        return unhexlify(_request(_HASH, "sha256", _bytes(data)))
+        return _hash("sha256", data)
 
     def keccak256(self, data: bytes | str) -> bytes:
-        return unhexlify(_request(_HASH, "keccak256", _bytes(data)))
+        return _hash("keccak256", data)
 
     def sm3(self, data: bytes | str) -> bytes:
-        return unhexlify(_request(_HASH, "sm3", _bytes(data)))
+        return _hash("sm3", data)
 
     def verify(
         self, scheme: str, public_key: bytes, digest: bytes, signature: bytes
     ) -> Address | None:
-        signer: Address | None = _request(
-            _VERIFY, scheme, public_key, digest, signature
-        )
-        return signer
+        signer = _request(_VERIFY, scheme, public_key, digest, signature)
+        return str(signer) if signer else None
 
     def roles(self, address: Address) -> list[str]:
         return list(_request(_ROLES, address))

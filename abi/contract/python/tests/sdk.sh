@@ -93,7 +93,7 @@ rm -r "$tmp/library/formats"
 expect 3 'install tzdata' env TZDIR="$tmp" "$sdk/build" "$tmp/library" "$tmp/out"
 mkdir "$tmp/library/tables"
 seq 700000 >"$tmp/library/tables/all.py"
-expect 1 'of them in tables' "$sdk/build" "$tmp/library" "$tmp/out"
+expect 1 'tables:1: the source has' "$sdk/build" "$tmp/library" "$tmp/out"
 
 # A long file is compiled in pieces, which keep its strings, flags and line numbers.
 awk 'BEGIN {
@@ -140,7 +140,7 @@ END
 refused_class 'contract.py:3: RuntimeError: the chain can be used only' <<'END'
 owner = chain.caller
 END
-refused "contract.py:2: ModuleNotFoundError: No module named 'numpy'. Run" <<'END'
+refused "contract.py:2: ModuleNotFoundError: No module named 'numpy'. Add" <<'END'
 
 import numpy
 END

@@ -34,7 +34,7 @@ def state(row: Row) -> list[Any]:
     return [row.rank, row.count, [[part.size, part.marks[:]] for part in row.parts]]
 
 
-def visit(rows: Any, key: int) -> int:
+def visit(rows: dict[int, Row] | Map[int, Row], key: int) -> int:
     """This is what a call back into the contract does."""
     row = rows.get(key)
     if row is None:
@@ -70,7 +70,7 @@ class Program:
     """
 
     random: Random
-    rows: Any
+    rows: dict[int, Row] | Map[int, Row]
     by_key: Callable[[], Iterator[tuple[int, Row]]]
     by_rank: Callable[[], Iterator[tuple[int, Row]]]
     call_back: Callable[[int], int] | None
