@@ -34,8 +34,7 @@ class Method:
         self.where = returned.where
         member = inspect.getattr_static(contract, name)
         if isinstance(member, (property, functools.cached_property, staticmethod)):
-            message = f"make {name} a plain method, or private"
-            raise DeclarationError(self.where, message)
+            raise DeclarationError(self.where, f"make {name} a plain or private method")
         flags = vt_reflect.flags.get(function, [])
         result = returned.hint and vt_types.parse(returned)
         self.run = getattr(contract, name)
@@ -129,10 +128,8 @@ def declare_storage(cls: type, attribute: Variable) -> dict[str, Any] | None:
     storage._cache = vt_cache.Cache(storage)
     storage._is_mutable = types[-1][0] not in vt_types.immutable
     setattr(cls, attribute.name, storage)
-    described: dict[str, Any] = {"name": name, "value": types[-1][0]}
-    if kind is vtchain.Map:
-        described["key"] = [key for key, _ in types[:-1]]
-    return described
+    parts = {"key": [part for part, _ in types[:-1]]} if kind is vtchain.Map else {}
+    return {"name": name, "value": types[-1][0], **parts}
 
 
 def declare_indexes(cls: type, storage: list[dict[str, Any]]) -> None:
@@ -218,18 +215,23 @@ def warm_up() -> None:
     """CPython specializes code that has run a few times. Unless that happens before the
     image is recorded, every call pays for it again.
     """
-    answers = {vtchain._GET: '["1"]', vtchain._SCAN: '[["a",["1"]]]'}
-    request, vtchain._running = _host.request, True
-    _host.request = lambda operation, text: answers.get(operation, "null")
-    for is_mutable in (True, False) * 3:
-        rows: Any = vtchain.Map("rows", [vt_types.same, list])
-        rows._cache, rows._is_mutable = vt_cache.Cache(rows), is_mutable
+
+    def run(self: object, number: int) -> int:
         for key, row in rows.items(limit=1):
             rows[key] = row + [1]
             rows["b"].append(1)
-        vt_cache.flush()
+        return number
+
+    answers = {vtchain._GET: '["1"]', vtchain._SCAN: '[["a",["1"]]]'}
+    request, vtchain._running = _host.request, True
+    _host.request = lambda operation, text: answers.get(operation, "null")
+    method = Method(type("Sample", (), {"run": run})(), "run", run)
+    for is_mutable in (True, False) * 3:
+        rows: Any = vtchain.Map("rows", [vt_types.same, list])
+        rows._cache, rows._is_mutable = vt_cache.Cache(rows), is_mutable
+        method.call([1])
     vt_cache.active.clear()
-    _host.request, vtchain._running = request, False
+    _host.request, vtchain._running, vtchain._may_write = request, False, False
 
 
 def load() -> Callable[[], None]:
@@ -237,7 +239,7 @@ def load() -> Callable[[], None]:
     vt_reflect.load()
     with _host.side_by_side():
         dispatch = make_dispatcher()
+        warm_up()
     vt_effects.prepare(vt_reflect.defined)
     vt_reflect.lines_of.cache_clear()
-    warm_up()
     return dispatch

@@ -31,7 +31,7 @@ ADVICE: list[tuple[Any, str, str]] = [
      "remove the import if it needs files, a network or other processes."),
 ]
 MESSAGE_MAX = 1000
-PIECE_SIZE = 16384
+PIECE_SIZE = 8192
 DEFINITION = re.compile(r"\n\n(?=def |class |@)")
 
 SMALL_HOLE_MAX = 16384
@@ -119,25 +119,29 @@ def compile_sdk() -> None:
         sources[file] = ""  # which would otherwise be in the image twice
 
 
+def moved_down(code: Any, lines: int) -> Any:
+    inner = [moved_down(c, lines) if type(c) is CodeType else c for c in code.co_consts]
+    return code.replace(co_firstlineno=code.co_firstlineno + lines, co_consts=(*inner,))
+
+
 def compile_own(file: str) -> list[CodeType]:
     """For each f-string, CPython copies the rest of the text that it compiles. Pieces
     that end before a definition keep the time linear in the size of the file.
     """
     text, flags = sources[file], compiler_flags
-    pieces, start, size = [], 0, PIECE_SIZE
+    pieces, start, lines, size = [], 0, 0, PIECE_SIZE
     while start < len(text):
         match = DEFINITION.search(text, start + size)
-        end = match.end() if match else len(text)
-        piece = "\n" * text.count("\n", 0, start) + text[start:end]
+        piece = text[start:match.end() if match else None]
         try:
-            pieces.append(compile(piece, file, "exec", flags))
+            pieces.append(moved_down(compile(piece, file, "exec", flags), lines))
         except SyntaxError:
             if not match:
-                raise
+                return [compile(text, file, "exec", flags)]  # for the error's line
             size *= 2  # The match may lie inside a string.
             continue
         flags |= pieces[-1].co_flags & __future__.annotations.compiler_flag
-        start, size = end, PIECE_SIZE
+        start, lines, size = start + len(piece), lines + piece.count("\n"), PIECE_SIZE
     return pieces
 
 

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Finds effects that would be lost: changes to variables that do not
-outlast the call, coroutines that are never awaited, and generators that never run.
-"""
+"""Finds changed variables, and dropped events, coroutines or generators."""
 import ast
 import gc
 import inspect

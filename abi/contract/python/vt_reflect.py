@@ -13,7 +13,6 @@ import sys
 import types
 import typing
 from traceback import walk_stack
-from types import NoneType
 from typing import Any, NamedTuple
 
 import vtchain
@@ -93,7 +92,7 @@ def resolve(hint: Any, scope: dict[str, Any]) -> Any:
         return resolve(hint.__value__, scope)
     if typing.get_origin(hint) in (typing.Annotated, typing.Final):
         return resolve(hint.__args__[0], scope)
-    return None if hint is NoneType else hint
+    return None if hint in (None, types.NoneType) else hint
 
 
 @functools.cache
