@@ -361,6 +361,8 @@ methods:
       validators_unreachable: string[] The others, up to 255 bytes of names.
       voting_paused switch_obstacle: text|null Why this node does not vote, and why it was not ready for the last switch.
       awaits_decisions?: bool Whether transactions wait until this subchain has applied what its parent has decided.
+      parent_age_ms?: number On a subchain, how old this node's knowledge of the parent is. It is 0 while the parent is caught up and has a quorum in reach, and absent if the node does not run the parent.
+      parent_too_old?: bool Whether that age exceeds `chain.parent_age_max`, so that the node refuses users' transactions.
       upgrade_obstacle: text|null Why this validator does not vote for the newest rule version, if the chain has an older one.
       rules_pinned: bool Whether the governors have pinned the rule version.
       awaits_epoch?: bool True while this validator does not vote until the next epoch, and otherwise absent.

@@ -257,6 +257,9 @@ struct vt_chain_status {
     char voting_paused[VT_PAUSE_TEXT]; /* why; "": it is not */
     char switch_obstacle[256]; /* why it was not ready for the last switch */
     int awaits_decisions;      /* of its parent, before it takes transactions */
+    int has_parent_age;        /* it is a subchain, and its parent is here */
+    uint64_t parent_age_ms;    /* for how long the parent has been away */
+    int is_parent_too_old;     /* so the node refuses users' transactions */
     int is_upgrading;          /* it has voted for newer rules */
     char upgrade_obstacle[256]; /* why it has not */
     int has_volatile_log;      /* its storage has VT_SF_VOLATILE */

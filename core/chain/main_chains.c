@@ -15,6 +15,7 @@ struct vt_main_chain {
     struct vt_main_chain *next;
     char name[VT_CHAIN_NAME_MAX + 1];
     _Atomic uint64_t last_decision, starting_until_ns;
+    _Atomic int64_t known_until_ms;
     _Atomic uint32_t genesis_rules;
     /* Nobody holds it during a read, so no subchain delays its parent. */
     pthread_mutex_t lock;
@@ -112,6 +113,21 @@ void vt_main_chain_show(struct vt_main_chain *place,
     vt_state_unref(old);
 }
 
+void vt_main_chain_note_contact(struct vt_main_chain *place, bool is_in_touch,
+                                int64_t now_ms, int64_t tip_ms)
+{
+    int64_t until_ms = place->known_until_ms;
+
+    if (is_in_touch) {
+        until_ms = INT64_MAX;
+    } else if (until_ms == INT64_MAX) {
+        until_ms = now_ms;
+    } else if (until_ms < tip_ms) {
+        until_ms = tip_ms;
+    }
+    place->known_until_ms = until_ms;
+}
+
 void vt_main_chain_withdraw(struct vt_main_chain *place)
 {
     if (place == NULL) {
@@ -138,6 +154,11 @@ uint32_t vt_main_chain_genesis_rules(const struct vt_main_chain *place)
 uint64_t vt_main_chain_starting_until(const struct vt_main_chain *place)
 {
     return place->starting_until_ns;
+}
+
+int64_t vt_main_chain_known_until(const struct vt_main_chain *place)
+{
+    return place->known_until_ms;
 }
 
 int vt_main_chain_borrow(struct vt_main_chain *place,

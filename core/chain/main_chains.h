@@ -39,16 +39,24 @@ vt_status vt_main_chain_join(const struct vt_chain_args *args,
 void vt_main_chain_show(struct vt_main_chain *place,
                         const struct vt_main_chain_tip *tip,
                         uint64_t starting_until_ns);
+/* Tells whether the node would hear of a new block now. If not, its knowledge
+ * dates from the moment when that ended, or from the tip if that is later. Both
+ * times are Unix milliseconds. Only the main chain's thread may call it. */
+void vt_main_chain_note_contact(struct vt_main_chain *place, bool is_in_touch,
+                                int64_t now_ms, int64_t tip_ms);
 /* Waits until nobody reads a state of that chain any more. NULL is fine. */
 void vt_main_chain_withdraw(struct vt_main_chain *place);
 
 /* ---- for its subchains --------------------------------------------------- */
 
-/* These three take no lock, and return 0 if the node has no such chain. */
+/* These four take no lock, and return 0 if the node has no such chain. */
 uint64_t vt_main_chain_last_decision(const struct vt_main_chain *place);
 uint32_t vt_main_chain_genesis_rules(const struct vt_main_chain *place);
 /* While it starts, the node may lack decisions that its peers have. */
 uint64_t vt_main_chain_starting_until(const struct vt_main_chain *place);
+/* The Unix time in milliseconds up to which the node knows the chain. It is
+ * INT64_MAX while the node is in touch, even if the chain is idle. */
+int64_t vt_main_chain_known_until(const struct vt_main_chain *place);
 /* Returns 0 if the chain does not run. Otherwise, give the tip back soon. */
 int vt_main_chain_borrow(struct vt_main_chain *place,
                          struct vt_main_chain_tip *out);

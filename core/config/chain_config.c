@@ -233,6 +233,17 @@ static vt_status check_name(const struct vt_chain_config *c, struct vt_err *err)
     return VT_OK;
 }
 
+/* Governors might think that it covers all subchains of this chain. */
+static vt_status check_parent_age(const struct vt_chain_config *c,
+                                  struct vt_err *err)
+{
+    return c->parent_age_max_ns == 0 || c->parent[0] != '\0'
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID,
+                            "a main chain has no parent: set "
+                            "chain.parent_age_max on each subchain");
+}
+
 /* `date +%s` gives seconds; a chain from 1970 would mint the gas of all years
  * since then with its first block. */
 static vt_status check_time(const struct vt_chain_config *c, struct vt_err *err)
@@ -428,7 +439,8 @@ int vt_chain_config_uses(const struct vt_chain_config *config, const char *stem)
 static vt_status fill(struct vt_chain_config *c, struct vt_err *err)
 {
     if (check_time(c, err) != VT_OK || check_name(c, err) != VT_OK ||
-        check_election(c, err) != VT_OK || read_retention(c, err) != VT_OK ||
+        check_parent_age(c, err) != VT_OK || check_election(c, err) != VT_OK ||
+        read_retention(c, err) != VT_OK ||
         split(&c->sections, "signatures", c->scheme_list, VT_SCHEMES_MAX,
               c->schemes, &c->scheme_count, err) != VT_OK ||
         split_engines(c, err) != VT_OK) {

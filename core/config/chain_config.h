@@ -106,6 +106,7 @@ struct vt_chain_config {
     uint64_t isolation_memory_bytes, isolation_timeout_ns;
     uint64_t request_memory_ns;
     uint32_t forgets_request_keys;
+    uint64_t parent_age_max_ns; /* 0 = no limit */
     /* [economy] */
     char *token_name;        /* "BVC" */
     uint32_t token_decimals; /* 8 */

@@ -79,6 +79,11 @@ static const struct vt_setting chain_keys[] = {
         "Delete request keys after request_memory, so that a later repeat pays "
         "again. Rule version 3 always does.",
         "0.4"),
+    KEY(parent_age_max_ns, "parent_age_max", VT_T_DURATION_NS, SAME, "0s",
+        "0s..365d",
+        "How long a subchain's nodes accept users' transactions while its "
+        "parent is away, from rule version 4. 0s is no limit.",
+        "0.4"),
     KEY(log_check_bytes, "log_check", VT_T_BYTES, 0, "256MiB", NULL,
         "How much of the log's newest part is read and checked at start; 0 is "
         "all of it.",

@@ -34,8 +34,6 @@ static const char *const governed_plugins[] = {"chain.signatures",
                                                "chain.request_memory", "exits.",
                                                "permissions.", "publishers."};
 
-static const char forget_keys[] = "chain.forget_request_keys";
-
 static const char *const other_commands[][2] = {
     {"chain.consensus", "chain switch"},
     {"consensus.", "chain switch"},
@@ -57,6 +55,13 @@ static int matches(const char *pattern, const char *section, const char *key)
 
     (void)snprintf(name, sizeof name, "%s.%s", section, key);
     return strncmp(name, pattern, len + (pattern[len - 1] != '.')) == 0;
+}
+
+/* These join the list in VT_RULES_LASTING_KEYS. */
+static bool is_governed_from_4(const char *section, const char *key)
+{
+    return matches("chain.forget_request_keys", section, key) ||
+           matches("chain.parent_age_max", section, key);
 }
 
 /* Names of governors differ by letter case, so this compares `name`. */
@@ -84,8 +89,7 @@ int vt_is_governed(uint32_t version, const char *section, const char *key)
             return version >= VT_RULES_PLUGINS;
         }
     }
-    return version >= VT_RULES_LASTING_KEYS &&
-           matches(forget_keys, section, key);
+    return version >= VT_RULES_LASTING_KEYS && is_governed_from_4(section, key);
 }
 
 /* Transactions change the channel, so the INI is out of date. Older rules have
@@ -97,7 +101,7 @@ static int is_listed(const struct vt_chain_config *config, const char *section,
     return (key->flags & VT_KF_CONSENSUS) != 0 &&
            strcmp(section, "channel") != 0 &&
            (config->rule_version >= VT_RULES_LASTING_KEYS ||
-            !matches(forget_keys, section, key->name)) &&
+            !is_governed_from_4(section, key->name)) &&
            (config->rule_version >= VT_RULES_PLUGINS ||
             (!matches("chain.request_memory", section, key->name) &&
              !matches("exits.", section, key->name) &&

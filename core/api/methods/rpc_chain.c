@@ -153,6 +153,10 @@ static void put_health(struct vt_json_maker *m, const struct vt_chain_status *s)
     put_sentence(m, "switch_obstacle", "switch_obstacle_hex",
                  s->switch_obstacle);
     vt_json_put_bool(m, "awaits_decisions", s->awaits_decisions);
+    if (s->has_parent_age) {
+        vt_show_u64(m, "parent_age_ms", s->parent_age_ms);
+        vt_json_put_bool(m, "parent_too_old", s->is_parent_too_old);
+    }
     put_sentence(m, "upgrade_obstacle", "upgrade_obstacle_hex",
                  s->upgrade_obstacle);
     vt_json_put_bool(m, "rules_pinned", s->rules->is_pinned);

@@ -42,6 +42,19 @@ static void save_recorder(struct vt_chain *chain, char where[256])
     vt_buf_fini(&text);
 }
 
+/* A main chain tells its subchains whether their view of it is current. */
+static void note_contact(const struct vt_chain *chain)
+{
+    const struct vt_ctx *ctx = &chain->ctx;
+    struct vt_world *world = ctx->args.world;
+
+    if (ctx->main_chain != NULL && !ctx->args.rules->is_subchain) {
+        vt_main_chain_note_contact(
+            ctx->main_chain, vt_quorum_is_in_touch(&chain->sync),
+            world->ops->wall_ms(world), ctx->tip.time_ms);
+    }
+}
+
 static void halt(struct vt_chain *chain)
 {
     struct vt_chain_event event = {.type = VT_CHAIN_HALTED,
@@ -50,6 +63,7 @@ static void halt(struct vt_chain *chain)
 
     vt_quorum_release_waiters(&chain->sync);
     vt_gate_release(&chain->intake);
+    note_contact(chain);
     save_recorder(chain, where);
     vt_log("chain", VT_LOG_ERROR, "%s is halted at height %" PRIu64 ": %s%s%s",
            chain->ctx.args.config->name, chain->ctx.tip.height,
@@ -241,6 +255,7 @@ static void review_peers(struct vt_chain *chain)
 {
     vt_quorum_update(&chain->sync);
     vt_rejoin_update(chain);
+    note_contact(chain);
     if (chain->sync.quorum.is_caught_up && !chain->duties.moves.has_caught_up) {
         chain->duties.moves.has_caught_up = 1;
         vt_decisions_show(&chain->duties);
@@ -297,6 +312,7 @@ void vt_chain_stop(struct vt_chain *chain, void (*on_stopped)(void *ctx),
     vt_submit_drop_all(&chain->intake);
     vt_quorum_release_waiters(&chain->sync);
     vt_gate_release(&chain->intake);
+    note_contact(chain);
     tell_stopped(chain);
 }
 

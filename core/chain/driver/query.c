@@ -138,7 +138,7 @@ void vt_chain_get_status(const struct vt_chain *chain,
     out->has_lost_blocks = vt_disk_has_lost_blocks(&chain->disk);
     (void)snprintf(out->switch_obstacle, sizeof out->switch_obstacle, "%s",
                    chain->duties.readiness.obstacle.text);
-    out->awaits_decisions = chain->intake.gate.is_closed;
+    vt_gate_status(&chain->intake, out);
     out->is_upgrading = chain->duties.upgrade.version != 0;
     (void)snprintf(out->upgrade_obstacle, sizeof out->upgrade_obstacle, "%s",
                    chain->duties.upgrade.obstacle.text);

@@ -6,10 +6,14 @@
  * The parent may decide faster than the validators can relay, so the gate works
  * in rounds. A round ends when the chain has all that was decided at its start,
  * and then lets pass what was received by that start.
+ *
+ * The gate cannot know what a parent that is away has decided. Governors may
+ * limit for how long the node admits users' transactions nevertheless.
  */
 #include "chain/mempool/intake.h"
 
 #include "ledger/rules.h"
+#include "modules/governance/schema.h"
 
 #define PATIENCE_NS (5000 * VT_MS) /* of the waiters, with one round */
 
@@ -137,11 +141,16 @@ void vt_gate_update(struct vt_intake *in)
 }
 
 /* A validator's vote has a nonce, and may wait behind its other ones. */
+static bool may_precede_vote(const struct vt_intake *in, const struct vt_tx *tx)
+{
+    return !vt_tx_has_request_id(tx) &&
+           vt_is_validator(&in->epochs->current->electorate, &tx->sender);
+}
+
 int vt_gate_passes(const struct vt_intake *in, const struct vt_pooled *p)
 {
     return !in->gate.is_closed || p->received_ns < in->gate.cleared_ns ||
-           (!vt_tx_has_request_id(&p->tx) &&
-            vt_is_validator(&in->epochs->current->electorate, &p->tx.sender));
+           may_precede_vote(in, &p->tx);
 }
 
 void vt_gate_await(struct vt_intake *in, struct vt_catch_up_waiter *waiter)
@@ -164,6 +173,55 @@ void vt_gate_await(struct vt_intake *in, struct vt_catch_up_waiter *waiter)
                    &waiter->list);
 }
 
+/* Returns false if the node knows nothing of a parent. A validator must run it,
+ * so there its knowledge then dates from the subchain's genesis. */
+static bool find_parent_age(const struct vt_intake *in, uint64_t *age_ms)
+{
+    const struct vt_main_chain *parent = parent_of(in);
+    struct vt_world *world = in->ctx->args.world;
+    int64_t known_ms;
+    int64_t now_ms;
+
+    if (parent == NULL) {
+        return false;
+    }
+    known_ms = vt_main_chain_known_until(parent);
+    if (known_ms == 0) {
+        if (in->epochs->current->self == VT_PEER_NONE) {
+            return false;
+        }
+        known_ms = in->ctx->args.rules->genesis_time_ms;
+    }
+    now_ms = world->ops->wall_ms(world);
+    *age_ms = known_ms < now_ms ? (uint64_t)(now_ms - known_ms) : 0;
+    return true;
+}
+
+static bool is_parent_too_old(const struct vt_intake *in)
+{
+    const uint64_t max_ns = in->epochs->current->config->parent_age_max_ns;
+    uint64_t age_ms;
+
+    return max_ns != 0 &&
+           vt_epochs_rules(in->epochs)->version >= VT_RULES_DECISIONS &&
+           find_parent_age(in, &age_ms) && age_ms > max_ns / VT_MS;
+}
+
+void vt_gate_status(const struct vt_intake *in, struct vt_chain_status *out)
+{
+    out->awaits_decisions = in->gate.is_closed;
+    out->has_parent_age = find_parent_age(in, &out->parent_age_ms);
+    out->is_parent_too_old = is_parent_too_old(in);
+}
+
+/* The governors must be able to lift the limit, and to replace validators.
+ * These kinds succeed only for them and for the next validators. */
+static bool governs(const struct vt_tx *tx)
+{
+    return tx->kind == VT_TX_SWITCH || tx->kind == VT_TX_PROPOSAL_VOTE ||
+           tx->kind == VT_TX_READY;
+}
+
 uint32_t vt_gate_admit(const struct vt_intake *in, const struct vt_tx *tx)
 {
     struct vt_main_chain *parent = parent_of(in);
@@ -173,6 +231,9 @@ uint32_t vt_gate_admit(const struct vt_intake *in, const struct vt_tx *tx)
     struct vt_main_chain_tip tip;
     uint32_t code;
 
+    if (is_parent_too_old(in) && !governs(tx) && !may_precede_vote(in, tx)) {
+        return VT_TX_PARENT_AWAY;
+    }
     if (genesis_rules == 0 || !vt_decisions_concern(tx, genesis_rules) ||
         vt_is_validator(&in->epochs->current->electorate, &tx->sender)) {
         return VT_TX_DONE;

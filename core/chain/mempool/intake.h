@@ -109,6 +109,8 @@ void vt_gate_update(struct vt_intake *in);
 int vt_gate_passes(const struct vt_intake *in, const struct vt_pooled *p);
 /* Returns VT_TX_DONE, or a refusal that follows from the parent's state. */
 uint32_t vt_gate_admit(const struct vt_intake *in, const struct vt_tx *tx);
+/* Fills the fields of the status that are about the parent. */
+void vt_gate_status(const struct vt_intake *in, struct vt_chain_status *out);
 /* As vt_chain_await_decisions(). */
 void vt_gate_await(struct vt_intake *in, struct vt_catch_up_waiter *waiter);
 /* Tells all waiters that the chain has not caught up. */

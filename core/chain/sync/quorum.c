@@ -181,9 +181,38 @@ static void name_unreachable(const struct vt_epoch *epoch, const uint8_t *is_up,
     }
 }
 
-void vt_quorum_status(const struct vt_sync *sync, struct vt_chain_status *out)
+static bool can_vote(const struct vt_sync *sync,
+                     const struct vt_peer_state *peer)
+{
+    return peer->up && is_other_validator(sync, peer->id) && !peer->is_paused;
+}
+
+static bool reaches_quorum(const struct vt_sync *sync)
 {
     struct vt_voting_power reached = own_power(sync);
+    bool has_peer = false;
+
+    for (size_t i = 0; i < sync->peer_count; i++) {
+        has_peer = has_peer || sync->peers[i].up;
+        if (can_vote(sync, &sync->peers[i])) {
+            vt_power_add(&reached, sync->epochs->current, sync->peers[i].id);
+        }
+    }
+    /* Peers relay blocks and transactions, but not votes. */
+    if (sync->epochs->current->self == VT_PEER_NONE && has_peer) {
+        reached = sum(reached, sync->quorum.indirect);
+    }
+    return vt_power_is_quorum(&reached, sync->epochs->current);
+}
+
+bool vt_quorum_is_in_touch(const struct vt_sync *sync)
+{
+    return vt_ctx_is_open(sync->ctx) && is_up_to_date(sync) &&
+           reaches_quorum(sync);
+}
+
+void vt_quorum_status(const struct vt_sync *sync, struct vt_chain_status *out)
+{
     uint8_t is_up[VT_MEMBERS_MAX] = {0};
 
     for (size_t i = 0; i < sync->peer_count; i++) {
@@ -196,16 +225,11 @@ void vt_quorum_status(const struct vt_sync *sync, struct vt_chain_status *out)
         if (peer->final_height > out->best_peer_height) {
             out->best_peer_height = peer->final_height;
         }
-        if (is_other_validator(sync, peer->id) && !peer->is_paused) {
+        if (can_vote(sync, peer)) {
             is_up[peer->id] = 1;
-            vt_power_add(&reached, sync->epochs->current, peer->id);
         }
     }
-    /* Peers relay blocks and transactions, but not votes. */
-    if (sync->epochs->current->self == VT_PEER_NONE && out->peers_up > 0) {
-        reached = sum(reached, sync->quorum.indirect);
-    }
-    out->lacks_quorum = !vt_power_is_quorum(&reached, sync->epochs->current);
+    out->lacks_quorum = !reaches_quorum(sync);
     out->may_be_behind = !is_up_to_date(sync);
     name_unreachable(sync->epochs->current, is_up, out);
 }

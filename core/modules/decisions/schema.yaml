@@ -92,4 +92,5 @@ errors:
   key_not_published: {code: 452, text: "this account replaced its key on the main chain under rule version 3; send any transaction there with the new key, and this chain learns of it"}
   key_replaced_on_main: {code: 453, text: "the recipient or officer has replaced its key on the main chain only, under rule version 3; its owner can run `vtchain account rotate` there once more, which also holds here"}
   relay_early: {code: 455, text: "this subchain has sent more decisions than its parent takes at once; its validators send the rest shortly"}
+  parent_away: {code: 456, text: "this node has been out of touch with the parent chain for longer than chain.parent_age_max; try again when the parent is back, or have this chain's governors raise that limit"}
   too_many_chains: {code: 454, text: an asset can be approved for at most 256 chains}

@@ -3,7 +3,8 @@
 #
 # decisions.sh - a key is replaced and an account frozen while one subchain's
 # validators are down and another subchain does not exist. Neither takes a
-# payment that contradicts this. Then a network of rule version 3 upgrades.
+# payment that contradicts this. A subchain with a limit takes none while its
+# parent is away. Then a network of rule version 3 upgrades.
 # shellcheck source=tests/operations/lib.sh
 . "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
 
@@ -63,6 +64,20 @@ is_idle()
         grep -q '^transactions  *0$'
 }
 
+# status_is NODE CHAIN FILTER
+# shellcheck disable=SC2317
+status_is()
+{
+    on_node "$1" chain status "$2" --json | satisfies "$3"
+}
+
+# limit_silver VALUE EPOCH: sets the limit, and waits until it is in force.
+limit_silver()
+{
+    require on_node 2 chain set silver "chain.parent_age_max=$1" --key alice
+    eventually 120 status_is 2 silver ".epoch == $2"
+}
+
 start_network 4 3
 start_all
 ready 1 2 3
@@ -116,6 +131,39 @@ refused may_not_transact 1 tx send "$bob" 1 --key spare
 refused may_not_transact 1 tx send "$bob" 1 --chain silver --key spare
 require on_node 1 certificates enroll "$carol" customer --key alice
 expect 0 on_node 1 tx send "$alice" 1 --chain silver --key spare
+
+# An idle parent is not away.
+expect 1 on_node 1 chain set main chain.parent_age_max=1s --key alice
+has "$err" 'on each subchain'
+limit_silver 1s 1
+eventually 60 chain_is 2 '.final_time_ms / 1000 + 2 < now and .parent_age_ms == null'
+expect 0 status_is 2 silver '.parent_age_ms == 0 and .parent_too_old == false'
+expect 0 on_node 2 tx send "$alice" 1 --chain silver --key spare
+
+# Without its parent, only the subchain that has a limit refuses payments.
+stop_node TERM 1
+eventually 60 status_is 2 silver '.parent_age_ms > 1000 and .parent_too_old'
+refused parent_away 2 tx send "$alice" 1 --chain silver --key spare
+has "$out" chain.parent_age_max governors
+expect 0 on_node 2 tx send "$alice" 1 --chain gold --key spare
+expect 0 status_is 2 gold '.parent_age_ms > 1000 and .parent_too_old == false'
+expect 0 on_node 2 chain status gold
+has "$out" 'parent age'
+start_node 1
+eventually 60 status_is 2 silver '.parent_age_ms == 0'
+expect 0 on_node 2 tx send "$alice" 1 --chain silver --key spare
+
+# A restart does not reset the age, but the governors can lift the limit.
+stop_node TERM 1
+eventually 60 status_is 2 silver .parent_too_old
+age=$(on_node 2 chain status silver --json | jq .parent_age_ms)
+stop_node TERM 2
+start_node 2
+eventually 60 status_is 2 silver .caught_up
+expect 0 status_is 2 silver ".parent_age_ms >= $age"
+refused parent_away 2 tx send "$alice" 1 --chain silver --key spare
+limit_silver 0s 2
+expect 0 on_node 2 tx send "$alice" 1 --chain silver --key spare
 
 # The upgrade hands no funds to another key. It waits for the third validator.
 start_network 3 3

@@ -200,6 +200,8 @@ void vt_cli_print_chain(const struct vt_json *status)
         {"peers up", "peers_up", 0},
         {"catching up", "syncing", 0},
         {"quorum in reach", "quorum_reachable", 0},
+        {"parent age (ms)", "parent_age_ms", 0},
+        {"parent too old", "parent_too_old", 0},
         {"voting paused", "voting_paused", 0},
         {"not ready", "switch_obstacle", 0},
         {"rule version", "rules", 0},

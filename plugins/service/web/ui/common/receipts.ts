@@ -134,6 +134,7 @@ const chinese: Record<Code, string> = {
     '收款方或管控人员在规则版本 3 下只在主链更换了密钥；' +
     '其所有者可在主链再运行一次 `vtchain account rotate`，新密钥在本链同样生效',
   relay_early: '该子链一次发来的决定过多；其验证者稍后会发送其余部分',
+  parent_away: '本节点与父链失去联系的时间已超过 chain.parent_age_max；请在父链恢复后重试，或请本链的治理者放宽该限制',
   too_many_chains: '一种资产最多可批准 256 条链',
   chain_not_approved: '该资产受管控，而发行方尚未批准目标链；请发行方运行 `vtchain asset approve-chain`',
   move_too_long: '受管控资产的跨链转账必须在 7 天内结束；请缩短 --within',
