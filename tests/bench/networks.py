@@ -4,6 +4,7 @@
 Everything that waits has a time limit; what goes wrong is a Failed with the
 reason, and a bench goes on with its next figure.
 """
+import ctypes
 import http.client
 import json
 import os
@@ -63,9 +64,10 @@ def stop_process(process, seconds=30):
 
 def cpu_seconds(pid: int) -> float:
     """The user and system time of all threads of a process."""
-    with open(f"/proc/{pid}/stat", encoding="ascii") as stat:
-        fields = stat.read().rsplit(")", 1)[1].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+    clock = ctypes.c_int()  # /proc has the same time, but in steps of 10 ms.
+    if error := ctypes.CDLL(None).clock_getcpuclockid(pid, ctypes.byref(clock)):
+        raise OSError(error, os.strerror(error))
+    return time.clock_gettime(clock.value)
 
 
 class Tool:

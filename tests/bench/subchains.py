@@ -42,19 +42,20 @@ THREADS_MAX = 16  # shared by all subchains
 class Nodes:
     """A development network whose nodes accept so many subchains."""
 
-    def __init__(self, tool: Tool, folder: str, args: argparse.Namespace) -> None:
+    def __init__(self, tool: Tool, folder: str, count: int, *options: str) -> None:
+        """The options are those of `vtchain dev`."""
         self.tool, self.folder = tool, folder
         self.nodes = tool("dev", "--no-web", "--keep", folder, "--for", "1ms",
-                          "--nodes", str(args.nodes), "--port", str(args.port))["nodes"]
+                          *options)["nodes"]
         self.api: str = self.nodes[0]["api"]
         self.processes: list[subprocess.Popen[bytes]] = []
         for node in self.nodes:
             path = f"{folder}/{node['name']}/node.ini"
             with open(path, "a", encoding="utf-8") as ini:
-                ini.write(f"[subchains]\nmax = {args.count}\n")
+                ini.write(f"[subchains]\nmax = {count}\n")
 
-    def start(self) -> None:
-        for node in self.nodes:
+    def start(self, which: slice = slice(None)) -> None:
+        for node in self.nodes[which]:
             home = f"{self.folder}/{node['name']}"
             with open(f"{home}/node.log", "a", encoding="utf-8") as log:
                 self.processes.append(subprocess.Popen(
@@ -160,7 +161,8 @@ def main() -> int:
     folder = tempfile.mkdtemp(prefix="vt-bench-")
     nodes = None
     try:
-        nodes = Nodes(tool, folder, args)
+        nodes = Nodes(tool, folder, args.count, "--nodes", str(args.nodes),
+                      "--port", str(args.port))
         result = measure(nodes, args)
     except Failed as why:
         say(f"bench-subchains: {why}")

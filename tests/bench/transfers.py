@@ -5,6 +5,7 @@ The BIP 340 signatures are valid, and cost a node as much as any. They cost
 almost nothing to make, because their nonces come from a pool. That reveals the
 keys, so use this only on a network that is thrown away.
 """
+import functools
 import hashlib
 import http.client
 import itertools
@@ -28,7 +29,8 @@ ATTEMPTS = 3
 SCHNORR = 1
 TRANSFER = 1
 # The layout is in core/wire/README.md. There is no fee, and no memo.
-UNSIGNED = struct.Struct("<H32sBI32sQ32xHI21s32xQ12x")
+ENVELOPE = struct.Struct("<H32sBI32sQ32xHI")
+UNSIGNED = struct.Struct(ENVELOPE.format + "21s32xQ12x")
 UNSIGNED_REQUEST = struct.Struct("<Hx32sBI32sB32sQ24xHI21s32xQ12x")
 NONCE, RANDOM_ID, REQUEST_KEY = range(3)
 REQUEST_EXPIRY_SECONDS = 20  # short, so that a run also pays for deleting ids
@@ -44,10 +46,15 @@ TX_TAG, ADDRESS_TAG = tag("VTC/tx/1"), tag("VTC/address/1")
 CHALLENGE_TAG = tag("BIP0340/challenge")
 
 
+@functools.cache
+def point_of(secret: int) -> ec.EllipticCurvePublicNumbers:
+    """It is slow, and every supply draws the same secrets."""
+    return ec.derive_private_key(secret, ec.SECP256K1()).public_key().public_numbers()
+
+
 class Key:
     def __init__(self, secret: int) -> None:
-        point = ec.derive_private_key(
-            secret, ec.SECP256K1()).public_key().public_numbers()
+        point = point_of(secret)
         self.secret = ORDER - secret if point.y % 2 else secret
         self.public = point.x.to_bytes(32, "big")
         self.address = bytes([SCHNORR]) + hashlib.sha256(
@@ -85,7 +92,15 @@ class Transfers:
                                      *payload)
 
     def sign(self, sender: Key, to: Key, amount: int) -> bytes:
-        body = self.encode(sender, to, amount)
+        return self.seal(sender, self.encode(sender, to, amount))
+
+    def sign_kind(self, sender: Key, kind: int, payload: bytes) -> bytes:
+        """Signs any other transaction, with a nonce."""
+        return self.seal(sender, ENVELOPE.pack(
+            1, self.chain_id, SCHNORR, 32, sender.public, sender.sent, kind,
+            len(payload)) + payload)
+
+    def seal(self, sender: Key, body: bytes) -> bytes:
         sender.sent += 1
         nonce = next(self.nonces)
         challenge = hashlib.sha256(
