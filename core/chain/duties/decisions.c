@@ -122,13 +122,19 @@ static void bring_down(struct vt_duties *duties)
         duties->relaying.wake_peers_ns = 0;
         return;
     }
+    vt_say_within(duties->intake, RETRY_NS);
+    /* Writing a vote reads up to 256 decisions, and this follows each block. */
+    if (duties->moves.has_caught_up &&
+        vt_say_is_pending(duties->intake, VT_TX_RELAY)) {
+        wake_peers(duties);
+        return;
+    }
     if (write_vote(duties, 0, &vote) && vote.failed == VT_OK &&
         duties->moves.has_caught_up) {
         wake_peers(duties);
         vt_decisions_vote(duties, vt_buf_view(&vote));
     }
     vt_buf_fini(&vote);
-    vt_say_within(duties->intake, RETRY_NS);
 }
 
 static void take_up(struct vt_duties *duties)

@@ -184,6 +184,8 @@ void vt_gossip_anew(struct vt_intake *in);
  * away the next one's waiver. */
 uint32_t vt_say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
                 uint64_t valid_until);
+/* Whether vt_say() would send nothing, because an earlier message waits. */
+bool vt_say_is_pending(struct vt_intake *in, uint16_t kind);
 /* With the minimum fee. */
 uint32_t vt_say_paid(struct vt_intake *in, uint16_t kind,
                      struct vt_view payload);

@@ -218,6 +218,22 @@ uint32_t vt_say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
     return say(in, tx, 1);
 }
 
+bool vt_say_is_pending(struct vt_intake *in, uint16_t kind)
+{
+    struct vt_tx tx = {.kind = kind};
+    struct vt_account account;
+
+    if (in->ctx->args.signer == NULL || in->own.is_submitting) {
+        return false;
+    }
+    tx.sender = vt_say_address(in);
+    if (vt_account_get(in->ctx->tip.state, &tx.sender, &account) != VT_OK) {
+        return false;
+    }
+    tx.nonce = account.nonce;
+    return !find_nonce(in, &tx, 1);
+}
+
 uint32_t vt_say_paid(struct vt_intake *in, uint16_t kind,
                      struct vt_view payload)
 {
