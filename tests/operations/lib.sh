@@ -127,6 +127,14 @@ chain_is()
     on_node "$1" chain status main --json | satisfies "$2" >/dev/null
 }
 
+# has_decisions N CHAIN: whether the subchain has all of its parent's decisions.
+# The query wakes it, but a call waits only five seconds for them.
+has_decisions()
+{
+    on_node "$1" account show "$bob" --chain "$2" >/dev/null &&
+        on_node "$1" chain status "$2" --json | satisfies '.awaits_decisions == false'
+}
+
 # pay_bob N AMOUNT [KEY [TIMEOUT]]: through node N, until it is final.
 pay_bob()
 {

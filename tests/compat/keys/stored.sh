@@ -43,6 +43,7 @@ rotate()
 passes()
 {
     account=$1 chain=$2
+    eventually 120 has_decisions 1 "$chain"
     same "$(outcome "$account" "$3" "$chain")" paid "$account with $3 on $chain"
     shift 3
     for key; do
@@ -51,6 +52,7 @@ passes()
 }
 
 open_fixture keys
+bob=$(address_of bob)
 dep=$(address_of alice)/DEP
 start_from "$current" 1
 for chain in $chains; do
@@ -101,9 +103,11 @@ passes split gold next-5 next-3 gold-2
 
 echo "== the next decision adds the issuing chain's freeze, and keeps that of the copy"
 transact alice asset freeze dave "$dep" --reason 'Case 3'
+eventually 120 has_decisions 1 gold
 same "$(outcome frozen-main frozen-main gold "$dep")" sender_frozen 'frozen-main on gold'
 same "$(outcome frozen-gold frozen-gold gold "$dep")" sender_frozen 'frozen-gold on gold'
 same "$(outcome frozen-gold frozen-gold main "$dep")" paid 'frozen-gold on main'
 transact alice asset unfreeze frozen-gold "$dep"
+eventually 120 has_decisions 1 gold
 same "$(outcome frozen-gold frozen-gold gold "$dep")" paid 'frozen-gold after the unfreeze'
 finish

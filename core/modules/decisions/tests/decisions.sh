@@ -102,6 +102,9 @@ same "$(on_node 1 chain status gold --json | jq .awaits_decisions)" true "the wa
 start_node 2
 start_node 3
 ready 2 3
+for number in 1 2 3; do
+    eventually 60 has_decisions "$number" gold
+done
 expect 0 on_node 1 tx send "$dave" 1 --chain gold --key spare --timeout 60s
 refused not_signer 2 tx send "$bob" 1 --chain gold --key carol
 refused not_signer 2 tx send "$dave" 1 --chain gold --key bob --account "$carol"
@@ -114,6 +117,7 @@ refused not_issuing_chain 2 asset unfreeze dave "$dep" --chain gold --key alice
 
 # A chain that is created and approved later knows both.
 subchain silver raft 4 node1 2
+eventually 60 has_decisions 2 silver
 refused not_signer 2 tx send "$bob" 1 --chain silver --key carol
 expect 0 on_node 2 tx send "$alice" 1 --chain silver --key spare
 require on_node 1 asset approve-chain silver "$dep" --key alice
