@@ -187,7 +187,7 @@ static bool can_vote(const struct vt_sync *sync,
     return peer->up && is_other_validator(sync, peer->id) && !peer->is_paused;
 }
 
-static bool reaches_quorum(const struct vt_sync *sync)
+static bool reaches_quorum(const struct vt_sync *sync, bool counts_relays)
 {
     struct vt_voting_power reached = own_power(sync);
     bool has_peer = false;
@@ -199,16 +199,18 @@ static bool reaches_quorum(const struct vt_sync *sync)
         }
     }
     /* Peers relay blocks and transactions, but not votes. */
-    if (sync->epochs->current->self == VT_PEER_NONE && has_peer) {
+    if (sync->epochs->current->self == VT_PEER_NONE && has_peer &&
+        counts_relays) {
         reached = sum(reached, sync->quorum.indirect);
     }
     return vt_power_is_quorum(&reached, sync->epochs->current);
 }
 
+/* Peers that are cut off together would take each other for relays. */
 bool vt_quorum_is_in_touch(const struct vt_sync *sync)
 {
     return vt_ctx_is_open(sync->ctx) && is_up_to_date(sync) &&
-           reaches_quorum(sync);
+           reaches_quorum(sync, false);
 }
 
 void vt_quorum_status(const struct vt_sync *sync, struct vt_chain_status *out)
@@ -229,7 +231,7 @@ void vt_quorum_status(const struct vt_sync *sync, struct vt_chain_status *out)
             is_up[peer->id] = 1;
         }
     }
-    out->lacks_quorum = !reaches_quorum(sync);
+    out->lacks_quorum = !reaches_quorum(sync, true);
     out->may_be_behind = !is_up_to_date(sync);
     name_unreachable(sync->epochs->current, is_up, out);
 }

@@ -197,7 +197,7 @@ void vt_quorum_recount(struct vt_sync *sync);
 void vt_quorum_await(struct vt_sync *sync, struct vt_catch_up_waiter *waiter);
 uint64_t vt_quorum_deadline(const struct vt_sync *sync);
 void vt_quorum_release_waiters(struct vt_sync *sync);
-/* Whether the chain runs, is up to date and has a quorum in reach. */
+/* Whether the chain runs, is up to date and is connected to a quorum. */
 bool vt_quorum_is_in_touch(const struct vt_sync *sync);
 /* Fills the fields of the status that are about peers. */
 void vt_quorum_status(const struct vt_sync *sync, struct vt_chain_status *out);
