@@ -479,6 +479,22 @@ static vt_status check_framing(const struct reading *r)
     return VT_OK;
 }
 
+/* A page cannot choose its Origin, so no site can pass for an extension. */
+static bool is_extension(struct vt_view origin)
+{
+    static const char *const schemes[] = {
+        "chrome-extension://", "moz-extension://", "safari-web-extension://"};
+
+    for (size_t i = 0; i < sizeof schemes / sizeof schemes[0]; i++) {
+        const size_t len = strlen(schemes[i]);
+
+        if (origin.len > len && memcmp(origin.ptr, schemes[i], len) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static vt_status check_site(const struct reading *r)
 {
     const struct vt_view origin = r->out->origin;
@@ -487,7 +503,8 @@ static vt_status check_site(const struct reading *r)
         return VT_E_INVALID;
     }
     if (origin.len > 0 && origin.len <= VT_ORIGIN_MAX &&
-        vt_allowlist_has(r->rules->origins, origin)) {
+        (vt_allowlist_has(r->rules->origins, origin) ||
+         (r->rules->admits_extensions && is_extension(origin)))) {
         r->out->cors_origin = origin;
         return VT_OK;
     }

@@ -58,6 +58,7 @@ struct vt_head_rules {
     uint64_t body_max_bytes;
     const char *hosts, *origins; /* see vt_allowlist_has */
     int is_tls;
+    int admits_extensions; /* of browsers, as if `origins` listed them */
     /* The server shows pages to a browser. It also takes PUT, DELETE, a POST
      * without a length and the characters that browsers leave unencoded in a
      * target, and it streams to HTTP/1.0 clients. Its handler must check Host

@@ -250,6 +250,7 @@ void vt_http_add_field(struct vt_http_call *call, const char *name,
 static void add_cors_fields(struct vt_http_call *call)
 {
     const char *origin = vt_http_client(call)->cors_origin;
+    const char *listed = call->conn->http->args.rules.origins;
 
     if (origin[0] == '\0') {
         return;
@@ -259,7 +260,8 @@ static void add_cors_fields(struct vt_http_call *call)
                       "Retry-After, Date");
     vt_http_add_field(call, "Vary", "Origin");
     /* Only sites listed by name may use what a browser sends by itself. */
-    if (strchr(call->conn->http->args.rules.origins, '*') == NULL) {
+    if (vt_allowlist_has(listed, vt_view_str(origin)) &&
+        strchr(listed, '*') == NULL) {
         vt_http_add_field(call, "Access-Control-Allow-Credentials", "true");
     }
     if (vt_http_method(call) == VT_HTTP_OPTIONS) {

@@ -279,6 +279,7 @@ static vt_status configure(const struct vt_cfg *cfg, struct eth_listener **out,
                   .hosts = l->hosts,
                   .origins = l->origins,
                   .is_tls = l->certificate != NULL,
+                  .admits_extensions = 1, /* wallets */
                   .site_refusal = "this port does not serve that Host or "
                                   "Origin; see the service's options hosts "
                                   "and origins"},

@@ -56,6 +56,17 @@ run curl -si -X OPTIONS --cacert port.crt -H 'Origin: https://shop.example' "htt
 has "$out" " 204 " "Access-Control-Allow-Origin: https://shop.example" Authorization
 run curl -si -d '{}' --cacert port.crt -H 'Origin: https://other.example' "https://$secure"
 has "$out" " 403 " "options hosts and origins"
+for origin in chrome-extension://nkbihfbeogaeaoehlefnkodbefgpgknn moz-extension://3f0c7a52; do
+    run curl -si -X OPTIONS --cacert port.crt -H "Origin: $origin" "https://$secure"
+    has "$out" " 204 " "Access-Control-Allow-Origin: $origin"
+    same "$(echo "$out" | grep -c Allow-Credentials)" 0 "credentials for $origin"
+    run curl -si -d '{}' -H "Origin: $origin" "http://$(jq -r '.nodes[0].api' dev.json)/rpc"
+    has "$out" " 403 "
+done
+for origin in null https://chrome-extension.example; do
+    run curl -si -d '{}' --cacert port.crt -H "Origin: $origin" "https://$secure"
+    has "$out" " 403 "
+done
 run curl -si -d '{}' -H 'Host: rebound.example' "$rpc"
 has "$out" " 403 "
 expect 0 env NODE_EXTRA_CA_CERTS=port.crt node port.js "$plain" "$secure" "$(cat shop.token)"
