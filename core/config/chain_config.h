@@ -107,6 +107,7 @@ struct vt_chain_config {
     uint64_t request_memory_ns;
     uint32_t forgets_request_keys;
     uint64_t parent_age_max_ns; /* 0 = no limit */
+    uint64_t empty_block_interval_ns;
     /* [economy] */
     char *token_name;        /* "BVC" */
     uint32_t token_decimals; /* 8 */

@@ -84,6 +84,11 @@ static const struct vt_setting chain_keys[] = {
         "How long a subchain's nodes accept users' transactions while its "
         "parent is away, from rule version 4. 0s is no limit.",
         "0.4"),
+    KEY(empty_block_interval_ns, "empty_block_interval", VT_T_DURATION_NS, SAME,
+        "2s", "0s..1h",
+        "Time between the blocks of an idle chain that has the EVM, from rule "
+        "version 4; 0s for none.",
+        "0.4"),
     KEY(log_check_bytes, "log_check", VT_T_BYTES, 0, "256MiB", NULL,
         "How much of the log's newest part is read and checked at start; 0 is "
         "all of it.",

@@ -61,7 +61,8 @@ static int matches(const char *pattern, const char *section, const char *key)
 static bool is_governed_from_4(const char *section, const char *key)
 {
     return matches("chain.forget_request_keys", section, key) ||
-           matches("chain.parent_age_max", section, key);
+           matches("chain.parent_age_max", section, key) ||
+           matches("chain.empty_block_interval", section, key);
 }
 
 /* Names of governors differ by letter case, so this compares `name`. */

@@ -19,6 +19,9 @@
 /* From this rule version on, the ledger remembers request keys for good unless
  * the governors set chain.forget_request_keys. */
 #define VT_RULES_LASTING_KEYS 4u
+/* From this rule version on, a chain with the EVM makes a block after each
+ * chain.empty_block_interval. */
+#define VT_RULES_EMPTY_BLOCKS 4u
 
 /* Whether the governors of a chain with that rule version can change it. */
 int vt_is_governed(uint32_t version, const char *section, const char *key);

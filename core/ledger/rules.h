@@ -29,6 +29,7 @@ struct vt_rules {
     uint64_t tx_max; /* bytes; the mempool enforces it */
     uint64_t request_memory_ms;
     int forgets_request_keys;
+    int64_t empty_block_ms;       /* 0: an idle chain makes no blocks */
     uint64_t gas_price;           /* smallest units of the gas asset */
     uint64_t block_gas;           /* all calls of a block together */
     struct vt_machines *machines; /* borrowed; NULL: no contracts */

@@ -97,10 +97,52 @@ static void on_written(struct vt_chain *chain)
     vt_ctx_leave(&chain->ctx);
 }
 
+/* Returns when the chain next needs a block without transactions, or 0. Regular
+ * empty blocks are no timers of the ledger, so a subchain does not attest them.
+ *
+ * ethers polls every four seconds, and reports a log again for each later block
+ * that the same poll finds. A block with work is therefore followed by a pause.
+ */
+static int64_t next_block_ms(const struct vt_chain *chain)
+{
+    const int64_t pause_intervals = 3;
+    const struct vt_tip *tip = &chain->ctx.tip;
+    const int64_t interval_ms = vt_epochs_rules(&chain->epochs)->empty_block_ms;
+    const bool had_work =
+        chain->duties.checkpoints.changed_height == tip->height;
+    int64_t due_ms =
+        tip->time_ms + interval_ms * (had_work ? pause_intervals : 1);
+
+    if (due_ms < chain->proposed_ms + interval_ms) {
+        due_ms = chain->proposed_ms + interval_ms;
+    }
+    return interval_ms == 0 || (chain->work_ms != 0 && chain->work_ms < due_ms)
+               ? chain->work_ms
+               : due_ms;
+}
+
+/* An engine that heard of the need until the block is final and executed would
+ * propose several. If this one is lost, the need returns after an interval. */
+static void postpone_empty_block(struct vt_chain *chain)
+{
+    struct vt_ctx *ctx = &chain->ctx;
+
+    chain->proposed_ms = ctx->args.world->ops->wall_ms(ctx->args.world);
+    ctx->timer_ms = next_block_ms(chain);
+    if (ctx->is_timer_due && ctx->timer_ms > chain->proposed_ms) {
+        ctx->is_timer_due = 0;
+        vt_ctx_dirty(ctx);
+    }
+}
+
 static void on_arrived(struct vt_chain *chain, const struct vt_candidate *c)
 {
     vt_compact_arrived(&chain->sync, &c->block->id);
     vt_fetch_arrived(&chain->sync, c);
+    if (vt_epochs_rules(&chain->epochs)->empty_block_ms != 0 &&
+        !vt_header_is_batch(&c->block->header)) {
+        postpone_empty_block(chain);
+    }
 }
 
 static void on_final(struct vt_chain *chain, struct vt_block *block)
@@ -115,8 +157,9 @@ static void on_final(struct vt_chain *chain, struct vt_block *block)
 
 static void find_timer(struct vt_chain *chain)
 {
-    chain->ctx.timer_ms = vt_checkpoints_plan(
-        &chain->duties, vt_timers_next(chain->ctx.tip.state));
+    chain->work_ms = vt_checkpoints_plan(&chain->duties,
+                                         vt_timers_next(chain->ctx.tip.state));
+    chain->ctx.timer_ms = next_block_ms(chain);
     chain->ctx.is_timer_due = 0;
 }
 
@@ -371,6 +414,7 @@ static void leave(struct vt_chain *chain)
         if (chain->ctx.is_suspended) {
             return; /* something will come back */
         }
+        find_timer(chain); /* The new epoch may have another interval. */
         vt_engine_pump(&chain->engine);
     }
     at = next_wake(chain);

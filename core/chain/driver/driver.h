@@ -66,6 +66,8 @@ struct vt_chain {
     struct vt_list questions; /* to contracts: contracts.c */
     size_t question_count;
     int is_tracing;
+    int64_t work_ms;     /* when a timer or a checkpoint is due; 0: none is */
+    int64_t proposed_ms; /* when the newest block arrived, final or not */
     void (*on_stopped)(void *ctx);
     void *on_stopped_ctx;
     struct vt_log_check log_check;

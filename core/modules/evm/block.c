@@ -1,9 +1,27 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * block.c - the module's work at the end of each block.
+ * block.c - the pace of blocks, and the module's work at the end of each.
  */
+#include "config/governed.h"
 #include "ledger/timer.h"
 #include "modules/evm/private.h"
+
+#define NS_PER_MS 1000000u
+
+/* Ethereum's contracts and tools measure time in blocks. */
+vt_status vt_evm_configure(const struct vt_chain_config *config,
+                           struct vt_rules *rules, struct vt_err *err)
+{
+    (void)err;
+    for (size_t i = 0; i < config->engine_count; i++) {
+        if (rules->version >= VT_RULES_EMPTY_BLOCKS &&
+            strcmp(config->engines[i], "evm") == 0) {
+            rules->empty_block_ms =
+                (int64_t)(config->empty_block_interval_ns / NS_PER_MS);
+        }
+    }
+    return VT_OK;
+}
 
 /* The parent's id enters the ring only at the end of the block. */
 void vt_evm_ring_get(struct vt_exec *x, uint32_t place, uint8_t out[32])
@@ -59,8 +77,10 @@ void vt_evm_end_block(struct vt_exec *x)
     vt_evm_add_token(x, &vt_asset_token);
     vt_evm_add_token(x, &vt_asset_gas);
     follow_postings(x);
-    /* Tools wait for confirmations, which an idle chain would never give. */
-    vt_timers_request_blocks(x, vt_evm_activity_load(x->store, &last) &&
-                                    x->block.height <
-                                        last + VT_EVM_TRAILING_BLOCKS);
+    /* Tools wait for confirmations. Later rules have regular empty blocks. */
+    if (x->rules->version < VT_RULES_EMPTY_BLOCKS) {
+        vt_timers_request_blocks(x, vt_evm_activity_load(x->store, &last) &&
+                                        x->block.height <
+                                            last + VT_EVM_TRAILING_BLOCKS);
+    }
 }

@@ -5,6 +5,7 @@
  * The kernel takes the whole units of the price of all gas. Afterwards the
  * sender has paid exactly the price of the gas that it used.
  */
+#include "config/governed.h"
 #include "modules/evm/private.h"
 
 #define TRANSFER_GAS 21000u /* No transaction uses less. */
@@ -83,6 +84,8 @@ uint32_t vt_ethereum_settle(struct vt_exec *x, const struct vt_tx *tx,
                          vt_evm_shown(&vt_address_black_hole),
                          (struct vt_wei){.rest = cost.rest}, VT_CAUSE(FEE));
     }
-    vt_evm_activity_save(x->store, x->block.height);
+    if (x->rules->version < VT_RULES_EMPTY_BLOCKS) {
+        vt_evm_activity_save(x->store, x->block.height);
+    }
     return VT_TX_DONE;
 }

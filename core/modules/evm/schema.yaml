@@ -5,7 +5,7 @@ help: >-
 since: 3
 ledger: contract
 uses: [bank, compound, contracts, governance, moves, permissions]
-hooks: [screen, on_signed, run_code, standing, end_grants, identify, declines, end_block, release, merge, invariants]
+hooks: [configure, screen, on_signed, run_code, standing, end_grants, identify, declines, end_block, release, merge, invariants]
 node: [follower]
 limits:
   VT_EVM_CODE_MAX: 24576
@@ -96,7 +96,7 @@ state:
     fields:
       id: {type: hash, help: The id of the block.}
   evm_activity:
-    help: When the last Ethereum transaction ran.
+    help: When the last Ethereum transaction ran under rule version 3.
     ledger: contract
     tag: 225
     domain: VTC/evmactivity/1

@@ -37,15 +37,11 @@ async function withEthers(provider, n) {
   const seen = [];
   await token.on(token.filters.Transfer(wallet), (event) => seen.push(event.args[2]));
   await provider.send('eth_chainId', []); // Its subscription or filter comes first.
-  const pay = async () => (await wallet.sendTransaction({ to: stranger(n), value: 1n })).wait();
-  await pay();
+  await (await wallet.sendTransaction({ to: stranger(n), value: 1n })).wait();
   await (await token.transfer(stranger(n), 5n)).wait();
   assert.equal(await token.balanceOf(stranger(n)), 5n);
-  await until(async () => {
-    // Over HTTP, ethers polls its filter after a new block, and overlooks one that comes during a poll.
-    if (provider instanceof ethers.JsonRpcProvider) await pay();
-    return seen.includes(5n);
-  });
+  // Over HTTP, ethers polls its filter only after a new block.
+  await until(() => seen.includes(5n));
 }
 
 async function withSubscriptions() {

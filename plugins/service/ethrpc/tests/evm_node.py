@@ -77,6 +77,10 @@ def word(value: int | str) -> str:
     return f"{int(value, 16) if isinstance(value, str) else value:064x}"
 
 
+def height_of(receipt: Any) -> int:
+    return int(receipt["blockNumber"], 16)
+
+
 def alias_of(address: str) -> str:
     """Returns the Bech32m address of an Ethereum address."""
     number = int("08" + address[2:], 16) << 2
@@ -138,7 +142,7 @@ class Published:
 
 
 class EvmNode(Chain):
-    """It compares every result with the published schemas."""
+    """It makes no empty blocks, and compares results with the published schemas."""
 
     def __init__(self) -> None:
         need("cast")
@@ -163,7 +167,8 @@ class EvmNode(Chain):
         if not self.is_configured:
             genesis = Path("net/chains/main.ini")
             self.edit(genesis, "chain", engines="wasm, evm", fee_min=1000,
-                      signatures="schnorr, secp256k1")
+                      signatures="schnorr, secp256k1", empty_block_interval="0s")
+            self.edit(genesis, "consensus.universal", settle="0ms")
             self.edit(genesis, "contracts", block_gas=10**9)
             genesis.write_text(re.sub(r"(?m)^(vt1\w+).*", r"\g<0>\n\1 = 100 BVG",
                                       genesis.read_text()))
@@ -231,10 +236,3 @@ class EvmNode(Chain):
         receipt = self.send("--create", creation(assemble(PROBE)), gas_limit=500000)
         assert receipt["status"] == "0x1" and receipt["to"] is None, receipt
         return str(receipt["contractAddress"])
-
-    def settle(self, receipt: Any) -> int:
-        """Waits for the fifth block after a transaction. Only one more may follow."""
-        last = int(receipt["blockNumber"], 16) + 5
-        wait_until("the trailing blocks",
-                   lambda: self.number("eth_blockNumber") >= last, pause=0.02)
-        return last

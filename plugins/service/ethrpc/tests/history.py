@@ -3,6 +3,7 @@
 
 import contextlib
 import http.client
+import itertools
 import json
 import re
 import sqlite3
@@ -10,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import evm_node as probe
-from evm_node import PAYEE, SENDER, EvmNode, word
+from evm_node import PAYEE, SENDER, EvmNode, height_of, word
 from harness import wait_until
 
 TOO_OLD = "historical state is not available"
@@ -50,7 +51,7 @@ def check_too_many_logs(node: EvmNode, contract: str, first: Any) -> None:
     """The error names a range that fits, and a filter delivers all in parts."""
     watcher = node.eth("eth_newFilter", {"address": contract})
     for _ in range(3):
-        node.settle(node.send(contract, probe.FLOOD, gas_limit=8 * 10**6))
+        node.send(contract, probe.FLOOD, gas_limit=8 * 10**6)
     error = node.fails(-32005, "query returned more than", "eth_getLogs",
                        {"fromBlock": first["blockNumber"]})
     start, end = re.findall("0x[0-9a-f]+", error["message"])
@@ -69,8 +70,8 @@ def check_old_state(node: EvmNode, contract: str, stored: Any) -> None:
                     TRACER)["gasUsed"] == stored["gasUsed"]
 
 
-def check_new_price(node: EvmNode, old: Any) -> int:
-    """Old blocks keep the base fee of their epoch. Returns the height."""
+def check_new_price(node: EvmNode, old: Any) -> None:
+    """Old blocks keep the base fee of their epoch."""
     before = node.eth("eth_gasPrice")
     node.run("chain", "set", "main", "contracts.gas_price=7", key="alice")
     wait_until("the new price", lambda: node.eth("eth_gasPrice") != before)
@@ -79,7 +80,54 @@ def check_new_price(node: EvmNode, old: Any) -> int:
     assert node.receipt(old["transactionHash"]) == old
     fees = node.eth("eth_feeHistory", "0x400", "latest", [])["baseFeePerGas"]
     assert (fees[0], fees[-1]) == (before, new["effectiveGasPrice"])
-    return node.settle(new)
+
+
+def check_empty_blocks(node: EvmNode) -> int:
+    """The governors start and stop them. Returns the last height, beyond 140."""
+    def wait_for(height: int) -> None:
+        wait_until(f"block {height}", lambda: node.number("eth_blockNumber") >= height)
+
+    def set_interval(interval: str) -> None:
+        epoch = node.call("chain.status")["epoch"]
+        node.run("chain", "set", "main", f"chain.empty_block_interval={interval}",
+                 key="alice")
+        wait_until("a new epoch", lambda: node.call("chain.status")["epoch"] != epoch)
+
+    def keeps_pace() -> bool:
+        """A node that stalls for an interval may miss it, so this is repeated."""
+        first = height_of(node.send(PAYEE))
+        wait_for(first + 10)
+        times = [node.call("block.get", height=first + i)["time_ms"] for i in range(11)]
+        gaps = [later - earlier for earlier, later in itertools.pairwise(times)]
+        return bool(gaps[0] >= 3 * 50 and min(gaps) >= 50)
+
+    set_interval("50ms")
+    wait_for(max(node.number("eth_blockNumber") + 10, 140))
+    wait_until("a pause follows a transaction, and no burst", keeps_pace)
+    set_interval("0s")
+    return height_of(node.send(PAYEE))
+
+
+def check_filters_survive(node: EvmNode, contract: str) -> None:
+    """After a crash, a filter reports what it had not, and nothing twice."""
+    logs = node.eth("eth_newFilter", {"address": contract})
+    blocks, ended = node.eth("eth_newBlockFilter"), node.eth("eth_newBlockFilter")
+    assert node.eth("eth_uninstallFilter", ended)
+    reported = node.send(contract, probe.STORE + word(1))
+    assert node.eth("eth_getFilterChanges", logs) == reported["logs"]
+    unreported = node.send(contract, probe.STORE + word(2))
+    damaged = Path("net/node1/data/eth.filters", "0x" + "f" * 32)
+    damaged.write_bytes(damaged.with_name(logs).read_bytes()[:-1])
+    node.running[0].kill()
+    node.stop()
+    node.start()
+    later = node.send(contract, probe.STORE + word(3))
+    assert node.eth("eth_getFilterChanges", logs) == unreported["logs"] + later["logs"]
+    assert {receipt["blockHash"] for receipt in (reported, unreported, later)} <= set(
+        node.eth("eth_getFilterChanges", blocks))
+    for lost in (ended, damaged.name):
+        node.fails(-32000, "filter not found", "eth_getFilterChanges", lost)
+    assert not damaged.exists()
 
 
 def check_without_postings(node: EvmNode) -> None:
@@ -115,9 +163,8 @@ def main() -> None:
         check_flood(node, flood)
         check_too_many_logs(node, contract, flood)
         check_old_state(node, contract, stored)
-        height = check_new_price(node, stored)
-        while height < 140:
-            height = node.settle(node.send(PAYEE))
+        check_new_price(node, stored)
+        height = check_empty_blocks(node)
         assert node.number("eth_getBalance", SENDER, hex(height - 127)) > 0
         node.fails(-32000, TOO_OLD, "eth_getBalance", SENDER, hex(height - 129))
 

@@ -135,7 +135,7 @@ def check_burst(node: EvmNode, contract: str) -> None:
     hashes.insert(0, node.eth("eth_sendRawTransaction", raws[0]))
     assert node.number("eth_getTransactionCount", SENDER, "pending") == first + 8
     receipts = [node.receipt(tx) for tx in hashes]
-    last = node.settle(receipts[-1])
+    last = probe.height_of(receipts[-1])
     pending, blocks, logs = (node.eth("eth_getFilterChanges", w) for w in watchers)
     assert pending == hashes[:1] and logs == [r["logs"][0] for r in receipts]
     heights = [int(node.eth("eth_getBlockByHash", block, False)["number"], 16)
@@ -184,7 +184,7 @@ def check_calls(node: EvmNode, contract: str) -> None:
         return {"from": SENDER, "to": contract, "data": data, **more}
 
     old = node.send(contract, probe.STORE + word(7))["blockNumber"]
-    last = node.settle(node.send(contract, probe.STORE + word(8)))
+    last = probe.height_of(node.send(contract, probe.STORE + word(8)))
     assert int(node.cast("call", contract, "--data", probe.LOAD), 16) == 8
     assert node.number("eth_call", call(probe.LOAD), old) == 7
     assert node.eth("eth_getStorageAt", contract, "0x0", old) == "0x" + word(7)
@@ -263,7 +263,6 @@ def check_native_payments(node: EvmNode) -> None:
     for token in (TOKEN, asset):
         receipt = node.send(token, "transfer(address,uint256)", shown(bob), 10**8)
         assert len(receipt["logs"]) == (2 if token == TOKEN else 1), receipt
-    node.settle(receipt)
     topic = node.cast("keccak", "Transfer(address,address,uint256)")
     logs = node.eth("eth_getLogs", {"fromBlock": "earliest", "topics": [topic]})
     sums: Any = collections.defaultdict(collections.Counter)
