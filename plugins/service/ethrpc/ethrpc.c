@@ -54,8 +54,13 @@ static vt_status ethrpc_create(const struct vt_host *host,
     if (sv == NULL) {
         return sv_error(err, VT_E_NOMEM, "out of memory");
     }
-    status = eth_listener_new(host, cfg, feed, &sv->listener, err);
+    status = ethrpc_filters_load(
+        sv, VT_HAS(struct vt_sv_feed, feed, path) ? feed->path : "", err);
+    if (status == VT_OK) {
+        status = eth_listener_new(host, cfg, feed, &sv->listener, err);
+    }
     if (status != VT_OK) {
+        ethrpc_filters_free(sv);
         free(sv);
         return status;
     }

@@ -3,7 +3,7 @@
  * filters.c - a filter is a position in the chain. It collects nothing: each
  * poll asks the node what has happened since, under the client's rights.
  */
-#include "service.h"
+#include "filters.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -11,29 +11,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#define FILTERS_MAX 4096u     /* of all clients together */
-#define CRITERIA_MAX 16384u   /* bytes of a log filter's JSON */
-#define ID_LEN 16u            /* random bytes */
 #define PREFIX_SIZE (2u + 17) /* a hash's first 64 bits as text */
+/* Searching blocks again that had nothing for a filter only costs time. */
+#define UNSAVED_BLOCKS_MAX 64u
 
 static const char blocks[] = "\"blocks\"";
 static const char transactions[] = "\"transactions\"";
 
-struct ethrpc_filter {
-    struct ethrpc_filter *next;
-    char id[2 * ID_LEN + 3];
-    uint64_t polled_ms;
-    uint64_t next_block; /* 0 until the node has accepted the filter */
-    uint64_t next_log;   /* in that block */
-    /* The sorted prefixes of the transactions that were in the mempool at the
-     * last poll. They were reported then, and will be in a block later. */
-    uint64_t *reported;
-    size_t reported_count;
-    const char *principal; /* behind `criteria` */
-    char criteria[];       /* the parameter `filter` of evm.changes */
-};
-
-static void remove_at(struct ethrpc_filter **place)
+static void free_at(struct ethrpc_filter **place)
 {
     struct ethrpc_filter *filter = *place;
 
@@ -42,10 +27,19 @@ static void remove_at(struct ethrpc_filter **place)
     free(filter);
 }
 
+static void remove_at(const struct vt_sv *sv, struct ethrpc_filter **place)
+{
+    ethrpc_filter_delete_file(sv, (*place)->id);
+    free_at(place);
+}
+
 void ethrpc_filters_free(struct vt_sv *sv)
 {
     while (sv->filters != NULL) {
-        remove_at(&sv->filters);
+        free_at(&sv->filters);
+    }
+    if (sv->filter_folder >= 0) {
+        (void)close(sv->filter_folder);
     }
 }
 
@@ -55,7 +49,7 @@ static void expire(struct vt_sv *sv)
 
     for (struct ethrpc_filter **at = &sv->filters; *at != NULL;) {
         if (now_ms - (*at)->polled_ms > sv->filter_timeout_ms) {
-            remove_at(at);
+            remove_at(sv, at);
         } else {
             at = &(*at)->next;
         }
@@ -171,6 +165,10 @@ static void on_changes(struct vt_sv *sv, const struct ethrpc_call *call,
             VT_OK &&
         filter != NULL && changes != NULL) {
         advance(filter, changes);
+        if (json_array_size(json_object_get(changes, "items")) > 0 ||
+            filter->next_block - filter->saved_block > UNSAVED_BLOCKS_MAX) {
+            ethrpc_filter_save_position(sv, filter);
+        }
     }
     json_decref(news);
 }
@@ -186,6 +184,7 @@ static void on_accepted(struct vt_sv *sv, const struct ethrpc_call *call,
         return;
     }
     advance(filter, changes);
+    ethrpc_filter_create_file(sv, filter);
     (void)snprintf(quoted, sizeof quoted, "\"%s\"", filter->id);
     (void)ethrpc_respond_text(sv, call->request, quoted);
 }
@@ -195,7 +194,7 @@ void ethrpc_filter_refused(struct vt_sv *sv, const struct ethrpc_call *call)
     struct ethrpc_filter **place = place_of(sv, call->filter);
 
     if (*place != NULL && (*place)->next_block == 0) {
-        remove_at(place);
+        remove_at(sv, place);
     }
 }
 
@@ -211,30 +210,38 @@ static int has_room(struct vt_sv *sv, const char *principal)
         all++;
         own += strcmp(f->principal, principal) == 0;
     }
-    return all < FILTERS_MAX && own < sv->filters_max;
+    return all < ETHRPC_FILTERS_MAX && own < sv->filters_max;
 }
 
-/* Anonymous clients share a principal, so the id must not be guessable. */
-static struct ethrpc_filter *filter_new(const char *criteria,
+struct ethrpc_filter *ethrpc_filter_new(const char *criteria,
                                         const char *principal)
 {
     const size_t criteria_size = strlen(criteria) + 1;
     const size_t principal_size = strlen(principal) + 1;
     struct ethrpc_filter *filter =
         calloc(1, sizeof *filter + criteria_size + principal_size);
-    uint8_t id[ID_LEN];
 
-    if (filter == NULL || getentropy(id, sizeof id) != 0) {
-        free(filter);
+    if (filter == NULL) {
         return NULL;
     }
-    id[0] |= 0x80; /* It is a quantity, which has no leading zero. */
-    ethrpc_hex(id, sizeof id, filter->id);
     filter->polled_ms = sv_now_ms();
     memcpy(filter->criteria, criteria, criteria_size);
     memcpy(filter->criteria + criteria_size, principal, principal_size);
     filter->principal = filter->criteria + criteria_size;
     return filter;
+}
+
+/* Anonymous clients share a principal, so the id must not be guessable. */
+static bool draw_id(struct ethrpc_filter *filter)
+{
+    uint8_t id[ETHRPC_ID_LEN];
+
+    if (getentropy(id, sizeof id) != 0) {
+        return false;
+    }
+    id[0] |= 0x80; /* It is a quantity, which has no leading zero. */
+    ethrpc_hex(id, sizeof id, filter->id);
+    return true;
 }
 
 static vt_status install(struct vt_sv *sv, const struct vt_sv_request *request,
@@ -249,8 +256,9 @@ static vt_status install(struct vt_sv *sv, const struct vt_sv_request *request,
                            "too many filters; uninstall some, or raise "
                            "filters_max in the service's section");
     }
-    filter = filter_new(criteria, request->principal);
-    if (filter == NULL) {
+    filter = ethrpc_filter_new(criteria, request->principal);
+    if (filter == NULL || !draw_id(filter)) {
+        free(filter);
         return VT_E_NOMEM;
     }
     memcpy(call.filter, filter->id, sizeof call.filter);
@@ -271,7 +279,7 @@ vt_status ethrpc_new_log_filter(struct vt_sv *sv,
     json_t *param = ethrpc_first_param(request);
     char *text = json_is_object(param) ? json_dumps(param, JSON_COMPACT) : NULL;
     const vt_status status =
-        text != NULL && strlen(text) <= CRITERIA_MAX
+        text != NULL && strlen(text) <= ETHRPC_CRITERIA_MAX
             ? install(sv, request, text)
             : ethrpc_fail(sv, request->id, ETHRPC_PARAMS,
                           "invalid argument 0: give a filter object of at most "
@@ -307,7 +315,7 @@ vt_status ethrpc_filter_changes(struct vt_sv *sv,
 {
     const struct ethrpc_filter *filter = find(sv, request);
     struct ethrpc_call call = {.request = request->id, .finish = on_changes};
-    char params[CRITERIA_MAX + 64];
+    char params[ETHRPC_CRITERIA_MAX + 64];
 
     (void)method;
     if (filter == NULL) {
@@ -343,7 +351,7 @@ vt_status ethrpc_uninstall_filter(struct vt_sv *sv,
 
     (void)method;
     if (filter != NULL) {
-        remove_at(place_of(sv, filter->id));
+        remove_at(sv, place_of(sv, filter->id));
     }
     return ethrpc_respond_text(sv, request->id, result);
 }

@@ -26,6 +26,7 @@ struct vt_sv {
     const struct vt_sv_api *api;
     struct eth_listener *listener; /* NULL without a port of its own */
     struct ethrpc_filter *filters; /* a list */
+    int filter_folder;             /* a descriptor; -1 without a data folder */
     uint64_t filters_max, filter_timeout_ms;
 };
 
@@ -77,13 +78,17 @@ void ethrpc_hex(const uint8_t *bytes, size_t len, char *out);
 extern const struct vt_sv_endpoint ethrpc_endpoints[ETHRPC_METHOD_COUNT];
 vt_status ethrpc_serve(struct vt_sv *sv, const struct vt_sv_request *request);
 
-/* ---- filters.c ----------------------------------------------------------- */
+/* ---- filters.c and filter_file.c ----------------------------------------- */
 
 ethrpc_handler ethrpc_new_log_filter, ethrpc_new_block_filter,
     ethrpc_new_pending_filter, ethrpc_filter_changes, ethrpc_filter_logs,
     ethrpc_uninstall_filter;
 /* Removes the filter that a failed call was to make, if there is one. */
 void ethrpc_filter_refused(struct vt_sv *sv, const struct ethrpc_call *call);
+/* Reads the filters of the last run from the folder STEM.filters. Call the next
+ * function even after an error. Thread: init. */
+vt_status ethrpc_filters_load(struct vt_sv *sv, const char *stem,
+                              struct vt_err *err);
 void ethrpc_filters_free(struct vt_sv *sv);
 
 #endif

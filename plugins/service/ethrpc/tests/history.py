@@ -184,6 +184,7 @@ def main() -> None:
         wait_until("the archive rebuilds the state", lambda: "result" in node.ask(
             "eth_getCode", contract, stored["blockNumber"]))
         check_old_state(node, contract, stored)
+        check_filters_survive(node, contract)
         check_without_postings(node)
 
 
