@@ -158,8 +158,8 @@ uint32_t vt_evm_pay(struct vt_exec *x, const uint8_t from[20],
     if (!vt_wei_take(x->rules, &balance, amount)) {
         return VT_TX_NO_FUNDS;
     }
-    /* The CREATE2 factory passes what it gets on to the new contract. */
-    code = vt_evm_predeployed(to).len > 0 && !vt_evm_is_history(to)
+    /* The CREATE2 factory and Multicall3 pass on what they get. */
+    code = vt_evm_predeployed(x->rules, to).len > 0 && !vt_evm_is_history(to)
                ? VT_TX_DONE
                : check_payee(x, &payer.owner, &payee.owner, cause.reason);
     if (code != VT_TX_DONE || vt_address_eq(&payer.alias, &payee.alias)) {

@@ -92,7 +92,7 @@ struct vt_evm_query {
     struct vt_eth_tx tx; /* Its nonce is the account's, whatever this says. */
     uint8_t sender[VT_ETH_ADDRESS_LEN];
     int is_uncapped;
-    /* The answer. With VT_EVM_INVALID, `err` has the reason. */
+    /* The answer. After a failure other than a revert, `err` has the reason. */
     struct vt_evm_result result;
     struct vt_buf *output;
     struct vt_err err;

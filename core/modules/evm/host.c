@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "base/list.h"
+#include "base/status.h"
 #include "modules/evm/private.h"
 #include "modules/moves/moves.h"
 #include "modules/permissions/permissions.h"
@@ -54,7 +55,24 @@ static struct vt_view built_in_code(const struct vt_exec *x,
     }
     return vt_evm_is_foreign(place)
                ? vt_view_of(foreign_code, sizeof foreign_code)
-               : vt_evm_predeployed(vt_evm_shown(&place->alias));
+               : vt_evm_predeployed(x->rules, vt_evm_shown(&place->alias));
+}
+
+/* The long ones are not hashed for each look at their account. */
+static struct vt_hash hash_of_built_in(struct vt_view code)
+{
+    struct vt_hash hash;
+
+    if (code.ptr == vt_evm_token_code.ptr) {
+        hash = vt_evm_token_code_hash;
+    } else if (code.ptr == vt_evm_token_code_v3.ptr) {
+        hash = vt_evm_token_code_v3_hash;
+    } else if (code.ptr == vt_evm_multicall_code.ptr) {
+        hash = vt_evm_multicall_code_hash;
+    } else {
+        vt_keccak256(code, hash.b);
+    }
+    return hash;
 }
 
 static void read_account(struct vt_exec *x, const uint8_t address[20],
@@ -76,12 +94,9 @@ static void read_account(struct vt_exec *x, const uint8_t address[20],
         vt_wei_to_word(x->rules, balance, out->balance);
     }
     code = built_in_code(x, &place);
-    hash = code.ptr == vt_evm_token_code.ptr ? vt_evm_token_code_hash
-           : code.ptr == vt_evm_token_code_v3.ptr
-               ? vt_evm_token_code_v3_hash
-               : stored_code(&place, &account);
+    hash = stored_code(&place, &account);
     if (code.len > 0 && vt_hash_is_zero(&hash)) {
-        vt_keccak256(code, hash.b);
+        hash = hash_of_built_in(code);
     }
     memcpy(out->code_hash, hash.b, sizeof hash.b);
     if (!vt_address_eq(&place.owner, &place.alias)) {
@@ -221,7 +236,7 @@ static int is_of_bank(struct vt_exec *x, const uint8_t address[20],
 void vt_evm_read_slot(struct vt_exec *x, const uint8_t address[20],
                       const uint8_t slot[32], uint8_t out[32])
 {
-    const struct vt_address alias = vt_evm_alias(address);
+    const struct vt_address storage = vt_evm_storage_of(x, address);
     const struct vt_hash key = hash_of(slot);
     struct vt_amount place;
     struct vt_hash value;
@@ -232,7 +247,7 @@ void vt_evm_read_slot(struct vt_exec *x, const uint8_t address[20],
     } else if (is_of_bank(x, address, slot, &value)) {
         vt_evm_token_load(x, &value, slot, out);
     } else {
-        vt_evm_slot_load(x->store, &alias, &key, &value);
+        vt_evm_slot_load(x->store, &storage, &key, &value);
         memcpy(out, value.b, sizeof value.b);
     }
 }
@@ -258,7 +273,7 @@ static vt_status host_store(struct vt_evm_host *host, const uint8_t address[20],
                             struct vt_evm_ending *answer)
 {
     struct vt_evm_session *s = session_of(host);
-    const struct vt_address alias = vt_evm_alias(address);
+    const struct vt_address storage = vt_evm_storage_of(s->x, address);
     const struct vt_hash key = hash_of(slot);
     const struct vt_hash word = hash_of(value);
     struct vt_hash asset;
@@ -266,9 +281,9 @@ static vt_status host_store(struct vt_evm_host *host, const uint8_t address[20],
     if (is_of_bank(s->x, address, slot, &asset)) {
         vt_evm_token_store(s, &asset, slot, value, answer);
     } else if (vt_hash_is_zero(&word)) {
-        vt_evm_slot_delete(s->x->store, &alias, &key);
+        vt_evm_slot_delete(s->x->store, &storage, &key);
     } else {
-        vt_evm_slot_save(s->x->store, &alias, &key, &word);
+        vt_evm_slot_save(s->x->store, &storage, &key, &word);
     }
     return s->x->store->failed;
 }
@@ -453,6 +468,12 @@ static vt_status host_leave(struct vt_evm_host *host,
     }
     if (s->tracer != NULL) {
         s->tracer->leave(s->tracer, ending);
+    }
+    if (s->halt != NULL && vt_evm_depth(s) == 1 &&
+        ending->outcome != VT_OUT_DONE && ending->outcome != VT_OUT_REVERTED &&
+        ending->output.len > 0) {
+        (void)vt_err_set(s->halt, VT_E_INVALID, "%.*s", (int)ending->output.len,
+                         (const char *)ending->output.ptr);
     }
     if (ending->outcome != VT_OUT_DONE) {
         vt_run_go_back(s->context.run,

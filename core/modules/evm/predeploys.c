@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * predeploys.c - contracts that Ethereum's tools expect at fixed addresses.
- * Their bytes are the same on all such networks, and are consensus rules.
+ * Their bytes are consensus rules. Those of the table are the same on all such
+ * networks.
  */
 #include "modules/evm/private.h"
 
@@ -31,8 +32,17 @@ static const struct {
            "\x80\x15\x15\x60\x39\x57\x81\x82\xfd\x5b\x80\x82\x52\x50\x50\x50"
            "\x60\x14\x60\x0c\xf3")}};
 
-struct vt_view vt_evm_predeployed(const uint8_t address[20])
+static const uint8_t multicall[VT_ETH_ADDRESS_LEN] = {
+    0xca, 0x11, 0xbd, 0xe0, 0x59, 0x77, 0xb3, 0x63, 0x11, 0x67,
+    0x02, 0x88, 0x62, 0xbe, 0x2a, 0x17, 0x39, 0x76, 0xca, 0x11};
+
+struct vt_view vt_evm_predeployed(const struct vt_rules *rules,
+                                  const uint8_t address[20])
 {
+    if (rules->version >= VT_RULES_MULTICALL &&
+        memcmp(address, multicall, sizeof multicall) == 0) {
+        return vt_evm_multicall_code;
+    }
     for (size_t i = 0; i < sizeof predeploys / sizeof predeploys[0]; i++) {
         if (memcmp(address, predeploys[i].address.ptr, VT_ETH_ADDRESS_LEN) ==
             0) {

@@ -22,6 +22,9 @@ struct vt_evm_place {
 void vt_evm_find(struct vt_exec *x, const uint8_t address[20],
                  struct vt_evm_place *out);
 void vt_evm_keep(struct vt_exec *x, const struct vt_evm_place *place);
+/* The precompiles, the predeployed contracts, and the address that logs show
+ * for the modules' escrows. */
+int vt_evm_is_reserved(const struct vt_rules *rules, const uint8_t address[20]);
 /* Whether a contract of another VM is there. */
 int vt_evm_is_foreign(const struct vt_evm_place *place);
 /* Whether a contract or a native account has these bytes. An Ethereum key with
@@ -83,6 +86,8 @@ struct vt_evm_session {
     /* The sender's wei that its fee will take beyond whole units. */
     uint64_t fee_rest;
     int is_paid; /* The outermost frame's value has moved already. */
+    /* Unless it is NULL, it gets the reason why the outermost frame halts. */
+    struct vt_err *halt;
 
     const struct vt_evm_transaction *transaction;
     const struct vt_evm_session *outer; /* that called the VM in between */
@@ -102,6 +107,12 @@ extern const struct vt_evm_host vt_evm_host_functions;
 const struct vt_machine *vt_evm_machine(const struct vt_rules *rules);
 /* The session that is running in this context, or NULL. */
 const struct vt_evm_session *vt_evm_running(const struct vt_exec *x);
+/* For a query: these addresses, of 20 bytes each, begin with empty storage. The
+ * context borrows them. */
+void vt_evm_hide_storage(struct vt_exec *x, struct vt_view addresses);
+/* The address under which the slots of this Ethereum address are stored. */
+struct vt_address vt_evm_storage_of(const struct vt_exec *x,
+                                    const uint8_t address[20]);
 /* Runs the transaction. After a fault of the node, *result is not valid. */
 void vt_evm_transact(struct vt_evm_session *s,
                      const struct vt_evm_transaction *transaction,
@@ -140,10 +151,12 @@ uint32_t vt_evm_check(const struct vt_rules *rules, const struct vt_eth_tx *tx,
 struct vt_sink vt_evm_receipt_sink(struct vt_buf *output);
 uint32_t vt_evm_receipt_code(uint32_t outcome);
 
-/* ---- token.c, token_code.c and predeploys.c ------------------------------ */
+/* ---- token.c, predeploys.c and the compiled contracts -------------------- */
 
 extern const struct vt_view vt_evm_token_code, vt_evm_token_code_v3;
 extern const struct vt_hash vt_evm_token_code_hash, vt_evm_token_code_v3_hash;
+extern const struct vt_view vt_evm_multicall_code;
+extern const struct vt_hash vt_evm_multicall_code_hash;
 
 void vt_evm_token_load(struct vt_exec *x, const struct vt_hash *asset,
                        const uint8_t slot[32], uint8_t out[32]);
@@ -154,8 +167,12 @@ void vt_evm_token_store(struct vt_evm_session *s, const struct vt_hash *asset,
  * functions above take only such slots. */
 int vt_evm_token_maps(const uint8_t slot[32]);
 
+/* From this rule version on, Multicall3 is predeployed. */
+#define VT_RULES_MULTICALL 4u
+
 /* The code that every chain has at this address; empty for others. */
-struct vt_view vt_evm_predeployed(const uint8_t address[20]);
+struct vt_view vt_evm_predeployed(const struct vt_rules *rules,
+                                  const uint8_t address[20]);
 int vt_evm_is_history(const uint8_t address[20]);
 
 /* ---- block.c ------------------------------------------------------------- */

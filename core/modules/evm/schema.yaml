@@ -132,7 +132,7 @@ api:
     blocks: {schema: {type: [string, integer]}, help: a number of blocks; at most 1024 are returned}
     percentiles: {schema: {type: array, items: {type: number}}, help: ascending numbers from 0 to 100}
     message: {schema: {type: object}, help: a transaction as in eth_call}
-    overrides: {schema: {type: object, maxProperties: 0}, help: "the state overrides of eth_call, which must be empty"}
+    overrides: {schema: {type: object}, help: "the state overrides of eth_call: for each address its `balance`, `nonce`, `code`, and `state` or `stateDiff`"}
     options: {schema: {type: object}, help: '`tracer`, which must be "callTracer", and its `tracerConfig`'}
     filter: {schema: {type: [object, string]}, help: 'a filter as in eth_getLogs; for evm.changes also "blocks" or "transactions"'}
     first_log: {type: integer, help: "the index in the block `first` of the first log to consider"}

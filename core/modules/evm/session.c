@@ -15,6 +15,7 @@
 struct scratch {
     const struct vt_evm_session *running;
     struct vt_evm_tracer *tracer;
+    struct vt_view hidden; /* addresses whose storage a query has replaced */
 };
 
 const struct vt_machine *vt_evm_machine(const struct vt_rules *rules)
@@ -67,6 +68,33 @@ const struct vt_evm_session *vt_evm_running(const struct vt_exec *x)
     const struct scratch *scratch = x->scratch[VT_MODULE_INDEX_EVM];
 
     return scratch == NULL ? NULL : scratch->running;
+}
+
+void vt_evm_hide_storage(struct vt_exec *x, struct vt_view addresses)
+{
+    struct scratch *scratch = scratch_of(x);
+
+    if (scratch != NULL) {
+        scratch->hidden = addresses;
+    }
+}
+
+/* An account's slots cannot be listed, and so cannot be deleted. No block
+ * stores any under the scheme 0, which therefore gives empty storage. */
+struct vt_address vt_evm_storage_of(const struct vt_exec *x,
+                                    const uint8_t address[20])
+{
+    const struct scratch *scratch = x->scratch[VT_MODULE_INDEX_EVM];
+    struct vt_address storage = vt_evm_alias(address);
+
+    for (size_t at = 0; scratch != NULL && at < scratch->hidden.len;
+         at += VT_ETH_ADDRESS_LEN) {
+        if (memcmp(scratch->hidden.ptr + at, address, VT_ETH_ADDRESS_LEN) ==
+            0) {
+            storage.b[0] = 0;
+        }
+    }
+    return storage;
 }
 
 void vt_evm_put_error(struct vt_buf *out, const char *text)

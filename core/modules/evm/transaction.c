@@ -278,7 +278,8 @@ void vt_evm_ask(struct vt_exec *x, struct vt_evm_query *query)
         for_machine(x->rules, &query->tx, query->sender);
     struct vt_run run;
     struct vt_evm_session s = {.context = {.run = &run},
-                               .principal = vt_evm_owner(x, query->sender)};
+                               .principal = vt_evm_owner(x, query->sender),
+                               .halt = &query->err};
     struct vt_account sender;
     struct vt_sink output;
 

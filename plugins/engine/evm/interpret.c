@@ -42,7 +42,7 @@ static enum evm_next refuse(struct evm_frame *f, const struct word *top,
         return evm_trap(f, "stack underflow");
     }
     return kept + shapes[opcode].outputs > LIMIT_STACK
-               ? evm_trap(f, "stack limit reached")
+               ? evm_trap(f, "stack limit reached 1024")
                : evm_out_of_gas(f);
 }
 

@@ -171,11 +171,8 @@ void vt_evm_parse_call(struct vt_evm_call_job *c, const struct vt_args *args,
     vt_buf_init(&c->output, OUTPUT_MAX);
     if (!vt_json_is_object(message)) {
         vt_evm_fail_param(&c->job, "the call", "an object");
-    } else if (vt_json_count(overrides) > 0) {
-        vt_evm_fail(&c->job, VT_RPC_PARAMS,
-                    "state and block overrides are not supported; simulate on "
-                    "a fork, as `anvil --fork-url` makes one");
     }
+    vt_evm_parse_overrides(&c->job, overrides, &c->overrides);
     *tx = (struct vt_eth_tx){.type = VT_ETH_DYNAMIC_FEE, .chain_id = chain_id};
     read_fields(c, message);
     read_lists(c, message);
@@ -202,6 +199,7 @@ void vt_evm_release_call(struct vt_evm_job *job)
     vt_buf_fini(&c->access_list);
     vt_buf_fini(&c->authorizations);
     vt_buf_fini(&c->output);
+    vt_evm_release_overrides(&c->overrides);
 }
 
 /* ---- one run ------------------------------------------------------------- */
@@ -273,7 +271,9 @@ int vt_evm_run_call(struct vt_evm_call_job *c, struct vt_evm_tracer *tracer)
     } else if (!vt_evm_fail_on(&c->job, vt_exec_new(at->rules, at->state,
                                                     &at->context, &x))) {
         vt_evm_trace(x, tracer);
-        run_in(x, c);
+        if (vt_evm_apply_overrides(&c->job, x, &c->overrides)) {
+            run_in(x, c);
+        }
         (void)vt_evm_fail_on(&c->job, x->store->failed);
     }
     vt_exec_free(x);

@@ -222,6 +222,21 @@ void vt_evm_put_log(struct vt_buf *out, const struct vt_evm_final *final,
 void vt_evm_put_log_fields(struct vt_buf *out, const uint8_t address[20],
                            struct vt_view topics, struct vt_view data);
 
+/* ---- overrides.c: changes to the state for one call ---------------------- */
+
+struct vt_evm_overrides {
+    struct vt_buf accounts, slots, code;
+    struct vt_buf hidden; /* the addresses that have `state` */
+};
+
+/* `json` may be absent. Release *out even after a failure. */
+void vt_evm_parse_overrides(struct vt_evm_job *job, const struct vt_json *json,
+                            struct vt_evm_overrides *out);
+/* The context borrows from `overrides`. Returns 0 if the job has failed. */
+int vt_evm_apply_overrides(struct vt_evm_job *job, struct vt_exec *x,
+                           const struct vt_evm_overrides *overrides);
+void vt_evm_release_overrides(struct vt_evm_overrides *overrides);
+
 /* ---- blocks.c and call.c ------------------------------------------------- */
 
 /* For `prepare`: returns 0 unless the transaction is final. */
@@ -232,6 +247,7 @@ int vt_evm_locate(struct vt_evm_job *job, const struct vt_hash *hash,
 struct vt_evm_call_job {
     struct vt_evm_job job;
     struct vt_evm_query query;
+    struct vt_evm_overrides overrides;
     struct vt_buf input, access_list, authorizations, output;
 };
 

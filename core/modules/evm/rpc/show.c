@@ -8,6 +8,9 @@
 
 #define MS_PER_SECOND 1000
 #define LEGACY_V 35u /* of EIP-155 */
+/* For a transaction with a request id, which has no nonce. Blockscout stores 32
+ * signed bits, and takes a repeated nonce for a replacement. */
+#define NO_NONCE INT32_MAX
 
 /* Clients compare these with the lists of a block. */
 #define EMPTY_LIST_HASH                                                        \
@@ -75,11 +78,11 @@ void vt_evm_translate(const struct vt_rules *rules, const struct vt_tx *tx,
     out->is_ethereum = tx->version == VT_TX_VERSION_ETHEREUM &&
                        vt_eth_tx_decode(tx->payload, &out->fields) == NULL;
     if (!out->is_ethereum) {
-        out->fields =
-            (struct vt_eth_tx){.type = VT_ETH_DYNAMIC_FEE,
-                               .chain_id = vt_ethereum_chain_id(&tx->chain_id),
-                               .nonce = tx->nonce,
-                               .gas_limit = vt_evm_gas_of(tx->gas_limit)};
+        out->fields = (struct vt_eth_tx){
+            .type = VT_ETH_DYNAMIC_FEE,
+            .chain_id = vt_ethereum_chain_id(&tx->chain_id),
+            .nonce = vt_tx_has_request_id(tx) ? NO_NONCE : tx->nonce,
+            .gas_limit = vt_evm_gas_of(tx->gas_limit)};
         translate_transfer(rules, tx, &out->fields);
     }
 }

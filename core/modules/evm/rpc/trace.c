@@ -427,15 +427,16 @@ void vt_rpc_evm_trace(struct vt_call *call, struct vt_args *args)
 
 void vt_rpc_evm_trace_call(struct vt_call *call, struct vt_args *args)
 {
-    const struct vt_json *state =
-        vt_json_at(args->json, "options.stateOverrides");
     struct trace t = {.call = {.job = {.prepare = vt_evm_want_tagged_state,
                                        .work = trace_call},
                                .query.is_uncapped = 1}};
 
     vt_evm_parse_call(&t.call, args,
-                      vt_json_count(state) > 0
-                          ? state
-                          : vt_json_at(args->json, "options.blockOverrides"));
+                      vt_json_at(args->json, "options.stateOverrides"));
+    if (vt_json_count(vt_json_at(args->json, "options.blockOverrides")) > 0) {
+        vt_evm_fail(&t.call.job, VT_RPC_PARAMS,
+                    "block overrides are not supported; simulate on a fork, as "
+                    "`anvil --fork-url` makes one");
+    }
     start(call, args, &t);
 }

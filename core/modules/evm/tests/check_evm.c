@@ -333,6 +333,23 @@ START_TEST(blocks_are_remembered_and_follow_a_transaction)
 }
 END_TEST
 
+START_TEST(rule_version_4_has_multicall_and_no_trailing_blocks)
+{
+    uint8_t multicall[20];
+
+    memcpy(multicall, bytes_of("ca11bde05977b3631167028862be2a173976ca11").ptr,
+           sizeof multicall);
+    ck_assert(!has_code(multicall));
+    f.box.rules->version = 4;
+    ck_assert(has_code(multicall));
+    /* getBlockNumber() */
+    ck_assert_uint_eq(submit(BOB, draft(multicall, 0, bytes_of("42cbb15c"))),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(number_of(f.result.output.ptr), f.box.height);
+    ck_assert_int_eq(vt_timers_next(f.box.state), 0);
+}
+END_TEST
+
 /* ---- assets -------------------------------------------------------------- */
 
 /* Registers an asset, of which Alice gets 1,000 units. */
@@ -714,6 +731,7 @@ int main(void)
         a_huge_block_gas_cannot_exhaust_the_store,
         the_first_owner_of_twenty_bytes_keeps_them,
         blocks_are_remembered_and_follow_a_transaction,
+        rule_version_4_has_multicall_and_no_trailing_blocks,
         an_asset_is_an_erc20_token,
         the_issuers_controls_hold,
         the_logs_of_the_token_show_its_burn,

@@ -74,6 +74,46 @@ async function withSubscriptions() {
   assert.equal(heads()[0].transactions, undefined);
 }
 
+async function withMulticall() {
+  const client = await connect(evm.rpc, 6);
+  const address = '0xcA11bde05977b3631167028862bE2a173976CA11';
+  const abi = viem.parseAbi([
+    'struct Call { address target; bytes callData; }',
+    'struct Payment { address target; bool allowFailure; uint256 value; bytes callData; }',
+    'struct Result { bool success; bytes returnData; }',
+    'function aggregate(Call[]) returns (uint256, bytes[])',
+    'function tryAggregate(bool, Call[]) returns (Result[])',
+    'function blockAndAggregate(Call[]) returns (uint256, bytes32, Result[])',
+    'function aggregate3Value(Payment[]) payable returns (Result[])',
+    'function getChainId() view returns (uint256)',
+    'function getEthBalance(address) view returns (uint256)',
+  ]);
+  const contracts = [
+    { address: GAS_TOKEN, abi: viem.erc20Abi, functionName: 'symbol' },
+    { address: GAS_TOKEN, abi: viem.erc20Abi, functionName: 'transfer', args: [stranger(6), 1n] },
+    { address, abi, functionName: 'getChainId' },
+  ];
+  const results = await client.multicall({ contracts, multicallAddress: address });
+  assert.deepEqual(results.map(({ result }) => result), ['BVG', undefined, BigInt(evm.chain_id)]);
+
+  const multicall = viem.getContract({ address, abi, client });
+  const [, bad, good] = contracts.map((call) => ({ target: call.address, callData: viem.encodeFunctionData(call) }));
+  const answer = { success: true, returnData: viem.toHex(evm.chain_id, { size: 32 }) };
+  const blockNumber = await client.getBlockNumber();
+  const at = { blockNumber };
+  assert.deepEqual(await multicall.read.aggregate([[good]], at), [blockNumber, [answer.returnData]]);
+  assert.deepEqual(await multicall.read.blockAndAggregate([[good]], at), [blockNumber, viem.zeroHash, [answer]]);
+  assert.deepEqual((await multicall.read.tryAggregate([false, [bad, good]])).map((r) => r.success), [false, true]);
+  await assert.rejects(multicall.read.aggregate([[good, bad]]), /Multicall3: call failed/);
+
+  const payments = [stranger(6), GAS_TOKEN]
+    .map((target) => ({ target, allowFailure: true, value: 7n, callData: '0x' }));
+  await assert.rejects(multicall.simulate.aggregate3Value([payments], { value: 15n }), /value mismatch/);
+  await done(client, multicall.write.aggregate3Value([payments], { value: 14n, gas: 200_000n }));
+  assert.equal(await multicall.read.getEthBalance([stranger(6)]), 7n);
+  assert.equal(await multicall.read.getEthBalance([address]), 0n);
+}
+
 // Each library fills a batch of its default size: 1,000 calls with viem, and 100 with ethers.
 async function withFullBatches() {
   const transport = viem.http(evm.rpc, { batch: true, retryCount: 0, timeout: 60_000 });
@@ -113,6 +153,7 @@ const options = { pollingInterval: 200, cacheTimeout: -1 };
 await Promise.all([
   withViem(evm.rpc, 1),
   withViem(evm.websocket, 2),
+  withMulticall(),
   withEthers(new ethers.JsonRpcProvider(evm.rpc, undefined, options), 3),
   withEthers(new ethers.WebSocketProvider(evm.websocket, undefined, options), 4),
 ]);

@@ -14,6 +14,7 @@ from evm_node import ETHER, PAYEE, POOR, POOR_KEY, SENDER, EvmNode, shown, word
 from harness import wait_until
 
 NOBODY = "0x" + "00" * 20
+STRANGER = "0x" + "22" * 20
 TOKEN = "0x" + "1000".zfill(40)
 ESCROW = "0x" + "1002".zfill(40)
 UNKNOWN = "0x" + "ab" * 32
@@ -102,7 +103,6 @@ def check_refusals(node: EvmNode) -> None:
             ("eth_sendRawTransaction", "0x123"), ("eth_sendRawTransaction",),
             ("eth_getBalance", "0x12", "latest"), ("eth_getBalance", PAYEE, "newest"),
             ("eth_getTransactionReceipt", "0x12"), ("eth_call", {"data": "0x1"}),
-            ("eth_call", {"to": PAYEE}, "latest", {PAYEE: {"balance": "0x1"}}),
             ("eth_feeHistory", "0x1", "latest", [50, 20]),
             ("eth_getLogs", {"topics": [None] * 5}), ("eth_newFilter", {"address": 1}),
             ("debug_traceCall", {"to": PAYEE}, "latest")]:
@@ -211,6 +211,76 @@ def check_calls(node: EvmNode, contract: str) -> None:
         gas = node.number("eth_estimateGas", call(data))
         assert "error" in node.ask("eth_call", call(data, gas=hex(gas * 62 // 64)))
         assert node.send(contract, data, gas_limit=gas)["status"] == "0x1"
+
+
+def check_halts(node: EvmNode) -> None:
+    """The Graph takes a failure for the contract's own only by these words."""
+    for code, words in [("fe", "invalid opcode"), ("5f56", "invalid jump destination"),
+                        ("50", "stack underflow"),
+                        ("5f" * 1025, "stack limit reached 1024")]:
+        for method in ("eth_call", "eth_estimateGas"):
+            node.fails(-32000, words, method, {"data": "0x" + code})
+
+
+def check_overrides(node: EvmNode, contract: str) -> None:
+    def call(to: str, data: str, overrides: Any, **more: str) -> int:
+        return node.number("eth_call", {"to": to, "data": data, **more}, "latest",
+                           overrides)
+
+    def slot(key: int, value: int) -> dict[str, str]:
+        return {"0x" + word(key): "0x" + word(value)}
+
+    def code(program: str) -> dict[str, str]:
+        """The program leaves its result on the stack."""
+        return {"code": f"0x{program}5f5260205ff3"}
+
+    node.send(contract, probe.STORE + word(7))
+    for override, value in [({"stateDiff": slot(0, 5)}, 5), ({"state": slot(0, 5)}, 5),
+                            ({"stateDiff": slot(1, 5)}, 7), ({"state": slot(1, 5)}, 0),
+                            (code("5f54600101"), 8), ({}, 7),
+                            (code("60095f555f54") | {"state": {}}, 9)]:
+        assert call(contract, probe.LOAD, {contract: override}) == value, override
+    # SELFBALANCE, after a payment from an address that has nothing.
+    for payer in (STRANGER, NOBODY, shown(node.account("alice"))):
+        for funds in (10**6 * ETHER + 3, 2**256 - 1):
+            overrides = {payer: {"balance": hex(funds)},
+                         PAYEE: code("47") | {"balance": hex(10**10 - 1)}}
+            assert call(PAYEE, "0x", overrides, value=hex(10**6 * ETHER + 2),
+                        **{"from": payer}) == 10**6 * ETHER + 10**10 + 1
+    created = node.cast("compute-address", STRANGER, "--nonce", 9)[-40:]
+    assert node.number("eth_call", {"from": STRANGER, "data": code("30")["code"]},
+                       "latest", {STRANGER: {"nonce": "0x9"}}) == int(created, 16)
+    store = {"to": contract, "data": probe.STORE + word(1)}
+    fresh = node.number("eth_estimateGas", store, "latest", {contract: {"state": {}}})
+    assert fresh > node.number("eth_estimateGas", store) + 15000
+    assert node.eth("debug_traceCall", {"to": PAYEE}, "latest", TRACER | {
+        "stateOverrides": {PAYEE: code("6003")}})["output"] == "0x" + word(3)
+    assert node.eth("eth_getCode", PAYEE) == "0x"
+
+    for words, overrides in [
+            ("256 addresses", {f"0x{i:040x}": {} for i in range(257)}),
+            ("256 addresses", [1]), ("40 hexadecimal", {"0x12": {}}),
+            ("2048", {PAYEE: {"state": {f"0x{i:064x}": UNKNOWN for i in range(2049)}}}),
+            ("24576", {PAYEE: {"code": "0x" + "00" * 24577}}),
+            ("64 hexadecimal", {PAYEE: {"state": {"0x1": UNKNOWN}}}),
+            ("either state or", {PAYEE: {"state": {}, "stateDiff": {}}}),
+            ("only balance", {PAYEE: {"movePrecompileToAddress": POOR}}),
+            ("chain's own", {"0x" + "1".zfill(40): code("")}),
+            ("chain's own", {NOBODY: code("")}),
+            ("ERC-20", {TOKEN: code("")}),
+            ("bank's data", {TOKEN: {"stateDiff": slot(int(PAYEE, 16), 1)}})]:
+        node.fails(-32602, words, "eth_call", {"to": PAYEE}, "latest", overrides)
+    node.fails(-32602, "block overrides", "debug_traceCall", {"to": PAYEE}, "latest",
+               TRACER | {"blockOverrides": {"number": "0x1"}})
+
+
+def check_request_id(node: EvmNode) -> None:
+    """Blockscout stores a nonce in 32 signed bits."""
+    paid = node.run("tx", "send", node.account("bob"), 1, "--request-id", "order-1",
+                    key="alice")
+    node.receipt("0x" + paid["id"])
+    assert node.eth("eth_getTransactionByHash", "0x" + paid["id"])["nonce"] == hex(
+        2**31 - 1)
 
 
 def check_traces(node: EvmNode, contract: str) -> None:
@@ -359,9 +429,12 @@ def main() -> None:
         contract = node.deploy_probe()
         assert node.eth("eth_getCode", contract) == "0x" + probe.assemble(probe.PROBE)
         check_refusals(node)
-        for check in (check_types, check_burst, check_calls, check_traces):
+        for check in (check_types, check_burst, check_calls, check_overrides,
+                      check_traces):
             check(node, contract)
+        check_halts(node)
         check_native_payments(node)
+        check_request_id(node)
         tx = node.send(contract, probe.STORE + word(1))["transactionHash"]
         subprocess.run(
             [sys.executable, OPENRPC, "--evm", node.api, tx, node.sign(PAYEE)[2:],
