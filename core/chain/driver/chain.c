@@ -122,11 +122,16 @@ static int64_t next_block_ms(const struct vt_chain *chain)
 }
 
 /* An engine that heard of the need until the block is final and executed would
- * propose several. If this one is lost, the need returns after an interval. */
+ * propose several. If this one is lost, the need returns after an interval. Any
+ * peer can send a block, so only the first one for each height counts. */
 static void postpone_empty_block(struct vt_chain *chain)
 {
     struct vt_ctx *ctx = &chain->ctx;
 
+    if (chain->proposed_height > ctx->tip.height) {
+        return;
+    }
+    chain->proposed_height = ctx->tip.height + 1;
     chain->proposed_ms = ctx->args.world->ops->wall_ms(ctx->args.world);
     ctx->timer_ms = next_block_ms(chain);
     if (ctx->is_timer_due && ctx->timer_ms > chain->proposed_ms) {

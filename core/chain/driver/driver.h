@@ -67,7 +67,8 @@ struct vt_chain {
     size_t question_count;
     int is_tracing;
     int64_t work_ms;     /* when a timer or a checkpoint is due; 0: none is */
-    int64_t proposed_ms; /* when the newest block arrived, final or not */
+    int64_t proposed_ms; /* when the first block above the tip arrived */
+    uint64_t proposed_height; /* the tip's height then, plus one */
     void (*on_stopped)(void *ctx);
     void *on_stopped_ctx;
     struct vt_log_check log_check;
