@@ -125,12 +125,10 @@ int64_t vt_checkpoints_plan(struct vt_duties *duties, int64_t ledger_timer_ms)
 }
 
 /* Returns the height of the last block with transactions above `floor`, or 0.
- */
+ * After too many empty blocks it assumes that there is one. */
 static uint64_t find_last_change(const struct vt_ctx *ctx, uint64_t floor)
 {
-    for (uint64_t height = ctx->tip.height;
-         height > floor && ctx->tip.height - height < BLOCKS_READ_MAX;
-         height--) {
+    for (uint64_t height = ctx->tip.height; height > floor; height--) {
         struct vt_err err = VT_ERR_INIT;
         struct vt_block *block;
         uint32_t tx_count;
@@ -141,7 +139,7 @@ static uint64_t find_last_change(const struct vt_ctx *ctx, uint64_t floor)
         }
         tx_count = block->header.tx_count;
         vt_block_unref(block);
-        if (tx_count > 0) {
+        if (tx_count > 0 || ctx->tip.height - height == BLOCKS_READ_MAX) {
             return height;
         }
     }
