@@ -18,7 +18,8 @@
 #include <string.h>
 #include <time.h>
 
-#define SETTLE_TRIES 40                    /* two seconds */
+/* Eight seconds, which outlast the pause before a regular empty block. */
+#define SETTLE_TRIES 160
 #define PAGE_MAX (VT_LIGHT_ASSETS_MAX - 2) /* besides the native assets */
 #define NONCES_AHEAD 1000000u
 

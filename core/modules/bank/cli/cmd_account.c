@@ -13,7 +13,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define WAIT_TICKS 40 /* two seconds */
+/* Eight seconds, which outlast the pause before a regular empty block. */
+#define WAIT_TICKS 160
 
 static int ask_facts(struct vt_cli *cli, struct vt_proof_ground *out)
 {
