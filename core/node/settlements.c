@@ -7,6 +7,7 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "ledger/module.h"
 #include "net/loop.h"
 
 #include <stdio.h>
@@ -252,13 +253,13 @@ static int settles(const struct vt_settlement_run *run,
 }
 
 static void tell(struct vt_settlements *s, const struct vt_chain *chain,
-                 const struct vt_block *block)
+                 const struct vt_block *block, bool is_idle)
 {
     for (size_t i = 0; i < s->count; i++) {
         const struct vt_settlement_run *run = &s->list[i];
 
         if (settles(run, chain)) {
-            vt_settler_on_block(run->settler, block);
+            vt_settler_on_block(run->settler, block, is_idle);
         }
     }
 }
@@ -267,7 +268,9 @@ void vt_settlements_event(struct vt_settlements *s,
                           const struct vt_chain_event *event)
 {
     if (event->type == VT_CHAIN_FINAL) {
-        tell(s, event->chain, event->block);
+        tell(s, event->chain, event->block,
+             event->exec->rules->empty_block_ms != 0 &&
+                 !event->exec->has_activity);
     }
 }
 
@@ -284,7 +287,7 @@ void vt_settlements_review(struct vt_settlements *s, struct vt_chain *chain)
     vt_chain_get_status(chain, &now);
     if (s->count > 0 && now.executed_height > 0 &&
         vt_chain_block(chain, now.executed_height, &block, NULL) == VT_OK) {
-        tell(s, chain, block);
+        tell(s, chain, block, false);
         vt_block_unref(block);
     }
 }

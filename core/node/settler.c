@@ -42,6 +42,7 @@ struct vt_settler {
     pthread_mutex_t lock; /* of what follows; the thread alone changes the two
                              in the middle */
     struct vt_outer_anchor newest; /* the block it could be next */
+    bool is_idle;                  /* whether the last final block was */
     struct vt_outer_anchor asked, settled;
     char why[WHY_MAX];
     /* The last anchor of an earlier run, until the chain has that block. */
@@ -130,18 +131,22 @@ static vt_status check_history(struct vt_settler *s, struct vt_err *err)
 
 /* ---- what others see ----------------------------------------------------- */
 
-void vt_settler_on_block(struct vt_settler *s, const struct vt_block *block)
+void vt_settler_on_block(struct vt_settler *s, const struct vt_block *block,
+                         bool is_idle)
 {
     const struct vt_header *h = &block->header;
 
     (void)pthread_mutex_lock(&s->lock);
     compare(s, block);
-    s->newest.chain = h->chain_id;
-    s->newest.block = block->id;
-    s->newest.state_root = h->state_root;
-    s->newest.height = h->height;
-    s->newest.epoch = h->epoch;
-    s->newest.time_ms = h->time_ms;
+    if (!is_idle || !s->is_idle) {
+        s->newest.chain = h->chain_id;
+        s->newest.block = block->id;
+        s->newest.state_root = h->state_root;
+        s->newest.height = h->height;
+        s->newest.epoch = h->epoch;
+        s->newest.time_ms = h->time_ms;
+    }
+    s->is_idle = is_idle;
     (void)pthread_mutex_unlock(&s->lock);
 }
 

@@ -45,9 +45,10 @@ void vt_settler_free(struct vt_settler *settler);
  * height. Until they agree, nothing is settled. Call it before the first block.
  * Thread: the chain's. */
 void vt_settler_compare(struct vt_settler *settler, struct vt_chain *chain);
-/* A block is final. Thread: any. */
+/* A block is final. Of idle ones in a row, only the first is worth an outside
+ * fee, because its header has the state after the last work. Thread: any. */
 void vt_settler_on_block(struct vt_settler *settler,
-                         const struct vt_block *block);
+                         const struct vt_block *block, bool is_idle);
 /* "asked" and "settled", the last anchors, and "trouble", the last problem if
  * it is still one: members of the object m has open. Thread: any. */
 void vt_settler_show(struct vt_settler *settler, struct vt_json_maker *m);
