@@ -145,8 +145,9 @@ class Scenario:
         for vector, reply in zip(vectors, self.sdk.ask_all("record", valid)):
             assert "result" in reply, f"{vector}: {reply}"
             got = reply["result"]
-            # Readers pass over the flag with which a rotated account's entry ends.
-            if vector["value"].pop("is_rotated", "0n") == "1n":
+            # Readers pass over a flag with which a later release ends an entry.
+            if "1n" in (vector["value"].pop("is_rotated", None),
+                        vector["value"].pop("has_v4_code", None)):
                 vector["bytes"] = vector["bytes"][:-2]
             assert is_value(got["value"], vector["value"]), f"{got} is not {vector}"
             same(got["bytes"], vector["bytes"])
