@@ -301,7 +301,7 @@ func (g *generator) record(t types.Type, s *types.Struct, r role, at token.Pos) 
 	if r == asValue && g.isShared(t) {
 		g.write("%s.Update = func(_vtold *%[2]s, _vtit %[2]s) {", c.variable, g.spell(t))
 		for _, f := range fields {
-			g.write("%s.Assign(&_vtold%[2]s, _vtit%[2]s)", f.variable, f.selector)
+			g.write("_vtwire.Assign(&%s, &_vtold%[2]s, _vtit%[2]s)", f.variable, f.selector)
 		}
 		g.write("}")
 	}
@@ -315,7 +315,7 @@ func (g *generator) key(t types.Type, at token.Pos) codec {
 	}
 	s, ok := t.Underlying().(*types.Struct)
 	if !ok || isNamed(t, sdk, "Address") || isNamed(t, sdk, "Amount") || g.isText(t) {
-		c := g.value(t, asValue, at)
+		c := g.forKey(g.value(t, asValue, at))
 		c.parts = []string{g.keyPart(c, at)}
 		return c
 	}
@@ -324,7 +324,8 @@ func (g *generator) key(t types.Type, at token.Pos) codec {
 		g.fail(at, "a key has one to four parts, but %s has %d fields", g.show(t), len(fields))
 	}
 	c := codec{goType: t, role: asKey}
-	for _, f := range fields {
+	for i, f := range fields {
+		fields[i].codec = g.forKey(f.codec)
 		c.parts = append(c.parts, g.keyPart(f.codec, at))
 	}
 	c = g.declare(c, "")
@@ -337,6 +338,14 @@ func (g *generator) key(t types.Type, at token.Pos) codec {
 		g.write("if _vtcount > %d { %s.Write(_vtit%s) }", i, f.variable, f.selector)
 	}
 	g.write("}\n%[1]s.Write = func(_vtit %[2]s) { %[1]s.WriteParts(_vtit, 4) }", c.variable, g.spell(t))
+	return c
+}
+
+// forKey returns a codec that writes each value in only one way.
+func (g *generator) forKey(c codec) codec {
+	if isNamed(c.goType, sdk, "Asset") {
+		c.variable = g.spell(c.goType) + "KeyCodec"
+	}
 	return c
 }
 

@@ -133,7 +133,7 @@ func (q Query[K, V]) visit(cursor string, yield func(K, V) bool) string {
 // updateIndex stores the changes to these rows, if they can affect the order.
 func (q Query[K, V]) updateIndex(rows []*row[V]) {
 	if t := q.entries.table; q.index != "" && (q.isShared || t.hasEntries) {
-		t.save(rows, "")
+		t.save(rows)
 	}
 }
 

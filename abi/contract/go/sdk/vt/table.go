@@ -41,8 +41,9 @@ type row[V any] struct {
 // holders are the tables that have rows.
 var holders []interface {
 	saveAll()
-	reload()
-	separate()
+	reload() bool
+	survey()
+	refresh() bool
 }
 
 func newTable[V any](name string, codec *wire.Codec[V]) *table[V] {
@@ -87,7 +88,7 @@ func (t *table[V]) drop(key string) {
 func (t *table[V]) read(key string) *row[V] {
 	r := t.hold(key)
 	if r.stored == "" {
-		r.value, r.stored = t.codec.ReadWithText()
+		r.value, r.stored = wire.ReadWithText(t.codec)
 	} else {
 		wire.Skip()
 	}
@@ -127,12 +128,13 @@ func (t *table[V]) set(value V) error {
 }
 
 func (t *table[V]) setAndHold(key string, value V) error {
-	text := string(t.codec.Encode(value))
+	text := string(wire.Encode(t.codec, value))
 	err := t.put(key, text)
 	if err != nil && isDuplicate(err) {
 		// A change that is not stored yet may have released the unique fields.
-		t.save(t.rows, key)
+		blocked := t.saveOrErase(t.rows, key)
 		err = t.put(key, text)
+		t.restore(blocked)
 	}
 	if err == nil {
 		r := t.hold(key)
@@ -172,21 +174,23 @@ func (t *table[V]) change(r *row[V]) string {
 	if r.isDeleted {
 		return ""
 	}
-	encoded := t.codec.Encode(r.value)
+	encoded := wire.Encode(t.codec, r.value)
 	if string(encoded) == r.stored {
 		return ""
 	}
 	text := string(encoded)
-	if !r.isExact && string(t.codec.Encode(t.codec.Decode(r.stored))) == text {
+	if !r.isExact && string(wire.Encode(t.codec, wire.Decode(t.codec, r.stored))) == text {
 		r.stored, r.isExact = text, true
 		return ""
 	}
 	return text
 }
 
-// save stores those of the rows that have changed, except for one key.
-func (t *table[V]) save(rows []*row[V], except string) {
-	var blocked []*row[V]
+// save stores those of the rows that have changed.
+func (t *table[V]) save(rows []*row[V]) { t.restore(t.saveOrErase(rows, "")) }
+
+// saveOrErase skips one key, and returns the rows that a unique index has refused.
+func (t *table[V]) saveOrErase(rows []*row[V], except string) (blocked []*row[V]) {
 	for _, r := range rows {
 		text := t.change(r)
 		if text == "" || r.key == except {
@@ -203,6 +207,10 @@ func (t *table[V]) save(rows []*row[V], except string) {
 			t.check(err)
 		}
 	}
+	return blocked
+}
+
+func (t *table[V]) restore(blocked []*row[V]) {
 	for _, r := range blocked {
 		t.check(t.put(r.key, r.stored))
 	}
@@ -215,30 +223,37 @@ func (t *table[V]) check(err error) {
 	}
 }
 
-func (t *table[V]) saveAll() { t.save(t.rows, "") }
+func (t *table[V]) saveAll() { t.save(t.rows) }
 
-// reload updates the rows in place with what a call back has stored.
-func (t *table[V]) reload() {
+// reload reads what a call back has stored, and reports whether that may be new.
+func (t *table[V]) reload() (isNew bool) {
 	for _, r := range slices.Clone(t.rows) {
 		wire.Begin()
 		wire.WriteRaw(r.key)
 		if wire.Request(wire.Get); wire.ReadNull() {
 			t.drop(r.key)
-		} else if value, text := t.codec.ReadWithText(); text != r.stored {
-			t.codec.Assign(&r.value, value)
-			r.stored, r.isExact = text, false
+		} else if _, text := wire.ReadWithText(t.codec); text != r.stored {
+			r.stored, r.isExact, isNew = text, false, true
 		}
+	}
+	return isNew
+}
+
+func (t *table[V]) survey() {
+	for _, r := range t.rows {
+		wire.Survey(t.codec, &r.value)
 	}
 }
 
-// separate gives a new object to each row that reload has changed by mistake,
-// because it shared memory with another.
-func (t *table[V]) separate() {
+// refresh updates the rows that differ from the node's, and reports whether any did.
+func (t *table[V]) refresh() (hasUpdated bool) {
 	for _, r := range t.rows {
 		if t.change(r) != "" {
-			r.value = t.codec.Decode(r.stored)
+			wire.Refresh(t.codec, &r.value, wire.Decode(t.codec, r.stored))
+			r.isExact, hasUpdated = false, true
 		}
 	}
+	return hasUpdated
 }
 
 func saveRows() {
@@ -248,12 +263,23 @@ func saveRows() {
 }
 
 func reloadRows() {
-	answer := wire.Suspend()
+	answer, isStale := wire.Suspend(), false
 	for _, t := range holders {
-		t.reload()
+		isStale = t.reload() || isStale
 	}
-	for _, t := range holders {
-		t.separate()
+	if isStale {
+		wire.FindShared(func() {
+			for _, t := range holders {
+				t.survey()
+			}
+		})
+	}
+	// Updating a row also changes those that contain it, which the next round undoes.
+	for isStale {
+		isStale = false
+		for _, t := range holders {
+			isStale = t.refresh() || isStale
+		}
 	}
 	wire.Resume(answer)
 }

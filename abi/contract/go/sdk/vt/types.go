@@ -8,7 +8,11 @@
 // the call fails with the node's error and the line that asked for it.
 package vt
 
-import "vtchain/wire"
+import (
+	"strings"
+
+	"vtchain/wire"
+)
 
 // An Address names an account or a contract. Addresses can be compared with ==.
 type Address struct{ text string }
@@ -52,6 +56,29 @@ func writeAsset(asset Asset) {
 	}
 }
 
+// The ids of the native assets.
+const (
+	tokenID = "0000000000000000000000000000000000000000000000000000000000000000"
+	gasID   = "0100000000000000000000000000000000000000000000000000000000000000"
+)
+
+// writeAssetKey spells an asset as the node does, so that one key gives one row.
+func writeAssetKey(asset Asset) {
+	if asset == "" || asset == tokenID || asset == gasID {
+		request := string(wire.Written())
+		name, gas := nativeAssets()
+		if asset == gasID {
+			name = gas
+		}
+		asset = name
+		wire.Begin()
+		wire.WriteRaw(request)
+	} else if len(asset) == len(tokenID) {
+		asset = Asset(strings.ToLower(string(asset)))
+	}
+	writeAsset(asset)
+}
+
 // A Decimal is the text of a decimal number, such as "-12.50". The type Rat of
 // math/big computes with it exactly.
 type Decimal string
@@ -65,7 +92,8 @@ func NewError(name string) *Error { return wire.NamedError(name) }
 
 // These codecs are for generated code.
 var (
-	AddressCodec = wire.Codec[Address]{Read: readAddress, Write: writeAddress}
-	AmountCodec  = wire.Codec[Amount]{Read: readAmount, Write: writeAmount}
-	AssetCodec   = wire.Codec[Asset]{Read: readAsset, Write: writeAsset}
+	AddressCodec  = wire.Codec[Address]{Read: readAddress, Write: writeAddress}
+	AmountCodec   = wire.Codec[Amount]{Read: readAmount, Write: writeAmount}
+	AssetCodec    = wire.Codec[Asset]{Read: readAsset, Write: writeAsset}
+	AssetKeyCodec = wire.Codec[Asset]{Read: readAsset, Write: writeAssetKey}
 )

@@ -2,8 +2,11 @@
 
 package wire
 
+import "unsafe"
+
 // A Codec reads and writes one type. Generated code builds them, which keeps
-// reflection out of contracts.
+// reflection out of contracts. It has no exported methods, because the linker keeps
+// those for every type if a library, such as text/template, calls methods by name.
 type Codec[T any] struct {
 	Read  func() T
 	Write func(T)
@@ -12,19 +15,12 @@ type Codec[T any] struct {
 	// Update assigns a value and keeps the memory that the old one refers to. It
 	// is nil if copies of a T share no memory.
 	Update func(old *T, value T)
-}
-
-// Assign makes *old equal to the value, so that pointers into it stay valid.
-func (c *Codec[T]) Assign(old *T, value T) {
-	if c.Update == nil {
-		*old = value
-	} else {
-		c.Update(old, value)
-	}
+	// memory returns what a pointer or a slice refers to. It is nil for other types.
+	memory func(T) span
 }
 
 // ReadWithText reads a value, and also returns its JSON.
-func (c *Codec[T]) ReadWithText() (T, string) {
+func ReadWithText[T any](c *Codec[T]) (T, string) {
 	start := at
 	value := c.Read()
 	if in[at-1] == ',' {
@@ -34,14 +30,14 @@ func (c *Codec[T]) ReadWithText() (T, string) {
 }
 
 // Encode returns the JSON of a value. It overwrites the request.
-func (c *Codec[T]) Encode(value T) []byte {
+func Encode[T any](c *Codec[T], value T) []byte {
 	Begin()
 	c.Write(value)
 	return out[1 : len(out)-1]
 }
 
 // Decode returns the value of a JSON text. It replaces the answer.
-func (c *Codec[T]) Decode(text string) T {
+func Decode[T any](c *Codec[T], text string) T {
 	Resume(text + "\x00")
 	return c.Read()
 }
@@ -123,6 +119,7 @@ func Bytes[T ~[]byte]() Codec[T] {
 				*old = value
 			}
 		},
+		memory: func(value T) span { return spanOf(unsafe.SliceData(value), len(value)) },
 	}
 }
 
@@ -154,6 +151,7 @@ func BigInt[T any, P interface {
 				**old = *value
 			}
 		},
+		memory: func(value P) span { return spanOf((*T)(value), 1) },
 	}
 }
 
@@ -204,9 +202,10 @@ func Optional[T any](item *Codec[T]) Codec[*T] {
 			if *old == nil || value == nil {
 				*old = value
 			} else {
-				item.Assign(*old, *value)
+				Assign(item, *old, *value)
 			}
 		},
+		memory: func(value *T) span { return spanOf(value, 1) },
 	}
 }
 
@@ -234,10 +233,13 @@ func List[S ~[]T, T any](item *Codec[T]) Codec[S] {
 				kept = 0
 			}
 			for i := range kept {
-				item.Assign(&(*old)[i], items[i])
+				Assign(item, &(*old)[i], items[i])
 			}
-			*old = append((*old)[:kept:kept], items[kept:]...)
+			if len(items) != len(*old) {
+				*old = append((*old)[:kept:kept], items[kept:]...)
+			}
 		},
+		memory: func(items S) span { return spanOf(unsafe.SliceData(items), len(items)) },
 	}
 }
 

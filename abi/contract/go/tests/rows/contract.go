@@ -17,6 +17,20 @@ type Seat struct {
 	Guest  string
 }
 
+type Limits struct{ Daily int }
+
+type Account struct {
+	Balance int
+	Limits  *Limits
+	Marks   []int
+	Parent  *Account
+}
+
+type Holding struct {
+	ID    int
+	Asset vt.Asset
+}
+
 //vt:contract
 type Rows struct {
 	seats    vt.Map[int, *Seat]
@@ -26,6 +40,9 @@ type Rows struct {
 	funds    vt.Map[int, *big.Int]
 	total    vt.Cell[int]
 	log      vt.Cell[[]int]
+	accounts vt.Map[int, *Account]
+	pools    vt.Map[vt.Asset, int]
+	holdings vt.Map[Holding, *Limits]
 }
 
 func (r *Rows) Init() {
@@ -54,6 +71,26 @@ func (r *Rows) RenumberAndSet(id, number int) {
 func (r *Rows) Swap(a, b int) {
 	x, y := r.seats.Get(a), r.seats.Get(b)
 	x.Number, y.Number = y.Number, x.Number
+}
+
+// SwapAndSet stores the first seat as the held object, or as a copy.
+func (r *Rows) SwapAndSet(a, b int, copies bool) {
+	x, y := r.seats.Get(a), r.seats.Get(b)
+	if copies {
+		x = &Seat{x.Number, x.Guest}
+	}
+	x.Number, y.Number = y.Number, x.Number
+	r.seats.Set(a, x)
+	r.seats.Set(b, y)
+}
+
+// Clash recovers from a duplicate while another seat has a pending change.
+func (r *Rows) Clash() bool {
+	x, y := r.seats.Get(1), r.seats.Get(2)
+	x.Number, y.Number = 30, 21
+	err := r.seats.TrySet(1, x)
+	x.Number = 11
+	return err != nil
 }
 
 // Replace gives a new seat the number that another has just given up.
@@ -119,6 +156,55 @@ func (r *Rows) Share(other vt.Address) error {
 	r.funds.Set(1, zero)
 	r.funds.Set(2, zero)
 	return vt.Call(other, "bounce", false)
+}
+
+// Pay moves money between accounts that share memory, after a call back has
+// changed the second.
+func (r *Rows) Pay(shared string) error {
+	a := &Account{Balance: 100, Limits: &Limits{1}, Marks: []int{1, 2}}
+	b := &Account{Balance: 100, Limits: &Limits{2}, Marks: []int{2}}
+	limits := a.Limits
+	if shared == "parts" {
+		b.Limits, b.Marks = a.Limits, a.Marks[1:]
+	} else {
+		a.Parent = b
+	}
+	r.accounts.Set(1, a)
+	r.accounts.Set(2, b)
+	err := vt.Call(vt.Current().Self, "relimit")
+	a.Balance -= 30
+	b.Balance += 30
+	limits.Daily += 2
+	return err
+}
+
+//vt:reentrant
+func (r *Rows) Relimit() {
+	account := r.accounts.Get(2)
+	account.Limits, account.Marks = &Limits{50}, []int{60}
+}
+
+//vt:view
+func (r *Rows) Statement(id int) (numbers []int) {
+	for a := r.accounts.Get(id); a != nil; a = a.Parent {
+		numbers = append(append(numbers, a.Balance, a.Limits.Daily), a.Marks...)
+	}
+	return numbers
+}
+
+// Spell reports for pairs of spellings whether they give one object.
+func (r *Rows) Spell() (same []bool) {
+	zeros := vt.Asset(strings.Repeat("0", 62))
+	for _, pair := range [][2]vt.Asset{
+		{"", vt.TokenAsset()}, {vt.TokenAsset(), "00" + zeros}, {"01" + zeros, vt.GasAsset()},
+		{"AB" + zeros, "ab" + zeros}, {"", "01" + zeros},
+	} {
+		r.pools.Set(pair[0], 1)
+		r.holdings.Set(Holding{1, pair[0]}, &Limits{})
+		same = append(same, r.pools.Entry(pair[0]) == r.pools.Entry(pair[1]) &&
+			r.holdings.Get(Holding{1, pair[0]}) == r.holdings.Get(Holding{1, pair[1]}))
+	}
+	return same
 }
 
 func (r *Rows) Later() error {
