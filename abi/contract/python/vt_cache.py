@@ -191,28 +191,42 @@ class Cache:
         self.limit = 2 * len(self.entries) + EVICTION_INTERVAL
 
     def reload(self, entry: Entry) -> bool:
-        """Returns whether the entry's object was changed."""
+        """Reads the entry's state again, and returns whether that is new."""
         stored = self.storage._read(entry.key)
         if stored is None:
             del self.entries[entry.key]
         elif not is_equal(stored, entry.saved):
-            entry.value = merge(entry.value, self.storage._decode(stored))
-            entry.save(stored, self.indexed)
+            entry.saved = stored
             return True
         return False
 
 
-def merge(held: Any, fresh: Any) -> Any:
-    """Returns `held` after giving it the contents of `fresh`, or else `fresh`."""
+def shared_parts(entries: list[Entry]) -> set[int]:
+    """Returns the ids of the objects that occur in more than one place."""
+    nodes = {id(node): node for entry in entries for node in entry.nodes}
+    seen: set[int] = set()
+    shared: set[int] = set()
+    for part in [entry.value for entry in entries] + get_referents(*nodes.values()):
+        if id(part) in nodes:
+            (shared if id(part) in seen else seen).add(id(part))
+    return shared
+
+
+def merge(held: Any, fresh: Any, shared: set[int]) -> Any:
+    """Returns `held` after giving it the contents of `fresh`, or else `fresh`. A shared
+    object stays as it is, since changing it would also change another row.
+    """
     if _plain(held) == _plain(fresh):
         return held
+    if id(held) in shared:
+        return fresh
     if type(held) is type(fresh) is list:
-        held[:] = merge_items(held, fresh)
+        held[:] = merge_items(held, fresh, shared)
         return held
     if type(held) is not type(fresh) or type(held) not in vtchain._records:
         return fresh
     for name, _, _ in held._keys:
-        value = merge(getattr(held, name), getattr(fresh, name))
+        value = merge(getattr(held, name), getattr(fresh, name), shared)
         if value is not getattr(held, name):
             try:
                 setattr(held, name, value)
@@ -221,7 +235,7 @@ def merge(held: Any, fresh: Any) -> Any:
     return held
 
 
-def merge_items(held: list[Any], fresh: list[Any]) -> list[Any]:
+def merge_items(held: list[Any], fresh: list[Any], shared: set[int]) -> list[Any]:
     """An unchanged item keeps its object wherever it is now, and a changed one keeps
     the object of its position.
     """
@@ -237,7 +251,7 @@ def merge_items(held: list[Any], fresh: list[Any]) -> list[Any]:
     for i in set(range(len(old))).difference(sources.values()):
         sources.setdefault(i, i)
     return [
-        merge(held[sources[i]], item) if i in sources else item
+        merge(held[sources[i]], item, shared) if i in sources else item
         for i, item in enumerate(fresh)
     ]
 
@@ -249,12 +263,26 @@ def flush(evict: bool = False) -> None:
         cache.write_back(cache.entries.values())
 
 
+def held_entries() -> list[tuple[Cache, Entry]]:
+    return [(cache, entry) for cache in active for entry in cache.entries.values()]
+
+
 def refresh() -> None:
     """Takes over what a call back into this contract has stored."""
     vtchain._Storage._refreshes += 1
-    held = [(cache, entry) for cache in active for entry in cache.entries.values()]
-    if any([cache.reload(entry) for cache, entry in held]):
-        # Keys that shared an object no longer do if their values now differ.
-        for cache, entry in held:
-            if not is_equal(_plain(entry.value), entry.saved):
-                cache.entries.pop(entry.key, None)
+    changed = {id(entry) for cache, entry in held_entries() if cache.reload(entry)}
+    if not changed:
+        return
+    # A row keeps its object even inside another row, which therefore comes later. Of
+    # the keys that have one object, the first that was changed keeps it.
+    held = held_entries()
+    held.sort(key=lambda pair: (len(pair[1].nodes), id(pair[1]) not in changed))
+    shared = shared_parts([entry for _, entry in held])
+    taken: set[int] = set()
+    for cache, entry in held:
+        own = {id(entry.value)} - taken
+        taken |= own
+        if id(entry) in changed or not is_equal(_plain(entry.value), entry.saved):
+            fresh = cache.storage._decode(entry.saved)
+            entry.value = merge(entry.value, fresh, shared - own)
+            entry.save(entry.saved, cache.indexed)

@@ -34,6 +34,9 @@ class Itself(Remote):
     def rotate(self) -> None:
         raise NotImplementedError
 
+    def pay_first(self) -> None:
+        raise NotImplementedError
+
     def is_paid(self, key: int) -> bool:
         raise NotImplementedError
 
@@ -147,6 +150,25 @@ class Effects(Contract):
         itself.rotate()
         first.paid = True
         return [itself.is_paid(1), shared.lines == [5], self.orders[1].lines == []]
+
+    def share_parts(self) -> None:
+        first, second = self.orders[0], self.orders[1]
+        first.lines = lines = second.lines
+        self.archive.set([Order(False, []), first])
+        Itself(chain.address).rotate()
+        first.paid = second.paid = True
+        lines.append(6)
+
+    def share_in_row(self) -> None:
+        twin = Order(False, [])
+        archive = [twin, twin]
+        self.archive.set(archive)
+        Itself(chain.address).pay_first()
+        archive.append(Order(False, [1]))
+
+    @reentrant
+    def pay_first(self) -> None:
+        self.archive.get([])[0].paid = True
 
     def confuse(self, how: str) -> int:
         orders: Any = self.orders
