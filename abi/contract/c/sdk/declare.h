@@ -21,6 +21,9 @@
 #define VT_MORE(...) __VA_OPT__(,) __VA_ARGS__
 #define VT_NEEDS_SEMICOLON struct vt_declaration
 #define VT_FUNCTION __attribute__((unused)) static
+/* A sanitizer's check would put the path of this file into the code. */
+#define VT_UNCHECKED                                                           \
+    __attribute__((no_sanitize("undefined", "integer"))) VT_FUNCTION
 #define VT_CONSTANT __attribute__((unused)) static const
 
 /* VT_EACH(m, x, a, b) is m(x, a) m(x, b). Each rescan expands one more item,
@@ -91,6 +94,14 @@ enum vt_use { VT_USE_ARGUMENT, VT_USE_STORED, VT_USE_KEY };
     VT_FUNCTION void O##_write(O vt_it)                                        \
     {                                                                          \
         vt_it.present ? T##_write(vt_it.value) : vt_write_raw("null,");        \
+    }                                                                          \
+    VT_UNCHECKED void vt_update_##O(O *vt_old, O vt_it, vt_guard vt_may_write) \
+    {                                                                          \
+        if (vt_old->present && vt_it.present) {                                \
+            vt_update_##T(&vt_old->value, vt_it.value, vt_may_write);          \
+        } else {                                                               \
+            *vt_old = vt_it;                                                   \
+        }                                                                      \
     }
 
 #define VT_DEFINE_LIST(T, L)                                                   \
@@ -113,13 +124,44 @@ enum vt_use { VT_USE_ARGUMENT, VT_USE_STORED, VT_USE_KEY };
             T##_write(vt_it.items[vt_i]);                                      \
         }                                                                      \
         vt_write_close(']');                                                   \
+    }                                                                          \
+    VT_UNCHECKED void vt_update_##L(L *vt_old, L vt_it, vt_guard vt_may_write) \
+    {                                                                          \
+        size_t vt_room = vt_old->count > vt_old->capacity ? vt_old->count      \
+                                                          : vt_old->capacity;  \
+        if (!vt_may_write((vt_bytes){(const uint8_t *)vt_old->items,           \
+                                     vt_room * sizeof(T)})) {                  \
+            vt_write_start();                                                  \
+            L##_write(*vt_old);                                                \
+            size_t vt_middle = vt_written().length;                            \
+            L##_write(vt_it);                                                  \
+            if (!vt_wrote_twice(vt_middle)) { *vt_old = vt_it; }               \
+            return;                                                            \
+        }                                                                      \
+        for (size_t vt_i = 0; vt_i < vt_it.count; vt_i++) {                    \
+            if (vt_i < vt_old->count) {                                        \
+                vt_update_##T(&vt_old->items[vt_i], vt_it.items[vt_i],         \
+                              vt_may_write);                                   \
+            } else {                                                           \
+                vt_old->items = vt_reserve(vt_old->items, vt_i,                \
+                                           &vt_old->capacity, sizeof(T));      \
+                vt_old->items[vt_i] = vt_it.items[vt_i];                       \
+            }                                                                  \
+        }                                                                      \
+        vt_old->count = vt_it.count;                                           \
     }
 
 #define VT_DEFINE_CONTAINERS(T)                                                \
     VT_DEFINE_OPTIONAL(T, T##_optional) VT_DEFINE_LIST(T, T##_list)
 
 #define VT_DEFINE_BASIC(T, text, use, ...)                                     \
-    VT_DEFINE_TYPE(T, NULL, text, use, __VA_ARGS__) VT_DEFINE_CONTAINERS(T)
+    VT_DEFINE_TYPE(T, NULL, text, use, __VA_ARGS__)                            \
+    VT_UNCHECKED void vt_update_##T(T *vt_old, T vt_it, vt_guard vt_may_write) \
+    {                                                                          \
+        (void)vt_may_write;                                                    \
+        *vt_old = vt_it;                                                       \
+    }                                                                          \
+    VT_DEFINE_CONTAINERS(T)
 
 VT_DEFINE_BASIC(vt_bool, "bool", VT_USE_KEY, false)
 VT_DEFINE_BASIC(vt_int32, "int32", VT_USE_KEY, 0)
@@ -136,6 +178,8 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
 #define VT_READ_FIELD(T, name)                                                 \
     if (vt_is_name(vt_field, #name)) { vt_it.name = T##_read(); continue; }
 #define VT_WRITE_FIELD(T, name) vt_write_field(#name); T##_write(vt_it.name);
+#define VT_UPDATE_FIELD(T, name)                                               \
+    vt_update_##T(&vt_old->name, vt_it.name, vt_may_write);
 
 /* Fields are read by name, because another contract or an earlier version of
  * this one may have written more or fewer of them. */
@@ -158,8 +202,13 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
         VT_PAIRS(VT_WRITE_FIELD, __VA_ARGS__)                                  \
         vt_write_close('}');                                                   \
     }                                                                          \
-    VT_DEFINE_BASIC(T, #T, VT_USE_STORED,                                      \
-                    (T){VT_PAIRS(VT_ZERO_FIELD, __VA_ARGS__)})                 \
+    VT_UNCHECKED void vt_update_##T(T *vt_old, T vt_it, vt_guard vt_may_write) \
+    {                                                                          \
+        VT_PAIRS(VT_UPDATE_FIELD, __VA_ARGS__)                                 \
+    }                                                                          \
+    VT_DEFINE_TYPE(T, NULL, #T, VT_USE_STORED,                                 \
+                   (T){VT_PAIRS(VT_ZERO_FIELD, __VA_ARGS__)})                  \
+    VT_DEFINE_CONTAINERS(T)                                                    \
     VT_MEMBERS(type_##T, __VA_ARGS__)                                          \
     VT_REGISTER(type_##T, .kind = VT_KIND_RECORD, .name = #T,                  \
                 .members = vt_members_type_##T)                                \
@@ -235,12 +284,17 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
     {                                                                          \
         T##_write(*(T const *)vt_it);                                          \
     }                                                                          \
+    VT_UNCHECKED void vt_assign_##N(void *vt_old, const void *vt_it,           \
+                                    vt_guard vt_may_write)                     \
+    {                                                                          \
+        vt_update_##T((T *)vt_old, *(T const *)vt_it, vt_may_write);           \
+    }                                                                          \
     VT_FUNCTION T *vt_entry_##N(bool vt_may_create, VT_AT_AND(__VA_ARGS__))    \
     {                                                                          \
-        static const struct vt_codec vt_codec = {#N, sizeof(T), vt_decode_##N, \
-                                                 vt_encode_##N};               \
+        static const struct vt_codec vt_codec = {                              \
+            #N, sizeof(T), vt_decode_##N, vt_encode_##N, vt_assign_##N};       \
         if (false VT_PAIRS(VT_OR_IS_ASSET, __VA_ARGS__)) {                     \
-            vt_resolve_token();                                                \
+            vt_resolve_assets();                                               \
         }                                                                      \
         VT_WRITE_KEY(N, __VA_ARGS__)                                           \
         return vt_open_entry(&vt_codec, vt_may_create);                        \

@@ -173,11 +173,56 @@ static void flush(const char *map, enum vt_flush which)
     vt_where = where;
 }
 
+/* The buffers of all entries' lists. */
+static vt_bytes_list buffers;
+
+static bool note_buffer(vt_bytes buffer)
+{
+    vt_append(&buffers, buffer);
+    return true;
+}
+
+static bool starts_before_end(vt_bytes a, vt_bytes b)
+{
+    return (uintptr_t)a.data < (uintptr_t)b.data + b.length;
+}
+
+/* Writing to a buffer that two lists share would change both. */
+static bool is_unshared(vt_bytes buffer)
+{
+    size_t users = 0;
+
+    for (size_t i = 0; i < buffers.count; i++) {
+        users += starts_before_end(buffer, buffers.items[i]) &&
+                 starts_before_end(buffers.items[i], buffer);
+    }
+    return users <= 1;
+}
+
+/* The contract may still have a copy of the list that vt_put replaces. */
+static bool never(vt_bytes buffer)
+{
+    (void)buffer;
+    return false;
+}
+
+/* Assigning a value to itself passes all its lists. */
+static void find_buffers(void)
+{
+    buffers.count = 0;
+    for (struct entry *e = first; e != NULL; e = e->next) {
+        if (e->value != NULL) {
+            e->codec->update(e->value, e->value, note_buffer);
+        }
+    }
+}
+
 /* Reads the entries again, in place, because a callee may have changed them. */
 static void refresh(void)
 {
     const char *where = vt_where;
     char *answer = vt_input;
+    bool has_buffers = false;
 
     for (struct entry *e = first; e != NULL; e = e->next) {
         if (e->value == NULL) {
@@ -189,12 +234,15 @@ static void refresh(void)
             e->value = NULL;
             continue;
         }
-        /* An unchanged value keeps its lists, which may be pointed to. */
         e->codec->read(e->written);
         vt_bytes text = encode(e, e->written);
         if (!equal(text, e->stored)) {
-            memcpy(e->value, e->written, e->codec->size);
             e->stored = duplicate(text);
+            if (!has_buffers) {
+                find_buffers();
+                has_buffers = true;
+            }
+            e->codec->update(e->value, e->written, is_unshared);
         }
         note_written(e);
     }
@@ -223,8 +271,11 @@ static void put(vt_bytes request)
         if (text.data[0] != 'n') {
             entry->where = vt_where;
             if (!equal(text, encode(entry, entry->value))) {
+                void *fresh = vt_allocate(entry->codec->size);
+
                 start_reading(text);
-                entry->codec->read(entry->value);
+                entry->codec->read(fresh);
+                entry->codec->update(entry->value, fresh, never);
             }
             return;
         }

@@ -231,10 +231,12 @@ vt_asset vt_token(void)
     return vt_asset_read();
 }
 
-void vt_resolve_token(void)
+void vt_resolve_assets(void)
 {
-    if (vt_default_asset == NULL) {
-        vt_default_asset = vt_token();
+    if (vt_token_name == NULL) {
+        request_native_assets();
+        vt_token_name = vt_asset_read();
+        vt_gas_name = vt_asset_read();
     }
 }
 

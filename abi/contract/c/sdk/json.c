@@ -5,9 +5,11 @@
  */
 #include "vtchain.h"
 
+#include <ctype.h>
 #include <string.h>
 
 enum { AMOUNT_DIGITS = 39, CHUNK_DIGITS = 9, CHUNK = 1000000000 };
+enum { ID_DIGITS = 64 };
 
 static const char hex_digits[] = "0123456789abcdef";
 
@@ -69,6 +71,12 @@ void vt_write_again(vt_bytes request)
     memcpy(buffer, request.data, request.length);
     end = buffer + request.length;
     *end++ = ',';
+}
+
+bool vt_wrote_twice(size_t middle)
+{
+    return vt_written().length == 2 * middle &&
+           memcmp(buffer + 1, buffer + middle + 1, middle - 1) == 0;
 }
 
 void vt_write_raw(const char *text)
@@ -217,11 +225,26 @@ void vt_string_write(vt_string value)
     close_string(room(2));
 }
 
-vt_asset vt_default_asset;
+vt_asset vt_token_name, vt_gas_name;
 
 void vt_asset_write(vt_asset value)
 {
-    vt_string_write(value != NULL ? value : vt_default_asset);
+    if (vt_token_name == NULL ||
+        (value != NULL && strlen(value) != ID_DIGITS)) {
+        vt_string_write(value);
+    } else if (value == NULL || strspn(value, "0") == ID_DIGITS) {
+        vt_string_write(vt_token_name);
+    } else if (strncmp(value, "01", 2) == 0 &&
+               strspn(value + 2, "0") == ID_DIGITS - 2) {
+        vt_string_write(vt_gas_name);
+    } else {
+        char id[ID_DIGITS + 1];
+
+        for (size_t i = 0; i < sizeof id; i++) {
+            id[i] = (char)tolower((unsigned char)value[i]);
+        }
+        vt_string_write(id);
+    }
 }
 
 void vt_bytes_write(vt_bytes value)

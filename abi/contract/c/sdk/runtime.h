@@ -141,11 +141,17 @@ bool vt_finish_call(const struct vt_call *call);
 
 /* ---- Entries ---- */
 
+/* Tells whether an update may write to the buffer of a list. If not, a list
+ * that differs is replaced. */
+typedef bool (*vt_guard)(vt_bytes buffer);
+
 struct vt_codec {
     const char *map;
     size_t size;
     void (*read)(void *value); /* it reads null as the type's zero */
     void (*write)(const void *value);
+    /* Assigns field by field, so that pointers into lists stay valid. */
+    void (*update)(void *value, const void *fresh, vt_guard may_write);
 };
 
 /* The entries to write: those that storage lacks, also those whose place in an
@@ -163,10 +169,10 @@ extern const struct vt_entries {
 
 /* Returns the entry of the key that was written, or NULL. */
 void *vt_open_entry(const struct vt_codec *codec, bool may_create);
-/* From now on, NULL is written as the token's name, so that the two spellings
- * of that key give one entry. */
-void vt_resolve_token(void);
-extern vt_asset vt_default_asset;
+/* From now on, assets are spelled as the node does, so that all spellings of a
+ * key give one entry. The names are NULL until then. */
+void vt_resolve_assets(void);
+extern vt_asset vt_token_name, vt_gas_name;
 
 /* ---- Scans and memory ---- */
 
@@ -197,6 +203,9 @@ void vt_write_start(void);
 vt_bytes vt_written(void);
 /* Replaces the request with a copy of an earlier result of vt_written. */
 void vt_write_again(vt_bytes request);
+/* Are the two values in the request equal? `middle` is the length that
+ * vt_written gave after the first. */
+bool vt_wrote_twice(size_t middle);
 void vt_write_raw(const char *text);
 /* Replaces the last comma with a bracket. */
 void vt_write_close(char bracket);
@@ -221,7 +230,7 @@ void vt_skip_value(void);
 /* Is `text` the camelCase form of the C name? */
 bool vt_is_name(vt_string text, const char *name);
 
-/* Every type T has T_read, T_write, T_zero and T_type. */
+/* Every type T has T_read, T_write, T_zero, T_type and vt_update_T. */
 vt_bool vt_bool_read(void);
 void vt_bool_write(vt_bool value);
 vt_int32 vt_int32_read(void);

@@ -9,7 +9,11 @@ VT_RECORD(Seat, (vt_int32, number));
 VT_MAP(Seat, seats, (vt_int32, id));
 VT_UNIQUE_INDEX(seats, by_number, (vt_int32, number));
 VT_MAP(vt_int, totals, (vt_asset, asset));
+VT_RECORD(Line, (vt_int, due), (vt_int_list, marks));
+VT_RECORD(Order, (vt_int, visits), (Line_list, lines));
+VT_MAP(Order, orders, (vt_int32, id));
 VT_ERROR(Refused);
+VT_REMOTE(void, visit, (vt_int, due), (vt_int32, added));
 
 VT_METHOD(void, seat, (vt_int32, id), (vt_int32, number), (vt_bool, succeeds))
 {
@@ -37,6 +41,81 @@ VT_METHOD(void, add_twice)
 
     *vt_entry(totals, vt_token()) += 1;
     *unnamed += 1;
+}
+
+#define ZEROS "00000000000000000000000000000000000000000000000000000000000000"
+
+VT_METHOD(vt_bool_list, spell)
+{
+    const vt_asset pairs[][2] = {{"00" ZEROS, vt_token()},
+                                 {vt_gas_asset(), "01" ZEROS},
+                                 {"AB" ZEROS, "ab" ZEROS},
+                                 {NULL, "01" ZEROS}};
+    vt_bool_list same = {0};
+
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+        const vt_int *total = vt_entry(totals, pairs[i][0]);
+
+        vt_append(&same, total == vt_entry(totals, pairs[i][1]));
+    }
+    return same;
+}
+
+/* Gives an order one line, and returns that. */
+static Line *reset_order(vt_int32 id)
+{
+    Order *order = vt_entry(orders, id);
+
+    *order = Order_zero();
+    vt_append(&order->lines, (Line){.due = 100});
+    vt_append(&order->lines.items[0].marks, 1);
+    return order->lines.items;
+}
+
+VT_METHOD_WITH(VT_REENTRANT, void, visit, (vt_int, due), (vt_int32, added))
+{
+    Order *order = vt_entry(orders, 1);
+
+    order->visits++;
+    order->lines.items[0].due += due;
+    for (vt_int32 i = 0; i < added; i++) {
+        vt_append(&order->lines, (Line){0});
+    }
+}
+
+VT_METHOD(vt_int_list, pay, (vt_int, due), (vt_int32, added))
+{
+    Line *line = reset_order(1);
+    vt_int *mark = line->marks.items;
+    vt_int_list seen = {0};
+
+    vt_call(visit, vt_context().self, due, added);
+    line->due -= 100;
+    *mark = 2;
+    const Order order = vt_get(orders, 1);
+    vt_append(&seen, order.lines.items[0].due);
+    vt_append(&seen, order.lines.items[0].marks.items[0]);
+    vt_append(&seen, (vt_int)order.lines.count);
+    return seen;
+}
+
+VT_METHOD(void, pay_shared)
+{
+    Line *line = reset_order(2);
+
+    vt_entry(orders, 1)->lines = vt_entry(orders, 2)->lines;
+    vt_call(visit, vt_context().self, 5, 0);
+    line->due -= 100;
+}
+
+VT_METHOD(void, pay_after_put)
+{
+    Line *line = reset_order(1);
+    Order order = *vt_entry(orders, 1);
+
+    order.visits = 7;
+    vt_put(orders, 1, order);
+    line->due = 0;
 }
 
 VT_METHOD(void, raise, (vt_int32, id))
