@@ -7,30 +7,42 @@ export const isObject = (value) => typeof value === 'object' && value !== null;
 
 // Bytes have toJSON, and so has an object that stands for a scalar, such as a library's decimal.
 const isContainer = (value) => isObject(value) && !value.toJSON;
-const partsOf = (value) => (isContainer(value) ? Object.entries(value).filter((pair) => isObject(pair[1])) : []);
+
+function partsOf(value) {
+  if (isContainer(value)) return Object.entries(value).filter((pair) => isObject(pair[1]));
+  // A DataView or a subarray refers only to the buffer.
+  return value instanceof Uint8Array ? [['buffer', value.buffer]] : [];
+}
 
 // The interpreter counts references, so an object dies at the same moment on every node.
-export const weaken = (value) =>
-  ({ ref: new WeakRef(value), parts: partsOf(value).map(([key, part]) => [key, weaken(part)]) });
+export const weaken = (value) => ({
+  ref: new WeakRef(value),
+  parts: partsOf(value).map(([key, part]) => [key, weaken(part)]),
+  offset: value instanceof Uint8Array ? value.byteOffset : undefined,
+});
 
 export const isAlive = ({ ref, parts }) => Boolean(ref.deref()) || parts.some((pair) => isAlive(pair[1]));
 
 // Puts the objects that are alive into a new copy of their row.
-export function graft(copy, { ref, parts }) {
+export function graft(copy, { ref, parts, offset }) {
   const alive = ref.deref();
   if (alive) return alive;
+  if (offset !== undefined) {
+    const buffer = parts[0][1].ref.deref();
+    return buffer ? new Uint8Array(buffer, offset, copy.length) : copy;
+  }
   for (const [key, part] of parts) copy[key] = graft(copy[key], part);
   return copy;
 }
 
-// Returns the objects that occur in more than one place among the values.
+// Returns the objects that occur in more than one place among the values. A recursive
+// closure would be a cycle of references, which keeps all of them alive.
 export function sharedParts(values) {
-  const [seen, shared] = [new Set(), new Set()];
-  const visit = (value) => {
+  const [seen, shared, queue] = [new Set(), new Set(), [...values]];
+  for (const value of queue) {
     (seen.has(value) ? shared : seen).add(value);
-    for (const [, part] of partsOf(value)) visit(part);
-  };
-  values.forEach(visit);
+    for (const [, part] of partsOf(value)) queue.push(part);
+  }
   return shared;
 }
 

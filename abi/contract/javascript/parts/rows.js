@@ -107,14 +107,19 @@ function save(row, mayWait) {
 }
 
 // Rows may have exchanged their unique values, so one that clashes makes room and goes last.
-function saveIf(rows, isDue) {
+// `meanwhile` runs while there is that room.
+function saveIf(rows, isDue, meanwhile) {
   let waiting;
   rows.forEach((row) => {
     if (!isDue(row) || save(row, true)) return;
     loader.StorageMap.prototype.delete.apply(row.table.home, row.key);
     (waiting ??= []).push(row);
   });
-  waiting?.forEach((row) => save(row, false));
+  try {
+    meanwhile?.();
+  } finally {
+    waiting?.forEach((row) => save(row, false));
+  }
 }
 
 const saveAll = () => saveIf(held, isChanged);
@@ -188,7 +193,10 @@ function replaceValue(row, value) {
 
 // Drops the unchanged rows that the contract can no longer reach.
 function release(rows) {
-  const weakened = [...rows.values()].filter((row) => !isChanged(row)).map((row) => {
+  const unchanged = [...rows.values()].filter((row) => !isChanged(row));
+  // Storage would give a shared object back as two, so this set keeps it alive.
+  const shared = sharedParts(unchanged.map((row) => row.value));
+  const weakened = unchanged.map((row) => {
     const weak = weaken(row.value);
     row.value = undefined;
     return [row, weak];
@@ -198,17 +206,22 @@ function release(rows) {
     if (!isAlive(weak)) forget(row.id);
     else if (!row.value) replaceValue(row, graft(read(row.table, row.key), weak));
   }
+  shared.clear();
 }
 
 // Brings the indexes of a map up to date, but for the row `except`.
-function updateIndexes(table, except) {
+function saveMoved({ suspects }, except, meanwhile) {
+  saveIf(suspects, (row) => {
+    if (row === except) return false;
+    if (row.isWatched) suspects.delete(row);
+    return !row.table.hasSameIndexes(row.value, row.snapshot);
+  }, meanwhile);
+}
+
+function updateIndexes(table) {
   const { suspects } = table;
   if (!suspects?.size) return;
-  saveIf(suspects, (row) => {
-    if (row.isWatched) suspects.delete(row);
-    return row !== except && !row.table.hasSameIndexes(row.value, row.snapshot);
-  });
-  if (except) suspects.add(except);
+  saveMoved(table);
   if (suspects.size < table.releaseAt) return;
   release(suspects);
   table.releaseAt = RELEASE_SUSPECTS + 2 * suspects.size;
@@ -276,8 +289,7 @@ function holdWrites(storage, table) {
     } catch (error) {
       if (error.name !== 'Duplicate') throw error;
       // The other row may have given up its unique value already.
-      updateIndexes(table, held.get(id));
-      write(table, key, value);
+      saveMoved(table, held.get(id), () => write(table, key, value));
     }
     const snapshot = table.shape.take(value);
     const row = held.get(id);

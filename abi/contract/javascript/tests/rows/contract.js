@@ -17,7 +17,7 @@ export default class Rows {
   static methods = {
     init: '()', change: '(how: string)', peek: 'view () -> bool', renumber: '(how: string) -> string?',
     spell: '(other: string) -> bool[]', lend: '(how: string) -> int32[]', back: 'reentrant (how: string)',
-    grow: '() -> int', fill: '(count: int32)', sweep: '() -> int32',
+    grow: '() -> int', fill: '(count: int32)', sweep: '() -> int32', patch: '()', twins: '() -> int32[]',
   };
 
   orders = map('string', 'Order').unique('byNumber', 'number');
@@ -25,6 +25,7 @@ export default class Rows {
   pairs = map('string', 'string', 'Line');
   tree = cell('Tree');
   pages = map('int32', 'string[]');
+  blobs = map('int32', 'bytes');
   self = remote({ back: '(how: string)' });
 
   init() {
@@ -55,7 +56,20 @@ export default class Rows {
 
   renumber(how) {
     const [a, b] = [this.orders.get('a'), this.orders.get('b')];
-    if (how === 'swap') [a.number, b.number] = [b.number, a.number];
+    if (how === 'swap' || how === 'set') [a.number, b.number] = [b.number, a.number];
+    if (how === 'set') this.orders.set('a', a);
+    if (how === 'set') this.orders.set('b', b);
+    if (how === 'copy') b.number = '1';
+    if (how === 'copy') this.orders.set('a', fresh('2'));
+    if (how === 'retry') {
+      this.orders.set('c', fresh('4'));
+      [a.number, b.number] = ['4', '3'];
+      try {
+        this.orders.set('a', a);
+      } catch {
+        a.number = '1';
+      }
+    }
     if (how === 'clash') b.number = a.number;
     if (how === 'free' || how === 'reuse') delete a.number;
     if (how === 'reuse') this.orders.set('c', fresh('1'));
@@ -93,6 +107,28 @@ export default class Rows {
   back(how) {
     this.orders.get('a').lines[0].count *= 10;
     if (how === 'throws') throw new RangeError('no');
+  }
+
+  // Only views of the bytes are left during the call.
+  patch() {
+    this.blobs.set(1, new Uint8Array(2));
+    this.blobs.set(2, Uint8Array.of(1, 2, 3, 4).subarray(1));
+    const view = new DataView(this.blobs.get(1).buffer);
+    const tail = this.blobs.get(2).subarray(2);
+    this.self.at(chain.address).back('plain');
+    view.setUint16(0, 7);
+    tail[0] = 9;
+  }
+
+  // Only storage refers to the shared objects during the call.
+  twins() {
+    this.pairs.set('x', '1', { count: 1 });
+    this.pairs.set('x', '2', this.pairs.get('x', '1'));
+    this.orders.set('c', { ...fresh('3'), lines: this.orders.get('b').lines });
+    this.self.at(chain.address).back('plain');
+    this.pairs.get('x', '1').count = 9;
+    this.orders.get('b').lines[0].count = 8;
+    return [this.pairs.get('x', '2').count, this.orders.get('c').lines[0].count];
   }
 
   grow() {
