@@ -25,6 +25,17 @@ namespace VTChain.Runtime
             return json;
         }
 
+        /// <summary>Writes a key in one way for all its spellings.</summary>
+        public static JsonWriter WriteCanonicalKey<T>(JsonWriter json, T key)
+        {
+            var writer = new KeyWriter { Json = json };
+            if (typeof(ITuple).IsAssignableFrom(typeof(T)))
+                Raw.VisitFields(ref key, ref writer);
+            else
+                writer.Visit(null, ref key);
+            return json;
+        }
+
         public static T ReadKey<T>(JsonReader json)
         {
             if (!typeof(ITuple).IsAssignableFrom(typeof(T)))
@@ -177,6 +188,21 @@ namespace VTChain.Runtime
                 if (Named)
                     Json.Name(name);
                 Write(Json, field);
+            }
+        }
+
+        struct KeyWriter : IFieldVisitor
+        {
+            public JsonWriter Json;
+
+            public void Visit<T>(string name, ref T field)
+            {
+                if (typeof(T) == typeof(Address))
+                    Json.Text(Keys.OfAddress(field.ToString()));
+                else if (typeof(T) == typeof(Asset))
+                    Json.Text(Keys.OfAsset(field.ToString()));
+                else
+                    Write(Json, field);
             }
         }
 

@@ -20,7 +20,7 @@ namespace VTChain.Runtime
         public bool IsUnused;
         public int TimesUnused;
 
-        /// <summary>Set once the row has changed, since it may then share objects with other rows.</summary>
+        /// <summary>Set once the row is not intact, since it may then have objects that its slot does not know.</summary>
         public Slot Pinned;
 
         // The collector must not see this reference, or every row would seem to be in use.
@@ -29,7 +29,7 @@ namespace VTChain.Runtime
         /// <summary>Null if the key has no variable.</summary>
         public Slot Slot => Reveal(hidden);
 
-        public bool HasChanged => Slot != null && (IsDisplaced || Slot.HasChanged(Key));
+        public bool HasChanged => Slot != null && Slot.HasChanged(Key);
 
         /// <summary>Whether the key has a value, with what the call has done through an entry.</summary>
         public bool HasValue => Slot != null && !Slot.IsNull && (Exists || HasChanged);

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+using System;
+
 namespace VTChain.Runtime
 {
     /// <summary>
@@ -10,6 +12,9 @@ namespace VTChain.Runtime
         const int Buckets = 128;
 
         static HeldRows first;
+
+        // A hash table of the objects in all rows, with an entry for each occurrence. Only a refresh needs it.
+        static Part[] occurrences;
 
         readonly HeldRow[] byKey = new HeldRow[Buckets];
         readonly HeldRows next;
@@ -31,13 +36,24 @@ namespace VTChain.Runtime
         public static void WriteBackAll()
         {
             for (HeldRows rows = first; rows != null; rows = rows.next)
-                rows.WriteBack(null);
+                rows.WriteBack();
         }
 
         public static void RefreshAll()
         {
             for (HeldRows rows = first; rows != null; rows = rows.next)
                 rows.Refresh();
+            occurrences = null;
+        }
+
+        /// <summary>Whether an object occurred more than once in the held rows when the refresh began.</summary>
+        public static bool IsShared(object value)
+        {
+            occurrences = occurrences ?? FindOccurrences();
+            int count = 0;
+            for (Part part = occurrences[BucketOfObject(value)]; part != null && count < 2; part = part.Next)
+                count += part.Value == value ? 1 : 0;
+            return count == 2;
         }
 
         /// <summary>Runs inside a collection, so it must not allocate.</summary>
@@ -88,8 +104,15 @@ namespace VTChain.Runtime
             if (!Write(row, slot, false))
             {
                 // The row that is in the way may have changed already.
-                WriteBack(row);
-                Write(row, slot, true);
+                WriteOrDisplace(row);
+                try
+                {
+                    Write(row, slot, true);
+                }
+                finally
+                {
+                    WriteDisplaced();
+                }
             }
             if (entry == null || !entry.IsEntry)
                 return;
@@ -112,29 +135,15 @@ namespace VTChain.Runtime
                 Slot slot = row.Slot;
                 if (slot != null && (!row.Exists || slot.IsNull || (usesIndex && slot.MayHaveMoved())) &&
                     row.HasChanged && !WriteChange(row, false))
-                    WriteBack(null);
+                    WriteBack();
             }
         }
 
-        // Writes all changed rows but one, in the order of their first use.
-        protected virtual void WriteBack(HeldRow except)
+        // Writes all changed rows, in the order of their first use.
+        protected virtual void WriteBack()
         {
-            bool isComplete = true;
-            for (HeldRow row = oldest; row != null; row = row.Next)
-            {
-                if (row == except || !row.HasChanged || WriteChange(row, false))
-                    continue;
-
-                // Rows may exchange the values of a unique index, so this one waits for the rest.
-                table.Send(new JsonWriter().Values(row.Key).Null(), row.Key.Length);
-                row.IsDisplaced = true;
-                isComplete = false;
-            }
-            for (HeldRow row = oldest; !isComplete && row != null; row = row.Next)
-            {
-                if (row != except && row.IsDisplaced)
-                    WriteChange(row, true);
-            }
+            WriteOrDisplace(null);
+            WriteDisplaced();
         }
 
         // Brings the variables up to date after another call of this contract may have run.
@@ -172,6 +181,25 @@ namespace VTChain.Runtime
             return (int)(hash % Buckets);
         }
 
+        static int BucketOfObject(object value) => (int)((uint)Raw.Address(value) * 0x9e3779b1 >> 16) % Buckets;
+
+        static Part[] FindOccurrences()
+        {
+            var found = new Part[Buckets];
+            for (HeldRows rows = first; rows != null; rows = rows.next)
+            {
+                for (HeldRow row = rows.oldest; row != null; row = row.Next)
+                {
+                    for (Part part = row.Slot?.Encode(row.Key)?.Parts; part != null; part = part.Next)
+                    {
+                        int bucket = BucketOfObject(part.Value);
+                        found[bucket] = new Part { Value = part.Value, Next = found[bucket] };
+                    }
+                }
+            }
+            return found;
+        }
+
         HeldRow Find(JsonWriter key)
         {
             if (wasCollected)
@@ -202,7 +230,7 @@ namespace VTChain.Runtime
             {
                 row.TimesUnused += row.IsUnused ? 1 : 0;
                 row.IsUnused = false;
-                if (row.Pinned == null && row.HasChanged)
+                if (row.Pinned == null && row.Slot != null && !row.Slot.IsIntact(row.Key))
                     row.Pinned = row.Slot;
                 if (row.Pinned != null || row.TimesUnused < 2)
                 {
@@ -223,9 +251,30 @@ namespace VTChain.Runtime
 
         void Release(HeldRow row)
         {
-            if (row.HasChanged)
-                WriteChange(row, true);
+            if (row.HasChanged && !WriteChange(row, false))
+                WriteBack();
             row.Hold(null, false);
+        }
+
+        // Rows may exchange the values of a unique index, so one that is refused makes way.
+        void WriteOrDisplace(HeldRow except)
+        {
+            for (HeldRow row = oldest; row != null; row = row.Next)
+            {
+                if (row == except || !row.HasChanged || WriteChange(row, false))
+                    continue;
+                table.Send(new JsonWriter().Values(row.Key).Null(), row.Key.Length);
+                row.IsDisplaced = true;
+            }
+        }
+
+        void WriteDisplaced()
+        {
+            for (HeldRow row = oldest; row != null; row = row.Next)
+            {
+                if (row.IsDisplaced)
+                    WriteChange(row, true);
+            }
         }
 
         // Returns false if a unique index refuses the value, unless this is the last attempt.
@@ -252,18 +301,22 @@ namespace VTChain.Runtime
             return true;
         }
 
-        // No line of the contract asks for this write, so an error names where the row came from.
+        // No line of the contract asks for this write, so an error names where the row came from. The call fails
+        // even if it is caught, because a handler could not tell which rows are in storage.
         bool WriteChange(HeldRow row, bool isLastAttempt)
         {
             try
             {
                 return Write(row, row.Slot, isLastAttempt);
             }
-            catch (ContractException error)
+            catch (Exception caught)
             {
-                throw Faults.At(row.Line, error.Name != "ReadOnly" ? error : new ContractException(
-                    "ReadOnly", "A view cannot change " + row.Describe() + ". Change a copy of it."));
+                Exception error = (caught as ContractException)?.Name != "ReadOnly" ? caught : new ContractException(
+                    "ReadOnly", "A view cannot change " + row.Describe() + ". Change a copy of it.");
+                throw MakeFatal(Faults.At(Faults.Location(error) ?? row.Line, error));
             }
         }
+
+        [C("(refusal = refusal ? refusal : $0)")] static extern Exception MakeFatal(Exception error);
     }
 }

@@ -127,7 +127,7 @@ namespace VTChain.Runtime
             *next++ = (byte)'"';
             for (char* c = (char*)Raw.Data(value), end = c + value.Length; c < end; c++)
             {
-                if ((uint)(*c - ' ') < 0x5f && *c != '"' && *c != '\\')
+                if (*c > '\\' ? *c <= '~' : *c >= ' ' && *c != '"' && *c != '\\')
                     *next++ = (byte)*c;
                 else
                     next = Escape((int)(next - Start), *c);

@@ -10,7 +10,13 @@ namespace VTChain.Runtime
         {
             if (!Raw.CanChange<T>())
                 return fresh;
-            return old == null || fresh == null ? fresh : Update(old, fresh);
+            if (old == null || fresh == null)
+                return fresh;
+
+            // A change to a shared object would also reach a place that nobody has written.
+            if (!typeof(T).IsValueType && HeldRows.IsShared(old))
+                return AreEqual(old, fresh) ? old : fresh;
+            return Update(old, fresh);
         }
 
         // The translator (Schema.Bind) redirects this to the method for the type.

@@ -83,6 +83,7 @@ namespace VTChain.Runtime
         public static extern bool CanChange<T>();
         public static extern bool HasSetters<T>();
         public static extern bool IsHeld<T>();
+        public static extern bool ReadsOldTypes();
         public static extern bool ReentryReads();
         public static extern bool ReentryWrites();
 

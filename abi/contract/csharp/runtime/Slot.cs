@@ -36,6 +36,22 @@ namespace VTChain.Runtime
 
         public bool HasChanged(JsonWriter key) => IsWatched && !JsonWriter.AreEqual(Known, Encode(key));
 
+        /// <summary>Whether the value is unchanged, and no part of it was replaced, even by an equal one.</summary>
+        public bool IsIntact(JsonWriter key)
+        {
+            if (!IsWatched)
+                return true;
+            JsonWriter now = Encode(key);
+            if (!JsonWriter.AreEqual(Known, now))
+                return false;
+            for (Part old = Known.Parts, part = now.Parts; old != null; old = old.Next, part = part.Next)
+            {
+                if (old.Value != part?.Value)
+                    return false;
+            }
+            return true;
+        }
+
         /// <summary>A quick test that is true at least if a field has changed which an index can use.</summary>
         public bool MayHaveMoved()
         {

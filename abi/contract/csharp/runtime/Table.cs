@@ -30,7 +30,11 @@ namespace VTChain.Runtime
         [C("reading_at")] public static extern string Line();
 
         public JsonWriter Request() => new JsonWriter().Text(name);
-        public JsonWriter Request<TKey>(TKey key) => Codec.WriteKey(Request(), key);
+
+        /// <summary>Only a map that may hold rows, with this type or through As, pays for canonical keys.</summary>
+        public JsonWriter Request<TKey, TValue>(TKey key) =>
+            Raw.IsHeld<TValue>() || Raw.ReadsOldTypes() ? Codec.WriteCanonicalKey(Request(), key)
+                                                        : Codec.WriteKey(Request(), key);
 
         public bool Contains<T>(JsonWriter key) =>
             Raw.IsHeld<T>() ? Held.Load<T>(key, Line()).HasValue : !Get(key).SkipNull();
@@ -87,7 +91,7 @@ namespace VTChain.Runtime
                         held.PrepareScan(lastAhead, !source.IsInKeyOrder);
                     }
                     if (seen == writes + Calls ||
-                        (seen + 1 == writes + Calls && source.IsInKeyOrder && WroteLast(last.Key)))
+                        (seen + 1 == writes + Calls && source.IsInKeyOrder && WroteLast<TKey, TValue>(last.Key)))
                         continue;
                     size = 1;
                     limit--;
@@ -115,17 +119,18 @@ namespace VTChain.Runtime
         Row<TKey, TValue> ReadRow<TKey, TValue>(JsonReader page, string line)
         {
             var row = new Row<TKey, TValue> { Exists = true, Key = Codec.ReadKey<TKey>(page.Open('[')) };
-            row.Value = Raw.IsHeld<TValue>() ? ValueOf<TValue>(Held.Load<TValue>(Request(row.Key), line, page))
-                                             : Codec.Read<TValue>(page);
+            row.Value = Raw.IsHeld<TValue>()
+                ? ValueOf<TValue>(Held.Load<TValue>(Request<TKey, TValue>(row.Key), line, page))
+                : Codec.Read<TValue>(page);
             row.Cursor = page.Text();
             page.Close();
             lastWrite = null;
             return row;
         }
 
-        bool WroteLast<TKey>(TKey key)
+        bool WroteLast<TKey, TValue>(TKey key)
         {
-            JsonWriter request = Request(key);
+            JsonWriter request = Request<TKey, TValue>(key);
             return lastWrite != null && request.Length == lastKeyLength && request.StartsLike(lastWrite, lastKeyLength);
         }
 

@@ -250,7 +250,8 @@ struct link {
 
 static struct link *handlers;
 ROOT static ref pending;
-/* The first PlatformNotSupportedException of the runtime's own. */
+/* The first error that fails the call even if it is caught: the runtime's own
+ * PlatformNotSupportedException, or that of writing back a row. */
 ROOT static ref refusal;
 
 static inline void leave_frame(struct link **link)

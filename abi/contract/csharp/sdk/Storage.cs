@@ -62,18 +62,18 @@ namespace VTChain
                 TryGetValue(key, out TValue value);
                 return value;
             }
-            set => table.Put(table.Request(key), value);
+            set => table.Put(Request(key), value);
         }
 
         /// <summary>
         /// The stored variable itself, whereas the indexer gives a copy of a struct. For an absent key it starts as
         /// the type's default, and is stored if it changes.
         /// </summary>
-        public ref TValue Entry(TKey key) => ref table.Entry<TValue>(table.Request(key));
+        public ref TValue Entry(TKey key) => ref table.Entry<TValue>(Request(key));
 
-        public bool ContainsKey(TKey key) => table.Contains<TValue>(table.Request(key));
-        public void Remove(TKey key) => table.Remove(table.Request(key));
-        public bool TryGetValue(TKey key, out TValue value) => table.TryGet(table.Request(key), out value);
+        public bool ContainsKey(TKey key) => table.Contains<TValue>(Request(key));
+        public void Remove(TKey key) => table.Remove(Request(key));
+        public bool TryGetValue(TKey key, out TValue value) => table.TryGet(Request(key), out value);
 
         /// <summary>All entries in key order, to be narrowed or reversed.</summary>
         public StorageQuery<TKey, TValue> ByKey() => By(null);
@@ -100,6 +100,8 @@ namespace VTChain
         public StorageMap<TKey, TOld> As<TOld>() => new StorageMap<TKey, TOld>(table);
 
         static StorageMap<TKey, TValue> Named(string name) => new StorageMap<TKey, TValue>(new Table(name));
+
+        JsonWriter Request(TKey key) => table.Request<TKey, TValue>(key);
 
         IEnumerable<KeyValuePair<TKey, TValue>> Entries(JsonWriter prefix, bool resume, TKey after, int limit)
         {

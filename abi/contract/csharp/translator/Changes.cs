@@ -9,6 +9,7 @@ namespace VTChain.Translator
     sealed class Changes
     {
         readonly List<MethodDefinition> reentrant;
+        readonly bool readsOldTypes;
 
         // The value types of the storage on which the user's code calls Entry. Null stands for a generic one.
         readonly HashSet<ClosedType> entries;
@@ -17,10 +18,12 @@ namespace VTChain.Translator
         {
             var methods = system.UserTypes.SelectMany(type => type.Methods).ToList();
             reentrant = methods.FindAll(method => method.Has("Reentrant"));
+            var callees = methods.Where(method => method.HasCode()).SelectMany(method => method.Body.Instructions)
+                .Select(i => i.Operand).OfType<MethodReference>()
+                .Where(callee => callee.DeclaringType.Namespace == "VTChain").ToList();
+            readsOldTypes = callees.Any(callee => callee.Name == "As");
             entries = new HashSet<ClosedType>(
-                from method in methods where method.HasCode()
-                from callee in method.Body.Instructions.Select(i => i.Operand).OfType<MethodReference>()
-                where callee.Name == "Entry" && callee.DeclaringType.Namespace == "VTChain"
+                from callee in callees where callee.Name == "Entry"
                 let value = (callee.DeclaringType as GenericInstanceType)?.GenericArguments.Last()
                 where value != null
                 select IsClosed(value) ? system.Close(value, null, null) : null);
@@ -34,6 +37,7 @@ namespace VTChain.Translator
                 case "CanChange": return CanChange(question.Arguments[0]);
                 case "HasSetters": return HasSetters(question.Arguments[0]);
                 case "IsHeld": return IsHeld(question.Arguments[0]);
+                case "ReadsOldTypes": return readsOldTypes;
                 case "ReentryReads": return reentrant.Count > 0;
                 case "ReentryWrites": return reentrant.Any(method => !method.Has("View"));
                 default: return null;

@@ -19,6 +19,7 @@ public class Bank : IStore
     [StorageIndex("byNumber", "Number", Unique = true)] readonly StorageMap<int, Seat> seats;
     readonly StorageMap<int, Card> cards;
     readonly StorageMap<int, List<int>> ballast;
+    readonly StorageMap<(Asset, Address), Card> holdings;
     readonly StorageCell<long> total;
 
     Account IStore.this[int key]
@@ -145,6 +146,71 @@ public class Bank : IStore
     }
 
     public void SitAtWindow() => seats.Entry(4) = new WindowSeat();
+
+    public void SwapSeats(bool replacesFirst)
+    {
+        Seat first = seats[1], second = seats[2], moved = replacesFirst ? new Seat() : first;
+        int number = first.Number;
+        moved.Number = second.Number;
+        second.Number = number;
+        seats[1] = moved;
+        seats[2] = second;
+    }
+
+    // Returns the number of seats after the refusal.
+    public int CatchDuplicate(bool assigns)
+    {
+        Seat seat = seats[2];
+        seat.Number = 1;
+        try
+        {
+            if (assigns)
+                seats[2] = seat;
+            else
+                seats.By("byNumber").GetEnumerator().MoveNext();
+        }
+        catch (ContractException)
+        {
+            seat.Number = 2;
+        }
+        int count = 0;
+        foreach (var row in seats.ByKey())
+            count++;
+        return count;
+    }
+
+    [Reentrant]
+    public void ReplaceLimits(int key)
+    {
+        var limits = new Limits();
+        limits.Daily[0] = limits.Daily[1] = 50;
+        accounts[key].Limits = limits;
+    }
+
+    public void ShareLimitsAcrossCall(int limit)
+    {
+        accounts[1].Limits.Daily[0] = limit;
+        accounts[2].Limits = accounts[1].Limits;
+        Chain.Call(Chain.Self, Message.Of("replaceLimits", 2));
+    }
+
+    public void KeepEqualPartAcrossScan()
+    {
+        List<Line> lines = ResetLines();
+        byte[] scratch = null;
+        foreach (var row in accounts.ByKey().From(1))
+            scratch = new byte[120000];
+        lines.Add(new Line { Count = scratch.Length });
+    }
+
+    List<Line> ResetLines() => accounts[0].Lines = new List<Line>();
+
+    // The node would make arguments of the types Asset and Address canonical.
+    public bool IsOneKey(string asset, string owner, string otherAsset, string otherOwner)
+    {
+        holdings.Entry((Asset.Parse(asset), Address.Parse(owner))).Spent++;
+        return holdings.ContainsKey((Asset.Parse(otherAsset), Address.Parse(otherOwner)));
+    }
 
     void IStore.Remove(int key) => accounts.Remove(key);
     bool IStore.ContainsKey(int key) => accounts.ContainsKey(key);

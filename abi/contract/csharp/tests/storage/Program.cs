@@ -116,8 +116,14 @@ class Memory : IStore
         }
     }
 
+    /// <summary>A nested call sees separate objects, so one that it changes stops being shared.</summary>
     public void Deposit(int key, int count)
     {
+        Account account = accounts[key];
+        if (Array.FindAll(accounts, row => row == account).Length > 1)
+            accounts[key] = account.Copy();
+        else if (Array.Exists(accounts, row => row != account && row?.Lines == account.Lines))
+            account.Lines = account.Copy().Lines;
         accounts[key].Deposit(count);
         cards[key].Spent += count;
     }

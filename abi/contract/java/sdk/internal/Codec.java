@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
+import java.util.ConcurrentModificationException;
+import java.util.Map;
 import java.util.Objects;
 
 /** Converts the values of one type to and from JSON. The translator creates the instances. */
 public abstract class Codec {
+    static final String NULL_MESSAGE =
+            "the chain cannot take null; use Optional for a value that may be absent";
+
     /** Whether a value, or anything in it, can be changed in place. The translator sets it. */
     public boolean changeable;
 
@@ -18,13 +23,17 @@ public abstract class Codec {
     }
 
     final void write(JsonWriter out, Object value) {
-        writeValue(out, Objects.requireNonNull(value,
-                "the chain cannot take null; use Optional for a value that may be absent"));
+        writeValue(out, Objects.requireNonNull(value, NULL_MESSAGE));
     }
 
     /** Writes a part of a prefix or a bound, whose type the compiler has not checked. */
     void writePart(JsonWriter out, Object value) {
         write(out, value);
+    }
+
+    /** Writes a part of a key, which is not null, in one way for all its spellings. */
+    void writeCanonical(JsonWriter out, Object value) {
+        writeValue(out, value);
     }
 
     /** Whether {@link #parts} can give another result for the same value. */
@@ -54,12 +63,31 @@ public abstract class Codec {
         return same;
     }
 
-    /** Gives a value the contents of a newer one. The result is another object only if need be. */
-    final Object merge(Object old, Object fresh) {
+    /** Enters each changeable object of a value: as true if it is there already, else as false. */
+    final void findShared(Object value, Map<Object, Boolean> isShared) {
+        if (!changeable || value == null) {
+            return;
+        }
+        isShared.put(value, isShared.containsKey(value));
+        try {
+            Object[] parts = parts(value);
+            for (int i = 0; i < parts.length; i++) {
+                partCodec(i).findShared(parts[i], isShared);
+            }
+        } catch (ConcurrentModificationException e) {
+            // A sublist ends its life when the whole list changes, and has no parts from then on.
+        }
+    }
+
+    /**
+     * Gives a value the contents of a newer one. The result is another object only if need be, as
+     * for a shared object, whose change would also reach a place that nobody has written.
+     */
+    final Object merge(Object old, Object fresh, Map<Object, Boolean> isShared) {
         if (matches(old, fresh)) {
             return old;
         }
-        if (!changeable || old == null || fresh == null) {
+        if (!changeable || old == null || fresh == null || isShared.getOrDefault(old, false)) {
             return fresh;
         }
         Object[] olds = parts(old);
@@ -71,7 +99,7 @@ public abstract class Codec {
                     && !partCodec(i).matches(olds[from], parts[i])) {
                 from++;
             }
-            parts[i] = partCodec(i).merge(olds[from], parts[i]);
+            parts[i] = partCodec(i).merge(olds[from], parts[i], isShared);
             keepsParts &= parts[i] == olds[from];
         }
         return keepsParts ? old : assign(old, fresh, parts);

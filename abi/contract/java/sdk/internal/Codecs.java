@@ -115,12 +115,22 @@ public final class Codecs {
         Object read(JsonReader in) {
             return new Address(in.text());
         }
+
+        @Override
+        void writeCanonical(JsonWriter out, Object value) {
+            out.string(Keys.address(value.toString()));
+        }
     }
 
     public static final class OfAsset extends OfText {
         @Override
         Object read(JsonReader in) {
             return new Asset(in.text());
+        }
+
+        @Override
+        void writeCanonical(JsonWriter out, Object value) {
+            out.string(Keys.asset(value.toString()));
         }
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
+import java.util.Map;
 import vtchain.Call;
 import vtchain.ChainException;
 import vtchain.Event;
@@ -80,8 +81,9 @@ public final class Dispatcher {
         JsonReader answer = Host.send(Operation.CALL, request);
         if (reentry.writes && !WatchedField.idle) {
             Storage.remoteCalls++;
+            Map<Object, Boolean> isShared = null;
             for (HeldRows rows = HeldRows.first; rows != null; rows = rows.next) {
-                rows.refresh();
+                isShared = rows.refresh(isShared);
             }
         }
         return answer;
@@ -89,7 +91,7 @@ public final class Dispatcher {
 
     private static void writeBack() {
         for (HeldRows rows = HeldRows.first; rows != null; rows = rows.next) {
-            rows.writeBack(null);
+            rows.writeBack();
         }
     }
 
@@ -123,7 +125,7 @@ public final class Dispatcher {
             Generated.dispatcher().dispatch();
         } catch (Throwable e) {
             boolean wrapped = e instanceof ExceptionInInitializerError && e.getCause() != null;
-            fail(Faults.fatal != null ? Faults.fatal : wrapped ? e.getCause() : e);
+            fail(wrapped ? e.getCause() : e);
         }
     }
 
@@ -156,7 +158,9 @@ public final class Dispatcher {
         writeBack();
     }
 
-    private static void fail(Throwable error) {
+    /** Ends the call, so it does not return. */
+    static void fail(Throwable thrown) {
+        Throwable error = Faults.fatal != null ? Faults.fatal : thrown;
         Class<?> type = error.getClass();
         String name = error instanceof ChainException named ? named.name()
                 : (type.getSimpleName().isEmpty() ? type.getSuperclass() : type).getSimpleName();

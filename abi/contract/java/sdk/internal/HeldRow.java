@@ -19,7 +19,7 @@ final class HeldRow {
     /** Whether a collection has found the row unused, and how many have done so before. */
     boolean isUnused;
     int timesUnused;
-    /** Set once the row has changed, since it may then share objects with other rows. */
+    /** Set once the row is not intact, since it may then have objects that its snapshot lacks. */
     Snapshot pinned;
     /** The collector must not see this reference, or every row would seem to be in use. */
     private int hidden = hide(null);
@@ -50,14 +50,14 @@ final class HeldRow {
 
     boolean hasChanged() {
         Snapshot snapshot = snapshot();
-        return snapshot != null && (isDisplaced || !snapshot.matches(snapshot.value));
+        return snapshot != null && !snapshot.matches(snapshot.value);
     }
 
     /** A quick test that is true at least if a field of the row itself was assigned. */
     boolean mayHaveMoved() {
         Snapshot snapshot = snapshot();
-        return snapshot != null && (snapshot.image == null || isDisplaced
-                || !haveSameBytes(snapshot.value, snapshot.image));
+        return snapshot != null
+                && (snapshot.image == null || !haveSameBytes(snapshot.value, snapshot.image));
     }
 
     /** Runs inside a collection, so it must not allocate. */

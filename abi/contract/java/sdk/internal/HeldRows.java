@@ -2,7 +2,9 @@
 package vtchain.internal;
 
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Objects;
 import vtchain.ChainException;
 import vtchain.runtime.Faults;
 
@@ -42,7 +44,8 @@ public class HeldRows {
     }
 
     /** The key's object. An absent key gets its own copy of the fallback, which may be null. */
-    Object get(JsonWriter request, Object fallback) {
+    Object get(Object key, Object fallback) {
+        JsonWriter request = requestFor(key);
         HeldRow row = find(request);
         if (row.snapshot() == null) {
             JsonReader answer = Host.send(Operation.GET, request);
@@ -62,8 +65,8 @@ public class HeldRows {
     }
 
     /** The key's object, given the value that a scan has found there. */
-    Object adopt(JsonWriter request, Object value, Storage.Site site) {
-        HeldRow row = find(request);
+    Object adopt(Object key, Object value, Storage.Site site) {
+        HeldRow row = find(requestFor(key));
         if (row.snapshot() == null) {
             row.site = site;
             hold(row, value, true);
@@ -71,19 +74,24 @@ public class HeldRows {
         return row.snapshot().value;
     }
 
-    void put(JsonWriter request, Object value) {
-        HeldRow row = find(request);
-        if (row.isWritten && row.exists && !row.isDisplaced && row.snapshot().matches(value)) {
+    void put(Object key, Object value) {
+        HeldRow row = find(requestFor(key));
+        if (row.isWritten && row.exists && row.snapshot().matches(value)) {
             hold(row, value, true);
         } else if (!write(row, value, false)) {
             // The row that is in the way may have changed already.
-            writeBack(row);
-            write(row, value, true);
+            writeOrDisplace(row);
+            try {
+                write(row, value, true);
+            } finally {
+                writeDisplaced();
+            }
         }
         row.site = storage.site();
     }
 
-    void remove(JsonWriter request) {
+    void remove(Object key) {
+        JsonWriter request = requestFor(key);
         HeldRow row = find(request);
         storage.send(request.nullable(null));
         row.hold(null, false);
@@ -95,32 +103,24 @@ public class HeldRows {
             for (HeldRow row = oldest; row != null && row.number <= last; row = row.next) {
                 if ((!row.exists || usesIndex && row.mayHaveMoved()) && row.hasChanged()
                         && !writeChange(row, false)) {
-                    writeBack(null);
+                    writeBack();
                 }
             }
         }
     }
 
-    /** Writes all changed rows but one, in the order of their first use. */
-    void writeBack(HeldRow except) {
-        boolean isComplete = true;
-        for (HeldRow row = oldest; codec.changeable && row != null; row = row.next) {
-            if (row != except && row.hasChanged() && !writeChange(row, false)) {
-                // Rows may exchange the values of a unique index, so this one waits for the rest.
-                storage.send(row.request().nullable(null));
-                row.isDisplaced = true;
-                isComplete = false;
-            }
-        }
-        for (HeldRow row = oldest; !isComplete && row != null; row = row.next) {
-            if (row != except && row.isDisplaced) {
-                writeChange(row, true);
-            }
-        }
+    /** Writes all changed rows, in the order of their first use. */
+    void writeBack() {
+        writeOrDisplace(null);
+        writeDisplaced();
     }
 
-    /** Brings the objects up to date after another call of this contract may have run. */
-    void refresh() {
+    /**
+     * Brings the objects up to date after another call of this contract may have run. It takes and
+     * returns the result of {@link #findShared}, which is null until it is needed.
+     */
+    Map<Object, Boolean> refresh(Map<Object, Boolean> known) {
+        Map<Object, Boolean> isShared = known;
         for (HeldRow row = oldest; row != null; row = row.next) {
             Snapshot old = row.snapshot();
             JsonReader answer = old == null || !codec.changeable ? null
@@ -128,12 +128,14 @@ public class HeldRows {
             if (answer != null && !answer.takeNull()) {
                 Object fresh = codec.read(answer);
                 if (!row.exists || !old.matches(fresh)) {
-                    hold(row, codec.merge(old.value, fresh), true);
+                    isShared = isShared != null ? isShared : findShared();
+                    hold(row, codec.merge(old.value, fresh, isShared), true);
                 }
             } else if (row.exists) {
                 row.hold(null, false);
             }
         }
+        return isShared;
     }
 
     /** Runs inside a collection, so it must not allocate. */
@@ -142,6 +144,30 @@ public class HeldRows {
         for (HeldRow row = oldest; row != null; row = row.next) {
             row.survive();
         }
+    }
+
+    /** Tells for each changeable object of all held rows whether it occurs more than once. */
+    private static Map<Object, Boolean> findShared() {
+        Map<Object, Boolean> isShared = new IdentityHashMap<>();
+        for (HeldRows rows = first; rows != null; rows = rows.next) {
+            for (HeldRow row = rows.oldest; row != null; row = row.next) {
+                if (row.snapshot() != null) {
+                    rows.codec.findShared(row.snapshot().value, isShared);
+                }
+            }
+        }
+        return isShared;
+    }
+
+    private JsonWriter requestFor(Object key) {
+        JsonWriter request = storage.request();
+        Codecs.OfRecord composite = storage.binding().composite();
+        Codec[] parts = storage.binding().keyParts();
+        for (int i = 0; i < parts.length; i++) {
+            Object part = composite == null ? key : composite.field(key, i);
+            parts[i].writeCanonical(request, Objects.requireNonNull(part, Codec.NULL_MESSAGE));
+        }
+        return request;
     }
 
     private HeldRow find(JsonWriter request) {
@@ -170,7 +196,7 @@ public class HeldRows {
         for (HeldRow row = oldest; row != null; row = row.next) {
             row.timesUnused += row.isUnused ? 1 : 0;
             row.isUnused = false;
-            if (row.pinned == null && row.hasChanged()) {
+            if (row.pinned == null && row.snapshot() != null && !row.snapshot().isIntact()) {
                 row.pinned = row.snapshot();
             }
             if (row.pinned != null || row.timesUnused < 2) {
@@ -187,6 +213,24 @@ public class HeldRows {
         Snapshot snapshot = new Snapshot(codec, value);
         snapshot.image = keepsImages ? HeldRow.copyBytes(value) : null;
         row.hold(snapshot, exists);
+    }
+
+    /** Rows may exchange the values of a unique index, so one that is refused makes way. */
+    private void writeOrDisplace(HeldRow except) {
+        for (HeldRow row = oldest; codec.changeable && row != null; row = row.next) {
+            if (row != except && row.hasChanged() && !writeChange(row, false)) {
+                storage.send(row.request().nullable(null));
+                row.isDisplaced = true;
+            }
+        }
+    }
+
+    private void writeDisplaced() {
+        for (HeldRow row = oldest; row != null; row = row.next) {
+            if (row.isDisplaced) {
+                writeChange(row, true);
+            }
+        }
     }
 
     /** Returns false if a unique index refuses the value, unless this is the last attempt. */
@@ -206,14 +250,19 @@ public class HeldRows {
         return true;
     }
 
-    /** No line of the contract asks for this write, so an error names where the row came from. */
+    /**
+     * No line of the contract asks for this write, so an error names where the row came from. It
+     * ends the call, because a handler could not tell which rows are in storage.
+     */
     private boolean writeChange(HeldRow row, boolean isLastAttempt) {
         try {
             return write(row, row.snapshot().value, isLastAttempt);
         } catch (RuntimeException e) {
             boolean isView = e instanceof ChainException named && named.name().equals("ReadOnly");
-            throw Faults.at(row.site.file(), row.site.line(), !isView ? e : new ChainException(
-                    "ReadOnly", "a view cannot change " + row + "; change a copy of it"));
+            RuntimeException error = !isView ? e : new ChainException(
+                    "ReadOnly", "a view cannot change " + row + "; change a copy of it");
+            Dispatcher.fail(Faults.at(row.site.file(), row.site.line(), error));
+            throw error;
         }
     }
 }

@@ -99,8 +99,7 @@ public final class Rows<K, V> implements Iterator<Map.Entry<K, V>> {
         Map.Entry<K, V> row = batch.get(position++);
         HeldRows held = storage.binding().held();
         if (held != null) {
-            row = Map.entry(lastKey,
-                    (V) held.adopt(storage.requestFor(lastKey), row.getValue(), selection.site));
+            row = Map.entry(lastKey, (V) held.adopt(lastKey, row.getValue(), selection.site));
             heldCount = held.count;
         }
         return row;

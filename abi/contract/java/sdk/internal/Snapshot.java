@@ -32,6 +32,22 @@ final class Snapshot {
         }
     }
 
+    /** Whether the value is unchanged, and no part of it was replaced, even by an equal one. */
+    boolean isIntact() {
+        try {
+            Object[] now = codec.changeable ? codec.parts(value) : parts;
+            boolean same = now.length == parts.length;
+            for (int i = 0; same && i < parts.length; i++) {
+                same = parts[i] instanceof Snapshot inner
+                        ? inner.value == now[i] && inner.isIntact()
+                        : codec.partCodec(i).matches(now[i], parts[i]);
+            }
+            return same;
+        } catch (ConcurrentModificationException e) {
+            return true;
+        }
+    }
+
     /** During a collection: whether the contract still refers to the value or to a part of it. */
     boolean isInUse() {
         boolean found = isReachable(value);

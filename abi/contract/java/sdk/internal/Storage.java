@@ -50,20 +50,19 @@ public abstract class Storage<K, V> {
     /** The stored value; or else the fallback, if that is wanted; or null. */
     @SuppressWarnings("unchecked")
     protected final V load(K key, boolean usesFallback) {
-        JsonWriter request = requestFor(key);
         V absent = usesFallback ? fallback : null;
-        if (binding.held != null) {
-            return (V) binding.held.get(request, absent);
+        if (binding().held != null) {
+            return (V) binding.held.get(key, absent);
         }
-        JsonReader answer = Host.send(Operation.GET, request);
+        JsonReader answer = Host.send(Operation.GET, requestFor(key));
         return answer.takeNull() ? absent : (V) binding.value.read(answer);
     }
 
     protected final void store(K key, V value) {
-        JsonWriter request = requestFor(key);
-        if (binding.held != null) {
-            binding.held.put(request, value);
+        if (binding().held != null) {
+            binding.held.put(key, value);
         } else {
+            JsonWriter request = requestFor(key);
             binding.value.write(request, value);
             send(request);
         }
@@ -71,7 +70,7 @@ public abstract class Storage<K, V> {
 
     protected final void delete(K key) {
         if (binding().held != null) {
-            binding.held.remove(requestFor(key));
+            binding.held.remove(key);
         } else {
             send(requestFor(key).nullable(null));
         }
@@ -130,7 +129,7 @@ public abstract class Storage<K, V> {
         return JsonWriter.resume(requestStart);
     }
 
-    final JsonWriter requestFor(K key) {
+    private JsonWriter requestFor(K key) {
         return writeKey(request(), key);
     }
 

@@ -3,8 +3,11 @@
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import vtchain.Address;
+import vtchain.Asset;
 import vtchain.Call;
 import vtchain.Chain;
+import vtchain.ChainException;
 import vtchain.Contract;
 import vtchain.Internal;
 import vtchain.Reentrant;
@@ -20,11 +23,15 @@ public class Bank {
         int number;
     }
 
+    record Holding(Asset asset, Address owner) {}
+
     @Remote
     interface Self {
         void deposit(int id, int count);
 
         void dropFirstLine(int id);
+
+        void replaceLimits(int id);
     }
 
     @StorageIndex(name = "byBalance", fields = "balance")
@@ -32,6 +39,7 @@ public class Bank {
     private final StorageMap<Integer, List<Integer>> notes = new StorageMap<>(List.of());
     @StorageIndex(name = "byNumber", fields = "number", unique = true)
     private final StorageMap<Integer, Seat> seats = new StorageMap<>(new Seat());
+    private final StorageMap<Holding, List<Integer>> holdings = new StorageMap<>(List.of());
 
     /** Memory does not last, so it first repeats the earlier rounds. */
     public void compare(int seed, int round) {
@@ -137,6 +145,66 @@ public class Bank {
         seat.number = seats.get(1).number;
         seats.get(1).number = 99;
         seats.put(3, seat);
+    }
+
+    public void swapSeats(boolean replacesFirst) {
+        Seat first = seats.get(1);
+        Seat second = seats.get(2);
+        Seat moved = replacesFirst ? new Seat() : first;
+        int number = first.number;
+        moved.number = second.number;
+        second.number = number;
+        seats.put(1, moved);
+        seats.put(2, second);
+    }
+
+    /** Returns the number of seats after the refusal. */
+    public int catchDuplicate(boolean usesPut) {
+        Seat seat = seats.get(2);
+        seat.number = 1;
+        try {
+            if (usesPut) {
+                seats.put(2, seat);
+            } else {
+                seats.index("byNumber").first();
+            }
+        } catch (ChainException e) {
+            seat.number = 2;
+        }
+        int count = 0;
+        for (var row : seats.entries()) {
+            count++;
+        }
+        return count;
+    }
+
+    @Reentrant
+    public void replaceLimits(int id) {
+        accounts.get(id).limits = new Account.Limits(new int[] {50, 50});
+    }
+
+    public void shareLimitsAcrossCall(int limit) {
+        accounts.get(1).limits.daily()[0] = limit;
+        accounts.get(2).limits = accounts.get(1).limits;
+        Call.to(Chain.self()).as(Self.class).replaceLimits(2);
+    }
+
+    public void keepEqualPartAcrossScan() {
+        List<Account.Line> lines = resetLines();
+        for (var row : accounts.range().from(1)) {
+            row.getValue().ballast = new byte[120_000];
+        }
+        lines.add(new Account.Line());
+    }
+
+    private List<Account.Line> resetLines() {
+        return accounts.get(0).lines = new ArrayList<>();
+    }
+
+    /** The node would make arguments of the types Asset and Address canonical. */
+    public boolean isOneKey(String asset, String owner, String otherAsset, String otherOwner) {
+        holdings.get(new Holding(new Asset(asset), new Address(owner))).add(1);
+        return holdings.containsKey(new Holding(new Asset(otherAsset), new Address(otherOwner)));
     }
 
     private final class Stored implements Program.Store {

@@ -79,7 +79,15 @@ final class Program {
             return all;
         }
 
+        /** A nested call sees separate objects, so one that it changes stops being shared. */
         public void deposit(int key, int count) {
+            Account account = accounts.get(key);
+            if (accounts.values().stream().filter(row -> row == account).count() > 1) {
+                accounts.put(key, account.copy());
+            } else if (accounts.values().stream()
+                    .anyMatch(row -> row != account && row.lines == account.lines)) {
+                account.lines = account.copy().lines;
+            }
             accounts.get(key).balance += count;
             accounts.get(key).addLine(count);
         }
