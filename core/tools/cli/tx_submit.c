@@ -265,14 +265,29 @@ static int explain_failure(struct vt_cli *cli, const struct vt_cli_send *send,
         is_held ? "has" : "may have", detail, send->chain, id);
 }
 
+static int is_early_stage(const char *stage)
+{
+    return strcmp(stage, "final") != 0 && strcmp(stage, "executed") != 0;
+}
+
+/* A command that neither prints nor takes the outcome of a step goes on from
+ * its effect, which no earlier stage shows. */
+static const char *stage_to_await(const struct vt_cli *cli,
+                                  const struct vt_cli_send *send)
+{
+    const char *stage = vt_cli_text(cli, "wait");
+
+    return send->is_step && send->outcome == NULL && is_early_stage(stage)
+               ? "final"
+               : stage;
+}
+
 /* Prints the proof in place of the outcome. The transaction has not failed, so
  * a missing proof must not look like a reason to send it again. */
 static int prove(struct vt_cli *cli, const struct vt_cli_send *send,
                  struct vt_view raw, const struct vt_json *answer)
 {
-    const char *stage = vt_cli_text(cli, "wait");
-    const int is_early =
-        strcmp(stage, "final") != 0 && strcmp(stage, "executed") != 0;
+    const int is_early = is_early_stage(stage_to_await(cli, send));
     const struct vt_json *early = vt_json_at(answer, "proof");
     SCOPED_JSON decision = NULL;
     struct vt_json *proof = NULL;
@@ -365,15 +380,14 @@ static int fail_as_duplicate(struct vt_cli *cli, const struct vt_cli_send *send,
  * proof of an early stage goes only to a client that waits from the start. */
 static int hands_in_first(const struct vt_cli *cli, const char *stage)
 {
-    return !vt_cli_has_request_id(cli) &&
-           (strcmp(stage, "final") == 0 || strcmp(stage, "executed") == 0);
+    return !vt_cli_has_request_id(cli) && !is_early_stage(stage);
 }
 
 int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
                      struct vt_view raw, int is_own)
 {
     const uint64_t start_ns = vt_clock_mono_ns();
-    const char *stage = vt_cli_text(cli, "wait");
+    const char *stage = stage_to_await(cli, send);
     SCOPED_JSON taken = NULL;
     SCOPED_JSON answer = NULL;
     struct vt_json *result = NULL;

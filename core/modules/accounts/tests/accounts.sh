@@ -166,6 +166,14 @@ done
 refused decided_on_main account rotate --to second --key spare --chain gold
 expect 0 vtchain move send "$bob" 1 --to-chain silver --key spare
 
+# An earlier stage does not end the wait for a transfer, nor hide its refusal.
+for stage in received notarized; do
+    expect 0 vtchain move send "$bob" 1 --to-chain gold --key alice --wait "$stage"
+    has "$out" arrived
+done
+refused no_funds move send "$bob" 1000 --asset BVC@main --chain gold --to-chain main --key bob \
+    --wait received
+
 # A recovery, to a key of another scheme.
 expect 0 vtchain account guardians bob --delay 1s --key spare
 expect 0 vtchain account recover "$carol" edwards --key bob

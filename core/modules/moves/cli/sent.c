@@ -75,7 +75,7 @@ static int find_number(struct vt_cli *cli, struct vt_journey *j,
 
     return code != 0 || pick_number(*rows, j, p)
                ? code
-               : vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
+               : vt_cli_fail(cli, VT_EXIT_PENDING, "not_found",
                              "the transfer was sent, but the node does not "
                              "list it");
 }
