@@ -2,12 +2,17 @@
  *
  * cmd_rotate.c - `account rotate` and `account accept`.
  */
+#include <vt/signature.h>
+
 #include "cli/acting.h"
 #include "cli/commands.h"
 #include "cli/multisig/multisig.h"
+#include "cli/node.h"
 #include "cli/send.h"
 #include "cli/table.h"
+#include "cli/tx_warnings.h"
 #include "modules/accounts/accounts.h"
+#include "modules/moves/moves.h"
 
 #define CHAIN_LIST_MAX 16384u
 
@@ -139,6 +144,101 @@ static int can_sign_both(struct vt_cli *cli)
            !vt_cli_account_exists(cli, vt_cli_text(cli, "key"));
 }
 
+static int lacks_scheme(struct vt_cli *cli, const char *chain,
+                        const struct vt_address *key)
+{
+    const enum vt_cli_recipient verdict =
+        vt_cli_judge_recipient(cli, chain, key);
+
+    /* A chain without another vendor's plugin takes its codes for no key's. */
+    return verdict == VT_RECIPIENT_UNLISTED ||
+           (verdict == VT_RECIPIENT_KEYLESS && key->b[0] > VT_SCHEME_SECP256K1);
+}
+
+/* Whether the account could spend funds on the subchain now, but not with the
+ * new key. A key of its own stays there. What the node cannot tell must not
+ * delay the replacement of a stolen key. */
+static int would_strand(struct vt_cli *cli, const char *subchain,
+                        const struct vt_address *account,
+                        const struct vt_address *current,
+                        const struct vt_address *key)
+{
+    SCOPED_JSON funds =
+        vt_cli_peek(cli, "account.get", AS_TEXT("chain", subchain),
+                    AS_ADDRESS("address", account), AS_BOOL("holds", 1));
+    struct vt_address there;
+
+    if ((vt_json_count(vt_json_at(funds, "balances")) == 0 &&
+         vt_json_count(vt_json_at(funds, "holds.items")) == 0) ||
+        !lacks_scheme(cli, subchain, key) ||
+        vt_cli_owner_key(cli, subchain, account, &there) != 0) {
+        vt_cli_forget_error(cli);
+        return 0;
+    }
+    return (vt_address_eq(&there, current) || vt_address_eq(&there, account)) &&
+           !lacks_scheme(cli, subchain, &there);
+}
+
+static int check_subchains(struct vt_cli *cli, const struct vt_address *account,
+                           const struct vt_address *current,
+                           const struct vt_address *key)
+{
+    SCOPED_JSON status = NULL;
+    SCOPED_JSON chains = NULL;
+
+    if (vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0 ||
+        vt_json_u64_or(status, "rules", 0) < VT_RULES_DECISIONS ||
+        vt_cli_unless_withheld(
+            cli, vt_cli_call(cli, "chain.list", NULL, 0, &chains)) != 0) {
+        return cli->exit_code;
+    }
+    VT_JSON_FOR (chain, chains) {
+        const char *name = vt_json_text_or(chain, "name", "");
+
+        if (vt_json_text_is(chain, "parent", vt_cli_chain(cli)) &&
+            would_strand(cli, name, account, current, key)) {
+            return vt_cli_fail(
+                cli, VT_EXIT_FAILED, "bad_scheme",
+                "nothing was sent, because subchain %s lacks the signature "
+                "scheme of the new key, which could not spend the account's "
+                "funds there; move them away with `vtchain move send`, ask its "
+                "governors to add the scheme to chain.signatures, or choose a "
+                "key of a scheme that it has",
+                name);
+        }
+    }
+    return 0;
+}
+
+/* The ledger takes an offer to any key, and sees its scheme only when it signs.
+ */
+static int check_scheme(struct vt_cli *cli, const struct vt_address *account,
+                        const struct vt_address *current, struct vt_address key)
+{
+    const char *to = vt_cli_text(cli, "to");
+    struct vt_cli_account list;
+
+    /* A list's address does not show the scheme of its members. */
+    if (vt_cli_account_exists(cli, to)) {
+        if (vt_cli_account_read(cli, to, &list) != 0) {
+            return cli->exit_code;
+        }
+        key.b[0] = (uint8_t)list.scheme->code;
+    }
+    /* Asking would wake every idle subchain. */
+    if (key.b[0] == current->b[0] && key.b[0] == account->b[0]) {
+        return 0;
+    }
+    return lacks_scheme(cli, vt_cli_chain(cli), &key)
+               ? vt_cli_fail(cli, VT_EXIT_FAILED, "bad_scheme",
+                             "nothing was sent, because chain %s lacks the "
+                             "signature scheme of the new key; ask its "
+                             "governors to add the scheme to chain.signatures, "
+                             "or choose a key of a scheme that it has",
+                             vt_cli_chain(cli))
+               : check_subchains(cli, account, current, &key);
+}
+
 static int no_such_key(struct vt_cli *cli)
 {
     return vt_cli_bad_input(
@@ -167,6 +267,9 @@ static int vt_cmd_account_rotate(struct vt_cli *cli)
     }
     if (vt_address_eq(&current, &key)) {
         return say_owned(cli, &account, &key);
+    }
+    if (check_scheme(cli, &account, &current, key) != 0) {
+        return cli->exit_code;
     }
     code = can_sign_both(cli) ? offer_and_accept(cli, &account, &key)
                               : offer(cli, &account, &key);

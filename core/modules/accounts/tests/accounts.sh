@@ -174,6 +174,23 @@ done
 refused no_funds move send "$bob" 1000 --asset BVC@main --chain gold --to-chain main --key bob \
     --wait received
 
+# No offer goes to a key that could not sign, here or where the account has funds.
+for name in curve1 curve2; do
+    expect 0 vtchain key new "$name" --scheme p256 --no-password
+done
+expect 0 vtchain key multisig curves curve1 curve2 --threshold 2 --scheme p256
+for to in curve1 "$(own_address curve1)" curves; do
+    refused bad_scheme account rotate --to "$to" --key bob
+    has "$out" "nothing was sent, because chain main lacks"
+done
+same "$(keys_of bob .offered)" null "the offer to a key that the chain lacks"
+expect 0 vtchain key new saver --no-password
+expect 0 vtchain account rotate --to edwards --key saver --dry-run
+expect 0 vtchain move send "$(own_address saver)" 1 --to-chain gold --key alice
+refused bad_scheme account rotate --to edwards --key saver
+has "$out" "nothing was sent, because subchain gold lacks" chain.signatures
+same "$(keys_of saver .offered)" null "the offer to a key that a subchain lacks"
+
 # A recovery, to a key of another scheme.
 expect 0 vtchain account guardians bob --delay 1s --key spare
 expect 0 vtchain account recover "$carol" edwards --key bob
