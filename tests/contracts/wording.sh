@@ -81,4 +81,19 @@ printf 'to,amount\n%s,1\n%s,2\n%s,3\n' "$desk" "$on_subchain" "$(vtchain key add
 expect 0 vtchain tx import pay.csv --key alice --dry-run
 has "$err" "the recipient is a contract" "starts with vs1"
 same "$(grep -c 'the recipient' err.txt)" 2 "the warnings of an import"
+
+echo "== a contract takes a transfer from another chain only as it takes a payment"
+printf '%s\n' '[chain]' 'name = gold' 'consensus = pbft' 'rules = 4' \
+    "genesis_time = $(date +%s)000" >gold.ini
+expect 0 vtchain chain create gold --genesis gold.ini --validators node1 --key alice
+until_true 60 vtchain move list --to-chain gold
+for name in alice bob; do
+    expect 0 vtchain move send "$(vtchain key address $name)" 1 --to-chain gold --key alice
+done
+set -- vtchain move send "$desk" 1 --asset BVC@main --chain gold --to-chain main
+refused 1 "does not accept plain payments" "$@" --key bob
+expect 0 vtchain move list --chain gold --to-chain main --json
+same "$(json length)" 0 "transfers to a contract that declines them"
+expect 0 "$@" --key alice
+has "$out" arrived
 finish

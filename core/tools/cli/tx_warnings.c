@@ -93,11 +93,11 @@ int vt_cli_unless_withheld(struct vt_cli *cli, int code)
 
 /* ---- recipients ---------------------------------------------------------- */
 
-/* `from` and `asset` may be NULL; a contract is then taken to accept. */
-static enum vt_cli_recipient judge(struct vt_cli *cli, const char *chain,
-                                   const struct vt_address *from,
-                                   const struct vt_address *to,
-                                   const struct vt_hash *asset)
+enum vt_cli_recipient vt_cli_judge_payment(struct vt_cli *cli,
+                                           const char *chain,
+                                           const struct vt_address *from,
+                                           const struct vt_address *to,
+                                           const struct vt_hash *asset)
 {
     static const enum vt_cli_recipient verdicts[] = {
         [VT_ADDRESS_KEY] = VT_RECIPIENT_GOOD,
@@ -136,7 +136,7 @@ enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,
                                              const char *chain,
                                              const struct vt_address *to)
 {
-    return judge(cli, chain, NULL, to, NULL);
+    return vt_cli_judge_payment(cli, chain, NULL, to, NULL);
 }
 
 const char *vt_cli_recipient_text(enum vt_cli_recipient verdict)
@@ -260,7 +260,8 @@ static int check_payment(struct vt_cli *cli, const char *chain,
         return 0;
     }
     (void)read_field(type->record, &payload, "asset", &asset, sizeof asset);
-    return report(cli, chain, judge(cli, chain, &tx->sender, &to, &asset),
+    return report(cli, chain,
+                  vt_cli_judge_payment(cli, chain, &tx->sender, &to, &asset),
                   may_stop);
 }
 

@@ -21,6 +21,13 @@ enum vt_cli_recipient {
     VT_RECIPIENT_KEYLESS
 };
 
+/* `from` may be NULL; a contract is then taken to accept. A NULL `asset` is the
+ * token. */
+enum vt_cli_recipient vt_cli_judge_payment(struct vt_cli *cli,
+                                           const char *chain,
+                                           const struct vt_address *from,
+                                           const struct vt_address *to,
+                                           const struct vt_hash *asset);
 /* It knows no payer, so it never returns VT_RECIPIENT_DECLINES. */
 enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,
                                              const char *chain,

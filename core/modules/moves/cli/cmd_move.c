@@ -506,7 +506,8 @@ static int vt_cmd_move_send(struct vt_cli *cli)
     /* Only the last leg can be a deposit, and a repeat must tell its outcome.
      */
     if (!vt_cli_request_is_repeat(cli, start) &&
-        (vt_cli_move_check_recipient(cli, j.to, &p.to) != 0 ||
+        (vt_cli_move_check_recipient(cli, &legs.at[legs.count - 1],
+                                     has_sender ? &sender : NULL, &p.to) != 0 ||
          check_keys(cli, &legs, &p.to) != 0 ||
          vt_cli_move_check_open(cli, &legs) != 0 ||
          (is_passed_on && check_second_number(cli, &legs) != 0) ||

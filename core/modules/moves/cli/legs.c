@@ -232,13 +232,34 @@ int vt_cli_move_check_open(struct vt_cli *cli, const struct vt_move_legs *legs)
     return 0;
 }
 
-int vt_cli_move_check_recipient(struct vt_cli *cli, const char *chain,
+int vt_cli_move_check_recipient(struct vt_cli *cli,
+                                const struct vt_move_leg *leg,
+                                const struct vt_address *sender,
                                 const struct vt_address *to)
 {
-    const enum vt_cli_recipient verdict =
-        vt_cli_judge_recipient(cli, chain, to);
+    const char *chain = leg->to;
+    enum vt_cli_recipient verdict = vt_cli_judge_recipient(cli, chain, to);
+    struct vt_move_arrival arrival;
 
-    if (verdict >= VT_RECIPIENT_DECLINES) {
+    if (verdict == VT_RECIPIENT_CONTRACT) {
+        if (vt_cli_move_arrival(cli, leg, &arrival) != 0) {
+            return cli->exit_code;
+        }
+        /* The destination may not know a voucher yet. Contracts treat all
+         * assets but gas alike, so the token stands for it. */
+        verdict = vt_cli_judge_payment(cli, chain, sender, to,
+                                       arrival.is_home ? &arrival.asset : NULL);
+    }
+    if (verdict == VT_RECIPIENT_DECLINES) {
+        return vt_cli_fail(
+            cli, VT_EXIT_FAILED, "payment_declined",
+            "nothing was sent, because on chain %s the recipient "
+            "is a contract that does not accept plain payments; "
+            "move the amount to your own account there, and call "
+            "one of its payable methods",
+            chain);
+    }
+    if (verdict > VT_RECIPIENT_DECLINES) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "dead_recipient",
                            "nothing was sent, because %s would refuse the "
                            "transfer: %s; give an address of that chain",

@@ -44,8 +44,11 @@ int vt_cli_move_arrival(struct vt_cli *cli, const struct vt_move_leg *leg,
  * and would be refused. Returns 0 or an exit code. */
 int vt_cli_move_check_open(struct vt_cli *cli, const struct vt_move_legs *legs);
 /* Fails if the destination's rules refuse the recipient, and otherwise gives
- * the usual warning. Returns 0 or an exit code. */
-int vt_cli_move_check_recipient(struct vt_cli *cli, const char *chain,
+ * the usual warning. `leg` is the last one, and `sender` is NULL if it is not
+ * known. Returns 0 or an exit code. */
+int vt_cli_move_check_recipient(struct vt_cli *cli,
+                                const struct vt_move_leg *leg,
+                                const struct vt_address *sender,
                                 const struct vt_address *to);
 
 #endif
