@@ -37,10 +37,15 @@ static void put_account(struct vt_answer *a, struct vt_policy policy,
     struct vt_ledger_store *store = vt_answer_store(a);
     const char *exemption = vt_permissions_exemption(policy, store, account);
     struct vt_return_order order;
+    uint8_t revoked_by;
 
     vt_json_open_object(&a->json, "account");
     vt_describe_address(&a->d, "address", *account);
     put_certificate(a, time_ms, account);
+    if (vt_revoked_account_load(store, account, &revoked_by) &&
+        (revoked_by & VT_REVOKED_ON_MAIN) != 0) {
+        vt_json_put_bool(&a->json, "revoked_on_main", 1);
+    }
     if (exemption != NULL) {
         vt_json_put_text(&a->json, "exempt_as", exemption);
     }

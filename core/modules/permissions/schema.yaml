@@ -84,6 +84,7 @@ api:
           roles?: string The roles that it has while the certificate is valid.
           not_after_ms?: number The expiry of the certificate.
           publisher?: bool Whether the certificate also serves to publish applications.
+          revoked_on_main?: bool True on a subchain if the main chain has revoked the account, whatever its certificate here.
           exempt_as?: (governor|registrar|validator|contract) Why it may transact without a role.
           return?: return_order The governors' decision to return its funds, while that lasts.
         height: number The height of the state that was read.

@@ -133,8 +133,13 @@ sleep 1
 same "$(subchain_height 2 silver)" "$idle_at" "the height of an idle subchain"
 refused may_not_transact 1 tx send "$bob" 1 --key spare
 refused may_not_transact 1 tx send "$bob" 1 --chain silver --key spare
+expect 0 on_node 1 permissions show "$carol" --chain silver
+has "$out" 'revoked on the main chain'
+same "$(echo "$out" | grep -c 'certificates enroll')" 0 "advice to enrol it on the subchain"
 require on_node 1 certificates enroll "$carol" customer --key alice
 expect 0 on_node 1 tx send "$alice" 1 --chain silver --key spare
+expect 0 on_node 1 permissions show "$carol" --chain silver --json
+same "$(json .account.revoked_on_main)" null "the revocation after a new enrolment"
 
 # An idle parent is not away.
 expect 1 on_node 1 chain set main chain.parent_age_max=1s --key alice

@@ -20,15 +20,24 @@
 
 static void print_account(const struct vt_json *account)
 {
+    const int is_revoked = vt_json_bool_or(account, "revoked_on_main", 0);
+
     if (vt_json_text_is(account, "status", "none")) {
-        vt_json_show(account, "\n{address} has no certificate. A registrar can "
-                              "run `vtchain certificates enroll`.\n");
+        vt_json_show(account,
+                     is_revoked
+                         ? "\n{address} has no certificate on this chain.\n"
+                         : "\n{address} has no certificate. A registrar can "
+                           "run `vtchain certificates enroll`.\n");
     } else if (vt_json_text_is(account, "status", "valid")) {
         vt_json_show(account, "\n{address} has the roles {roles} until "
                               "{not_after_ms:date} UTC.\n");
     } else {
         vt_json_show(account, "\n{address} has no roles, because its "
                               "certificate is {status}. It had {roles}.\n");
+    }
+    if (is_revoked) {
+        (void)puts("It is revoked on the main chain, which holds here too "
+                   "until a registrar enrols it there again.");
     }
     if (vt_json_at(account, "exempt_as") != NULL) {
         vt_json_show(account,
