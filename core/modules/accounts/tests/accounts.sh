@@ -232,6 +232,17 @@ expect 0 vtchain asset approve-chain gold "$alice/DEP" --key alice
 expect 0 vtchain asset show "$alice/DEP" --chain gold
 same "$(echo "$out" | sed -n 's/^issuer  *//p')" "$(vtchain key address alice --subchain)" "the copy's issuer"
 
+# The registry names a subchain that the node does not run.
+expect 0 vtchain chain status zinc --json
+zinc=$(json .chain_id)
+expect 0 vtchain chain leave zinc
+expect 1 vtchain chain status zinc
+expect 0 vtchain asset approve-chain zinc "$alice/DEP" --key alice
+expect 0 vtchain asset chains "$alice/DEP" --json
+has "$out" "$zinc"
+expect 1 vtchain asset approve-chain lead "$alice/DEP" --key alice
+has "$err" "no chain 'lead'"
+
 # A multisig changes its members.
 expect 0 vtchain key multisig board bob till --threshold 2
 expect 0 vtchain key multisig council bob second third --threshold 2

@@ -271,11 +271,25 @@ int vt_cli_move_check_recipient(struct vt_cli *cli,
     return 0;
 }
 
-/* An id also names a chain that the node does not run. */
+/* An id, or a name in the registry, also finds a chain that the node does not
+ * run. */
 int vt_cli_read_destination(struct vt_cli_form *form, const char *text,
                             void *out)
 {
-    return vt_hex_decode(text, strlen(text), out, VT_HASH_LEN) == 0
+    struct vt_cli *cli = form->cli;
+    SCOPED_JSON registry = NULL;
+    struct vt_json_maker m;
+
+    if (vt_hex_decode(text, strlen(text), out, VT_HASH_LEN) == 0) {
+        return 0;
+    }
+    vt_cli_chain_params(cli, &m);
+    if (vt_cli_unless_withheld(cli, vt_cli_call_all(cli, "subchain.list", &m,
+                                                    "", &registry)) != 0) {
+        return cli->exit_code;
+    }
+    return vt_json_get_hash(vt_json_named(registry, text), "id", out, NULL) ==
+                   VT_OK
                ? 0
-               : vt_cli_chain_id(form->cli, text, out);
+               : vt_cli_chain_id(cli, text, out);
 }
