@@ -78,7 +78,7 @@ has "$err" "warning: this removes every governor"
 require on_node 1 chain set main "governors.carol=$carol" --key alice
 takes_effect
 expect 5 on_node 1 chain set main governors.alice= --key alice --at +300
-same "$(echo "$err" | grep -c warning)" 0 "warnings while a governor stays"
+same "$(echo "$out$err" | grep -c 'warning\|every governor')" 0 "warnings while a governor stays"
 expect 0 on_node 1 chain params main
 has "$out" proposed "governors.alice =" "governors.carol"
 require on_node 1 chain set main governors.alice= --key carol --at +300
@@ -155,6 +155,20 @@ require on_node 1 tx send "$bob" 10 --key carol --wait executed
 eventually 60 chain_is 3 '.gas.fee_min == "0.00000005"'
 in_step main
 same_state main
+
+echo "== without governors, the validators govern"
+epoch=0
+make_chain raft 1
+start_node 1
+ready 1
+require on_node 1 chain set main governors.alice= --key alice --json
+has "$(json .decision)" scheduled "the validators then govern"
+takes_effect
+refused not_governor chain.fee_min=1
+require pay_bob 1 10 carol
+require on_node 1 chain set main "governors.carol=$carol" --key "$net/node1/node.key"
+takes_effect
+same "$(value_of governors.carol)" "$carol" "the governor whom the validator has named"
 
 echo "== new chains begin with the newest rule version"
 require on_node 1 chain params main --json

@@ -14,6 +14,7 @@
 #include "config/chain_config.h"
 #include "config/value.h"
 #include "modules/governance/amendment.h"
+#include "modules/governance/cli/proposals.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -223,40 +224,6 @@ static int add_assignment(struct vt_cli *cli, const char *typed,
                         &err);
 }
 
-/* The node refuses a name that is unknown or given twice, so counting is
- * enough. */
-static void warn_if_no_governor_stays(struct vt_cli *cli)
-{
-    static const char section[] = "governors.";
-    SCOPED_JSON answer = NULL;
-    size_t removed = 0;
-    size_t present = 0;
-
-    for (size_t i = 1; i < cli->arg_count; i++) {
-        const char *value = cli->args[i] + strcspn(cli->args[i], "=");
-
-        if (strncmp(cli->args[i], section, strlen(section)) == 0) {
-            if (value[strspn(value, "= ")] != '\0') {
-                return;
-            }
-            removed++;
-        }
-    }
-    if (removed > 0 &&
-        (answer = vt_cli_ask_chain(cli, "chain.params")) == NULL) {
-        vt_cli_forget_error(cli);
-    }
-    VT_JSON_FOR (row, vt_json_at(answer, "parameters")) {
-        present += strncmp(vt_json_text_or(row, "name", ""), section,
-                           strlen(section)) == 0;
-    }
-    if (present > 0 && removed == present) {
-        (void)fputs("warning: this removes every governor, after which the "
-                    "validators' keys govern the chain\n",
-                    stderr);
-    }
-}
-
 /* The roles that a row of permissions.get has after this command. */
 static const char *roles_after(const struct vt_cli *cli,
                                const struct vt_json *row)
@@ -364,7 +331,9 @@ static int set(struct vt_cli *cli)
             return cli->exit_code;
         }
     }
-    warn_if_no_governor_stays(cli);
+    if (vt_cli_leaves_no_governor(cli, vt_cli_chain(cli), vt_buf_text(&text))) {
+        (void)fputs("warning: " VT_NO_GOVERNOR_STAYS "\n", stderr);
+    }
     warn_of_lockouts(cli, &text);
     return propose(cli, status, &text);
 }

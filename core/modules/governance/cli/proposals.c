@@ -7,9 +7,11 @@
 #include "base/status.h"
 #include "cli/commands.h"
 #include "cli/table.h"
+#include "config/ini.h"
 #include "modules/governance/proposal.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #define NEWEST_MAX 100u /* a page of proposal.list */
 
@@ -97,6 +99,50 @@ static void put_withdrawals(struct vt_cli *cli, const char *chain,
     }
 }
 
+struct governor_changes {
+    size_t named, removed;
+};
+
+static vt_status count_change(void *ctx, const char *section, const char *key,
+                              const char *value, const char *where,
+                              struct vt_err *err)
+{
+    struct governor_changes *changes = ctx;
+
+    (void)key, (void)where, (void)err;
+    if (strcmp(section, "governors") == 0) {
+        changes->named += value[0] != '\0';
+        changes->removed += value[0] == '\0';
+    }
+    return VT_OK;
+}
+
+/* The node refuses a name that is unknown or given twice, so counting is
+ * enough. */
+int vt_cli_leaves_no_governor(struct vt_cli *cli, const char *chain,
+                              const char *amendment)
+{
+    static const char section[] = "governors.";
+    struct governor_changes changes = {0};
+    SCOPED_JSON answer = NULL;
+    size_t present = 0;
+
+    (void)vt_ini_read_text("", amendment, strlen(amendment), count_change,
+                           &changes, NULL);
+    if (changes.named > 0 || changes.removed == 0) {
+        return 0;
+    }
+    if (vt_cli_query(cli, "chain.params", &answer, AS_TEXT("chain", chain)) !=
+        0) {
+        vt_cli_forget_error(cli);
+    }
+    VT_JSON_FOR (row, vt_json_at(answer, "parameters")) {
+        present += strncmp(vt_json_text_or(row, "name", ""), section,
+                           strlen(section)) == 0;
+    }
+    return changes.removed == present;
+}
+
 /* Payments and calls are frequent and are never votes, so they cost no query.
  */
 static int may_be_vote(const struct vt_tx *tx)
@@ -149,6 +195,11 @@ void vt_cli_put_decision(struct vt_cli *cli, const char *chain,
         }
         if (vt_json_text_is(own, "choice", "approve")) {
             put_withdrawals(cli, chain, &tx.sender, height, &text);
+            if (vt_cli_leaves_no_governor(
+                    cli, chain,
+                    vt_json_text_or(proposal, "action.amendment", ""))) {
+                (void)vt_buf_printf(&text, "; " VT_NO_GOVERNOR_STAYS);
+            }
         }
         vt_json_put_bool(m, "took_effect",
                          vt_json_text_is(proposal, "state", "applied"));
