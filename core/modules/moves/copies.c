@@ -4,8 +4,8 @@
  */
 #include "modules/moves/copies.h"
 
-#include "ledger/salt.h"
 #include "base/bytes.h"
+#include "ledger/salt.h"
 #include "modules/moves/attesters.h"
 #include "modules/moves/keys.h"
 #include "modules/moves/route.h"

@@ -7,12 +7,12 @@
  */
 #include "modules/permissions/internal.h"
 
+#include <vt/signature.h>
+
 #include "base/bytes.h"
 #include "modules/bank/controls.h"
 #include "modules/certificates/certificates.h"
 #include "modules/governance/governance.h"
-
-#include <vt/signature.h>
 
 static int cancels(const struct vt_tx_funds_return *p)
 {

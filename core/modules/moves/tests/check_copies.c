@@ -549,9 +549,27 @@ START_TEST(governors_release_only_to_the_allowlist)
 }
 END_TEST
 
+/* Validators of release 0.3.0 cannot read a salt, and must get the same
+ * receipt.
+ */
+START_TEST(a_salted_balance_is_paid_once_the_parent_has_rule_version_4)
+{
+    deposit();
+    set_rules(&gold, 4, 0);
+    bob_pays(&people[CAROL], 50);
+    ck_done(attest(&gold));
+    let_die();
+    ck_code(claim(CAROL), EXIT_BAD_PROOF);
+    set_rules(&parent, 4, 0);
+    ck_done(claim(CAROL));
+    ck_assert_uint_eq(tokens(CAROL), 50);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("copies");
+    TCase *salts = tcase_create("salts");
     TCase *early = tcase_create("before the approval");
     TCase *first = tcase_create("the first transfer");
     TCase *tc = tcase_create("an asset on two chains");
@@ -586,6 +604,10 @@ int main(void)
         tc, a_stopped_withdrawal_from_a_closed_subchain_goes_to_its_sender, 0,
         2);
     tcase_add_test(tc, governors_release_only_to_the_allowlist);
+    tcase_add_checked_fixture(salts, begin, end);
+    tcase_add_test(salts,
+                   a_salted_balance_is_paid_once_the_parent_has_rule_version_4);
+    suite_add_tcase(suite, salts);
     suite_add_tcase(suite, early);
     suite_add_tcase(suite, first);
     suite_add_tcase(suite, tc);

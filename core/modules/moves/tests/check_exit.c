@@ -388,23 +388,6 @@ START_TEST(nothing_is_paid_to_a_key_that_the_parent_cannot_use)
 }
 END_TEST
 
-/* Validators of release 0.3.0 cannot read a salt, and must get the same
- * receipt.
- */
-START_TEST(a_salted_balance_is_paid_once_the_parent_has_rule_version_4)
-{
-    deposit();
-    set_rules(&gold, 4, 0);
-    bob_pays(&people[CAROL], 50);
-    ck_done(attest(&gold));
-    let_die();
-    ck_code(claim(CAROL), EXIT_BAD_PROOF);
-    set_rules(&parent, 4, 0);
-    ck_done(claim(CAROL));
-    ck_assert_uint_eq(tokens(CAROL), 50);
-}
-END_TEST
-
 START_TEST(a_false_root_gets_no_more_than_the_escrow)
 {
     const struct vt_holding forged = {voucher, {301, 0}};

@@ -30,7 +30,7 @@ const chinese: Record<Code, string> = {
   dead_recipient: '收款地址既无密钥也无合约，或是已停用的合约，付款会丢失，请核对地址',
   cannot_sign: '该地址不能在本链上签名，无法行使此角色；请指定本链所支持签名方案的密钥',
   payment_declined: '收款方是不接受普通转账的合约；请通过调用其可收款的方法来付款',
-  move_undeliverable: '收款地址既无密钥也无合约，或是已停用的合约；截止时间过后可退回这笔转账',
+  move_undeliverable: '收款地址既无密钥也无合约，或是已停用或不接受普通付款的合约；截止时间过后可退回这笔转账',
   migrating: '合约的数据迁移尚未结束',
   bad_migration: '此次升级会重复或跳过数据迁移，请检查 contract.ini 中的 data_version',
   may_not_transact: '本链只允许持有有效证书和指定角色的账户交易，请联系注册员',
