@@ -153,7 +153,10 @@ def _flag(method: T) -> T:
     return method
 
 
-view = payable = reentrant = internal = _flag
+view = _flag
+payable = _flag
+reentrant = _flag
+internal = _flag
 
 
 class Contract:
