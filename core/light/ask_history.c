@@ -11,6 +11,7 @@
 
 #include "api/cursors.h"
 #include "base/status.h"
+#include "ledger/address.h"
 #include "light/tx_proof.h"
 
 #include <inttypes.h>
@@ -65,13 +66,30 @@ static vt_status check_own(struct vt_ask *ask, struct list *l,
     return VT_OK;
 }
 
+/* A node lists all forms of an account. */
+static bool belongs(const struct list *l, const struct vt_tx *tx)
+{
+    struct vt_address form = l->address;
+    bool is_found = vt_concern_is_of(&l->concern, tx);
+
+    for (form.b[0] = 1; l->text != NULL && !is_found && form.b[0] != 0;
+         form.b[0]++) {
+        struct vt_concern concern;
+
+        vt_concern_address(&form, &concern);
+        is_found = vt_address_may_be_same(&form, &l->address) &&
+                   vt_concern_is_of(&concern, tx);
+    }
+    return is_found;
+}
+
 static vt_status check_row(struct vt_ask *ask, struct list *l,
                            const struct vt_tx_proven *p)
 {
     const struct vt_place at = {p->height, (uint32_t)p->index};
 
     if (p->stage > 0 || vt_place_cmp(&at, &l->last) >= 0 ||
-        !vt_concern_is_of(&l->concern, &p->tx)) {
+        !belongs(l, &p->tx)) {
         return vt_err_set(&ask->err, VT_E_CORRUPT,
                           "it lists a transaction that does not belong there");
     }

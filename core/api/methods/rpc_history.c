@@ -6,7 +6,9 @@
 #include "api/methods.h"
 
 #include "api/pruned.h"
+#include "base/alloc.h"
 #include "base/bytes.h"
+#include "ledger/address.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -18,25 +20,69 @@
 
 struct list_hop {
     struct vt_hop hop;
-    struct vt_concern concern;
+    struct vt_concern concerns[VT_FORMS_MAX]; /* one for each form */
+    uint32_t concern_count;
     struct vt_history_place before;
     vt_status status;
     size_t max, count;
     struct vt_history_row rows[PAGE_MAX];
 };
 
+static bool is_newer(struct vt_history_place a, struct vt_history_place b)
+{
+    return a.height != b.height ? a.height > b.height : a.index > b.index;
+}
+
+/* Takes the row. The page keeps the newest rows, each once. */
+static void insert_row(struct list_hop *l, struct vt_history_row *row)
+{
+    size_t at = l->count;
+
+    while (at > 0 && is_newer(row->at, l->rows[at - 1].at)) {
+        at--;
+    }
+    if (at == l->max || (at > 0 && !is_newer(l->rows[at - 1].at, row->at))) {
+        vt_history_free(row, 1);
+        return;
+    }
+    if (l->count == l->max) {
+        vt_history_free(&l->rows[--l->count], 1);
+    }
+    memmove(&l->rows[at + 1], &l->rows[at], (l->count++ - at) * sizeof *row);
+    l->rows[at] = *row;
+}
+
 static int ask_list(struct vt_hop *hop)
 {
     struct list_hop *l = (struct list_hop *)hop;
+    struct vt_history_row *more = vt_alloc_array(PAGE_MAX, sizeof *more);
 
-    l->status = vt_chain_history(hop->chain->chain, &l->concern, l->before,
-                                 l->rows, l->max, &l->count);
+    l->status = more == NULL ? VT_E_NOMEM : VT_OK;
+    for (uint32_t i = 0; i < l->concern_count && l->status == VT_OK; i++) {
+        size_t count;
+
+        l->status = vt_chain_history(hop->chain->chain, &l->concerns[i],
+                                     l->before, more, l->max, &count);
+        for (size_t k = 0; k < count; k++) {
+            insert_row(l, &more[k]);
+        }
+    }
+    vt_free(more);
     return 1;
 }
 
+static bool is_direct(const struct list_hop *l, const struct vt_tx *tx)
+{
+    for (uint32_t i = 0; i < l->concern_count; i++) {
+        if (vt_concern_is_of(&l->concerns[i], tx)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void put_row(struct vt_json_maker *m, struct vt_api_chain *chain,
-                    const struct vt_state *state,
-                    const struct vt_concern *concern,
+                    const struct vt_state *state, const struct list_hop *l,
                     const struct vt_history_row *row)
 {
     struct vt_tx tx;
@@ -48,7 +94,7 @@ static void put_row(struct vt_json_maker *m, struct vt_api_chain *chain,
     vt_show_receipt(m, chain->rules, &row->receipt);
     if (vt_tx_decode(vt_view_of(row->raw, row->raw_len), &tx, NULL) == VT_OK) {
         vt_show_tx(m, "tx", chain->rules, state, &tx);
-        if (!vt_concern_is_of(concern, &tx)) {
+        if (!is_direct(l, &tx)) {
             vt_json_put_bool(m, "indirect", 1);
         }
     }
@@ -69,7 +115,7 @@ static void put_page(struct vt_json_maker *m, const struct list_hop *l,
     vt_api_snap(chain, &snap);
     vt_json_open_array(m, "txs");
     while (shown < l->count && bytes < PAGE_BYTES_MAX) {
-        put_row(m, chain, snap.state, &l->concern, &l->rows[shown]);
+        put_row(m, chain, snap.state, l, &l->rows[shown]);
         bytes += l->rows[shown++].raw_len;
     }
     vt_json_close(m);
@@ -125,10 +171,27 @@ static void free_list(struct vt_hop *hop)
     vt_history_free(l->rows, l->count);
 }
 
-/* Returns 1; else the call was answered with an error. */
-static int read_concern(struct vt_call *call, const struct vt_args *args,
-                        struct vt_concern *out)
+static void add_forms(const struct vt_args *args, struct list_hop *l)
 {
+    struct vt_forms forms = {1, {args->address}};
+    struct vt_snap snap;
+
+    vt_api_snap(args->chain, &snap);
+    if (snap.state != NULL) {
+        vt_forms_get(args->chain->rules, snap.state, &args->address, &forms);
+    }
+    vt_api_snap_fini(&snap);
+    for (uint32_t i = 0; i < forms.count; i++) {
+        vt_concern_address(&forms.items[i], &l->concerns[i]);
+    }
+    l->concern_count = forms.count;
+}
+
+/* Returns 1; else the call was answered with an error. */
+static int read_concerns(struct vt_call *call, const struct vt_args *args,
+                         struct list_hop *l)
+{
+    struct vt_concern *out = &l->concerns[0];
     struct vt_hash asset;
 
     if (args->has_address + args->has_id + (args->asset != NULL) != 1) {
@@ -137,7 +200,7 @@ static int read_concern(struct vt_call *call, const struct vt_args *args,
         return 0;
     }
     if (args->has_address) {
-        vt_concern_address(&args->address, out);
+        add_forms(args, l);
     } else if (args->has_id) {
         vt_concern_certificate(&args->id, out);
     } else if (vt_hex_decode(args->asset, strlen(args->asset), asset.b,
@@ -157,13 +220,14 @@ void vt_rpc_tx_list(struct vt_call *call, struct vt_args *args)
 {
     struct list_hop job = {
         .hop = {.ask = ask_list, .tell = tell_list, .release = free_list},
+        .concern_count = 1,
         .before = {args->has_before ? args->before.height : UINT64_MAX,
                    args->before.txs},
         .max = !args->has_count         ? PAGE
                : args->count < PAGE_MAX ? (size_t)args->count
                                         : PAGE_MAX};
 
-    if (read_concern(call, args, &job.concern)) {
+    if (read_concerns(call, args, &job)) {
         /* a page can be as large as a block */
         vt_call_send_read(call, args->chain, &job.hop, sizeof job);
     }

@@ -3,7 +3,7 @@
 #
 # calls.sh - on a node, the manual's JavaScript contract uses an ERC-20 token
 # with the estimated gas, and a Solidity contract calls a JavaScript contract
-# through its generated interface.
+# through its generated interface. `tx list` covers all forms of an account.
 # shellcheck source=tests/contracts/lib.sh
 . "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
 # shellcheck source=tests/system/net_lib.sh
@@ -32,6 +32,7 @@ make_net
 sed -i '/^signatures *=/d; s/^\[chain\]$/&\nsignatures = schnorr, secp256k1/' "$net/chains/main.ini"
 key=$net/keys/alice.key
 printf '\n[genesis]\n%s = 10 BVG\n' "$(vtchain key address "$key")" >>"$net/chains/main.ini"
+sed -i '/^\[node\]/,/^\[/s/^roles .*/roles = consensus, data, coordinator/' "$net/node1/node.ini"
 rm -rf "$net/node1/data"
 VTCHAIN_NODE=$(api_of 1)
 export VTCHAIN_NODE
@@ -55,6 +56,29 @@ same "$(json .result)" "$((before - 700))" "the balance after the payment"
 # The revert data is that of ERC20InsufficientBalance.
 run vtchain contract call "$treasury" pay "$token" "$bob" "$before" --key "$key"
 has "$err" Reverted e450d38c
+
+# Each form of an account lists the transactions of all, before and after it signs.
+expect 0 vtchain key new fresh --no-password
+expect 0 vtchain evm address fresh --json
+fresh=$(json .address) fresh_0x=$(json .ethereum_address)
+lists_all_forms()
+{
+    for form in "$fresh" "$fresh_0x"; do
+        expect 0 vtchain tx list "$form" --count 2 --json
+        json '.txs[].tx.id' >listed
+        expect 0 vtchain tx list "$form" --before "$(json .next)" --json
+        json '.txs[].tx.id' >>listed
+        same "$(cat listed)" "$(tac sent)" "the transactions of $form"
+    done
+}
+for form in "$fresh_0x" "$fresh" "$fresh_0x"; do
+    expect 0 vtchain tx send "$form" 1 BVG --key "$key" --json
+    json .id >>sent
+done
+lists_all_forms
+expect 0 vtchain tx send "$bob" 1 BVG --key fresh --json
+json .id >>sent
+lists_all_forms
 no_breach
 
 if [ ! -d "$solc" ] || [ ! -d "$ox" ]; then
