@@ -238,6 +238,30 @@ START_TEST(only_a_listed_scheme_is_paid)
 }
 END_TEST
 
+/* The key's owner is known, and spends them once the chain has the scheme. */
+START_TEST(the_governors_cannot_award_what_a_contract_paid_to_an_unlisted_key)
+{
+    char script[160];
+    char text[91];
+
+    begin(VT_RULES_ADDRESSES);
+    DONE(pay(OWNER, h.contracts[0], vt_asset_gas, 9));
+    ck_assert_int_eq(vt_address_format("vt", &unlisted, text), VT_OK);
+    (void)snprintf(script, sizeof script, "transfer ['%s','9','BVG']", text);
+    DONE(run(script));
+    ck_assert_uint_eq(total(&unlisted, vt_asset_gas), 9);
+    ck_assert_uint_eq(
+        submit(OWNER, VT_TX_CONTRACT_AWARD,
+               &(struct vt_tx_contract_award){.contract = h.contracts[0],
+                                              .paid_to = unlisted,
+                                              .asset = vt_asset_gas,
+                                              .amount = {9, 0},
+                                              .to = h.box.people[OWNER]}),
+        VT_TX_NOT_UNDELIVERED);
+    harness_end();
+}
+END_TEST
+
 START_TEST(only_a_contract_pays_the_burn_address)
 {
     const struct vt_address *burn = &vt_address_black_hole;
@@ -353,6 +377,7 @@ int main(void)
         a_payable_method_declares_that_it_accepts_them,
         anybody_can_refill_a_contract_that_runs_timers,
         no_contract_declines_a_refund_from_another,
+        the_governors_cannot_award_what_a_contract_paid_to_an_unlisted_key,
         a_contract_keeps_what_it_is_paid_in_its_own_call,
         an_account_spends_what_its_ethereum_address_was_paid};
     Suite *suite = suite_create("payments");
