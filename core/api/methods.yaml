@@ -625,7 +625,7 @@ methods:
     compute: state
     result:
       address: address The account. It differs from the parameter if that is the Ethereum form of another account.
-      kind: (key|contract|burn|unlisted|retired|keyless) What it is. `unlisted` is a key of a scheme that the chain lacks.
+      kind: (key|contract|burn|unlisted|retired|keyless) What it is. `unlisted` is an account whose current key is of a scheme that the chain lacks.
       accepts: bool Whether the ledger would deliver a plain payment of `caller` in `asset`, by default the token. An issuer's controls are not considered.
       height: number The height of the state that was read.
   account.holds:

@@ -56,7 +56,7 @@ int vt_scheme_may_sign(const struct vt_rules *rules, uint8_t scheme)
                                                : (uint32_t)VT_SCHEME_SECP256K1);
 }
 
-static int is_listed(const struct vt_rules *rules, uint8_t scheme)
+int vt_scheme_is_listed(const struct vt_rules *rules, uint8_t scheme)
 {
     return vt_scheme_may_sign(rules, scheme) &&
            (rules->has_other_schemes ||
@@ -85,7 +85,7 @@ static enum vt_address_kind kind_of(const struct vt_rules *rules,
         return standing == VT_STANDING_RETIRED ? VT_ADDRESS_RETIRED
                                                : VT_ADDRESS_CONTRACT;
     }
-    if (is_listed(rules, account->b[0])) {
+    if (vt_scheme_is_listed(rules, account->b[0])) {
         return VT_ADDRESS_KEY;
     }
     if (vt_scheme_may_sign(rules, account->b[0])) {
@@ -95,18 +95,25 @@ static enum vt_address_kind kind_of(const struct vt_rules *rules,
                                                           : VT_ADDRESS_KEYLESS;
 }
 
-static struct vt_identity ask_modules(const struct vt_rules *rules,
-                                      struct vt_ledger_store *store,
-                                      const struct vt_address *address)
+static void ask_modules(const struct vt_rules *rules,
+                        struct vt_ledger_store *store,
+                        struct vt_identity *identity)
+{
+    for (size_t i = 0; i < vt_ledger_module_count; i++) {
+        if (vt_ledger_modules[i].identify != NULL) {
+            vt_ledger_modules[i].identify(rules, store, identity);
+        }
+    }
+}
+
+static struct vt_identity find_owner(const struct vt_rules *rules,
+                                     struct vt_ledger_store *store,
+                                     const struct vt_address *address)
 {
     struct vt_identity identity = {*address, VT_ADDRESS_KEY};
 
-    for (size_t i = 0;
-         address->b[0] == VT_SCHEME_SECP256K1 && i < vt_ledger_module_count;
-         i++) {
-        if (vt_ledger_modules[i].identify != NULL) {
-            vt_ledger_modules[i].identify(rules, store, &identity);
-        }
+    if (address->b[0] == VT_SCHEME_SECP256K1) {
+        ask_modules(rules, store, &identity);
     }
     return identity;
 }
@@ -115,10 +122,20 @@ struct vt_identity vt_address_identify(const struct vt_rules *rules,
                                        struct vt_ledger_store *store,
                                        const struct vt_address *address)
 {
-    struct vt_identity identity = ask_modules(rules, store, address);
+    struct vt_identity identity = find_owner(rules, store, address);
+    struct vt_account account;
 
     if (identity.kind != VT_ADDRESS_KEYLESS) {
         identity.kind = kind_of(rules, store, &identity.account);
+    }
+    /* An address shows only the scheme of the account's first key. */
+    if (rules->version >= VT_RULES_ADDRESSES &&
+        (identity.kind == VT_ADDRESS_KEY ||
+         identity.kind == VT_ADDRESS_UNLISTED)) {
+        vt_account_load(store, &identity.account, &account);
+        if (account.is_rotated) {
+            ask_modules(rules, store, &identity);
+        }
     }
     return identity;
 }
@@ -149,7 +166,7 @@ struct vt_address vt_exec_account(struct vt_exec *x,
 {
     return x->rules->version < VT_RULES_ADDRESSES
                ? *address
-               : ask_modules(x->rules, x->store, address).account;
+               : find_owner(x->rules, x->store, address).account;
 }
 
 /* ---- what it can be named for -------------------------------------------- */
@@ -268,7 +285,7 @@ void vt_forms_load(const struct vt_rules *rules, struct vt_ledger_store *store,
         return; /* A key whose hash collides with a contract's gains nothing. */
     } else if (!is_native) {
         for (uint8_t scheme = 1; scheme != VT_SCHEME_SECP256K1; scheme++) {
-            if (is_listed(rules, scheme)) {
+            if (vt_scheme_is_listed(rules, scheme)) {
                 add_form(out, scheme);
             }
         }

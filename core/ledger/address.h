@@ -24,7 +24,7 @@ enum vt_address_kind {
     VT_ADDRESS_CONTRACT, /* active or paused */
     VT_ADDRESS_BURN,
     /* Nobody can spend from these three. */
-    VT_ADDRESS_UNLISTED, /* a key of a scheme that the chain has not added */
+    VT_ADDRESS_UNLISTED, /* Its current key's scheme is not the chain's. */
     VT_ADDRESS_RETIRED,
     VT_ADDRESS_KEYLESS
 };
@@ -35,12 +35,12 @@ struct vt_identity {
 };
 
 /* Gets an Ethereum address, with the kind VT_ADDRESS_KEY. It replaces the
- * address by the account that owns it, or marks it as VT_ADDRESS_KEYLESS. */
+ * address by the account that owns it, or marks it as VT_ADDRESS_KEYLESS. It
+ * also gets a rotated account, whose kind it may set by the current key. */
 typedef void vt_identify_hook(const struct vt_rules *rules,
                               struct vt_ledger_store *store,
                               struct vt_identity *identity);
 
-/* Only an address of scheme 0 or of Ethereum costs a read. */
 struct vt_identity vt_address_identify(const struct vt_rules *rules,
                                        struct vt_ledger_store *store,
                                        const struct vt_address *address);
@@ -60,6 +60,8 @@ void vt_rules_read_schemes(struct vt_rules *rules, const char *list);
 /* Whether addresses with this first byte can have a key, now or once the
  * governors have added a scheme of this release. */
 int vt_scheme_may_sign(const struct vt_rules *rules, uint8_t scheme);
+/* Whether a key of this scheme can sign now. */
+int vt_scheme_is_listed(const struct vt_rules *rules, uint8_t scheme);
 /* Whether no chain can have a key or a contract with this address. */
 int vt_address_is_void(const struct vt_address *address);
 

@@ -200,7 +200,7 @@ errors:
   done: {code: 0, text: done}
   bad_encoding: {code: 1, void: true, text: encoding is not canonical}
   wrong_chain: {code: 2, void: true, text: transaction is for another chain}
-  bad_scheme: {code: 3, void: true, text: signature scheme is not used on this chain}
+  bad_scheme: {code: 3, void: true, text: "this chain does not use the key's signature scheme; rotate the account to a key of a scheme in chain.signatures, or have the governors add the scheme"}
   bad_signature: {code: 4, void: true, text: signature does not fit}
   replay: {code: 5, void: true, text: "nonce was used already: this is a replay"}
   nonce_gap: {code: 6, void: true, text: nonce is ahead of the account}
@@ -218,8 +218,8 @@ errors:
   pool_underpriced: {code: 22, text: replacement needs a higher fee}
   too_large: {code: 23, text: transaction is too large}
   black_hole: {code: 24, text: sender is the black-hole address}
-  dead_recipient: {code: 235, text: "the recipient has no key and no contract, or is a retired contract, so the payment would be lost; check the address"}
-  cannot_sign: {code: 400, text: "the address cannot sign on this chain, so it could never use this role; name a key of a scheme in chain.signatures"}
+  dead_recipient: {code: 235, text: "the recipient has no contract and no key that can sign on this chain, or is a retired contract, so the payment would be lost; check the address"}
+  cannot_sign: {code: 400, text: "the address cannot sign on this chain, or is listed in two forms, so it could never use this role; name a key of a scheme in chain.signatures"}
   payment_declined: {code: 401, text: "the recipient is a contract that does not accept plain payments; pay it with a call of one of its payable methods"}
   block_gas: {code: 70, void: true, text: the block has no gas left for it}
   gas_limit: {code: 71, text: "gas limit is above what a block has; give at most contracts.block_gas, which `vtchain chain params` shows"}

@@ -4,7 +4,7 @@ help: >-
   account after a delay, and add limited keys with a budget and an expiry. A key is given as its own address.
 since: 3
 uses: [bank, governance, staking, compound, subchains, moves, permissions]
-hooks: [authorize, spend]
+hooks: [authorize, spend, identify]
 limits: {VT_GUARDIANS_MAX: 16, VT_LIMITED_KEYS_MAX: 16, VT_BUDGETS_MAX: 8, VT_RECOVERY_DELAY_MIN_MS: 1000,
   VT_RECOVERY_DELAY_MAX_MS: 31536000000}
 

@@ -17,6 +17,22 @@ void vt_keys_of(struct vt_ledger_store *store, const struct vt_address *account,
     }
 }
 
+/* The main chain may have given the account a key that cannot sign here. */
+void vt_accounts_identify(const struct vt_rules *rules,
+                          struct vt_ledger_store *store,
+                          struct vt_identity *identity)
+{
+    struct vt_account_keys keys;
+
+    if (rules->version >= VT_RULES_ADDRESSES &&
+        identity->kind != VT_ADDRESS_KEYLESS &&
+        vt_account_keys_load(store, &identity->account, &keys)) {
+        identity->kind = vt_scheme_is_listed(rules, keys.key.b[0])
+                             ? VT_ADDRESS_KEY
+                             : VT_ADDRESS_UNLISTED;
+    }
+}
+
 int vt_key_owns(const struct vt_state *state, const struct vt_address *key,
                 const struct vt_address *account)
 {

@@ -91,7 +91,7 @@ void vt_evm_identify(const struct vt_rules *rules,
 {
     struct vt_evm_place place;
 
-    if (!vt_evm_is_on(rules)) {
+    if (!vt_evm_is_on(rules) || identity->account.b[0] != VT_SCHEME_SECP256K1) {
         return;
     }
     find(store, vt_evm_shown(&identity->account), &place);

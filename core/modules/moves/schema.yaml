@@ -572,7 +572,7 @@ errors:
   exit_key_unproven: {code: 349, text: "the claim lacks a key proof, or another key or the asset's controls keep this withdrawal from its recipient; the recipient can run `vtchain account rotate` here or ask the issuer, and the sender can take it back with `vtchain exit claim`"}
   chain_not_approved: {code: 345, text: "the asset has controls, and its issuer has not approved the destination; ask the issuer for `vtchain asset approve-chain`"}
   move_too_long: {code: 346, text: "a transfer of an asset with controls must end within 7 days; give a shorter --within"}
-  move_undeliverable: {code: 237, text: "the recipient has no key and no contract, or is a contract that is retired or declines plain payments; the transfer is refunded after its deadline"}
+  move_undeliverable: {code: 237, text: "the recipient has no key of this chain and no contract, or is a contract that is retired or declines plain payments; the transfer is refunded after its deadline"}
   not_member: {code: 60, text: only a chain's validators may attest to its state}
   vouched: {code: 61, text: sender has already attested this height or a higher one}
   not_vouched: {code: 62, text: that height lacks attestations from a quorum of the validators}

@@ -146,7 +146,7 @@ const char *vt_cli_recipient_text(enum vt_cli_recipient verdict)
                                "could spend what it gets",
         [VT_RECIPIENT_UNLISTED] =
             "the recipient cannot spend until the governors add its signature "
-            "scheme to the chain",
+            "scheme to the chain, or it rotates to a scheme that the chain has",
         [VT_RECIPIENT_DECLINES] =
             "the recipient is a contract that does not accept plain payments; "
             "call one of its payable methods instead",

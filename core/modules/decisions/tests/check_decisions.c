@@ -139,6 +139,24 @@ START_TEST(a_rotation_ends_the_old_key_and_what_it_set_up_on_the_subchain)
 }
 END_TEST
 
+START_TEST(an_account_is_paid_only_where_its_current_key_can_sign)
+{
+    static const struct vt_address foreign = {{VT_SCHEME_P256, 1}};
+    struct vt_tx_asset_issue issue = {.to = people[CAROL], .amount = {1, 0}};
+    const struct vt_tx_asset_register p = {.symbol = vt_view_str("EUR"),
+                                           .name = vt_view_str("Euro")};
+
+    ck_done(send(&gold, ALICE, VT_TX_ASSET_REGISTER, &p));
+    vt_asset_id(&people[ALICE], p.symbol, &issue.asset);
+    rotate(&parent, &foreign);
+    catch_up(&gold);
+    ck_code(send(&gold, ALICE, VT_TX_ASSET_ISSUE, &issue), DEAD_RECIPIENT);
+    rotate(&parent, &first_key);
+    catch_up(&gold);
+    ck_done(send(&gold, ALICE, VT_TX_ASSET_ISSUE, &issue));
+}
+END_TEST
+
 START_TEST(a_key_of_its_own_stays_until_it_meets_the_main_chains)
 {
     rotate(&gold, &first_key);
@@ -478,6 +496,8 @@ int main(void)
     tcase_add_test(tests, a_stale_key_is_not_paid_under_its_ethereum_form);
     tcase_add_test(tests,
                    a_transfer_to_an_ethereum_form_publishes_and_names_the_key);
+    tcase_add_test(tests,
+                   an_account_is_paid_only_where_its_current_key_can_sign);
     tcase_add_test(tests, decisions_after_a_restore_still_arrive);
     tcase_add_test(tests, a_transfer_arrives_after_the_next_rotation);
     tcase_add_test(tests, a_chain_learns_of_an_asset_only_once_it_is_approved);
