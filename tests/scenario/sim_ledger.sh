@@ -129,6 +129,7 @@ same "$(json '.kinds.compound | .done > 0 and .failed > 0')" true 'enrollments a
 seeds 2 --workload +upload --consensus raft --txs 20
 seeds 2 --workload +redeem-asset,+pay-address --consensus raft --txs 20
 seeds 2 --workload +set-read-policy --consensus raft --txs 30
+seeds 2 --workload +hand-over-subchain --consensus raft --txs 20
 seeds 2 --workload +move-in,+appoint-known,+appoint-stale,+forge-succession --consensus raft --txs 20
 seeds 2 --workload +register-controlled,+move-controlled --consensus raft --txs 20
 seeds 2 --workload +register-controlled,+assign-role,+accept-asset --consensus raft --txs 20

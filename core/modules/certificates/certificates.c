@@ -129,17 +129,20 @@ uint32_t vt_certificate_execute(struct vt_exec *x, const struct vt_tx *tx,
 uint32_t vt_registrars_admit(struct vt_exec *x, const struct vt_tx *tx,
                              const struct vt_tx_registrars *p)
 {
-    (void)p;
-    return vt_require_governor(x, tx);
+    if (vt_require_governor(x, tx) != VT_TX_DONE) {
+        return VT_TX_NOT_GOVERNOR;
+    }
+    return vt_exec_can_all_sign(x, p->list) ? VT_TX_DONE : VT_TX_CANNOT_SIGN;
 }
 
 uint32_t vt_registrars_execute(struct vt_exec *x, const struct vt_tx *tx,
                                const struct vt_tx_registrars *p)
 {
+    const uint32_t code = vt_registrars_admit(x, tx, p);
     struct vt_motion motion;
 
-    if (vt_require_governor(x, tx) != VT_TX_DONE) {
-        return VT_TX_NOT_GOVERNOR;
+    if (code != VT_TX_DONE) {
+        return code;
     }
     vt_registrars_next_load(x->store, &motion);
     if (vt_motion_approve(x, tx, &motion)) {

@@ -11,3 +11,8 @@ registrars-not-saved:
   old: vt_registrar_set_save(x->store, p);
   new: ""
   workload: +vote-registrar
+keyless-registrar:
+  file: certificates.c
+  old: vt_exec_can_all_sign(x, p->list) ?
+  new: p != NULL ?
+  workload: +registrar-address

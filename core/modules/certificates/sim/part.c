@@ -174,6 +174,18 @@ static void vote(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_REGISTRARS, &p);
 }
 
+/* The model knows only users as registrars, so this names no other key. */
+static void vote_for_address(struct vt_lsim_chain *c)
+{
+    const struct vt_address address = vt_lsim_any_address(c, "to");
+    const struct vt_tx_registrars p = {1,
+                                       vt_view_of(address.b, VT_ADDRESS_LEN)};
+
+    if (!vt_lsim_has_key(c, &address)) {
+        (void)vt_lsim_offer(c, VT_ALICE, VT_TX_REGISTRARS, &p);
+    }
+}
+
 const struct vt_lsim_generator vt_certificate_generators[] = {
     {"record-certificate", "ms:3000|1000000", .run = record},
     {"revoke-certificate", "of:alice|bob|erin|frank",
@@ -192,16 +204,22 @@ const struct vt_lsim_generator vt_account_revocation_generators[] = {
 const struct vt_lsim_generator vt_registrars_generators[] = {
     {"appoint-registrar", "for:alice|bob", .run = appoint, .rarity = 2},
     {"vote-registrar", "by:alice|bob|carol for:alice|bob|carol", .run = vote},
+    {"registrar-address", "to:" VT_LSIM_ANY_ADDRESS, .run = vote_for_address,
+     .rarity = 2},
     {0}};
 
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {
-    if (o->kind == VT_TX_REGISTRARS &&
-        vt_lsim_tally_governors(c, o->tx, "the registrars")) {
+    if (o->kind == VT_TX_REGISTRARS) {
         const struct vt_tx_registrars *p = o->payload;
+        const struct vt_address *named = vt_address_list(p->list);
+        const uint32_t user = vt_address_find(c->actors, VT_LSIM_USERS, named);
 
-        model_of(c)->registrar = (enum vt_lsim_actor)vt_address_find(
-            c->actors, VT_LSIM_USERS, vt_address_list(p->list));
+        vt_lsim_check_role(c, named, "a registrar");
+        if (vt_lsim_tally_governors(c, o->tx, "the registrars") &&
+            user != UINT32_MAX) {
+            model_of(c)->registrar = (enum vt_lsim_actor)user;
+        }
     }
     if ((o->kind == VT_TX_CERTIFICATE || o->kind == VT_TX_PARTICIPANT ||
          o->kind == VT_TX_ENROLLMENT || o->kind == VT_TX_ACCOUNT_REVOCATION) &&
