@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/items.h"
 #include "base/status.h"
+#include "ledger/address.h"
 #include "modules/accounts/accounts.h"
 #include "modules/certificates/certificates.h"
 #include "net/loop.h"
@@ -131,6 +132,18 @@ void vt_auth_watch_sessions(struct vt_auth *auth)
 
 enum { IS_CERTIFIED = 1, WAS_REVOKED = 2 };
 
+static bool find_binding(const struct vt_api_chain *chain,
+                         const struct vt_state *state,
+                         const struct vt_address *account,
+                         struct vt_tx_participant *out)
+{
+    const struct vt_address alias = vt_ethereum_form(account);
+
+    return vt_participant_get(state, account, out) == VT_OK ||
+           (vt_address_names(chain->rules, &alias, account) &&
+            vt_participant_get(state, &alias, out) == VT_OK);
+}
+
 /* What the chains say about a sign-in's account. A revoked account may sign in
  * anew, because it must still reach its funds. */
 static uint32_t find_certificates(const struct vt_api_node *node,
@@ -149,7 +162,7 @@ static uint32_t find_certificates(const struct vt_api_node *node,
         }
         vt_api_snap(chain, &snap);
         if (snap.state != NULL &&
-            vt_participant_get(snap.state, &as->account, &binding) == VT_OK &&
+            find_binding(chain, snap.state, &as->account, &binding) &&
             vt_key_owns(snap.state, &as->signer, &as->account) &&
             vt_certificate_get(snap.state, &binding.certificate,
                                &certificate) == VT_OK) {

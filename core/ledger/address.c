@@ -242,11 +242,13 @@ uint32_t vt_exec_check_signer(struct vt_exec *x,
 
 int vt_exec_can_all_sign(struct vt_exec *x, struct vt_view list)
 {
-    struct vt_address address;
+    const struct vt_address *items = vt_address_list(list);
 
-    while (x->rules->version >= VT_RULES_ADDRESSES &&
-           vt_address_item_take(&list, &address)) {
-        if (vt_exec_check_signer(x, &address) != VT_TX_DONE) {
+    for (uint32_t i = 0; x->rules->version >= VT_RULES_ADDRESSES &&
+                         i < list.len / VT_ADDRESS_LEN;
+         i++) {
+        if (vt_exec_check_signer(x, &items[i]) != VT_TX_DONE ||
+            vt_address_repeats(items, i)) {
             return 0;
         }
     }
@@ -300,6 +302,42 @@ bool vt_address_may_be_same(const struct vt_address *a,
     return (a->b[0] == b->b[0] || a->b[0] == VT_SCHEME_SECP256K1 ||
             b->b[0] == VT_SCHEME_SECP256K1) &&
            memcmp(a->b + 1, b->b + 1, VT_ADDRESS_LEN - 1) == 0;
+}
+
+/* A contract of scheme 0 has no key, so it must not inherit a key's role. */
+bool vt_address_names(const struct vt_rules *rules,
+                      const struct vt_address *named,
+                      const struct vt_address *signer)
+{
+    return vt_address_eq(named, signer) ||
+           (rules->version >= VT_RULES_ADDRESSES &&
+            named->b[0] == VT_SCHEME_SECP256K1 && signer->b[0] != 0 &&
+            vt_address_may_be_same(named, signer));
+}
+
+uint32_t vt_address_find_named(const struct vt_rules *rules,
+                               const struct vt_address *list, uint32_t count,
+                               const struct vt_address *signer)
+{
+    uint32_t index = vt_address_find(list, count, signer);
+
+    for (uint32_t i = 0; index == UINT32_MAX && i < count; i++) {
+        if (vt_address_names(rules, &list[i], signer)) {
+            index = i;
+        }
+    }
+    return index;
+}
+
+bool vt_address_repeats(const struct vt_address *list, uint32_t index)
+{
+    for (uint32_t i = 0; i < index; i++) {
+        if (list[i].b[0] != list[index].b[0] &&
+            vt_address_may_be_same(&list[i], &list[index])) {
+            return true;
+        }
+    }
+    return false;
 }
 
 struct vt_address vt_address_signer(struct vt_ledger_store *store,

@@ -96,8 +96,8 @@ uint32_t vt_exec_check_payment(struct vt_exec *x, const struct vt_address *from,
  * chain. Before VT_RULES_ADDRESSES it returns as vt_exec_check_recipient. */
 uint32_t vt_exec_check_signer(struct vt_exec *x,
                               const struct vt_address *address);
-/* Whether a list of addresses passes that test. Before VT_RULES_ADDRESSES every
- * list does. */
+/* Whether a list of addresses passes that test, and has no account in two
+ * forms. Before VT_RULES_ADDRESSES every list does. */
 int vt_exec_can_all_sign(struct vt_exec *x, struct vt_view list);
 
 /* ---- the forms of one account -------------------------------------------- */
@@ -117,6 +117,20 @@ void vt_forms_load(const struct vt_rules *rules, struct vt_ledger_store *store,
 /* Whether the two can be forms of one account, whatever the state says. */
 bool vt_address_may_be_same(const struct vt_address *a,
                             const struct vt_address *b);
+/* Whether a role that was given to `named` is the signer's. Nobody can tell
+ * whose an Ethereum address is before its owner signs, so from
+ * VT_RULES_ADDRESSES on it names the key of any scheme that has its 20 bytes.
+ * Anybody can make up such an address, so `signer` must have signed. */
+bool vt_address_names(const struct vt_rules *rules,
+                      const struct vt_address *named,
+                      const struct vt_address *signer);
+/* Returns the index of the signer's own address, or else of one that names it,
+ * or else UINT32_MAX. */
+uint32_t vt_address_find_named(const struct vt_rules *rules,
+                               const struct vt_address *list, uint32_t count,
+                               const struct vt_address *signer);
+/* Whether an earlier item of the list is another form of the one at `index`. */
+bool vt_address_repeats(const struct vt_address *list, uint32_t index);
 /* The form of an Ethereum address that has signed, and so owns it. Without one,
  * and for any other address, it returns the address itself. This holds under
  * every rule version, and on a chain without the EVM. */

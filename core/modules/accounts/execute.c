@@ -185,7 +185,8 @@ static uint32_t clear_approvals(const struct vt_exec *x,
     return count;
 }
 
-static int are_good_guardians(const struct vt_address *account,
+static int are_good_guardians(const struct vt_exec *x,
+                              const struct vt_address *account,
                               const struct vt_tx_guardians_set *p)
 {
     const struct vt_address *list = vt_address_list(p->guardians);
@@ -197,7 +198,8 @@ static int are_good_guardians(const struct vt_address *account,
            p->delay_ms >= VT_RECOVERY_DELAY_MIN_MS &&
            p->delay_ms <= VT_RECOVERY_DELAY_MAX_MS &&
            list[0].b[0] != 0 && /* An address without a key would be first. */
-           vt_address_find(list, p->count, account) == UINT32_MAX;
+           vt_address_find_named(x->rules, list, p->count, account) ==
+               UINT32_MAX;
 }
 
 uint32_t vt_guardians_set_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -205,7 +207,7 @@ uint32_t vt_guardians_set_execute(struct vt_exec *x, const struct vt_tx *tx,
 {
     struct vt_account_keys keys;
 
-    if (!are_good_guardians(&tx->sender, p)) {
+    if (!are_good_guardians(x, &tx->sender, p)) {
         return VT_TX_BAD_GUARDIANS;
     }
     if (!vt_exec_can_all_sign(x, p->guardians)) {
@@ -236,7 +238,8 @@ uint32_t vt_recovery_approve_execute(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_REPLACED_KEY;
     }
     for (uint32_t i = 0; i < keys.guardian_count; i++) {
-        if (vt_address_eq(&keys.guardians[i].address, &tx->sender)) {
+        if (vt_address_names(x->rules, &keys.guardians[i].address,
+                             &tx->sender)) {
             keys.guardians[i].approves = p->key;
             update_recovery(x, &keys);
             vt_account_keys_save(x->store, &p->account, &keys);

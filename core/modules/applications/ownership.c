@@ -154,9 +154,10 @@ static uint32_t check_bundle(struct vt_exec *x,
 static uint32_t take_over(struct vt_exec *x, struct vt_application *app,
                           const struct vt_address *to)
 {
+    const struct vt_address form = vt_participant_form(x->rules, x->store, to);
     uint32_t code;
 
-    if (!vt_participant_certificate(x->store, to, x->block.time_ms,
+    if (!vt_participant_certificate(x->store, &form, x->block.time_ms,
                                     VT_ROLE_APPLICATION, &app->certificate)) {
         return VT_TX_NO_APP_CERTIFICATE;
     }

@@ -135,9 +135,11 @@ static uint32_t make_current(struct vt_exec *x, struct vt_application *app,
                              uint32_t number,
                              const struct vt_tx_app_publish *version)
 {
+    const struct vt_address form =
+        vt_participant_form(x->rules, x->store, &app->owner);
     uint32_t code;
 
-    if (!vt_participant_certificate(x->store, &app->owner, x->block.time_ms,
+    if (!vt_participant_certificate(x->store, &form, x->block.time_ms,
                                     VT_ROLE_APPLICATION, &app->certificate)) {
         return VT_TX_NO_APP_CERTIFICATE;
     }

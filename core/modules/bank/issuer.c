@@ -51,10 +51,10 @@ uint32_t vt_controls_authorise(struct vt_exec *x, const struct vt_hash *asset,
     const uint32_t code = load(x, asset, &c);
     const struct vt_address role = vt_controls_role(&c, control);
 
-    return code != VT_TX_DONE             ? code
-           : (c.controls & control) == 0  ? VT_TX_NO_CONTROL
-           : vt_address_eq(&role, sender) ? VT_TX_DONE
-                                          : VT_TX_NOT_CONTROLLER;
+    return code != VT_TX_DONE                          ? code
+           : (c.controls & control) == 0               ? VT_TX_NO_CONTROL
+           : vt_address_names(x->rules, &role, sender) ? VT_TX_DONE
+                                                       : VT_TX_NOT_CONTROLLER;
 }
 
 /* A role that the issuer has is stored as zero, so that it goes with the
@@ -343,7 +343,7 @@ uint32_t vt_asset_accept_execute(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_asset_controls c;
 
     if (!vt_controls_load(x, p, &c) ||
-        !vt_address_eq(&c.offered_to, &tx->sender)) {
+        !vt_address_names(x->rules, &c.offered_to, &tx->sender)) {
         return VT_TX_NO_ASSET_OFFER;
     }
     c.issuer = tx->sender;

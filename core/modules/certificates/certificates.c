@@ -5,6 +5,8 @@
  */
 #include "modules/certificates/certificates.h"
 
+#include <vt/signature.h>
+
 #include "base/bytes.h"
 #include "base/items.h"
 #include "config/roles.h"
@@ -56,8 +58,8 @@ int vt_is_registrar(struct vt_ledger_store *store, const struct vt_rules *rules,
     if (!vt_registrar_set_load(store, &set)) {
         set = genesis_registrars(rules);
     }
-    return vt_address_find(vt_address_list(set.list), set.count, address) !=
-           UINT32_MAX;
+    return vt_address_find_named(rules, vt_address_list(set.list), set.count,
+                                 address) != UINT32_MAX;
 }
 
 static int is_registrar(struct vt_exec *x, const struct vt_address *address)
@@ -213,6 +215,90 @@ struct vt_view vt_participant_roles(struct vt_ledger_store *store,
                : vt_view_of(NULL, 0);
 }
 
+/* ---- the forms of an account --------------------------------------------- */
+
+struct vt_address vt_ethereum_form(const struct vt_address *account)
+{
+    struct vt_address alias = *account;
+
+    alias.b[0] = VT_SCHEME_SECP256K1;
+    return alias;
+}
+
+/* The address, and each that names it or that it names. They do not depend on
+ * the state, so a subchain lifts the same revocations as its parent. */
+static struct vt_forms forms_of(const struct vt_rules *rules,
+                                const struct vt_address *address)
+{
+    struct vt_forms forms = {1, {*address}};
+    struct vt_address form = *address;
+
+    for (form.b[0] = VT_SCHEME_SECP256K1; form.b[0] > 0; form.b[0]--) {
+        if (form.b[0] != address->b[0] &&
+            (vt_address_names(rules, &form, address) ||
+             vt_address_names(rules, address, &form))) {
+            forms.items[forms.count++] = form;
+        }
+    }
+    return forms;
+}
+
+/* Returns 0 if no form of the address is bound. */
+static int find_binding(const struct vt_rules *rules,
+                        struct vt_ledger_store *store,
+                        const struct vt_address *address,
+                        struct vt_tx_participant *out)
+{
+    const struct vt_forms forms = forms_of(rules, address);
+
+    for (uint32_t i = 0; i < forms.count; i++) {
+        if (vt_participant_load(store, &forms.items[i], out)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+struct vt_address vt_participant_form(const struct vt_rules *rules,
+                                      struct vt_ledger_store *store,
+                                      const struct vt_address *signer)
+{
+    struct vt_tx_participant binding;
+
+    return signer->b[0] != VT_SCHEME_SECP256K1 &&
+                   find_binding(rules, store, signer, &binding)
+               ? binding.account
+               : *signer;
+}
+
+struct vt_view vt_signer_roles(const struct vt_rules *rules,
+                               struct vt_ledger_store *store,
+                               const struct vt_address *signer, int64_t time_ms)
+{
+    const struct vt_address form = vt_participant_form(rules, store, signer);
+
+    return vt_participant_roles(store, &form, time_ms);
+}
+
+/* The signature shows whose the Ethereum form is. Contracts and proofs see a
+ * binding only under the account's own address. */
+void vt_certificates_on_signed(struct vt_exec *x, const struct vt_tx *tx)
+{
+    const struct vt_address alias = vt_ethereum_form(&tx->sender);
+    struct vt_tx_participant binding;
+    struct vt_tx_participant own;
+
+    if (x->rules->version >= VT_RULES_ADDRESSES &&
+        vt_participant_load(x->store, &alias, &binding) &&
+        !vt_participant_load(x->store, &tx->sender, &own)) {
+        binding.account = tx->sender;
+        vt_participant_save(x->store, &tx->sender, &binding);
+        vt_participant_delete(x->store, &alias);
+    }
+}
+
+/* ---- bindings ------------------------------------------------------------ */
+
 /* The certificate may be recorded by a transaction that still waits. */
 uint32_t vt_participant_admit(struct vt_exec *x, const struct vt_tx *tx,
                               const struct vt_tx_participant *p)
@@ -238,15 +324,47 @@ static int keeps_account(struct vt_exec *x, const struct vt_hash *id,
             c->state == VT_CERTIFICATE_REVOKED);
 }
 
-uint32_t vt_participant_execute(struct vt_exec *x, const struct vt_tx *tx,
-                                const struct vt_tx_participant *p)
+static bool is_kept_by_another(struct vt_exec *x, const struct vt_tx *tx,
+                               const struct vt_address *account)
 {
     struct vt_tx_participant old;
     struct vt_certificate c;
 
-    if (vt_participant_load(x->store, &p->account, &old) &&
-        keeps_account(x, &old.certificate, &c) && is_of_another(x, tx, &c)) {
+    return vt_participant_load(x->store, account, &old) &&
+           keeps_account(x, &old.certificate, &c) && is_of_another(x, tx, &c);
+}
+
+/* One registrar keeps all forms of 20 bytes. Another could otherwise revoke or
+ * free the Ethereum form through a made-up one. */
+static bool has_kept_form(struct vt_exec *x, const struct vt_tx *tx,
+                          const struct vt_address *account)
+{
+    const struct vt_address alias = vt_ethereum_form(account);
+    const struct vt_forms forms = forms_of(x->rules, &alias);
+
+    for (uint32_t i = 0;
+         x->rules->version >= VT_RULES_ADDRESSES && i < forms.count; i++) {
+        if (is_kept_by_another(x, tx, &forms.items[i])) {
+            return true;
+        }
+    }
+    return is_kept_by_another(x, tx, account);
+}
+
+uint32_t vt_participant_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_tx_participant *p)
+{
+    const struct vt_forms forms = forms_of(x->rules, &p->account);
+    struct vt_tx_participant old;
+    struct vt_certificate c;
+
+    if (has_kept_form(x, tx, &p->account)) {
         return VT_TX_OTHER_REGISTRAR;
+    }
+    for (uint32_t i = 1; i < forms.count; i++) {
+        if (vt_participant_load(x->store, &forms.items[i], &old)) {
+            vt_participant_delete(x->store, &forms.items[i]);
+        }
     }
     if (p->roles.len == 0) {
         vt_participant_delete(x->store, &p->account);
@@ -305,6 +423,24 @@ uint32_t vt_enrollment_execute(struct vt_exec *x, const struct vt_tx *tx,
                      &(struct vt_tx_participant){p->account, c.id, p->roles});
 }
 
+static bool is_enrollment(const struct vt_exec *x,
+                          const struct vt_address *account,
+                          const struct vt_hash *id,
+                          const struct vt_certificate *c)
+{
+    const struct vt_forms forms = forms_of(x->rules, account);
+
+    for (uint32_t i = 0; i < forms.count; i++) {
+        const struct vt_hash enrolled =
+            enrollment_id(&forms.items[i], c->issued_at, c->not_after_ms);
+
+        if (vt_hash_eq(&enrolled, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 uint32_t vt_account_revocation_execute(struct vt_exec *x,
                                        const struct vt_tx *tx,
                                        const struct vt_address *p)
@@ -314,22 +450,20 @@ uint32_t vt_account_revocation_execute(struct vt_exec *x,
     const struct vt_address account = vt_exec_account(x, p);
     struct vt_tx_participant binding;
     struct vt_certificate c;
-    struct vt_hash enrolled;
 
-    if (!vt_participant_load(x->store, &account, &binding)) {
+    if (!find_binding(x->rules, x->store, &account, &binding)) {
         return VT_TX_NOT_CERTIFIED;
     }
     revocation.id = binding.certificate;
     vt_certificate_load(x->store, &revocation.id, &c);
-    enrolled = enrollment_id(&account, c.issued_at, c.not_after_ms);
     /* Nodes keep only so many revocations, and no peer can have this id. */
-    return vt_hash_eq(&enrolled, &revocation.id)
+    return is_enrollment(x, &account, &revocation.id, &c)
                ? set_state(x, tx, &revocation, 0)
                : vt_certificate_execute(x, tx, &revocation);
 }
 
-int vt_account_set_revoked(struct vt_exec *x, const struct vt_address *account,
-                           enum vt_revoked_by chain, int is_revoked)
+static int set_revoked(struct vt_exec *x, const struct vt_address *account,
+                       enum vt_revoked_by chain, int is_revoked)
 {
     uint8_t before;
     uint8_t after;
@@ -342,6 +476,18 @@ int vt_account_set_revoked(struct vt_exec *x, const struct vt_address *account,
         vt_revoked_account_delete(x->store, account);
     }
     return after != before;
+}
+
+int vt_account_set_revoked(struct vt_exec *x, const struct vt_address *account,
+                           enum vt_revoked_by chain, int is_revoked)
+{
+    const struct vt_forms forms = forms_of(x->rules, account);
+    int has_changed = 0;
+
+    for (uint32_t i = 0; i < (is_revoked ? 1 : forms.count); i++) {
+        has_changed |= set_revoked(x, &forms.items[i], chain, is_revoked);
+    }
+    return has_changed;
 }
 
 int vt_roles_have_any(struct vt_view held, const char *list)

@@ -21,11 +21,24 @@ int vt_is_registrar(struct vt_ledger_store *store, const struct vt_rules *rules,
 /* Returns 0 for an unknown name. */
 int vt_revocation_number(const char *name, uint8_t *out);
 
+/* An account that had not signed yet may be bound or revoked under this. */
+struct vt_address vt_ethereum_form(const struct vt_address *account);
+/* The address under which a signer's certificate is bound. One that was given
+ * to its Ethereum form moves only when its next transaction is executed, so
+ * whatever admits that transaction must ask here. */
+struct vt_address vt_participant_form(const struct vt_rules *rules,
+                                      struct vt_ledger_store *store,
+                                      const struct vt_address *signer);
 /* The roles of an account at a block time, separated by commas. They are empty
  * without a valid certificate. The view is as in ledger/store.h. */
 struct vt_view vt_participant_roles(struct vt_ledger_store *store,
                                     const struct vt_address *account,
                                     int64_t time_ms);
+/* The same under the address that vt_participant_form gives. */
+struct vt_view vt_signer_roles(const struct vt_rules *rules,
+                               struct vt_ledger_store *store,
+                               const struct vt_address *signer,
+                               int64_t time_ms);
 int vt_certificate_is_valid(struct vt_ledger_store *store,
                             const struct vt_hash *id, int64_t time_ms);
 /* Returns 1, with its id, if the account is bound to a valid certificate that
@@ -41,7 +54,7 @@ int vt_roles_have_any(struct vt_view held, const char *list);
 #define VT_RULES_REVOKED_ACCOUNTS 4u
 /* The bits of the entry `revoked_account`. */
 enum vt_revoked_by { VT_REVOKED_HERE = 1, VT_REVOKED_ON_MAIN = 2 };
-/* Returns 1 if that changes the bit. */
+/* Lifting covers the account's other forms. Returns 1 if a bit changes. */
 int vt_account_set_revoked(struct vt_exec *x, const struct vt_address *account,
                            enum vt_revoked_by chain, int is_revoked);
 

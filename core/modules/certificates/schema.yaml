@@ -5,6 +5,7 @@ help: >-
   recorded. A revocation is permanent. The ledger reads no X.509; nodes compare ids.
 ledger: log
 uses: [governance]
+hooks: [on_signed]
 limits: {VT_REGISTRARS_MAX: 64, VT_ROLES_MAX: 512}
 
 transactions:

@@ -20,12 +20,16 @@ int vt_network_is_unproven(struct vt_exec *x, const struct vt_network *network)
             proposal.number == network->vault);
 }
 
-static int has_duplicates(const struct vt_tx_custody_vault *p)
+static int has_duplicates(const struct vt_rules *rules,
+                          const struct vt_tx_custody_vault *p)
 {
     for (uint32_t i = 0; i < p->operator_count; i++) {
         for (uint32_t k = 0; k < i; k++) {
-            if (vt_address_eq(&p->operators[i].account,
-                              &p->operators[k].account) ||
+            const struct vt_address *a = &p->operators[i].account;
+            const struct vt_address *b = &p->operators[k].account;
+
+            if (vt_address_names(rules, a, b) ||
+                vt_address_names(rules, b, a) ||
                 vt_view_eq(p->operators[i].key, p->operators[k].key)) {
                 return 1;
             }
@@ -53,7 +57,7 @@ static uint32_t check_terms(struct vt_exec *x,
                             const struct vt_tx_custody_vault *p,
                             uint32_t number)
 {
-    if (has_duplicates(p) || is_locator_taken(x, p, number - 1)) {
+    if (has_duplicates(x->rules, p) || is_locator_taken(x, p, number - 1)) {
         return VT_TX_BAD_TERMS;
     }
     /* Each operator reports, and gets a share of the fees. */
@@ -168,6 +172,26 @@ uint32_t vt_check_add(struct vt_operator_check *checks, uint32_t *count,
     return is_repeated ? VT_TX_REPORTED : VT_TX_DONE;
 }
 
+/* An operator that was named by its Ethereum form gets its own address, under
+ * which all its reports are counted. No vault is used before each has come
+ * here. The first vault is installed before that. */
+static void name_operator(struct vt_exec *x, struct vt_custody *c,
+                          struct vt_vault_proposal *proposal,
+                          const struct vt_address *sender)
+{
+    for (uint32_t i = 0; i < proposal->terms.operator_count; i++) {
+        struct vt_address *named = &proposal->terms.operators[i].account;
+
+        if (!vt_address_eq(named, sender) &&
+            vt_address_names(x->rules, named, sender)) {
+            *named = *sender;
+            if (proposal->number == c->network.vault) {
+                install(x, c, proposal->number, &proposal->terms);
+            }
+        }
+    }
+}
+
 uint32_t vt_report_vault_execute(struct vt_exec *x, const struct vt_tx *tx,
                                  const struct vt_tx_report_vault *p)
 {
@@ -184,6 +208,7 @@ uint32_t vt_report_vault_execute(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_REPORTED;
     }
     vt_network_load(x->store, p->network, &c.network);
+    name_operator(x, &c, &proposal, &tx->sender);
     c.vault.terms = proposal.terms;
     code = vt_require_operator(VT_TX_DONE, &c, tx);
     if (code != VT_TX_DONE) {

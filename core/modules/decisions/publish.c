@@ -162,6 +162,9 @@ static void enqueue_asset(struct vt_exec *x, const struct vt_hash *id,
     if (vt_bank_asset(x, id, &asset) && vt_controls_load(x, id, &d.controls)) {
         d.symbol = vt_view_str(asset.symbol);
         d.decimals = asset.decimals;
+        /* The other chain compares the officer's key under this address. */
+        d.controls.clawback_role =
+            vt_address_signer(x->store, &d.controls.clawback_role);
         d.issuer_key = key_of(x, d.controls.issuer);
         d.clawback_key =
             key_of(x, vt_controls_role(&d.controls, VT_CONTROL_CLAWBACK));

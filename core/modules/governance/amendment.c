@@ -139,14 +139,17 @@ struct office {
 };
 
 /* Those who hold the office already are not tested, so that they can be
- * replaced one at a time. An Ethereum address must be its key's own, because
- * offices are compared without a state. */
+ * replaced one at a time. An account that has signed must be named by its own
+ * address, under which its key is tested. */
 static vt_status check_signers(const struct vt_rules *after,
                                const struct vt_state *state, const char *office,
                                struct office held, struct office named,
                                struct vt_err *err)
 {
     const struct vt_address *list = named.holders;
+    const bool is_unchanged =
+        vt_view_eq(vt_view_of(held.holders, held.count * sizeof *list),
+                   vt_view_of(list, named.count * sizeof *list));
 
     for (uint32_t i = 0; i < named.count; i++) {
         const struct vt_identity is = vt_identity_get(after, state, &list[i]);
@@ -159,6 +162,13 @@ static vt_status check_signers(const struct vt_rules *after,
                 "%s %u cannot sign on this chain; name the own "
                 "address of a key of a scheme in chain.signatures",
                 office, i + 1);
+        }
+        if (after->version >= VT_RULES_ADDRESSES &&
+            vt_address_repeats(list, i) && !is_unchanged) {
+            return vt_err_set(err, VT_E_INVALID,
+                              "%s %u is another form of an earlier one; name "
+                              "each account once",
+                              office, i + 1);
         }
     }
     return VT_OK;

@@ -18,8 +18,8 @@ uint32_t vt_governor_index(const struct vt_rules *rules,
 {
     return rules->governor_count == 0
                ? vt_address_find(now->members, now->count, address)
-               : vt_address_find(rules->governors, rules->governor_count,
-                                 address);
+               : vt_address_find_named(rules, rules->governors,
+                                       rules->governor_count, address);
 }
 
 uint32_t vt_approvals_needed(const struct vt_rules *rules,

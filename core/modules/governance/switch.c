@@ -214,9 +214,12 @@ void vt_switch_show_proposals(struct vt_exec *x, uint64_t preferred)
 
 static int is_rotated(struct vt_exec *x, const struct vt_address *address)
 {
+    const struct vt_address owner = x->rules->version < VT_RULES_ADDRESSES
+                                        ? *address
+                                        : vt_address_signer(x->store, address);
     struct vt_account account;
 
-    vt_account_load(x->store, address, &account);
+    vt_account_load(x->store, &owner, &account);
     return account.is_rotated;
 }
 
@@ -259,7 +262,7 @@ int vt_switch_appoints(struct vt_exec *x, const struct vt_address *account)
     }
     reader = vt_amendment_read(&spec);
     while (vt_amendment_next_address(&reader, &named)) {
-        if (vt_address_eq(&named, account)) {
+        if (vt_address_names(x->rules, &named, account)) {
             return 1;
         }
     }

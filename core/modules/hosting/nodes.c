@@ -22,9 +22,11 @@ int vt_data_node_url_is_good(struct vt_view url)
 
 static int is_certified(struct vt_exec *x, const struct vt_address *account)
 {
+    const struct vt_address form =
+        vt_participant_form(x->rules, x->store, account);
     struct vt_hash certificate;
 
-    return vt_participant_certificate(x->store, account, x->block.time_ms,
+    return vt_participant_certificate(x->store, &form, x->block.time_ms,
                                       VT_ROLE_DATA, &certificate);
 }
 

@@ -170,19 +170,6 @@ static int has_good_signature(struct vt_exec *x, const struct vt_tx *tx)
     return verdict == VT_GOOD;
 }
 
-/* Returns UINT32_MAX if the address is not in the list. */
-static uint32_t index_of(struct vt_view list, const struct vt_address *address)
-{
-    struct vt_address item;
-
-    for (uint32_t i = 0; vt_address_item_take(&list, &item); i++) {
-        if (vt_address_eq(&item, address)) {
-            return i;
-        }
-    }
-    return UINT32_MAX;
-}
-
 /* It stops at the first bad signature, because the transaction is free. */
 static int is_approved(struct vt_exec *x, const struct vt_attesters *known,
                        const struct vt_tx_succession *p, struct vt_view payload)
@@ -196,7 +183,10 @@ static int is_approved(struct vt_exec *x, const struct vt_attesters *known,
     vt_header_id(p->header, &id);
     while (count < known->approvals &&
            vt_approval_take(&id, payload, &rest, &approval)) {
-        const uint32_t index = index_of(known->governors, &approval.sender);
+        const uint32_t index = vt_address_find_named(
+            x->rules, vt_address_list(known->governors),
+            (uint32_t)(known->governors.len / VT_ADDRESS_LEN),
+            &approval.sender);
 
         if (index == UINT32_MAX || vt_switch_bit(approved, index)) {
             continue;

@@ -12,7 +12,7 @@
 static uint32_t offer(struct vt_exec *x, uint16_t kind,
                       const struct vt_ownership_step *step)
 {
-    if (vt_address_eq(&step->to, &step->owner)) {
+    if (vt_address_names(x->rules, &step->to, &step->owner)) {
         return VT_TX_OFFER_TO_OWNER;
     }
     if (step->to.b[0] == 0 ||
@@ -31,7 +31,7 @@ uint32_t vt_ownership_take(struct vt_exec *x, const struct vt_tx *tx,
         vt_ownership_offer_load(x->store, tx->kind, step->subject, &to);
 
     if (step->act == VT_OWNERSHIP_ACCEPT) {
-        if (!is_offered || !vt_address_eq(&to, &tx->sender)) {
+        if (!is_offered || !vt_address_names(x->rules, &to, &tx->sender)) {
             return VT_TX_NO_OFFER;
         }
     } else if (!vt_address_eq(&step->owner, &tx->sender)) {

@@ -130,11 +130,13 @@ const char *vt_permissions_exemption(struct vt_policy policy,
 static int is_revoked(struct vt_policy policy, struct vt_ledger_store *store,
                       const struct vt_address *account)
 {
+    const struct vt_address alias = vt_ethereum_form(account);
     uint8_t chains;
 
     return policy.rules != NULL &&
            policy.rules->version >= VT_RULES_REVOKED_ACCOUNTS &&
-           vt_revoked_account_load(store, account, &chains);
+           (vt_revoked_account_load(store, account, &chains) ||
+            vt_revoked_account_load(store, &alias, &chains));
 }
 
 uint32_t vt_permissions_lacking(struct vt_policy policy,
@@ -149,7 +151,7 @@ uint32_t vt_permissions_lacking(struct vt_policy policy,
 
     if (lacking != 0) {
         const struct vt_view held =
-            vt_participant_roles(store, account, time_ms);
+            vt_signer_roles(policy.rules, store, account, time_ms);
 
         for (uint32_t i = 0; i < VT_PERMISSION_COUNT; i++) {
             if (vt_roles_have_any(held, vt_permission_roles(policy.rules, i))) {
@@ -258,6 +260,7 @@ static int is_essential(struct vt_exec *x, const struct vt_tx *tx,
 /* Most admissions read nothing through their store, and so need no memory. */
 static int needs_no_check(struct vt_exec *x, const struct vt_address *sender)
 {
+    const struct vt_address alias = vt_ethereum_form(sender);
     uint8_t chains;
     vt_status status;
 
@@ -268,6 +271,9 @@ static int needs_no_check(struct vt_exec *x, const struct vt_address *sender)
         return !is_revoked(vt_policy_of(x), x->store, sender);
     }
     status = vt_revoked_account_get(x->store->parent, sender, &chains);
+    if (status == VT_E_NOTFOUND) {
+        status = vt_revoked_account_get(x->store->parent, &alias, &chains);
+    }
     return status == VT_E_NOTFOUND || vt_store_fail(x->store, status) != VT_OK;
 }
 

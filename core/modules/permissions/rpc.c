@@ -12,10 +12,12 @@ static void put_certificate(struct vt_answer *a, int64_t time_ms,
                             const struct vt_address *account)
 {
     struct vt_ledger_store *store = vt_answer_store(a);
+    const struct vt_address form =
+        vt_participant_form(a->d.rules, store, account);
     struct vt_tx_participant binding;
     struct vt_certificate c;
 
-    if (!vt_participant_load(store, account, &binding) ||
+    if (!vt_participant_load(store, &form, &binding) ||
         !vt_certificate_load(store, &binding.certificate, &c)) {
         vt_json_put_text(&a->json, "status", "none");
         return;
@@ -94,8 +96,9 @@ const char *vt_own_check_permissions(const struct vt_own *own,
     return own->account != NULL &&
                    vt_registrars_get(args->chain->rules, own->state, &set) ==
                        VT_OK &&
-                   vt_address_find(vt_address_list(set.list), set.count,
-                                   own->account) != UINT32_MAX
+                   vt_address_find_named(args->chain->rules,
+                                         vt_address_list(set.list), set.count,
+                                         own->account) != UINT32_MAX
                ? NULL
                : VT_OWN_OTHER_ACCOUNT;
 }

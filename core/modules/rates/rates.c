@@ -38,16 +38,18 @@ uint32_t vt_feeders_execute(struct vt_exec *x, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
-static int is_feeder(const struct vt_tx_feeders *set,
+static int is_feeder(const struct vt_rules *rules,
+                     const struct vt_tx_feeders *set,
                      const struct vt_address *address)
 {
-    return vt_address_find(vt_address_list(set->list), set->count, address) !=
-           UINT32_MAX;
+    return vt_address_find_named(rules, vt_address_list(set->list), set->count,
+                                 address) != UINT32_MAX;
 }
 
 /* Drops the reports that no longer count, and adds one in the order of price.
  */
-static void replace_report(struct vt_asset_rate *rate,
+static void replace_report(const struct vt_rules *rules,
+                           struct vt_asset_rate *rate,
                            const struct vt_tx_feeders *set, uint64_t now_ms,
                            const struct vt_rate_report *report)
 {
@@ -56,7 +58,7 @@ static void replace_report(struct vt_asset_rate *rate,
     for (uint32_t i = 0; i < rate->report_count; i++) {
         const struct vt_rate_report *old = &rate->reports[i];
 
-        if (is_feeder(set, &old->feeder) &&
+        if (is_feeder(rules, set, &old->feeder) &&
             !vt_address_eq(&old->feeder, &report->feeder) &&
             old->time_ms + set->age_max_ms > now_ms) {
             rate->reports[count++] = *old;
@@ -157,7 +159,7 @@ uint32_t vt_report_admit(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_asset asset;
 
     vt_feeder_set_load(x->store, &set);
-    if (!is_feeder(&set, &tx->sender)) {
+    if (!is_feeder(x->rules, &set, &tx->sender)) {
         return VT_TX_NOT_FEEDER;
     }
     while (vt_asset_price_take(&prices, &item)) {
@@ -206,7 +208,7 @@ uint32_t vt_report_execute(struct vt_exec *x, const struct vt_tx *tx,
         rate.asset = item.asset;
         memcpy(rate.symbol, asset.symbol, sizeof rate.symbol);
         replace_report(
-            &rate, &set, now_ms,
+            x->rules, &rate, &set, now_ms,
             &(struct vt_rate_report){tx->sender, item.price, time_ms});
         take_median(&rate, &set, now_ms);
         vt_asset_rate_save(x->store, &item.asset, &rate);

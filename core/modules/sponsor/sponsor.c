@@ -93,7 +93,7 @@ static int is_named(struct vt_exec *x, const struct vt_address *sponsor,
     if (vt_view_eq(terms->role, ANYBODY) ||
         (terms->role.len > 0 &&
          vt_list_has_name(
-             vt_participant_roles(x->store, sender, x->block.time_ms),
+             vt_signer_roles(x->rules, x->store, sender, x->block.time_ms),
              terms->role))) {
         return 1;
     }
@@ -101,8 +101,8 @@ static int is_named(struct vt_exec *x, const struct vt_address *sponsor,
         return terms->role.len == 0;
     }
     return vt_sponsor_accounts_load(x->store, sponsor, &named) &&
-           vt_address_find(vt_address_list(named.accounts), named.account_count,
-                           sender) != UINT32_MAX;
+           vt_address_find_named(x->rules, vt_address_list(named.accounts),
+                                 named.account_count, sender) != UINT32_MAX;
 }
 
 static int pays_for(const struct vt_sponsorship *terms,

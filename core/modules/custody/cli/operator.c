@@ -134,7 +134,7 @@ const struct vt_json *vt_operator_own(const struct vt_operator *op,
 
         if (vt_read_account(vt_json_text_or(item, "account", ""), &account,
                             NULL) == VT_OK &&
-            vt_address_eq(&account, &op->adapter.key.account)) {
+            vt_address_may_be_same(&account, &op->adapter.key.account)) {
             return item;
         }
     }

@@ -5,6 +5,8 @@
  */
 #include "modules/custody/tests/fixture.h"
 
+#include <vt/signature.h>
+
 #include <stdio.h>
 
 static const char *set_network(const char *identity, uint64_t from_block)
@@ -60,6 +62,27 @@ START_TEST(
     EXPECT("done", prove(FIRST, ""));
     EXPECT_ABSENT(vt_vault_proposal_get(box.state, 1, &proposal));
     EXPECT("done", name_address());
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(an_operator_is_named_by_its_ethereum_form)
+{
+    struct vt_address own;
+
+    begin_unproven();
+    box.rules->version = VT_RULES_ADDRESSES;
+    vt_rules_read_schemes(box.rules, "schnorr, secp256k1");
+    own = box.people[THIRD];
+    box.people[THIRD].b[0] = VT_SCHEME_SECP256K1;
+    EXPECT("done", add_vault(FIRST, SECOND, THIRD));
+    box.people[THIRD] = own;
+    EXPECT("not_operator", prove(USER, ""));
+    EXPECT("done", prove(THIRD, ""));
+    EXPECT("done", prove(FIRST, ""));
+    EXPECT("done", prove(SECOND, ""));
+    EXPECT("done",
+           SEND(THIRD, REPORT_ADDRESS, report_address, 1, 1, "address", ""));
     vt_box_end(&box);
 }
 END_TEST
@@ -236,6 +259,7 @@ void add_terms(Suite *suite)
 {
     const TTest *const tests[] = {
         a_first_vault_gets_no_address_until_every_operator_has_proven_its_key,
+        an_operator_is_named_by_its_ethereum_form,
         a_later_vault_takes_over_only_once_it_is_proven_in_time,
         a_corrected_network_is_checked_again_and_then_fixed,
         an_asset_opens_once_enough_operators_confirm_its_last_terms,

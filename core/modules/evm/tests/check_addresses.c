@@ -11,7 +11,10 @@
 #include "modules/evm/private.h"
 #include "modules/evm/sim/puppet.h"
 #include "modules/evm/tests/fixture.h"
+#include "modules/governance/governance.h"
+#include "modules/ownership/ownership.h"
 #include "modules/permissions/permissions.h"
+#include "modules/sponsor/sponsor.h"
 
 #define DONE(code) ck_assert_uint_eq(code, VT_TX_DONE)
 #define NOTHING ((struct vt_view){NULL, 0})
@@ -133,6 +136,196 @@ START_TEST(an_account_is_revoked_and_enrolled_again_by_its_ethereum_form)
     DONE(vt_box_send(&f.box, DAVE, VT_TX_EVM_TOKEN, &vt_asset_gas, NULL));
 }
 END_TEST
+
+/* ---- roles that were given before the first signature -------------------- */
+
+#define SEND(who, kind, record)                                                \
+    vt_box_send(&f.box, who, VT_TX_##kind, record, NULL)
+#define FAILS(code, name) ck_assert_uint_eq(code, VT_TX_##name)
+
+enum { STRANGER = DAVE + 1 };
+
+static struct vt_view one(const struct vt_address *address)
+{
+    return vt_view_of(address, sizeof *address);
+}
+
+static uint32_t transact(uint32_t who)
+{
+    return SEND(who, EVM_TOKEN, &vt_asset_gas);
+}
+
+static uint32_t appoint(const struct vt_address *list, uint32_t count)
+{
+    const struct vt_tx_registrars p = {count,
+                                       vt_view_of(list, count * sizeof *list)};
+
+    return SEND(GOVERNOR, REGISTRARS, &p);
+}
+
+static uint32_t enroll(uint32_t registrar, struct vt_address account)
+{
+    const struct vt_tx_enrollment p = {account, vt_view_str("staff"), 1, 0};
+
+    return SEND(registrar, ENROLLMENT, &p);
+}
+
+START_TEST(a_guardian_is_named_by_its_ethereum_form)
+{
+    const struct vt_tx_guardians_set p = {.threshold = 1,
+                                          .delay_ms = VT_RECOVERY_DELAY_MIN_MS,
+                                          .count = 1,
+                                          .guardians = one(&daves_alias)};
+    const struct vt_tx_recovery_approve approval = {f.box.people[GOVERNOR],
+                                                    {{VT_SCHEME_SCHNORR, 7}}};
+
+    DONE(SEND(GOVERNOR, GUARDIANS_SET, &p));
+    FAILS(SEND(STRANGER, RECOVERY_APPROVE, &approval), NOT_GUARDIAN);
+    DONE(SEND(DAVE, RECOVERY_APPROVE, &approval));
+}
+END_TEST
+
+START_TEST(an_officer_and_an_heir_are_named_so_from_version_4)
+{
+    const struct vt_tx_asset_register_controlled p = {
+        .symbol = vt_view_str("EUR"),
+        .name = vt_view_str("Euro"),
+        .controls = VT_CONTROL_PAUSE};
+    struct vt_tx_asset_control pause = {.act = VT_DECISION_PAUSE,
+                                        .reason = vt_view_str("case")};
+
+    vt_asset_id(&f.box.people[GOVERNOR], p.symbol, &pause.asset);
+    const struct vt_tx_asset_assign officer = {pause.asset, VT_CONTROL_PAUSE,
+                                               daves_alias};
+    const struct vt_tx_asset_offer heir = {pause.asset, daves_alias};
+
+    DONE(SEND(GOVERNOR, ASSET_REGISTER_CONTROLLED, &p));
+    DONE(SEND(GOVERNOR, ASSET_ASSIGN, &officer));
+    DONE(SEND(GOVERNOR, ASSET_OFFER, &heir));
+    f.box.rules->version = 3;
+    FAILS(SEND(DAVE, ASSET_CONTROL, &pause), NOT_CONTROLLER);
+    f.box.rules->version = VT_RULES_ADDRESSES;
+    FAILS(SEND(STRANGER, ASSET_CONTROL, &pause), NOT_CONTROLLER);
+    DONE(SEND(DAVE, ASSET_CONTROL, &pause));
+    DONE(SEND(DAVE, ASSET_ACCEPT, &pause.asset));
+}
+END_TEST
+
+START_TEST(a_registrar_a_governor_and_an_owner_are_named_so)
+{
+    struct vt_tx tx = {.sender = f.box.people[GOVERNOR],
+                       .kind = VT_TX_CONTRACT_OWNERSHIP};
+    struct vt_ownership_step step = {.act = VT_OWNERSHIP_OFFER,
+                                     .subject = one(dave),
+                                     .owner = tx.sender,
+                                     .to = daves_alias};
+    struct vt_rules rules = *f.box.rules;
+
+    vt_box_open(&f.box);
+    DONE(vt_ownership_take(f.box.exec, &tx, &step));
+    tx.sender = *dave;
+    step.act = VT_OWNERSHIP_ACCEPT;
+    DONE(vt_ownership_take(f.box.exec, &tx, &step));
+    vt_box_close(&f.box);
+    DONE(appoint(&daves_alias, 1));
+    FAILS(enroll(STRANGER, *dave), NOT_REGISTRAR);
+    DONE(enroll(DAVE, *dave));
+    rules.governors = &daves_alias;
+    ck_assert_uint_eq(vt_governor_index(&rules, &f.box.now, dave), 0);
+    tx.sender.b[0] = 0;
+    ck_assert_uint_eq(vt_governor_index(&rules, &f.box.now, &tx.sender),
+                      UINT32_MAX);
+}
+END_TEST
+
+START_TEST(a_sponsor_pays_for_an_account_that_it_has_named_so)
+{
+    const struct vt_tx_sponsor_offer p = {
+        .budget = {9, 0}, .account_count = 1, .accounts = one(&daves_alias)};
+    const struct vt_address *sponsor = &f.box.people[GOVERNOR];
+    const struct vt_tx own = {.sender = *dave};
+    const struct vt_tx other = {.sender = f.box.people[STRANGER]};
+
+    DONE(SEND(GOVERNOR, SPONSOR_OFFER, &p));
+    vt_box_open(&f.box);
+    DONE(vt_sponsor_check(f.box.exec, sponsor, &own, NULL, 0));
+    FAILS(vt_sponsor_check(f.box.exec, sponsor, &other, NULL, 0),
+          NOT_SPONSORED);
+    vt_box_close(&f.box);
+}
+END_TEST
+
+START_TEST(a_certificate_admits_the_first_transaction_and_then_moves)
+{
+    struct vt_tx_participant binding;
+
+    DONE(appoint(&f.box.people[GOVERNOR], 1));
+    strcpy(f.box.rules->permissions.transact, "staff");
+    f.box.rules->permissions.restricted = VT_MAY_TRANSACT;
+    FAILS(transact(DAVE), MAY_NOT_TRANSACT);
+    DONE(enroll(GOVERNOR, daves_alias));
+    DONE(transact(DAVE));
+    ck_assert_int_eq(vt_participant_get(f.box.state, dave, &binding), VT_OK);
+    ck_assert_int_eq(vt_participant_get(f.box.state, &daves_alias, &binding),
+                     VT_E_NOTFOUND);
+    DONE(SEND(GOVERNOR, ACCOUNT_REVOCATION, dave));
+    FAILS(transact(DAVE), MAY_NOT_TRANSACT);
+}
+END_TEST
+
+START_TEST(any_form_enrols_revokes_and_frees_an_account)
+{
+    const struct vt_address *forms[] = {dave, &daves_alias};
+
+    DONE(appoint(&f.box.people[GOVERNOR], 1));
+    DONE(enroll(GOVERNOR, *forms[_i & 1]));
+    DONE(SEND(GOVERNOR, ACCOUNT_REVOCATION, forms[_i >> 1 & 1]));
+    FAILS(transact(DAVE), MAY_NOT_TRANSACT);
+    DONE(enroll(GOVERNOR, *forms[_i >> 2]));
+    DONE(transact(DAVE));
+}
+END_TEST
+
+START_TEST(no_other_registrar_frees_an_account_by_another_form)
+{
+    struct vt_address both[] = {f.box.people[GOVERNOR], f.box.people[STRANGER]};
+    struct vt_address made_up = *dave;
+
+    if (memcmp(&both[0], &both[1], sizeof *both) > 0) {
+        both[0] = both[1];
+        both[1] = f.box.people[GOVERNOR];
+    }
+    made_up.b[0] = VT_SCHEME_P256;
+    DONE(appoint(both, 2));
+    DONE(enroll(GOVERNOR, *dave));
+    FAILS(SEND(STRANGER, ACCOUNT_REVOCATION, &daves_alias), OTHER_REGISTRAR);
+    DONE(SEND(GOVERNOR, ACCOUNT_REVOCATION, &daves_alias));
+    FAILS(enroll(STRANGER, daves_alias), OTHER_REGISTRAR);
+    FAILS(enroll(STRANGER, made_up), OTHER_REGISTRAR);
+    FAILS(transact(DAVE), MAY_NOT_TRANSACT);
+}
+END_TEST
+
+START_TEST(a_registrar_can_sign_and_is_listed_once)
+{
+    const struct vt_address unfit[] = {deploy_wallet(),
+                                       vt_evm_alias(token),
+                                       vt_address_black_hole,
+                                       {{VT_SCHEME_P256, 7}}};
+    const struct vt_address twice[] = {*dave, daves_alias};
+    const struct vt_address ethereum_key = vt_evm_alias(f.keys[BOB].address);
+
+    for (size_t i = 0; i < sizeof unfit / sizeof unfit[0]; i++) {
+        FAILS(appoint(&unfit[i], 1), CANNOT_SIGN);
+    }
+    FAILS(appoint(twice, 2), CANNOT_SIGN);
+    DONE(appoint(&ethereum_key, 1));
+    f.box.rules->version = 3;
+    DONE(appoint(&unfit[0], 1));
+}
+END_TEST
+
+/* ---- made-up forms ------------------------------------------------------- */
 
 /* Anybody can pay such an address, so it must neither take the key's bytes nor
  * show funds that the key cannot spend. */
@@ -315,6 +508,13 @@ int main(void)
         a_role_goes_to_the_account_of_an_ethereum_address,
         a_limited_key_is_revoked_by_either_form,
         an_account_is_revoked_and_enrolled_again_by_its_ethereum_form,
+        a_guardian_is_named_by_its_ethereum_form,
+        an_officer_and_an_heir_are_named_so_from_version_4,
+        a_registrar_a_governor_and_an_owner_are_named_so,
+        a_sponsor_pays_for_an_account_that_it_has_named_so,
+        a_certificate_admits_the_first_transaction_and_then_moves,
+        no_other_registrar_frees_an_account_by_another_form,
+        a_registrar_can_sign_and_is_listed_once,
         an_ethereum_key_owns_a_made_up_form_of_its_address,
         a_contract_has_no_other_form,
         no_contract_learns_the_wrong_form_of_an_account_in_use,
@@ -331,6 +531,8 @@ int main(void)
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         tcase_add_test(tcase, tests[i]);
     }
+    tcase_add_loop_test(tcase, any_form_enrols_revokes_and_frees_an_account, 0,
+                        8);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }

@@ -3,6 +3,8 @@
  * check_rates.c - the arithmetic of prices, the median and its limits, and the
  * feeder's reading of JSON.
  */
+#include <vt/signature.h>
+
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "base/status.h"
@@ -145,6 +147,29 @@ static uint32_t report(uint32_t who, const char *price, int64_t offset_ms)
     return code;
 }
 
+START_TEST(a_feeder_is_named_by_its_ethereum_form)
+{
+    struct vt_address alias;
+    const struct vt_tx_feeders p = {.count = 1,
+                                    .list = vt_view_of(&alias, sizeof alias),
+                                    .age_max_ms = 60000,
+                                    .jump_max = 1};
+
+    vt_box_begin(&box, "governors", 2);
+    alias = box.people[3];
+    alias.b[0] = VT_SCHEME_SECP256K1;
+    box.rules->version = VT_RULES_ADDRESSES;
+    vt_rules_read_schemes(box.rules, "schnorr, secp256k1");
+    for (uint32_t governor = 0; governor < 2; governor++) {
+        ck_assert_uint_eq(vt_box_send(&box, governor, VT_TX_FEEDERS, &p, NULL),
+                          VT_TX_DONE);
+    }
+    ck_assert_uint_eq(report(4, "2", 0), VT_TX_NOT_FEEDER);
+    ck_assert_uint_eq(report(3, "2", 0), VT_TX_DONE);
+    vt_box_end(&box);
+}
+END_TEST
+
 static const char *rate_after(uint64_t ms)
 {
     static const uint8_t seed[16];
@@ -285,6 +310,7 @@ int main(void)
         a_path_names_any_key_in_brackets,
         scaling_agrees_with_the_narrower_function_and_with_its_inverse,
         a_price_has_eight_digits,
+        a_feeder_is_named_by_its_ethereum_form,
         one_lying_feeder_cannot_move_the_rate_beyond_the_others,
         a_rate_is_stale_once_too_few_reports_are_fresh,
         a_jump_pauses_the_rate_and_a_removed_feeder_does_not_count,
