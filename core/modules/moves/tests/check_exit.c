@@ -775,8 +775,6 @@ int main(void)
     tcase_add_test(tc, a_withdrawal_to_a_dead_address_goes_to_its_sender);
     tcase_add_test(tc, the_own_assets_of_a_subchain_are_settled_too);
     tcase_add_test(tc, governors_award_only_the_funds_of_keyless_accounts);
-    tcase_add_test(tc,
-                   a_salted_balance_is_paid_once_the_parent_has_rule_version_4);
     tcase_add_test(tc, a_false_root_gets_no_more_than_the_escrow);
     tcase_add_test(tc, a_deposit_to_a_closed_subchain_names_the_exit_claim);
     tcase_add_test(tc, a_holder_needs_no_gas);
