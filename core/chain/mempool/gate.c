@@ -13,6 +13,7 @@
 #include "chain/mempool/intake.h"
 
 #include "ledger/rules.h"
+#include "modules/bank/controls.h"
 #include "modules/governance/schema.h"
 
 #define PATIENCE_NS (5000 * VT_MS) /* of the waiters, with one round */
@@ -151,6 +152,15 @@ int vt_gate_passes(const struct vt_intake *in, const struct vt_pooled *p)
 {
     return !in->gate.is_closed || p->received_ns < in->gate.cleared_ns ||
            may_precede_vote(in, &p->tx);
+}
+
+/* The gate may never open while the parent keeps deciding, so after its first
+ * round only the refusals that a decision can lift stay in doubt. */
+bool vt_gate_may_undo(const struct vt_intake *in, uint32_t code)
+{
+    return in->gate.is_closed &&
+           (in->gate.cleared_ns == 0 || code == VT_TX_MAY_NOT_TRANSACT ||
+            code == VT_TX_NOT_SIGNER || vt_code_is_restriction(code));
 }
 
 void vt_gate_await(struct vt_intake *in, struct vt_catch_up_waiter *waiter)

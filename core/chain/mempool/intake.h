@@ -107,6 +107,8 @@ struct vt_amount vt_admission_back(const struct vt_intake *in,
 void vt_gate_update(struct vt_intake *in);
 /* Whether a block or a batch may take this transaction now. */
 int vt_gate_passes(const struct vt_intake *in, const struct vt_pooled *p);
+/* Whether a decision that the chain has yet to apply may undo this refusal. */
+bool vt_gate_may_undo(const struct vt_intake *in, uint32_t code);
 /* Returns VT_TX_DONE, or a refusal that follows from the parent's state. */
 uint32_t vt_gate_admit(const struct vt_intake *in, const struct vt_tx *tx);
 /* Fills the fields of the status that are about the parent. */

@@ -406,7 +406,7 @@ static uint32_t review_refusal(struct vt_intake *in, const struct vt_tx *tx,
         code == VT_TX_REQUEST_REPEATED) {
         return code;
     }
-    if (in->gate.is_closed && in->gate.cleared_ns == 0) {
+    if (vt_gate_may_undo(in, code)) {
         (void)snprintf(text, 200,
                        "the chain has yet to apply the decisions of its "
                        "parent; try again");
