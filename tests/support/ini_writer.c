@@ -154,6 +154,7 @@ static const struct {
              {"token_decimals", "8", "8", 0},
              {"gas_decimals", "6", "6", 0},
              {"access", "listed", "listed", 0},
+             {"parent_age_max", "0s", "0 s", 0},
              {"transact", "customer, bank", "'customer', \"bank\"",
               VALUE_HAS_CASE | NO_QUOTES},
              {"deploy", "bank", "bank", VALUE_HAS_CASE},
