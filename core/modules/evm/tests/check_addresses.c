@@ -260,7 +260,8 @@ START_TEST(a_certificate_admits_the_first_transaction_and_then_moves)
     struct vt_tx_participant binding;
 
     DONE(appoint(&f.box.people[GOVERNOR], 1));
-    strcpy(f.box.rules->permissions.transact, "staff");
+    (void)snprintf(f.box.rules->permissions.transact,
+                   sizeof f.box.rules->permissions.transact, "%s", "staff");
     f.box.rules->permissions.restricted = VT_MAY_TRANSACT;
     FAILS(transact(DAVE), MAY_NOT_TRANSACT);
     DONE(enroll(GOVERNOR, daves_alias));
