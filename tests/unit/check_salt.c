@@ -117,6 +117,7 @@ END_TEST
  */
 START_TEST(a_proof_has_the_documented_salt)
 {
+    static const char raw[] = "a transaction of more than thirty-two bytes";
     struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
     struct vt_salt_source source;
     uint8_t input[72] = {};
@@ -129,12 +130,11 @@ START_TEST(a_proof_has_the_documented_salt)
 
     run_empty_block();
     ck_assert_int_eq(vt_salt_source_get(box.state, &source), VT_OK);
-    pay(0, 1, 700, "0123456789abcdef0123456789abcdef01");
+    pay(0, 1, 700, raw);
     memcpy(input, source.secret.b, 32);
-    memcpy(input + 32,
-           "\0\0"
-           "23456789abcdef0123456789abcdef",
-           32);
+    for (size_t i = 0; raw[i] != '\0'; i++) {
+        input[32 + i % 32] ^= (uint8_t)raw[i];
+    }
     input[64] = 2;
     vt_hash_bytes("VTC/saltsecret/1", input, sizeof input, &hash);
     vt_account_key(&box.people[1], &key);

@@ -105,6 +105,7 @@ static GC_COLD void gc_close_span(void)
     if (gc_heap.open == NULL) {
         return;
     }
+    /* NOLINTNEXTLINE(clang-analyzer-core.NullPointerArithm): open has a next */
     gc_heap.open->size = (uint32_t)(gc_heap.next - gc_first(gc_heap.open));
     gc_heap.open = NULL;
     if (gc_heap.end == gc_top()) {
