@@ -16,6 +16,8 @@
 #include "modules/permissions/permissions.h"
 #include "modules/sponsor/sponsor.h"
 
+#include <stdio.h>
+
 #define DONE(code) ck_assert_uint_eq(code, VT_TX_DONE)
 #define NOTHING ((struct vt_view){NULL, 0})
 #define BALANCE_OF 0x70a08231u
