@@ -109,6 +109,23 @@ static int may_end_by_rate(struct vt_lsim_chain *c, const struct order *o)
                : o->terms.type == VT_ORDER_PEGGED && may_be_void(c, &o->terms);
 }
 
+/* A conversion returns what is worth less than one unit. The model takes that
+ * from the open order, unless this was filled before the first check. */
+static int is_rest_of_conversion(struct vt_lsim_chain *c, const struct order *o)
+{
+    const struct vt_tx_order *p = &o->terms;
+    struct vt_market opposite;
+    struct vt_amount worth;
+
+    return o->seen.market == 0 &&
+           vt_market_load(c->store, &p->quote, &p->base, &opposite) &&
+           vt_market_total(
+               &(struct vt_market){.base_decimals = opposite.quote_decimals,
+                                   .quote_decimals = opposite.base_decimals},
+               p->quantity, p->price, VT_ROUND_DOWN, &worth) &&
+           vt_amount_is_zero(worth);
+}
+
 /* An order may also vanish when it expires. The model does not follow how a
  * contract's orders are cancelled. */
 static void check_rest(struct vt_lsim_chain *c, struct order *o)
@@ -120,7 +137,7 @@ static void check_rest(struct vt_lsim_chain *c, struct order *o)
 
     if (!is_open &&
         (o->may_be_seized || may_end_by_rate(c, o) || may_break_terms(c, o) ||
-         vt_lsim_was_excluded(c, &o->owner) ||
+         is_rest_of_conversion(c, o) || vt_lsim_was_excluded(c, &o->owner) ||
          (p->expires_ms != 0 && p->expires_ms <= c->time_ms) ||
          vt_address_find(c->actors, VT_LSIM_ACTORS, &o->owner) == UINT32_MAX)) {
         forget(o);
