@@ -343,7 +343,7 @@ static void pay_move(struct vt_lsim_chain *c, enum vt_lsim_due_kind kind,
     is_home = due->asset->chain != c;
     if (kind == VT_DUE_WITHDRAWAL &&
         (!can_be_paid(c, due) ||
-         !vt_lsim_key_rules(c->parent, to, &due->recipient_key) ||
+         !vt_lsim_key_has_ruled(c->parent, to, &due->recipient_key) ||
          (is_home && !vt_lsim_may_arrive(c->parent, &due->asset->id,
                                          &due->sender, to, 0)))) {
         to = &due->sender;
