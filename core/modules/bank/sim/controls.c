@@ -349,6 +349,8 @@ void vt_bank_sim_decide(struct vt_lsim_chain *c,
                         const struct vt_tx_asset_control *p)
 {
     const uint32_t control = act_controls[p->act];
+    const bool stops =
+        p->act == VT_DECISION_FREEZE || p->act == VT_DECISION_DISALLOW;
     struct vt_bank_model_asset *a = vt_bank_sim_asset(c, &p->asset);
     const uint32_t user =
         vt_address_find(c->actors, VT_LSIM_USERS, &p->address);
@@ -359,6 +361,11 @@ void vt_bank_sim_decide(struct vt_lsim_chain *c,
         a->holders[user].is_frozen = p->act == VT_DECISION_FREEZE;
     } else if (user != UINT32_MAX) {
         a->holders[user].is_allowed = p->act == VT_DECISION_ALLOW;
+    }
+    for (size_t i = 0; stops && vt_lsim_parts[i] != NULL; i++) {
+        if (vt_lsim_parts[i]->on_stop != NULL) {
+            vt_lsim_parts[i]->on_stop(c, &p->address, &p->asset);
+        }
     }
     lock_funds(c, 0);
 }

@@ -372,20 +372,10 @@ static void predict_control(struct vt_lsim_chain *c,
     }
 }
 
-static void predict_controls(struct vt_lsim_chain *c,
-                             const struct vt_lsim_outcome *o)
+static void on_stop(struct vt_lsim_chain *c, const struct vt_address *account,
+                    const struct vt_hash *asset)
 {
-    if (o->kind == VT_TX_ASSET_CLAWBACK) {
-        const struct vt_tx_asset_clawback *p = o->payload;
-
-        predict_control(c, &p->holder, &p->asset, 1);
-    } else if (o->kind == VT_TX_ASSET_CONTROL) {
-        const struct vt_tx_asset_control *p = o->payload;
-
-        if (p->act == VT_DECISION_FREEZE || p->act == VT_DECISION_DISALLOW) {
-            predict_control(c, &p->address, &p->asset, 0);
-        }
-    }
+    predict_control(c, account, asset, 0);
 }
 
 /* An action is predicted before its compound transaction, which has the events.
@@ -410,8 +400,11 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 
         m->converts_for_self = vt_address_eq(&p->to, &o->tx->sender);
         vt_lsim_predict_payment(c, o, p);
+    } else if (o->kind == VT_TX_ASSET_CLAWBACK) {
+        const struct vt_tx_asset_clawback *p = o->payload;
+
+        predict_control(c, &p->holder, &p->asset, 1);
     }
-    predict_controls(c, o);
     m->has_matched |= o->kind == VT_TX_ORDER || o->kind == VT_TX_INVOKE;
     m->has_rates |= o->kind == VT_TX_REPORT;
     m->has_new_rates |= o->kind == VT_TX_REPORT || o->kind == VT_TX_FEEDERS;
@@ -432,5 +425,6 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 
 const struct vt_lsim_part vt_exchange_sim = {.data_size = sizeof(struct model),
                                              .predict = predict,
+                                             .on_stop = on_stop,
                                              .check = vt_order_model_check,
                                              .drain = vt_lsim_cancel_orders};

@@ -128,6 +128,10 @@ struct vt_lsim_part {
                        const struct vt_address *from,
                        const struct vt_address *to,
                        const struct vt_hash *asset);
+    /* Sees each freeze and each removal from an allowlist, also one that
+     * another chain has decided. Must not wait. */
+    void (*on_stop)(struct vt_lsim_chain *c, const struct vt_address *account,
+                    const struct vt_hash *asset);
     /* Before the transactions of a later epoch's first block. Must not wait. */
     void (*begin_epoch)(struct vt_lsim_chain *c);
     /* After each step: reports holds and debts, and checks invariants. Must not
