@@ -5,14 +5,19 @@
 `tokens` compares a token's transfer with a native one, for each language.
 `bids` compares a bid in the car auction with one under release 0.2.0. Both
 releases run their own `vtchain dev --app auction`, and take short turns.
+`execution` compares the gas and the CPU time of executing each of those calls
+with another release's, which builds the contracts with its own SDKs.
 """
 import argparse
 import contextlib
 import http.client
 import json
+import re
 import statistics
 import sys
 import time
+import urllib.request
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -24,6 +29,7 @@ PATIENCE = 3600  # seconds, which may include compiling a runtime
 TOKEN_TARGETS = {"c": 1.3, "rust": 1.3, "javascript": 2, "java": 2, "csharp": 2,
                  "go": 2, "python": 3}
 BID_TARGET = 0.2
+BID_EXECUTION_TARGET = 0.5
 CHAIN = "cars"
 BID_GAS = 20_000_000
 VIN = "W0SAMPLE000000001"
@@ -66,9 +72,10 @@ class House:
         opened = self.call("bob", "open", VIN, json.dumps(TERMS))
         self.auction = str(opened["run"]["result"])
         self.price = 1
-        first = self.call("dave", "bid", self.auction, "--value", "1",
-                          "--nonce", "next")
-        self.nonce = int(self.get(first["id"])["tx"]["nonce"])
+        self.nonce = int(tool("account", "show", "dave", "--chain", CHAIN, "--node",
+                              self.api, *self.network.keys)["nonce"])
+        self.call("dave", "bid", self.auction, "--value", "1",
+                  "--nonce", str(self.nonce))
         self.gas = 0
         stream = stack.enter_context(contextlib.closing(
             http.client.HTTPConnection(self.api, timeout=120)))
@@ -93,6 +100,14 @@ class House:
         return sum(time.clock_gettime(~node["pid"] << 3 | 2) * 1e6
                    for node in self.network.nodes)
 
+    def execution_us(self) -> float:
+        with urllib.request.urlopen(f"http://{self.api}/metrics", timeout=60) as page:
+            times = re.findall(r'^\w*cpu\w*\{.*stage="execute".*\} (\S+)$',
+                               page.read().decode(), re.MULTILINE)
+        if not times:
+            raise Failed("the node's metrics have no time of execution")
+        return sum(map(float, times)) * 1e6
+
     def await_final(self, count: int) -> None:
         """Polling would add to the CPU time that is measured."""
         while count > 0:
@@ -102,15 +117,16 @@ class House:
             if line.startswith(b"data:"):
                 count -= int(json.loads(line[5:]).get("tx_count", 0))
 
-    def bid(self, count: int, at_once: int) -> float:
-        """Returns the nodes' CPU time for one bid."""
+    def bid(self, count: int, at_once: int,
+            clock: Callable[["House"], float] = cpu_us) -> float:
+        """Returns the time that one bid takes on that clock."""
         bids = [self.sign() for _ in range(count)]
-        before = self.cpu_us()
+        before = clock(self)
         for at in range(0, count, at_once):
             group = bids[at:at + at_once]
             submit(self.api, [bytes.fromhex(bid["raw"]) for bid in group], CHAIN)
             self.await_final(len(group))
-        spent = self.cpu_us() - before
+        spent = clock(self) - before
         for bid in bids:
             tx = self.get(bid["id"])
             if tx.get("receipt", {}).get("code") != "done":
@@ -138,6 +154,41 @@ def measure_bids(tool: Tool, args: argparse.Namespace) -> Result:
                 "together": compare_bids(release, today, args.bids, args)}
 
 
+def compare_execution(turns: list[list[tuple[float, int]]], target: float) -> Result:
+    """Each turn has the release's time and gas, and then this build's."""
+    (_, release_gas), (_, gas) = turns[-1]
+    return {"us": statistics.median(new[0] for _, new in turns),
+            "release_us": statistics.median(old[0] for old, _ in turns),
+            "ratio": statistics.median(new[0] / old[0] for old, new in turns),
+            "target": target, "gas": gas, "release_gas": release_gas}
+
+
+def execute_token(tools: list[Tool], language: str, args: argparse.Namespace) -> Result:
+    runs = [[measure_token(tool, language, args) for tool in tools]
+            for _ in range(args.rounds)]
+    return compare_execution([[(run["stage_us"]["execute"], run["gas"]) for run in turn]
+                              for turn in runs], 1)
+
+
+def execute_bids(tools: list[Tool], args: argparse.Namespace) -> Result:
+    with contextlib.ExitStack() as stack:
+        houses = [House(stack, tool, 1) for tool in tools]
+        turns = [[(house.bid(args.bids, args.bids, House.execution_us), house.gas)
+                  for house in houses] for _ in range(args.rounds)]
+    return compare_execution(turns, BID_EXECUTION_TARGET)
+
+
+def measure_execution(tool: Tool, args: argparse.Namespace) -> Result:
+    with contextlib.closing(tool_of(args.release)) as old_tool:
+        tools = [old_tool, tool]
+        return {"bid": measured("bid", execute_bids, tools, args)} | {
+            language: measured(language, execute_token, tools, language, args)
+            for language in args.language or TOKEN_TARGETS}
+
+
+PARTS = {"tokens": measure_tokens, "bids": measure_bids, "execution": measure_execution}
+
+
 def show(result: Result) -> None:
     for name, row in result.items():
         if row is None:
@@ -146,14 +197,17 @@ def show(result: Result) -> None:
         cost, reference = list(row.values())[:2]
         print(f"{name:12}{cost:8.0f} µs over {reference:6.0f} µs "
               f"is {row['ratio']:.2f}; the target is {row['target']}")
+        if "release_gas" in row:
+            print(f"{'':12}{row['gas']:8.0f} gas over {row['release_gas']:.0f} "
+                  f"is {row['gas'] / row['release_gas']:.2f}")
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("part", choices=("tokens", "bids"))
+    parser.add_argument("part", choices=PARTS)
     parser.add_argument("build", type=Path, help="this build folder")
     parser.add_argument("release", type=Path, nargs="?",
-                        help="for bids, a build folder of release 0.2.0")
+                        help="a build folder of the release to compare with")
     parser.add_argument("--nodes", type=int, help="4 for tokens and 1 for bids")
     parser.add_argument("--language", action="append", choices=TOKEN_TARGETS,
                         help="measure only this token; may be repeated")
@@ -161,16 +215,15 @@ def main() -> int:
                         default="precompiled", help="how the tokens run")
     parser.add_argument("--seconds", type=int, default=10, help="of each token's load")
     parser.add_argument("--bids", type=int, default=50, help="in each turn")
-    parser.add_argument("--rounds", type=int, default=5, help="turns of bids")
+    parser.add_argument("--rounds", type=int, default=5, help="turns of each side")
     parser.add_argument("--json", action="store_true", help="print one object")
     args = parser.parse_args()
-    if args.part == "bids" and args.release is None:
-        parser.error("bids needs a build folder of release 0.2.0")
+    if args.part != "tokens" and args.release is None:
+        parser.error(f"{args.part} needs a build folder of a release")
     if min(args.bids, args.rounds) < 1:
         parser.error("--bids and --rounds must be at least 1")
     with contextlib.closing(tool_of(args.build)) as tool:
-        result = measured(args.part, measure_bids if args.part == "bids"
-                          else measure_tokens, tool, args)
+        result = measured(args.part, PARTS[args.part], tool, args)
     if result is None:
         return 1
     if args.json:
