@@ -85,7 +85,7 @@ vt_status vt_recovery_verify(const struct vt_block *block, struct vt_view seal,
     uint32_t count;
 
     while (vt_recovery_take(block, &rest, &tx)) {
-        const uint32_t index = vt_governor_index(rules, now, &tx.sender);
+        const uint32_t index = vt_governor_exact_index(rules, now, &tx.sender);
         uint8_t verdict = VT_BAD;
         vt_status status;
 

@@ -10,8 +10,6 @@
 #include "base/items.h"
 #include "ledger/internal.h"
 
-#define SCHEME_CODE_MAX 127u /* No plugin with a higher code is loaded. */
-
 /* ---- schemes ------------------------------------------------------------- */
 
 /* Returns 0 for another vendor's plugin. Both the stems and the codes belong to
@@ -52,7 +50,7 @@ void vt_rules_read_schemes(struct vt_rules *rules, const char *list)
 int vt_scheme_may_sign(const struct vt_rules *rules, uint8_t scheme)
 {
     return scheme != 0 &&
-           scheme <= (rules->has_other_schemes ? SCHEME_CODE_MAX
+           scheme <= (rules->has_other_schemes ? VT_SCHEME_CODE_MAX
                                                : (uint32_t)VT_SCHEME_SECP256K1);
 }
 
@@ -68,7 +66,7 @@ int vt_address_is_void(const struct vt_address *address)
 {
     const size_t last = VT_ADDRESS_LEN - 1;
 
-    return address->b[0] > SCHEME_CODE_MAX ||
+    return address->b[0] > VT_SCHEME_CODE_MAX ||
            (memcmp(address->b, vt_address_black_hole.b, last) == 0 &&
             address->b[last] != 0);
 }
@@ -340,13 +338,21 @@ bool vt_address_repeats(const struct vt_address *list, uint32_t index)
     return false;
 }
 
-struct vt_address vt_address_signer(struct vt_ledger_store *store,
+struct vt_address vt_address_signer(const struct vt_rules *rules,
+                                    struct vt_ledger_store *store,
                                     const struct vt_address *address)
 {
     struct vt_address form = *address;
 
-    for (; address->b[0] == VT_SCHEME_SECP256K1 && form.b[0] > 0; form.b[0]--) {
-        if (vt_address_has_signed(store, &form)) {
+    if (address->b[0] != VT_SCHEME_SECP256K1 ||
+        vt_address_has_signed(store, address)) {
+        return *address;
+    }
+    for (form.b[0] = 1; form.b[0] <= VT_SCHEME_SECP256K1 ||
+                        (rules != NULL && vt_scheme_may_sign(rules, form.b[0]));
+         form.b[0]++) {
+        if (form.b[0] != VT_SCHEME_SECP256K1 &&
+            vt_address_has_signed(store, &form)) {
             return form;
         }
     }

@@ -14,6 +14,7 @@
 /* The first rule version that judges an address by what it is, and counts all
  * forms of an address as one account. */
 #define VT_RULES_ADDRESSES 4u
+#define VT_SCHEME_CODE_MAX 127u /* No plugin with a higher code is loaded. */
 
 struct vt_ledger_store;
 
@@ -133,8 +134,10 @@ uint32_t vt_address_find_named(const struct vt_rules *rules,
 bool vt_address_repeats(const struct vt_address *list, uint32_t index);
 /* The form of an Ethereum address that has signed, and so owns it. Without one,
  * and for any other address, it returns the address itself. This holds under
- * every rule version, and on a chain without the EVM. */
-struct vt_address vt_address_signer(struct vt_ledger_store *store,
+ * every rule version, and on a chain without the EVM. With NULL for the rules,
+ * it tries no scheme of another vendor. */
+struct vt_address vt_address_signer(const struct vt_rules *rules,
+                                    struct vt_ledger_store *store,
                                     const struct vt_address *address);
 
 /* Whether the account is an Ethereum address for which nobody has signed,

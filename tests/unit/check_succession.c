@@ -496,6 +496,17 @@ START_TEST(a_recovery_needs_its_governors_and_its_validators)
 }
 END_TEST
 
+/* The parent cannot know whether the key has been replaced on the subchain. */
+START_TEST(a_governor_that_is_listed_by_its_ethereum_form_approves_nothing)
+{
+    people[8].b[0] = VT_SCHEME_SECP256K1;
+    begin_pbft();
+    set_rules(4, "");
+    ck_assert_uint_eq(vote("04", RECOVERY(.signers = GOVERNORS)),
+                      VT_TX_RECOVERY_UNAPPROVED);
+}
+END_TEST
+
 START_TEST(a_recovery_is_not_replayed)
 {
     begin_pbft();
@@ -742,6 +753,7 @@ int main(void)
         missed_epochs_are_skipped,
         missed_epochs_are_followed_step_by_step,
         a_recovery_needs_its_governors_and_its_validators,
+        a_governor_that_is_listed_by_its_ethereum_form_approves_nothing,
         a_recovery_is_not_replayed,
         validators_that_govern_cannot_sign_the_escrow_away,
         a_recovery_must_keep_what_was_attested,

@@ -225,34 +225,51 @@ struct vt_address vt_ethereum_form(const struct vt_address *account)
     return alias;
 }
 
+struct forms {
+    uint32_t count;
+    struct vt_address items[VT_SCHEME_CODE_MAX + 1];
+};
+
 /* The address, and each that names it or that it names. They do not depend on
  * the state, so a subchain lifts the same revocations as its parent. */
-static struct vt_forms forms_of(const struct vt_rules *rules,
-                                const struct vt_address *address)
+static void list_forms(const struct vt_rules *rules,
+                       const struct vt_address *address, struct forms *out)
 {
-    struct vt_forms forms = {1, {*address}};
     struct vt_address form = *address;
 
-    for (form.b[0] = VT_SCHEME_SECP256K1; form.b[0] > 0; form.b[0]--) {
+    out->count = 1;
+    out->items[0] = *address;
+    for (form.b[0] = 1; vt_scheme_may_sign(rules, form.b[0]); form.b[0]++) {
         if (form.b[0] != address->b[0] &&
             (vt_address_names(rules, &form, address) ||
              vt_address_names(rules, address, &form))) {
-            forms.items[forms.count++] = form;
+            out->items[out->count++] = form;
         }
     }
-    return forms;
 }
 
-/* Returns 0 if no form of the address is bound. */
-static int find_binding(const struct vt_rules *rules,
-                        struct vt_ledger_store *store,
-                        const struct vt_address *address,
+/* The same, but the form that has signed comes first. */
+static void list_signer_first(struct vt_exec *x,
+                              const struct vt_address *address,
+                              struct forms *out)
+{
+    list_forms(x->rules, address, out);
+    if (out->count > 1) {
+        const struct vt_address signer =
+            vt_address_signer(x->rules, x->store, address);
+
+        out->items[vt_address_find(out->items, out->count, &signer)] = *address;
+        out->items[0] = signer;
+    }
+}
+
+/* Returns 0 if none of the forms is bound. */
+static int find_binding(struct vt_ledger_store *store,
+                        const struct forms *forms,
                         struct vt_tx_participant *out)
 {
-    const struct vt_forms forms = forms_of(rules, address);
-
-    for (uint32_t i = 0; i < forms.count; i++) {
-        if (vt_participant_load(store, &forms.items[i], out)) {
+    for (uint32_t i = 0; i < forms->count; i++) {
+        if (vt_participant_load(store, &forms->items[i], out)) {
             return 1;
         }
     }
@@ -264,11 +281,13 @@ struct vt_address vt_participant_form(const struct vt_rules *rules,
                                       const struct vt_address *signer)
 {
     struct vt_tx_participant binding;
+    struct forms forms;
 
-    return signer->b[0] != VT_SCHEME_SECP256K1 &&
-                   find_binding(rules, store, signer, &binding)
-               ? binding.account
-               : *signer;
+    if (signer->b[0] == VT_SCHEME_SECP256K1) {
+        return *signer;
+    }
+    list_forms(rules, signer, &forms);
+    return find_binding(store, &forms, &binding) ? binding.account : *signer;
 }
 
 struct vt_view vt_signer_roles(const struct vt_rules *rules,
@@ -324,50 +343,89 @@ static int keeps_account(struct vt_exec *x, const struct vt_hash *id,
             c->state == VT_CERTIFICATE_REVOKED);
 }
 
-static bool is_kept_by_another(struct vt_exec *x, const struct vt_tx *tx,
-                               const struct vt_address *account)
+enum keeper { NOBODY, SENDER, ANOTHER, REVOKED_BY_ANOTHER };
+
+static enum keeper keeper_of(struct vt_exec *x, const struct vt_tx *tx,
+                             const struct vt_address *form)
 {
     struct vt_tx_participant old;
     struct vt_certificate c;
 
-    return vt_participant_load(x->store, account, &old) &&
-           keeps_account(x, &old.certificate, &c) && is_of_another(x, tx, &c);
+    if (!vt_participant_load(x->store, form, &old) ||
+        !keeps_account(x, &old.certificate, &c)) {
+        return NOBODY;
+    }
+    if (is_of_another(x, tx, &c)) {
+        return c.state == VT_CERTIFICATE_REVOKED ? REVOKED_BY_ANOTHER : ANOTHER;
+    }
+    return vt_address_eq(&c.registrar, &tx->sender) ? SENDER : NOBODY;
 }
 
-/* One registrar keeps all forms of 20 bytes. Another could otherwise revoke or
- * free the Ethereum form through a made-up one. */
-static bool has_kept_form(struct vt_exec *x, const struct vt_tx *tx,
-                          const struct vt_address *account)
+/* Returns the highest value among all forms of the 20 bytes. Another registrar
+ * could otherwise revoke or free the Ethereum form through a made-up one. */
+static enum keeper keeper_of_bytes(struct vt_exec *x, const struct vt_tx *tx,
+                                   const struct vt_address *account)
 {
     const struct vt_address alias = vt_ethereum_form(account);
-    const struct vt_forms forms = forms_of(x->rules, &alias);
+    enum keeper highest = keeper_of(x, tx, account);
+    struct forms forms;
 
+    list_forms(x->rules, &alias, &forms);
     for (uint32_t i = 0;
          x->rules->version >= VT_RULES_ADDRESSES && i < forms.count; i++) {
-        if (is_kept_by_another(x, tx, &forms.items[i])) {
-            return true;
+        const enum keeper keeper = keeper_of(x, tx, &forms.items[i]);
+
+        highest = keeper > highest ? keeper : highest;
+    }
+    return highest;
+}
+
+bool vt_registrar_may_reinstate(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_address *account)
+{
+    return keeper_of_bytes(x, tx, account) != REVOKED_BY_ANOTHER;
+}
+
+/* Chooses the form to bind, and unbinds the others. Older rules let registrars
+ * share the forms of an account, and each then stays with its own. Returns
+ * false if the sender has none. */
+static bool choose_form(struct vt_exec *x, const struct vt_tx *tx,
+                        const struct vt_address *account,
+                        struct vt_address *out)
+{
+    const bool is_shared = keeper_of_bytes(x, tx, account) >= ANOTHER;
+    struct vt_tx_participant old;
+    struct forms forms;
+    bool is_chosen = false;
+
+    list_signer_first(x, account, &forms);
+    for (uint32_t i = 0; i < forms.count; i++) {
+        const struct vt_address *form = &forms.items[i];
+
+        if (is_shared && keeper_of(x, tx, form) != SENDER) {
+            continue;
+        }
+        if (!is_chosen) {
+            *out = *form;
+            is_chosen = true;
+        } else if (vt_participant_load(x->store, form, &old)) {
+            vt_participant_delete(x->store, form);
         }
     }
-    return is_kept_by_another(x, tx, account);
+    return is_chosen;
 }
 
 uint32_t vt_participant_execute(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_tx_participant *p)
 {
-    const struct vt_forms forms = forms_of(x->rules, &p->account);
-    struct vt_tx_participant old;
+    struct vt_tx_participant binding = *p;
     struct vt_certificate c;
 
-    if (has_kept_form(x, tx, &p->account)) {
+    if (!choose_form(x, tx, &p->account, &binding.account)) {
         return VT_TX_OTHER_REGISTRAR;
     }
-    for (uint32_t i = 1; i < forms.count; i++) {
-        if (vt_participant_load(x->store, &forms.items[i], &old)) {
-            vt_participant_delete(x->store, &forms.items[i]);
-        }
-    }
     if (p->roles.len == 0) {
-        vt_participant_delete(x->store, &p->account);
+        vt_participant_delete(x->store, &binding.account);
         return VT_TX_DONE;
     }
     if (!load_valid(x->store, &p->certificate, x->block.time_ms, &c)) {
@@ -376,7 +434,7 @@ uint32_t vt_participant_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (is_of_another(x, tx, &c)) {
         return VT_TX_OTHER_REGISTRAR;
     }
-    vt_participant_save(x->store, &p->account, p);
+    vt_participant_save(x->store, &binding.account, &binding);
     return VT_TX_DONE;
 }
 
@@ -423,16 +481,12 @@ uint32_t vt_enrollment_execute(struct vt_exec *x, const struct vt_tx *tx,
                      &(struct vt_tx_participant){p->account, c.id, p->roles});
 }
 
-static bool is_enrollment(const struct vt_exec *x,
-                          const struct vt_address *account,
-                          const struct vt_hash *id,
+static bool is_enrollment(const struct forms *forms, const struct vt_hash *id,
                           const struct vt_certificate *c)
 {
-    const struct vt_forms forms = forms_of(x->rules, account);
-
-    for (uint32_t i = 0; i < forms.count; i++) {
+    for (uint32_t i = 0; i < forms->count; i++) {
         const struct vt_hash enrolled =
-            enrollment_id(&forms.items[i], c->issued_at, c->not_after_ms);
+            enrollment_id(&forms->items[i], c->issued_at, c->not_after_ms);
 
         if (vt_hash_eq(&enrolled, id)) {
             return true;
@@ -450,14 +504,16 @@ uint32_t vt_account_revocation_execute(struct vt_exec *x,
     const struct vt_address account = vt_exec_account(x, p);
     struct vt_tx_participant binding;
     struct vt_certificate c;
+    struct forms forms;
 
-    if (!find_binding(x->rules, x->store, &account, &binding)) {
+    list_signer_first(x, &account, &forms);
+    if (!find_binding(x->store, &forms, &binding)) {
         return VT_TX_NOT_CERTIFIED;
     }
     revocation.id = binding.certificate;
     vt_certificate_load(x->store, &revocation.id, &c);
     /* Nodes keep only so many revocations, and no peer can have this id. */
-    return is_enrollment(x, &account, &revocation.id, &c)
+    return is_enrollment(&forms, &revocation.id, &c)
                ? set_state(x, tx, &revocation, 0)
                : vt_certificate_execute(x, tx, &revocation);
 }
@@ -481,9 +537,10 @@ static int set_revoked(struct vt_exec *x, const struct vt_address *account,
 int vt_account_set_revoked(struct vt_exec *x, const struct vt_address *account,
                            enum vt_revoked_by chain, int is_revoked)
 {
-    const struct vt_forms forms = forms_of(x->rules, account);
+    struct forms forms;
     int has_changed = 0;
 
+    list_forms(x->rules, account, &forms);
     for (uint32_t i = 0; i < (is_revoked ? 1 : forms.count); i++) {
         has_changed |= set_revoked(x, &forms.items[i], chain, is_revoked);
     }

@@ -54,6 +54,9 @@ int vt_roles_have_any(struct vt_view held, const char *list);
 #define VT_RULES_REVOKED_ACCOUNTS 4u
 /* The bits of the entry `revoked_account`. */
 enum vt_revoked_by { VT_REVOKED_HERE = 1, VT_REVOKED_ON_MAIN = 2 };
+/* Whether no other registrar in office has revoked a form of the account. */
+bool vt_registrar_may_reinstate(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_address *account);
 /* Lifting covers the account's other forms. Returns 1 if a bit changes. */
 int vt_account_set_revoked(struct vt_exec *x, const struct vt_address *account,
                            enum vt_revoked_by chain, int is_revoked);

@@ -161,7 +161,8 @@ static bool has_stale_key(const struct vt_decision_party *parent,
     struct vt_address owner;
 
     vt_store_init(&store, parent->state, parent->id.b);
-    owner = vt_address_signer(&store, address);
+    /* The codes of other vendors are too many to try for each transfer. */
+    owner = vt_address_signer(NULL, &store, address);
     vt_store_fini(&store);
     (void)vt_account_get(parent->state, &owner, &account);
     return account.is_rotated && vt_key_owns(subchain->state, &owner, &owner);

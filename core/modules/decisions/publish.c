@@ -94,20 +94,28 @@ static void set_revoked(struct vt_exec *x, const struct vt_address *account,
     }
 }
 
-static void note_certificate(struct vt_exec *x, uint16_t kind,
+static void reinstate(struct vt_exec *x, const struct vt_tx *tx,
+                      const struct vt_address *account)
+{
+    if (vt_registrar_may_reinstate(x, tx, account)) {
+        set_revoked(x, account, 0);
+    }
+}
+
+static void note_certificate(struct vt_exec *x, const struct vt_tx *tx,
                              const void *payload)
 {
     const struct vt_tx_enrollment *enrollment = payload;
     const struct vt_tx_participant *binding = payload;
 
-    if (kind == VT_TX_ACCOUNT_REVOCATION) {
+    if (tx->kind == VT_TX_ACCOUNT_REVOCATION) {
         const struct vt_address account = vt_exec_account(x, payload);
 
         set_revoked(x, &account, 1);
-    } else if (kind == VT_TX_ENROLLMENT) {
-        set_revoked(x, &enrollment->account, 0);
-    } else if (kind == VT_TX_PARTICIPANT && binding->roles.len > 0) {
-        set_revoked(x, &binding->account, 0);
+    } else if (tx->kind == VT_TX_ENROLLMENT) {
+        reinstate(x, tx, &enrollment->account);
+    } else if (tx->kind == VT_TX_PARTICIPANT && binding->roles.len > 0) {
+        reinstate(x, tx, &binding->account);
     }
 }
 
@@ -125,7 +133,8 @@ static void note_keys(struct vt_exec *x, const struct vt_tx *tx,
                                      .account = tx->sender,
                                      .key = *key});
     } else if (tx->kind == VT_TX_MOVE && vt_move_is_send(move)) {
-        const struct vt_address to = vt_address_signer(x->store, &move->to);
+        const struct vt_address to =
+            vt_address_signer(x->rules, x->store, &move->to);
 
         restate_key(x, &to);
     }
@@ -164,7 +173,7 @@ static void enqueue_asset(struct vt_exec *x, const struct vt_hash *id,
         d.decimals = asset.decimals;
         /* The other chain compares the officer's key under this address. */
         d.controls.clawback_role =
-            vt_address_signer(x->store, &d.controls.clawback_role);
+            vt_address_signer(x->rules, x->store, &d.controls.clawback_role);
         d.issuer_key = key_of(x, d.controls.issuer);
         d.clawback_key =
             key_of(x, vt_controls_role(&d.controls, VT_CONTROL_CLAWBACK));
@@ -275,7 +284,7 @@ uint32_t vt_decisions_on_done(struct vt_exec *x, const struct vt_tx *tx,
     if (x->rules->version < VT_RULES_DECISIONS) {
         return VT_TX_DONE;
     }
-    note_certificate(x, tx->kind, payload);
+    note_certificate(x, tx, payload);
     if (!x->rules->is_subchain) {
         note_keys(x, tx, payload);
     }

@@ -138,6 +138,17 @@ struct office {
     uint32_t count;
 };
 
+static bool is_same_office(struct office a, struct office b)
+{
+    return vt_view_eq(vt_view_of(a.holders, a.count * sizeof *a.holders),
+                      vt_view_of(b.holders, b.count * sizeof *b.holders));
+}
+
+static struct office governors_of(const struct vt_rules *rules)
+{
+    return (struct office){rules->governors, rules->governor_count};
+}
+
 /* Those who hold the office already are not tested, so that they can be
  * replaced one at a time. An account that has signed must be named by its own
  * address, under which its key is tested. */
@@ -147,9 +158,6 @@ static vt_status check_signers(const struct vt_rules *after,
                                struct vt_err *err)
 {
     const struct vt_address *list = named.holders;
-    const bool is_unchanged =
-        vt_view_eq(vt_view_of(held.holders, held.count * sizeof *list),
-                   vt_view_of(list, named.count * sizeof *list));
 
     for (uint32_t i = 0; i < named.count; i++) {
         const struct vt_identity is = vt_identity_get(after, state, &list[i]);
@@ -164,7 +172,7 @@ static vt_status check_signers(const struct vt_rules *after,
                 office, i + 1);
         }
         if (after->version >= VT_RULES_ADDRESSES &&
-            vt_address_repeats(list, i) && !is_unchanged) {
+            vt_address_repeats(list, i) && !is_same_office(held, named)) {
             return vt_err_set(err, VT_E_INVALID,
                               "%s %u is another form of an earlier one; name "
                               "each account once",
@@ -174,55 +182,85 @@ static vt_status check_signers(const struct vt_rules *after,
     return VT_OK;
 }
 
-static bool has_signed(const struct vt_state *state,
-                       const struct vt_address *address)
+static bool governs_now(const struct vt_rules_change *change,
+                        const struct vt_address *address)
 {
-    struct vt_ledger_store store;
-    bool result;
-
-    vt_store_init(&store, state, address->b);
-    result = vt_address_has_signed(&store, address);
-    vt_store_fini(&store);
-    return result;
+    return vt_governor_exact_index(change->before, change->now, address) !=
+           UINT32_MAX;
 }
 
-/* A new governor has shown that it holds its key once it has used it. */
-static vt_status check_governors(const struct vt_rules *before,
-                                 const struct vt_rules *after,
-                                 const struct vt_electorate *now,
+/* A new governor has shown that it holds its key once it has used it. The
+ * Ethereum form of a native account could not approve a recovery. */
+static bool is_proven(const struct vt_rules_change *change,
+                      const struct vt_state *state,
+                      const struct vt_address *address)
+{
+    struct vt_ledger_store store;
+    struct vt_address owner;
+    bool has_signed;
+
+    vt_store_init(&store, state, address->b);
+    owner = vt_address_signer(change->after, &store, address);
+    has_signed = vt_address_has_signed(&store, address);
+    vt_store_fini(&store);
+    return vt_address_eq(&owner, address) &&
+           (has_signed || governs_now(change, address));
+}
+
+/* Two spellings or forms of one address are one governor. */
+static uint32_t count_proven(const struct vt_rules_change *change,
+                             const struct vt_state *state)
+{
+    const struct vt_address *list = change->after->governors;
+    uint32_t count = 0;
+
+    for (uint32_t i = 0; i < change->after->governor_count; i++) {
+        bool counts = is_proven(change, state, &list[i]);
+
+        for (uint32_t k = 0; counts && k < i; k++) {
+            counts = !vt_address_may_be_same(&list[k], &list[i]) ||
+                     !is_proven(change, state, &list[k]);
+        }
+        count += counts;
+    }
+    return count;
+}
+
+static vt_status check_governors(const struct vt_rules_change *change,
                                  const struct vt_state *state,
                                  struct vt_err *err)
 {
-    const uint32_t needed = vt_approvals_needed(after, now);
-    uint32_t proven = 0;
+    const struct vt_rules *before = change->before;
+    const struct vt_rules *after = change->after;
+    const uint32_t needed = vt_approvals_needed(after, change->now);
+    uint32_t proven;
 
+    /* An upgrade must pass even if too few are left to mend the list. */
+    if (after->governor_count == 0 ||
+        (is_same_office(governors_of(before), governors_of(after)) &&
+         needed <= vt_approvals_needed(before, change->now))) {
+        return VT_OK;
+    }
     for (uint32_t i = 0; i < after->governor_count; i++) {
         struct vt_account account;
 
-        /* Two spellings of one address are one governor. */
-        if (vt_governor_index(after, now, &after->governors[i]) != i) {
-            continue;
-        }
         (void)vt_account_get(state, &after->governors[i], &account);
-        if (account.is_rotated &&
-            vt_governor_index(before, now, &after->governors[i]) ==
-                UINT32_MAX) {
+        if (account.is_rotated && !governs_now(change, &after->governors[i])) {
             return vt_err_set(
                 err, VT_E_INVALID,
                 "governor %u has replaced its key, which could still approve a "
                 "recovery of the chain; name the address of a current key",
                 i + 1);
         }
-        proven +=
-            has_signed(state, &after->governors[i]) ||
-            vt_governor_index(before, now, &after->governors[i]) != UINT32_MAX;
     }
-    return after->governor_count == 0 || proven >= needed
+    proven = count_proven(change, state);
+    return proven >= needed
                ? VT_OK
                : vt_err_set(err, VT_E_INVALID,
                             "later changes would need %u governors, but only "
-                            "%u are known to hold their keys; send any "
-                            "transaction%s from each new governor first",
+                            "%u are known to hold their keys; name each by its "
+                            "own address, and send any transaction%s from each "
+                            "new governor first",
                             needed, proven,
                             before->version < VT_RULES_ADDRESSES
                                 ? " with --nonce next"
@@ -249,10 +287,9 @@ vt_status vt_amendment_check(struct vt_rules_change *change,
 {
     const struct vt_rules *before = change->before;
     const struct vt_rules *after = change->after;
-    vt_status status = check_signers(
-        after, state, "governor",
-        (struct office){before->governors, before->governor_count},
-        (struct office){after->governors, after->governor_count}, err);
+    vt_status status =
+        check_signers(after, state, "governor", governors_of(before),
+                      governors_of(after), err);
 
     if (status == VT_OK) {
         status = check_signers(
@@ -261,7 +298,7 @@ vt_status vt_amendment_check(struct vt_rules_change *change,
             (struct office){after->registrars, after->registrar_count}, err);
     }
     if (status == VT_OK) {
-        status = check_governors(before, after, change->now, state, err);
+        status = check_governors(change, state, err);
     }
     if (status == VT_OK && vt_amount_cmp(after->fee_min, before->fee_min) > 0) {
         status = check_fee(after, change->time_ms, err);

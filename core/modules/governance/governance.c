@@ -22,6 +22,16 @@ uint32_t vt_governor_index(const struct vt_rules *rules,
                                        rules->governor_count, address);
 }
 
+uint32_t vt_governor_exact_index(const struct vt_rules *rules,
+                                 const struct vt_electorate *now,
+                                 const struct vt_address *address)
+{
+    return rules->governor_count == 0
+               ? vt_address_find(now->members, now->count, address)
+               : vt_address_find(rules->governors, rules->governor_count,
+                                 address);
+}
+
 uint32_t vt_approvals_needed(const struct vt_rules *rules,
                              const struct vt_electorate *now)
 {

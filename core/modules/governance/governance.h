@@ -25,6 +25,12 @@ int vt_tally_is_quorum(const struct vt_tally *tally, uint8_t quorum);
 uint32_t vt_governor_index(const struct vt_rules *rules,
                            const struct vt_electorate *now,
                            const struct vt_address *address);
+/* The same for a governor that is listed under exactly this address. A check
+ * without a state needs this, because the account that an Ethereum address
+ * names may have replaced its key before it had the office. */
+uint32_t vt_governor_exact_index(const struct vt_rules *rules,
+                                 const struct vt_electorate *now,
+                                 const struct vt_address *address);
 uint32_t vt_approvals_needed(const struct vt_rules *rules,
                              const struct vt_electorate *now);
 /* Returns VT_TX_DONE or VT_TX_NOT_GOVERNOR. */

@@ -214,9 +214,10 @@ void vt_switch_show_proposals(struct vt_exec *x, uint64_t preferred)
 
 static int is_rotated(struct vt_exec *x, const struct vt_address *address)
 {
-    const struct vt_address owner = x->rules->version < VT_RULES_ADDRESSES
-                                        ? *address
-                                        : vt_address_signer(x->store, address);
+    const struct vt_address owner =
+        x->rules->version < VT_RULES_ADDRESSES
+            ? *address
+            : vt_address_signer(x->rules, x->store, address);
     struct vt_account account;
 
     vt_account_load(x->store, &owner, &account);
@@ -241,7 +242,7 @@ static int adds_replaced_key(struct vt_exec *x, const struct vt_tx_switch *p)
     }
     while (vt_amendment_next_address(&reader, &address)) {
         if (reader.is_governor && is_rotated(x, &address) &&
-            vt_governor_index(x->rules, now, &address) == UINT32_MAX) {
+            vt_governor_exact_index(x->rules, now, &address) == UINT32_MAX) {
             return 1;
         }
     }

@@ -91,5 +91,10 @@ int vt_file_is_for(const struct vt_state *state,
                    const struct vt_address *account);
 
 int vt_data_node_url_is_good(struct vt_view url);
+/* The certificate may still be bound to the account's Ethereum form. */
+int vt_data_node_is_certified(const struct vt_rules *rules,
+                              struct vt_ledger_store *store,
+                              const struct vt_address *account,
+                              int64_t time_ms);
 
 #endif

@@ -20,14 +20,21 @@ int vt_data_node_url_is_good(struct vt_view url)
             (url.len > 8 && memcmp(url.ptr, "https://", 8) == 0));
 }
 
-static int is_certified(struct vt_exec *x, const struct vt_address *account)
+int vt_data_node_is_certified(const struct vt_rules *rules,
+                              struct vt_ledger_store *store,
+                              const struct vt_address *account, int64_t time_ms)
 {
-    const struct vt_address form =
-        vt_participant_form(x->rules, x->store, account);
+    const struct vt_address form = vt_participant_form(rules, store, account);
     struct vt_hash certificate;
 
-    return vt_participant_certificate(x->store, &form, x->block.time_ms,
-                                      VT_ROLE_DATA, &certificate);
+    return vt_participant_certificate(store, &form, time_ms, VT_ROLE_DATA,
+                                      &certificate);
+}
+
+static int is_certified(struct vt_exec *x, const struct vt_address *account)
+{
+    return vt_data_node_is_certified(x->rules, x->store, account,
+                                     x->block.time_ms);
 }
 
 int vt_data_node_find(struct vt_exec *x, const struct vt_address *account,

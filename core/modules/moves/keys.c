@@ -85,9 +85,10 @@ void vt_key_bind_move(struct vt_exec *x, const struct vt_tx_move *p,
                       uint64_t number, struct vt_moved *moved)
 {
     struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
-    const struct vt_address to = x->rules->version < VT_RULES_ADDRESSES
-                                     ? p->to
-                                     : vt_address_signer(x->store, &p->to);
+    const struct vt_address to =
+        x->rules->version < VT_RULES_ADDRESSES
+            ? p->to
+            : vt_address_signer(x->rules, x->store, &p->to);
     struct vt_keyed_move keyed;
 
     if (x->rules->version < VT_RULES_KEYED_MOVES ||

@@ -170,7 +170,8 @@ static int has_good_signature(struct vt_exec *x, const struct vt_tx *tx)
     return verdict == VT_GOOD;
 }
 
-/* It stops at the first bad signature, because the transaction is free. */
+/* It stops at the first bad signature, because the transaction is free. As in
+ * vt_recovery_verify, a governor counts only under its own address. */
 static int is_approved(struct vt_exec *x, const struct vt_attesters *known,
                        const struct vt_tx_succession *p, struct vt_view payload)
 {
@@ -183,10 +184,10 @@ static int is_approved(struct vt_exec *x, const struct vt_attesters *known,
     vt_header_id(p->header, &id);
     while (count < known->approvals &&
            vt_approval_take(&id, payload, &rest, &approval)) {
-        const uint32_t index = vt_address_find_named(
-            x->rules, vt_address_list(known->governors),
-            (uint32_t)(known->governors.len / VT_ADDRESS_LEN),
-            &approval.sender);
+        const uint32_t index =
+            vt_address_find(vt_address_list(known->governors),
+                            (uint32_t)(known->governors.len / VT_ADDRESS_LEN),
+                            &approval.sender);
 
         if (index == UINT32_MAX || vt_switch_bit(approved, index)) {
             continue;

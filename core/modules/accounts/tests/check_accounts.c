@@ -2,8 +2,11 @@
  *
  * check_accounts.c - who may sign for an account, inside of blocks.
  */
+#include <vt/signature.h>
+
 #include "base/bytes.h"
 #include "base/status.h"
+#include "chain/recovery.h"
 #include "ledger/module.h"
 #include "modules/accounts/accounts.h"
 #include "modules/compound/schema.h"
@@ -323,6 +326,68 @@ START_TEST(a_rotated_account_takes_no_office)
 }
 END_TEST
 
+typeof(vt_txs_verify) accept_signatures __asm__("__wrap_vt_txs_verify");
+vt_status accept_signatures(const struct vt_schemes *,
+                            const struct vt_tx *const *, size_t count,
+                            uint8_t *verdicts)
+{
+    memset(verdicts, VT_GOOD, count);
+    return VT_OK;
+}
+
+/* Whether the owner's original key alone can recover the chain. */
+static bool recovers_chain(void)
+{
+    static const uint8_t key[32] = {OWNER + 1};
+    const struct vt_block block = {.id = {{1}}};
+    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf seal = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx tx;
+    vt_status status;
+
+    vt_recovery_approval(&block, &tx);
+    tx.scheme = VT_SCHEME_SCHNORR;
+    tx.pk = vt_view_of(key, sizeof key);
+    (void)vt_tx_encode_unsigned(&tx, &raw);
+    ck_assert_int_eq(vt_tx_append_sig(&raw, vt_view_str("s")), VT_OK);
+    (void)vt_buf_put_var(&seal, vt_buf_view(&raw));
+    status = vt_recovery_verify(&block, vt_buf_view(&seal), box.rules, &box.now,
+                                &(struct vt_schemes){0}, NULL);
+    vt_buf_fini(&seal);
+    vt_buf_fini(&raw);
+    return status == VT_OK;
+}
+
+START_TEST(a_replaced_key_gains_no_office_through_its_ethereum_form)
+{
+    struct vt_address governors[2];
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_rules after;
+    struct vt_rules_change change = {.after = &after, .now = &box.now};
+
+    vt_box_begin(&box, "governors", 2);
+    box.rules->version = 3;
+    box.rules->approvals = 1;
+    box.rules->governors[0] = governors[0] = who[ANN];
+    box.rules->governors[1] = governors[1] = who[OWNER];
+    ck_assert(recovers_chain());
+    box.rules->governors[1].b[0] = VT_SCHEME_SECP256K1;
+    rotate();
+    change.before = box.rules;
+    after = *box.rules;
+    after.version = VT_RULES_ADDRESSES;
+    ck_assert_int_eq(vt_amendment_check(&change, box.state, &err), VT_OK);
+    box.rules->version = VT_RULES_ADDRESSES;
+    ck_assert(!recovers_chain());
+    EXPECT(make_owner_governor(ANN), replaced_key);
+    after.governors = governors;
+    ck_assert_int_eq(vt_amendment_check(&change, box.state, &err),
+                     VT_E_INVALID);
+    ck_assert_ptr_nonnull(strstr(err.text, "has replaced its key"));
+    vt_box_end(&box);
+}
+END_TEST
+
 START_TEST(a_scheduled_office_keeps_the_key)
 {
     begin_governed();
@@ -531,6 +596,7 @@ int main(void)
         a_governor_keeps_its_key,
         no_other_account_can_list_a_replaced_key,
         a_rotated_account_takes_no_office,
+        a_replaced_key_gains_no_office_through_its_ethereum_form,
         a_rotation_between_two_approvals_stops_the_appointment,
         a_scheduled_office_keeps_the_key,
         an_excluded_owner_can_defend_the_account_once,

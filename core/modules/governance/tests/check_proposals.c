@@ -573,6 +573,46 @@ START_TEST(a_request_id_shows_that_a_new_governor_holds_its_key)
 }
 END_TEST
 
+START_TEST(a_made_up_form_does_not_inherit_the_proof_of_a_governor)
+{
+    struct vt_address made_up;
+    struct vt_rules after;
+
+    begin(VT_RULES_ADDRESSES, 1);
+    vt_rules_read_schemes(box.rules, "schnorr, p256, secp256k1");
+    box.rules->governors[0].b[0] = VT_SCHEME_SECP256K1;
+    made_up = box.rules->governors[0];
+    made_up.b[0] = VT_SCHEME_P256;
+    after = *box.rules;
+    after.governors = &made_up;
+    ck_assert_ptr_nonnull(strstr(objection(after, 211), "only 0 are known"));
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(two_stored_forms_are_one_governor_but_stop_no_upgrade)
+{
+    struct vt_rules after;
+
+    for (size_t alias = 0; alias < 2; alias++) {
+        begin(3, 3);
+        box.rules->governors[alias] = box.rules->governors[1 - alias];
+        box.rules->governors[alias].b[0] = VT_SCHEME_SECP256K1;
+        box.rules->approvals = 1;
+        after = *box.rules;
+        after.version = VT_RULES_ADDRESSES;
+        after.approvals = 2;
+        ck_assert_str_eq(objection(after, 211), "");
+        after.approvals = 3;
+        ck_assert_ptr_nonnull(
+            strstr(objection(after, 211), "only 2 are known"));
+        box.rules->approvals = 3;
+        ck_assert_str_eq(objection(after, 211), "");
+        vt_box_end(&box);
+    }
+}
+END_TEST
+
 START_TEST(a_registrant_cannot_veto_every_lower_transaction_size)
 {
     static const uint8_t key[32];
@@ -650,6 +690,8 @@ int main(void)
         every_kind_has_a_summary,
         a_parameter_that_breaks_a_feature_is_refused_from_version_3,
         a_request_id_shows_that_a_new_governor_holds_its_key,
+        a_made_up_form_does_not_inherit_the_proof_of_a_governor,
+        two_stored_forms_are_one_governor_but_stop_no_upgrade,
         a_registrant_cannot_veto_every_lower_transaction_size,
         a_timer_cannot_veto_a_lower_block_gas};
     Suite *suite = suite_create("proposals");

@@ -14,7 +14,6 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "modules/bank/bank.h"
-#include "modules/certificates/certificates.h"
 #include "net/loop.h"
 
 #include <stdio.h>
@@ -32,7 +31,7 @@ struct pass {
     struct vt_data_service *service;
     const struct vt_chain_view *view;
     struct vt_data_report *report;
-    struct vt_rules rules; /* only the fees */
+    struct vt_rules rules; /* only the version and the fees */
     int64_t time_ms;       /* that the next block will have */
     uint64_t now_ns;
     struct vt_hosting_period period;
@@ -406,12 +405,11 @@ static int next_file(const struct pass *p, struct vt_scan *scan,
 static int is_certified(const struct pass *p)
 {
     struct vt_ledger_store store;
-    struct vt_hash certificate;
     int result;
 
     vt_store_init(&store, p->view->state, p->view->id.b);
-    result = vt_participant_certificate(&store, &p->service->account,
-                                        p->time_ms, VT_ROLE_DATA, &certificate);
+    result = vt_data_node_is_certified(&p->rules, &store, &p->service->account,
+                                       p->time_ms);
     vt_store_fini(&store);
     return result;
 }
@@ -420,15 +418,15 @@ void vt_data_plan(struct vt_data_chain *chain, const struct vt_chain_view *view,
                   struct vt_data_report *out)
 {
     const int64_t wall_ms = vt_clock_wall_ms();
-    struct pass p = {.chain = chain,
-                     .service = chain->service,
-                     .view = view,
-                     .report = out,
-                     .rules = {.fees = view->fees},
-                     .time_ms =
-                         wall_ms > view->time_ms ? wall_ms : view->time_ms,
-                     .now_ns = vt_clock_mono_ns(),
-                     .txs = VT_BUF_INIT((size_t)BATCH_MAX * VT_TX_MAX)};
+    struct pass p = {
+        .chain = chain,
+        .service = chain->service,
+        .view = view,
+        .report = out,
+        .rules = {.version = view->rule_version, .fees = view->fees},
+        .time_ms = wall_ms > view->time_ms ? wall_ms : view->time_ms,
+        .now_ns = vt_clock_mono_ns(),
+        .txs = VT_BUF_INIT((size_t)BATCH_MAX * VT_TX_MAX)};
     const int has_certificate = is_certified(&p);
     struct vt_err err = VT_ERR_INIT;
     struct vt_hosted_file file;

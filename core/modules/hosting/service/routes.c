@@ -255,6 +255,7 @@ static int take_view(struct vt_api_chain *chain, struct vt_chain_view *out)
             .time_ms = status->final_time_ms,
             .is_current =
                 !status->halted && !status->syncing && !status->may_be_behind,
+            .rule_version = vt_rules_version(status->rules),
             .fee_min = vt_rules_fee_min(status->rules),
             .fees = status->rules->fees};
         memcpy(out->name, chain->name, sizeof out->name);

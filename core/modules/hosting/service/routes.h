@@ -42,6 +42,7 @@ struct vt_chain_view {
     uint64_t height;
     int64_t time_ms;
     int is_current; /* it runs, and its peers confirm the height */
+    uint32_t rule_version;
     struct vt_amount fee_min;
     struct fee_rules fees;
 };
