@@ -43,6 +43,19 @@ static uint32_t load(struct vt_exec *x, const struct vt_hash *id,
     return VT_TX_DONE;
 }
 
+/* A copy has checked the officer's key only under the address that was named,
+ * so another form may have replaced its key on the issuing chain. */
+static bool holds_role(struct vt_exec *x, const struct vt_hash *id,
+                       const struct vt_address *role,
+                       const struct vt_address *sender)
+{
+    struct vt_asset asset;
+
+    return vt_address_eq(role, sender) ||
+           (vt_address_names(x->rules, role, sender) &&
+            vt_bank_asset(x, id, &asset) && vt_asset_is_home(id, &asset));
+}
+
 uint32_t vt_controls_authorise(struct vt_exec *x, const struct vt_hash *asset,
                                uint32_t control,
                                const struct vt_address *sender)
@@ -51,10 +64,10 @@ uint32_t vt_controls_authorise(struct vt_exec *x, const struct vt_hash *asset,
     const uint32_t code = load(x, asset, &c);
     const struct vt_address role = vt_controls_role(&c, control);
 
-    return code != VT_TX_DONE                          ? code
-           : (c.controls & control) == 0               ? VT_TX_NO_CONTROL
-           : vt_address_names(x->rules, &role, sender) ? VT_TX_DONE
-                                                       : VT_TX_NOT_CONTROLLER;
+    return code != VT_TX_DONE                    ? code
+           : (c.controls & control) == 0         ? VT_TX_NO_CONTROL
+           : holds_role(x, asset, &role, sender) ? VT_TX_DONE
+                                                 : VT_TX_NOT_CONTROLLER;
 }
 
 /* A role that the issuer has is stored as zero, so that it goes with the

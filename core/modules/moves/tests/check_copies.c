@@ -282,6 +282,20 @@ START_TEST(an_officer_with_another_key_can_lose_its_role)
 }
 END_TEST
 
+START_TEST(a_replaced_key_gets_no_role_through_its_ethereum_form)
+{
+    struct vt_tx_asset_assign role = {original, VT_CONTROL_FREEZE,
+                                      people[CAROL]};
+
+    role.to.b[0] = VT_SCHEME_SECP256K1;
+    ck_done(send(&parent, ALICE, VT_TX_ASSET_ASSIGN, &role));
+    rotate(&parent, &new_key);
+    ck_done(follow());
+    set_rules(&gold, 4, 0);
+    ck_code(decide_as(&gold, CAROL, VT_DECISION_FREEZE, BOB), NOT_CONTROLLER);
+}
+END_TEST
+
 START_TEST(roles_the_issuer_and_given_up_controls_follow)
 {
     struct vt_tx_asset_assign role = {copy, VT_CONTROL_FREEZE, people[CAROL]};
@@ -587,6 +601,7 @@ int main(void)
                         2);
     tcase_add_checked_fixture(tc, spread, end);
     tcase_add_test(tc, an_officer_with_another_key_can_lose_its_role);
+    tcase_add_test(tc, a_replaced_key_gets_no_role_through_its_ethereum_form);
     tcase_add_test(tc, only_the_issuer_chooses_the_chains);
     tcase_add_loop_test(tc, a_transfer_ends_within_a_week, 0, 2);
     tcase_add_test(tc, roles_the_issuer_and_given_up_controls_follow);
