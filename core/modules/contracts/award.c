@@ -29,14 +29,13 @@ static bool is_stranded(const struct vt_run *run, const struct vt_posting *p)
            vt_contracts_declines(store, &payment);
 }
 
+/* An issuer's decisions are about the 20 bytes, so those about the contract
+ * hold for this address too. No scheme can have its first byte. */
 void vt_declined_address(const struct vt_address *contract,
                          struct vt_address *out)
 {
-    struct vt_hash hash;
-
-    vt_hash_bytes("VTC/declined/1", contract->b, VT_ADDRESS_LEN, &hash);
-    out->b[0] = 0;
-    memcpy(out->b + 1, hash.b, VT_ADDRESS_LEN - 1);
+    *out = *contract;
+    out->b[0] = UINT8_MAX;
 }
 
 /* The recipient has not run since the payment, so it cannot have counted on the

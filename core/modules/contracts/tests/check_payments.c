@@ -151,7 +151,8 @@ static void begin_with_immutable_recipient(int version)
     DONE(pay(OWNER, h.contracts[0], vt_asset_token, 9));
 }
 
-static uint32_t award(uint32_t governor, uint64_t amount)
+static uint32_t award_of(struct vt_hash asset, uint32_t governor,
+                         uint64_t amount)
 {
     struct vt_address declined;
 
@@ -159,9 +160,14 @@ static uint32_t award(uint32_t governor, uint64_t amount)
     return submit(governor, VT_TX_CONTRACT_AWARD,
                   &(struct vt_tx_contract_award){.contract = h.contracts[0],
                                                  .paid_to = declined,
-                                                 .asset = vt_asset_token,
+                                                 .asset = asset,
                                                  .amount = {amount, 0},
                                                  .to = h.box.people[HOLDER]});
+}
+
+static uint32_t award(uint32_t governor, uint64_t amount)
+{
+    return award_of(vt_asset_token, governor, amount);
 }
 
 START_TEST(the_governors_return_what_a_new_immutable_contract_declines)
@@ -177,6 +183,46 @@ START_TEST(the_governors_return_what_a_new_immutable_contract_declines)
     ck_assert_uint_eq(award(1, 9), code);
     ck_assert_uint_eq(total(&h.box.people[HOLDER], vt_asset_token),
                       _i >= 4 ? 9 : 0);
+    harness_end();
+}
+END_TEST
+
+static void decide(struct vt_hash asset, enum vt_decision_kind act,
+                   struct vt_address address)
+{
+    DONE(submit(OWNER, VT_TX_ASSET_CONTROL,
+                &(struct vt_tx_asset_control){.act = act,
+                                              .asset = asset,
+                                              .address = address,
+                                              .reason = vt_view_str("case")}));
+}
+
+START_TEST(the_decisions_about_a_contract_hold_for_what_it_declines)
+{
+    const struct vt_tx_asset_register_controlled p = {
+        .symbol = vt_view_str("DEP"),
+        .name = vt_view_str("Deposit"),
+        .controls = VT_CONTROL_FREEZE | VT_CONTROL_ALLOWLIST};
+    struct vt_hash id;
+    char hex[2 * VT_HASH_LEN + 1];
+    char script[128];
+
+    begin_with_immutable_recipient(VT_RULES_ADDRESSES);
+    DONE(submit(OWNER, VT_TX_ASSET_REGISTER_CONTROLLED, &p));
+    vt_asset_id(&h.box.people[OWNER], p.symbol, &id);
+    decide(id, VT_DECISION_ALLOW, h.contracts[0]);
+    decide(id, VT_DECISION_ALLOW, h.contracts[1]);
+    decide(id, VT_DECISION_ALLOW, h.box.people[HOLDER]);
+    DONE(issue(id, h.contracts[0]));
+    vt_hex_encode(id.b, sizeof id.b, hex);
+    (void)snprintf(script, sizeof script, "transfer [$B,'9','%s']", hex);
+    DONE(run(script));
+    decide(id, VT_DECISION_FREEZE, h.contracts[1]);
+    ck_assert_uint_eq(award_of(id, 0, 9), VT_TX_SENDER_FROZEN);
+    decide(id, VT_DECISION_UNFREEZE, h.contracts[1]);
+    DONE(award_of(id, 0, 9));
+    DONE(award_of(id, 1, 9));
+    ck_assert_uint_eq(total(&h.box.people[HOLDER], id), 9);
     harness_end();
 }
 END_TEST
@@ -378,6 +424,7 @@ int main(void)
         anybody_can_refill_a_contract_that_runs_timers,
         no_contract_declines_a_refund_from_another,
         the_governors_cannot_award_what_a_contract_paid_to_an_unlisted_key,
+        the_decisions_about_a_contract_hold_for_what_it_declines,
         a_contract_keeps_what_it_is_paid_in_its_own_call,
         an_account_spends_what_its_ethereum_address_was_paid};
     Suite *suite = suite_create("payments");
