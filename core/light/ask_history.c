@@ -9,9 +9,12 @@
  */
 #include "light/inside.h"
 
+#include <vt/signature.h>
+
 #include "api/cursors.h"
 #include "base/status.h"
 #include "ledger/address.h"
+#include "ledger/rules.h"
 #include "light/tx_proof.h"
 
 #include <inttypes.h>
@@ -31,6 +34,8 @@ struct list {
     uint64_t sent;        /* by the account, at least; on the first page */
     uint64_t next_own;    /* nonce the next own one must have, + 1 */
     int has_own;          /* next_own is known */
+    uint32_t count;       /* of the rows that were taken */
+    struct vt_address forms[PAGE_MAX]; /* that each of them names */
     struct vt_source *by; /* who gave the result */
     uint64_t
         newest; /* block it had shown before: its list reaches up to there */
@@ -66,18 +71,21 @@ static vt_status check_own(struct vt_ask *ask, struct list *l,
     return VT_OK;
 }
 
-/* A node lists all forms of an account. */
-static bool belongs(const struct list *l, const struct vt_tx *tx)
+/* A node lists all forms of an account. *form is the one that is named. */
+static bool belongs(const struct list *l, const struct vt_tx *tx,
+                    struct vt_address *form)
 {
-    struct vt_address form = l->address;
     bool is_found = vt_concern_is_of(&l->concern, tx);
 
-    for (form.b[0] = 1; l->text != NULL && !is_found && form.b[0] != 0;
-         form.b[0]++) {
+    *form = l->address;
+    for (uint32_t scheme = 0;
+         l->text != NULL && !is_found && scheme <= VT_SCHEME_CODE_MAX;
+         scheme++) {
         struct vt_concern concern;
 
-        vt_concern_address(&form, &concern);
-        is_found = vt_address_may_be_same(&form, &l->address) &&
+        form->b[0] = (uint8_t)scheme;
+        vt_concern_address(form, &concern);
+        is_found = vt_address_may_be_same(form, &l->address) &&
                    vt_concern_is_of(&concern, tx);
     }
     return is_found;
@@ -89,7 +97,7 @@ static vt_status check_row(struct vt_ask *ask, struct list *l,
     const struct vt_place at = {p->height, (uint32_t)p->index};
 
     if (p->stage > 0 || vt_place_cmp(&at, &l->last) >= 0 ||
-        !belongs(l, &p->tx)) {
+        !belongs(l, &p->tx, &l->forms[l->count++])) {
         return vt_err_set(&ask->err, VT_E_CORRUPT,
                           "it lists a transaction that does not belong there");
     }
@@ -143,6 +151,7 @@ static vt_status begin(struct vt_ask *ask, struct list *l)
 
     l->last = (struct vt_place){UINT64_MAX, 0};
     l->sent = 0;
+    l->count = 0;
     l->has_own = 0;
     if (before != NULL) {
         (void)vt_place_read(before, &l->last);
@@ -262,23 +271,42 @@ static int reaches(const struct vt_json *list, uint64_t newest,
     return at->height <= newest && vt_place_cmp(at, &last) >= 0;
 }
 
-/* The first row of `list` that `other`, which reaches up to newest, lacks. */
-static const struct vt_json *missing(const struct vt_json *list,
-                                     const struct vt_json *other,
-                                     uint64_t newest)
+/* Whether `other`, which reaches up to `newest`, lacks the row. */
+static bool lacks(const struct vt_json *other, uint64_t newest,
+                  const struct vt_json *row)
 {
-    const struct vt_json *rows = vt_json_at(list, "txs");
+    const struct vt_place at = place_of(row);
 
-    for (size_t i = 0; i < vt_json_count(rows); i++) {
-        const struct vt_json *row = vt_json_item(rows, i);
-        const struct vt_place at = place_of(row);
+    return !is_indirect(row) && !has_row(other, &at) &&
+           reaches(other, newest, &at);
+}
 
-        if (!is_indirect(row) && !has_row(other, &at) &&
-            reaches(other, newest, &at)) {
-            return row;
-        }
+/* Whether every honest node lists the transactions of this form. Which other
+ * forms it lists depends on its state, and anybody can pay a made-up one, so
+ * the native form must be proven to have signed. */
+static vt_status is_owed(struct vt_ask *ask, const struct list *l,
+                         const struct vt_address *form, bool *out)
+{
+    const struct vt_address *native =
+        form->b[0] == VT_SCHEME_SECP256K1 ? &l->address : form;
+    char text[91];
+    uint64_t sent = 0;
+    uint32_t version;
+    vt_status status;
+
+    (void)pthread_mutex_lock(&ask->light->follow_lock);
+    version = vt_follow_rules(ask->light->follow)->version;
+    (void)pthread_mutex_unlock(&ask->light->follow_lock);
+    *out = vt_address_eq(form, &l->address);
+    /* Without the EVM, a node finds no form of another vendor's scheme. */
+    if (*out || version < VT_RULES_ADDRESSES ||
+        form->b[0] > VT_SCHEME_SECP256K1) {
+        return VT_OK;
     }
-    return NULL;
+    (void)vt_address_format("vt", native, text);
+    status = vt_light_nonce(ask, text, native, &sent);
+    *out = status == VT_OK && sent > 0;
+    return status;
 }
 
 static void tell_missing(const struct vt_json *row, char out[WHY_BYTES])
@@ -289,18 +317,46 @@ static void tell_missing(const struct vt_json *row, char out[WHY_BYTES])
                    vt_json_u64_or(row, "height", 0));
 }
 
+/* Does this node's answer lack a transaction of the result? */
+static vt_status check_answer(struct vt_ask *ask, const struct list *l,
+                              const struct vt_json *answer, uint64_t newest)
+{
+    vt_status status = VT_OK;
+
+    for (uint32_t i = 0; i < l->count && status == VT_OK; i++) {
+        const struct vt_json *row =
+            vt_json_item(vt_json_at(l->result, "txs"), i);
+        char why[WHY_BYTES];
+        bool is_omitted = false;
+
+        if (lacks(answer, newest, row)) {
+            status = is_owed(ask, l, &l->forms[i], &is_omitted);
+        }
+        if (is_omitted) {
+            tell_missing(row, why);
+            status = vt_err_set(&ask->err, VT_E_CORRUPT, "%s", why);
+        }
+    }
+    return status;
+}
+
 /* Does the result lack a transaction that this node can prove? */
 static vt_status check_missing(struct vt_ask *ask, struct list *l,
                                const struct vt_json *row)
 {
     struct vt_tx_proven proven;
+    struct vt_address form;
+    bool is_omitted = false;
     vt_status status = vt_light_prove_tx(ask, row, &proven);
 
     if (status == VT_OK) {
-        if (vt_concern_is_of(&l->concern, &proven.tx)) {
-            tell_missing(row, l->omission);
+        if (belongs(l, &proven.tx, &form)) {
+            status = is_owed(ask, l, &form, &is_omitted);
         }
         vt_tx_proven_fini(&proven);
+    }
+    if (is_omitted) {
+        tell_missing(row, l->omission);
     }
     return status;
 }
@@ -310,20 +366,20 @@ static vt_status compare(struct vt_ask *ask, void *what)
     struct list *l = what;
     const uint64_t newest = ask->source->height;
     struct vt_json *answer = NULL;
-    const struct vt_json *row;
-    char why[WHY_BYTES];
+    const struct vt_json *rows;
     vt_status status = ask_page(ask, l, &answer);
 
     if (status != VT_OK) {
         return status;
     }
-    row = missing(l->result, answer, newest);
-    if (row != NULL) {
-        tell_missing(row, why);
-        status = vt_err_set(&ask->err, VT_E_CORRUPT, "%s", why);
-    } else {
-        row = missing(answer, l->result, l->newest);
-        status = row == NULL ? VT_OK : check_missing(ask, l, row);
+    rows = vt_json_at(answer, "txs");
+    status = check_answer(ask, l, answer, newest);
+    for (size_t i = 0; i < vt_json_count(rows) && i < PAGE_MAX &&
+                       status == VT_OK && l->omission[0] == '\0';
+         i++) {
+        if (lacks(l->result, l->newest, vt_json_item(rows, i))) {
+            status = check_missing(ask, l, vt_json_item(rows, i));
+        }
     }
     vt_json_free(answer);
     return status;

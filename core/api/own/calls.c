@@ -6,12 +6,15 @@
 #include "api/own/own.h"
 
 #include "api/methods.h"
+#include "ledger/address.h"
 
 #include <stdio.h>
 
+/* Her sign-in has shown whose the 20 bytes are, but scheme 0 has no keys. */
 int vt_own_is(const struct vt_own *own, const struct vt_address *address)
 {
-    return own->account != NULL && vt_address_eq(own->account, address);
+    return own->account != NULL && address->b[0] != 0 &&
+           vt_address_may_be_same(own->account, address);
 }
 
 int vt_own_is_at(const struct vt_own *own, const struct vt_json *json,

@@ -27,8 +27,8 @@ struct vt_own {
     struct vt_interfaces *interfaces;
 };
 
-/* Whether this is her address, or with the second function a JSON string with
- * it. */
+/* Whether this is a form of her address, or with the second function a JSON
+ * string with one. */
 int vt_own_is(const struct vt_own *own, const struct vt_address *address);
 int vt_own_is_at(const struct vt_own *own, const struct vt_json *json,
                  const char *path);
