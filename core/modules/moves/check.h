@@ -13,7 +13,7 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
 /* Returns 1 if a quorum of the validators has attested this digest. */
 int vt_move_has_quorum(struct vt_exec *x, const struct vt_tx_move *p,
                        const struct vt_hash *digest);
-/* Earlier releases could not decode a transfer that is to be sent on. */
+/* Earlier releases could not decode a transfer with an `onward` record. */
 static inline int vt_moved_is_too_new(const struct vt_exec *x,
                                       const struct vt_moved *moved)
 {
@@ -33,6 +33,9 @@ static inline bool vt_move_has_no_recipient(const struct vt_exec *x,
 /* Makes a checked send. `onward` is empty, or the bytes of that record. */
 uint32_t vt_move_send(struct vt_exec *x, const struct vt_tx *tx,
                       const struct vt_tx_move *p, struct vt_view onward);
+/* The `onward` record for the send that is running. It is empty unless the
+ * parent makes that send by itself. */
+struct vt_view vt_move_onward_of_send(const struct vt_exec *x);
 /* Makes the second transfer, if the one that has just arrived names one. */
 void vt_move_pass_on(struct vt_exec *x, const struct vt_tx_move *claim,
                      const struct vt_moved *m);

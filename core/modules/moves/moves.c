@@ -255,7 +255,7 @@ uint32_t vt_move_execute(struct vt_exec *x, const struct vt_tx *tx,
     switch (p->act) {
     case VT_MOVE_SEND:
     case VT_MOVE_SEND_ANY_KEY:
-        return vt_move_send(x, tx, p, vt_view_of(NULL, 0));
+        return vt_move_send(x, tx, p, vt_move_onward_of_send(x));
     case VT_MOVE_VOUCH:
         return attest(x, tx, p);
     case VT_MOVE_CLAIM:

@@ -6,12 +6,14 @@
  * entry also names the final chain and recipient. Its arrival makes the second
  * transfer in the same step, so the subchain's validators can order the parent
  * to send only what they have just paid in. If the second transfer is refused
- * or refunded, a third one takes the amount back.
+ * or refunded, a third one takes the amount back. Each entry names the far end
+ * for the postings, because a subchain has no register of chains.
  */
 #include "base/bytes.h"
 #include "modules/moves/check.h"
 #include "modules/moves/copies.h"
 #include "modules/moves/exit_rules.h"
+#include "modules/subchains/subchains.h"
 
 int vt_onward_is_good(struct vt_view bytes)
 {
@@ -53,7 +55,10 @@ uint32_t vt_move_onward_execute(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_tx_move_onward *p)
 {
     const struct vt_tx_move send = first_leg(tx, p);
-    const struct vt_onward onward = {p->chain, p->to};
+    const struct vt_onward onward = {.leg = VT_ONWARD_FIRST,
+                                     .chain = p->chain,
+                                     .name = p->name,
+                                     .to = p->to};
     struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
     uint32_t code = vt_move_onward_admit(x, tx, p);
 
@@ -65,16 +70,48 @@ uint32_t vt_move_onward_execute(struct vt_exec *x, const struct vt_tx *tx,
     return code;
 }
 
-/* A send in the name of the sender of `m`, without a fee. Free `payload`. */
-static struct vt_tx send_for_sender(struct vt_exec *x, const struct vt_moved *m,
-                                    const struct vt_tx_move *send,
-                                    struct vt_buf *payload)
+struct vt_view vt_move_onward_of_send(const struct vt_exec *x)
 {
-    (void)vt_store_fail(x->store, vt_tx_move_encode(send, payload));
-    return (struct vt_tx){.chain_id = x->block.chain_id,
-                          .sender = m->sender,
-                          .kind = VT_TX_MOVE,
-                          .payload = vt_buf_view(payload)};
+    const struct vt_buf *record = x->scratch[VT_MODULE_INDEX_MOVES];
+
+    return record != NULL ? vt_buf_view(record) : vt_view_of(NULL, 0);
+}
+
+/* Sends in the name of the sender of `m`, without a fee, and changes nothing if
+ * that fails. The second transfer passes all checks as if its sender had signed
+ * it. The way back needs no permission to transact here, but the issuer's
+ * controls apply. The payload's released format has no room for `onward`. */
+static bool send_for_sender(struct vt_exec *x, const struct vt_moved *m,
+                            const struct vt_tx_move *send,
+                            const struct vt_onward *onward)
+{
+    const size_t savepoint = vt_store_savepoint(x->store);
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf record = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx tx = {
+        .chain_id = x->block.chain_id, .sender = m->sender, .kind = VT_TX_MOVE};
+    bool is_sent;
+
+    (void)vt_store_fail(x->store, vt_tx_move_encode(send, &payload));
+    (void)vt_store_fail(x->store, vt_onward_encode(onward, &record));
+    tx.payload = vt_buf_view(&payload);
+    x->scratch[VT_MODULE_INDEX_MOVES] = &record;
+    is_sent = onward->leg == VT_ONWARD_BACK
+                  ? vt_exec_action(x, &tx) == VT_TX_DONE
+                  : vt_exec_try_for_sender(x, &tx);
+    x->scratch[VT_MODULE_INDEX_MOVES] = NULL;
+    if (!is_sent) {
+        vt_store_rollback(x->store, savepoint);
+    }
+    vt_buf_fini(&payload);
+    vt_buf_fini(&record);
+    return is_sent;
+}
+
+static bool is_leg(const struct vt_moved *m, enum vt_onward_leg leg,
+                   struct vt_onward *out)
+{
+    return vt_onward_decode(m->onward, out) == VT_OK && out->leg == leg;
 }
 
 /* The id on this chain of what has arrived from `peer`, or was refunded after
@@ -90,12 +127,11 @@ static struct vt_hash local_asset(const struct vt_hash *peer,
     return id;
 }
 
-/* A refund needs no permission to transact here, but the issuer's controls
- * apply. It is tried once, so the amount stays on the parent if it fails. */
+/* It is tried once, so the amount stays on the parent if it fails. */
 static void send_back(struct vt_exec *x, const struct vt_moved *m,
-                      const struct vt_hash *source, struct vt_hash asset)
+                      const struct vt_hash *source, struct vt_hash asset,
+                      struct vt_onward missed)
 {
-    const size_t savepoint = vt_store_savepoint(x->store);
     const struct vt_tx_move send = {.act = VT_MOVE_SEND,
                                     .chain = *source,
                                     .to = m->sender,
@@ -103,16 +139,21 @@ static void send_back(struct vt_exec *x, const struct vt_moved *m,
                                     .amount = m->amount,
                                     .until_ms = (uint64_t)x->block.time_ms +
                                                 VT_SEND_BACK_MS};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    const struct vt_tx tx = send_for_sender(x, m, &send, &payload);
 
-    if (vt_exec_action(x, &tx) != VT_TX_DONE) {
-        vt_store_rollback(x->store, savepoint);
-    }
-    vt_buf_fini(&payload);
+    missed.leg = VT_ONWARD_BACK;
+    (void)send_for_sender(x, m, &send, &missed);
 }
 
-/* The second transfer passes all checks as if its sender had signed it. */
+/* The sender's posting shows this name, which its own chain could not check. */
+static bool has_registered_name(struct vt_exec *x,
+                                const struct vt_onward *first)
+{
+    struct vt_view name;
+
+    return vt_subchain_by_id_load(x->store, &first->chain, &name) &&
+           vt_view_eq(name, first->name);
+}
+
 void vt_move_pass_on(struct vt_exec *x, const struct vt_tx_move *claim,
                      const struct vt_moved *m)
 {
@@ -120,39 +161,37 @@ void vt_move_pass_on(struct vt_exec *x, const struct vt_tx_move *claim,
                               .asset = local_asset(&claim->chain, m, true),
                               .amount = m->amount,
                               .until_ms = m->until_ms};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_onward second = {.leg = VT_ONWARD_SECOND, .chain = claim->chain};
     struct vt_exit_root root;
-    struct vt_onward onward;
-    struct vt_tx tx;
-    uint64_t number;
+    struct vt_onward first;
 
     if (x->rules->is_subchain || x->refusal != VT_TX_DONE ||
-        vt_onward_decode(m->onward, &onward) != VT_OK ||
+        !is_leg(m, VT_ONWARD_FIRST, &first) ||
         !vt_address_eq(&m->to, &m->sender) ||
         vt_exit_is_closed(x, &claim->chain, &root)) {
         return;
     }
-    send.chain = onward.chain;
-    send.to = onward.to;
-    tx = send_for_sender(x, m, &send, &payload);
-    vt_moved_count_load(x->store, &onward.chain, 0, &number);
-    if (vt_exec_try_for_sender(x, &tx)) {
-        vt_onward_source_save(x->store, &onward.chain, number, &claim->chain);
-    } else {
-        send_back(x, m, &claim->chain, send.asset);
+    send.chain = first.chain;
+    send.to = second.to = first.to;
+    first.number = second.number = claim->number;
+    if (!has_registered_name(x, &first) ||
+        !vt_subchain_by_id_load(x->store, &claim->chain, &second.name) ||
+        !send_for_sender(x, m, &send, &second)) {
+        send_back(x, m, &claim->chain, send.asset, first);
     }
-    vt_buf_fini(&payload);
 }
 
 void vt_move_pass_back(struct vt_exec *x, const struct vt_tx_move *refund,
                        const struct vt_moved *m)
 {
-    struct vt_hash source;
+    struct vt_onward missed = {.chain = refund->chain, .to = m->to};
+    struct vt_onward second;
 
-    if (x->refusal == VT_TX_DONE &&
-        vt_onward_source_load(x->store, &refund->chain, refund->number,
-                              &source)) {
-        send_back(x, m, &source, local_asset(&refund->chain, m, false));
+    if (x->refusal == VT_TX_DONE && is_leg(m, VT_ONWARD_SECOND, &second) &&
+        vt_subchain_by_id_load(x->store, &refund->chain, &missed.name)) {
+        missed.number = second.number;
+        send_back(x, m, &second.chain, local_asset(&refund->chain, m, false),
+                  missed);
     }
 }
 
@@ -167,13 +206,16 @@ size_t vt_tx_passes_on(const struct vt_state *state, const struct vt_tx *tx,
     if (tx->kind != VT_TX_MOVE || vt_tx_move_decode(tx->payload, &p) != VT_OK) {
         return 0;
     }
-    if (p.act == VT_MOVE_RETURN) {
-        return vt_onward_source_get(state, &p.chain, p.number, out) == VT_OK;
+    if (p.act == VT_MOVE_RETURN &&
+        vt_moved_get(state, &p.chain, p.number, &moved) == VT_OK &&
+        is_leg(&moved, VT_ONWARD_SECOND, &onward)) {
+        out[0] = onward.chain;
+        return 1;
     }
     if (p.act != VT_MOVE_CLAIM ||
         vt_state_proof_root(p.proof, &root) != VT_OK ||
         vt_moved_claimed(&root, &tx->chain_id, &p, &moved) != VT_OK ||
-        vt_onward_decode(moved.onward, &onward) != VT_OK) {
+        !is_leg(&moved, VT_ONWARD_FIRST, &onward)) {
         return 0;
     }
     out[0] = onward.chain;

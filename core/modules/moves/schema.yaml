@@ -20,10 +20,13 @@ limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16, VT_SUCCESSION_WINDOW: 16,
 
 records:
   onward:
-    help: Where the parent sends a transfer on to.
+    help: The far end of a transfer that a `move_onward` has caused.
     fields:
-      chain: {type: hash, help: The id of the subchain.}
-      to: {type: address, help: The recipient there.}
+      leg: {type: u8, enum: onward_leg, values: {first: 1, second: 2, back: 3}, help: "Whether it goes to the parent, on to the recipient or back to the sender."}
+      chain: {type: hash, help: "The id of the recipient's subchain, or on the second leg that of the sender's."}
+      name: {type: text, length: u8, min: 1, max: VT_CHAIN_NAME_MAX, check: vt_chain_name_is_good, help: The name of that subchain.}
+      to: {type: address, help: The final recipient.}
+      number: {type: u64, help: "The number of the first transfer; 0 on that leg itself."}
   recovery_point:
     help: A recovery of a subchain.
     fields:
@@ -68,7 +71,7 @@ transactions:
     help: >-
       Send an amount from this subchain to another one. It goes to the sender's own account on the parent, which sends it on
       as it arrives, without a fee and with the same deadline. If that send is refused or refunded, the parent sends the amount back here.
-      The parent needs rule version 4.
+      The parent and the other subchain need rule version 4.
     kind: 215
     since: 4
     hooks: [admit]
@@ -76,6 +79,7 @@ transactions:
     fields:
       parent: {type: hash, help: The id of the parent.}
       chain: {type: hash, help: The id of the other subchain.}
+      name: {type: text, length: u8, min: 1, max: VT_CHAIN_NAME_MAX, check: vt_chain_name_is_good, help: "Its name, for the postings. The parent sends the amount back unless it has registered that subchain so."}
       to: {type: address, history: address, help: The recipient there.}
       asset: {type: hash, history: asset, help: The id of the asset on this chain.}
       amount: {type: amount, format: moved_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
@@ -209,15 +213,7 @@ state:
       until_ms: {type: u64, help: The deadline as Unix time in milliseconds.}
       decimals: {type: u8, help: The asset's decimal places.}
       symbol: {type: text, length: u8, max: VT_SYMBOL_MAX, help: The asset's symbol.}
-      onward: {type: bytes, length: rest, max: 53, check: vt_onward_is_good, json: false, help: "From rule version 4, the `onward` record of a `move_onward`; otherwise empty."}
-  onward_source:
-    help: It exists for an outgoing transfer that is the second of a `move_onward`.
-    since: 4
-    tag: 237
-    domain: VTC/onwardsource/1
-    key: {chain: hash, number: u64}
-    fields:
-      source: {type: hash, help: The id of the subchain to which a refund goes back.}
+      onward: {type: bytes, length: rest, max: 95, check: vt_onward_is_good, json: false, help: "From rule version 4, an `onward` record if a `move_onward` has caused the transfer; otherwise empty."}
   keyed_move:
     help: An outgoing transfer to an account that had replaced its key. Its claim proves this entry, and its refund deletes it.
     since: 3

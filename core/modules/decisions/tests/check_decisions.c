@@ -342,6 +342,7 @@ static uint32_t send_onward(struct vt_hash asset, enum person to)
     return send(&gold, ALICE, VT_TX_MOVE_ONWARD,
                 &(struct vt_tx_move_onward){.parent = parent.id,
                                             .chain = {{7}},
+                                            .name = vt_view_str("late"),
                                             .to = people[to],
                                             .asset = asset,
                                             .amount = {1, 0},

@@ -189,6 +189,7 @@ static int send_onward(struct vt_cli *cli, struct vt_cli_send send,
 {
     const struct vt_tx_move_onward order = {.parent = p->chain,
                                             .chain = first[1].to_id,
+                                            .name = vt_view_str(first[1].to),
                                             .to = *to,
                                             .asset = p->asset,
                                             .amount = p->amount,

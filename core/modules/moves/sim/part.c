@@ -179,7 +179,8 @@ static void predict_onward(struct vt_lsim_chain *c, const struct vt_tx *tx,
                                       .amount = p->amount,
                                       .until_ms = p->until_ms});
     if (m->count > count) {
-        m->moves[count].onward = (struct vt_onward){p->chain, p->to};
+        m->moves[count].onward =
+            (struct vt_onward){.chain = p->chain, .to = p->to};
     }
 }
 

@@ -289,6 +289,7 @@ static void move_onward(struct vt_lsim_chain *c)
         sibling_of(c) != NULL ? sibling_of(c) : c;
     const struct vt_tx_move_onward p = {.parent = c->parent->id,
                                         .chain = next->id,
+                                        .name = vt_view_str(next->name),
                                         .to = vt_lsim_address(c, "to"),
                                         .asset = vt_lsim_asset(c, "asset"),
                                         .amount = vt_lsim_amount(c, "amount"),

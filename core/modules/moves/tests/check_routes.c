@@ -89,11 +89,57 @@ static uint32_t send_onward(struct vt_hash next, struct vt_address to,
         GOLD, ALICE, 0, VT_TX_MOVE_ONWARD,
         &(struct vt_tx_move_onward){.parent = chains[MAIN].id,
                                     .chain = next,
+                                    .name = vt_view_str("silver"),
                                     .to = to,
                                     .asset = asset,
                                     .amount = {40, 0},
                                     .until_ms = now_ms + LIFETIME_MS});
 }
+
+static void expect_reference(int on, const char *what, int party,
+                             const char *chain)
+{
+    char wanted[VT_POSTING_REFERENCE_MAX];
+    char address[91];
+
+    (void)vt_address_format("vs", &people[party], address);
+    (void)snprintf(wanted, sizeof wanted, "%s %s on %s", what, address, chain);
+    ck_assert_str_eq(chains[on].reference, wanted);
+}
+
+START_TEST(the_postings_of_an_onward_transfer_name_its_far_ends)
+{
+    begin(VT_RULES_ONWARD_MOVES, "silver");
+    tell_parent();
+    ck_assert_uint_eq(
+        send_onward(chains[SILVER].id, people[VALIDATOR], vt_asset_token),
+        VT_TX_DONE);
+    expect_reference(GOLD, "transfer 0 to", VALIDATOR, "silver");
+    ck_assert_uint_eq(relay(MAIN, GOLD, VT_MOVE_CLAIM), VT_TX_DONE);
+    expect_reference(MAIN, "transfer 0 to", VALIDATOR, "silver");
+    ck_assert_uint_eq(relay(SILVER, MAIN, VT_MOVE_CLAIM), VT_TX_DONE);
+    expect_reference(SILVER, "transfer 0 from", ALICE, "gold");
+    ck_assert_uint_eq(
+        send_onward(chains[SILVER].id, people[VALIDATOR], vt_asset_token),
+        VT_TX_DONE);
+    now_ms += LIFETIME_MS;
+    ck_assert_uint_eq(relay(GOLD, MAIN, VT_MOVE_RETURN), VT_TX_DONE);
+    expect_reference(GOLD, "refund of transfer 1 to", VALIDATOR, "silver");
+}
+END_TEST
+
+START_TEST(an_onward_transfer_under_a_false_name_returns)
+{
+    begin(VT_RULES_ONWARD_MOVES, "copper");
+    tell_parent();
+    ck_assert_uint_eq(
+        send_onward(chains[SILVER].id, people[VALIDATOR], vt_asset_token),
+        VT_TX_DONE);
+    ck_assert_uint_eq(relay(MAIN, GOLD, VT_MOVE_CLAIM), VT_TX_DONE);
+    ck_assert_uint_eq(relay(GOLD, MAIN, VT_MOVE_CLAIM), VT_TX_DONE);
+    ck_assert_uint_eq(balance(GOLD, &people[ALICE], vt_asset_token), 1000);
+}
+END_TEST
 
 /* The asset is the parent's in odd runs. The parent refuses the second transfer
  * in the first two runs, and refunds it in the others. */
@@ -112,6 +158,9 @@ START_TEST(an_onward_transfer_that_cannot_arrive_returns_to_its_source)
         here = issue(MAIN, "ORE", "Ore");
         asset = move(MAIN, GOLD, here, 100);
     }
+    /* These make the number of the first transfer differ from the others. */
+    (void)move(GOLD, MAIN, vt_asset_token, 1);
+    (void)move(GOLD, MAIN, vt_asset_token, 1);
     ck_assert_uint_eq(
         send_onward(is_refused ? (struct vt_hash){{7}} : chains[SILVER].id,
                     people[VALIDATOR], asset),
@@ -119,11 +168,15 @@ START_TEST(an_onward_transfer_that_cannot_arrive_returns_to_its_source)
     ck_assert_uint_eq(relay(MAIN, GOLD, VT_MOVE_CLAIM), VT_TX_DONE);
     if (!is_refused) {
         ck_assert_uint_eq(locked_for(SILVER, here), 40);
+        chains[SILVER].rules->version = 3;
+        ck_assert_uint_eq(relay(SILVER, MAIN, VT_MOVE_CLAIM), VT_TX_BAD_PROOF);
         now_ms += LIFETIME_MS;
         ck_assert_uint_eq(relay(MAIN, SILVER, VT_MOVE_RETURN), VT_TX_DONE);
     }
+    expect_reference(MAIN, "refund of transfer 2 from", ALICE, "gold");
     ck_assert_uint_eq(balance(GOLD, &people[ALICE], asset), 60);
     ck_assert_uint_eq(relay(GOLD, MAIN, VT_MOVE_CLAIM), VT_TX_DONE);
+    expect_reference(GOLD, "refund of transfer 2 to", VALIDATOR, "silver");
     ck_assert_uint_eq(balance(GOLD, &people[ALICE], asset), 100);
     ck_assert_uint_eq(balance(MAIN, &people[ALICE], here), 0);
     ck_assert_uint_eq(locked_for(SILVER, here), 0);
@@ -281,6 +334,25 @@ START_TEST(an_idle_chain_attests_what_its_parent_has_forgotten)
     vt_checkpoints_demand(&duty.duties, &demand);
     ck_assert_int_eq(vt_checkpoints_plan(&duty.duties, 0),
                      chains[SILVER].rules->exits.attest_every_ms);
+    vt_checkpoints_fini(&duty.duties);
+}
+END_TEST
+
+/* The tip is as far above the payment as an hour of regular blocks puts it. */
+START_TEST(a_restart_attests_a_payment_that_many_empty_blocks_have_followed)
+{
+    struct vt_exit_demand demand = {.is_active = 1,
+                                    .attested_height = LAST_CHANGE - 1};
+
+    begin(3, "silver");
+    start_duty(SILVER);
+    duty.ctx.tip.height = LAST_CHANGE + 1800;
+    vt_checkpoints_demand(&duty.duties, &demand);
+    ck_assert_int_eq(vt_checkpoints_plan(&duty.duties, 0),
+                     chains[SILVER].rules->exits.attest_every_ms);
+    demand.attested_height = duty.ctx.tip.height - 1;
+    vt_checkpoints_demand(&duty.duties, &demand);
+    ck_assert_int_eq(vt_checkpoints_plan(&duty.duties, 0), 0);
     vt_checkpoints_fini(&duty.duties);
 }
 END_TEST
@@ -536,8 +608,13 @@ int main(void)
     tcase_add_loop_test(
         tcase, an_onward_transfer_that_cannot_arrive_returns_to_its_source, 0,
         4);
+    tcase_add_test(tcase, the_postings_of_an_onward_transfer_name_its_far_ends);
+    tcase_add_test(tcase, an_onward_transfer_under_a_false_name_returns);
     tcase_add_test(tcase, a_way_back_that_is_refunded_ends_on_the_parent);
     tcase_add_test(tcase, an_idle_chain_attests_what_its_parent_has_forgotten);
+    tcase_add_test(
+        tcase,
+        a_restart_attests_a_payment_that_many_empty_blocks_have_followed);
     tcase_add_test(tcase, an_attestation_waits_for_the_current_root);
     tcase_add_test(tcase, facts_wait_for_states_except_for_the_parent);
     tcase_add_test(tcase, facts_that_a_restart_has_lost_are_told_again);

@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "ledger/module.h"
+#include "ledger/posting.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/origin.h"
 #include "modules/subchains/subchains.h"
@@ -29,6 +30,8 @@ struct chain {
     struct vt_state *state;
     struct vt_hash id;
     uint64_t height;
+    /* The reference of the last posting of a transfer between chains. */
+    char reference[VT_POSTING_REFERENCE_MAX + 1];
 };
 
 static const char *const names[CHAINS] = {"main", "gold", "silver"};
@@ -38,6 +41,19 @@ static struct chain chains[CHAINS];
 static uint64_t now_ms;
 
 /* ---- blocks of one transaction ------------------------------------------- */
+
+static inline void note_reference(struct chain *c, struct vt_view postings)
+{
+    struct vt_posting p;
+
+    while (vt_posting_take(&postings, &p)) {
+        if (p.cause.reason == VT_REASON_MOVE) {
+            (void)snprintf(c->reference, sizeof c->reference, "%.*s",
+                           (int)p.cause.reference.len,
+                           (const char *)p.cause.reference.ptr);
+        }
+    }
+}
 
 static inline uint32_t run_block(struct chain *c, struct vt_tx *tx)
 {
@@ -61,6 +77,7 @@ static inline uint32_t run_block(struct chain *c, struct vt_tx *tx)
     ck_assert_int_eq(vt_exec_new(c->rules, c->state, &block, &x), VT_OK);
     ck_assert_int_eq(vt_exec_tx(x, tx, &code), VT_OK);
     ck_assert_int_eq(vt_exec_finish(x, &next, &receipts, &count, &root), VT_OK);
+    note_reference(c, vt_exec_postings(x));
     vt_exec_free(x);
     vt_state_unref(c->state);
     c->state = next;

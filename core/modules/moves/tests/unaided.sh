@@ -156,7 +156,7 @@ create silver 4 raft "node2 = $(public_key_of 2)"
 abandon gold silver "$bob" 4 --asset GLD
 restart_all
 eventually 60 last_is main silver arrived
-same "$(references silver "$bob" GLD@gold)" "transfer 0 from $alice on main" 'the second transfer'
+same "$(references silver "$bob" GLD@gold)" "transfer 0 from $alice_there on gold" 'the second transfer'
 # Carol has no role on the parent, which therefore sends her amount back.
 require vtchain chain set gold permissions.transact=anybody --key alice
 require vtchain tx send "$carol" 5 GLG --chain gold --key alice
