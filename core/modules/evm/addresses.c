@@ -75,12 +75,14 @@ void vt_evm_find(struct vt_exec *x, const uint8_t address[20],
     find(x->store, address, out);
 }
 
-int vt_evm_is_reserved(const struct vt_rules *rules, const uint8_t address[20])
+int vt_evm_is_reserved(const struct vt_rules *rules,
+                       const struct vt_evm_place *place)
 {
     static const uint8_t zeros[VT_ETH_ADDRESS_LEN - 2];
+    const uint8_t *address = vt_evm_shown(&place->alias);
     const uint32_t number = (uint32_t)address[18] << 8 | address[19];
 
-    return vt_evm_predeployed(rules, address).len > 0 ||
+    return vt_evm_predeployed(rules, place).len > 0 ||
            (memcmp(address, zeros, sizeof zeros) == 0 && number != 0 &&
             (number <= PRECOMPILE_MAX || number == ESCROW_NUMBER));
 }
@@ -97,7 +99,7 @@ void vt_evm_identify(const struct vt_rules *rules,
     find(store, vt_evm_shown(&identity->account), &place);
     identity->account = place.owner;
     if (place.entry.role == VT_EVM_ROLE_TOKEN ||
-        vt_evm_is_reserved(rules, vt_evm_shown(&place.alias))) {
+        vt_evm_is_reserved(rules, &place)) {
         identity->kind = VT_ADDRESS_KEYLESS;
     }
 }

@@ -159,9 +159,10 @@ uint32_t vt_evm_pay(struct vt_exec *x, const uint8_t from[20],
         return VT_TX_NO_FUNDS;
     }
     /* The CREATE2 factory and Multicall3 pass on what they get. */
-    code = vt_evm_predeployed(x->rules, to).len > 0 && !vt_evm_is_history(to)
-               ? VT_TX_DONE
-               : check_payee(x, &payer.owner, &payee.owner, cause.reason);
+    code =
+        vt_evm_predeployed(x->rules, &payee).len > 0 && !vt_evm_is_history(to)
+            ? VT_TX_DONE
+            : check_payee(x, &payer.owner, &payee.owner, cause.reason);
     if (code != VT_TX_DONE || vt_address_eq(&payer.alias, &payee.alias)) {
         return code;
     }

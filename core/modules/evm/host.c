@@ -55,7 +55,7 @@ static struct vt_view built_in_code(const struct vt_exec *x,
     }
     return vt_evm_is_foreign(place)
                ? vt_view_of(foreign_code, sizeof foreign_code)
-               : vt_evm_predeployed(x->rules, vt_evm_shown(&place->alias));
+               : vt_evm_predeployed(x->rules, place);
 }
 
 /* The long ones are not hashed for each look at their account. */

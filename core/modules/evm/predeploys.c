@@ -37,9 +37,13 @@ static const uint8_t multicall[VT_ETH_ADDRESS_LEN] = {
     0x02, 0x88, 0x62, 0xbe, 0x2a, 0x17, 0x39, 0x76, 0xca, 0x11};
 
 struct vt_view vt_evm_predeployed(const struct vt_rules *rules,
-                                  const uint8_t address[20])
+                                  const struct vt_evm_place *place)
 {
+    const uint8_t *address = vt_evm_shown(&place->alias);
+
+    /* Code that older rules have stored there stays. */
     if (rules->version >= VT_RULES_MULTICALL &&
+        vt_hash_is_zero(&place->entry.id) &&
         memcmp(address, multicall, sizeof multicall) == 0) {
         return vt_evm_multicall_code;
     }

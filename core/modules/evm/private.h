@@ -24,7 +24,8 @@ void vt_evm_find(struct vt_exec *x, const uint8_t address[20],
 void vt_evm_keep(struct vt_exec *x, const struct vt_evm_place *place);
 /* The precompiles, the predeployed contracts, and the address that logs show
  * for the modules' escrows. */
-int vt_evm_is_reserved(const struct vt_rules *rules, const uint8_t address[20]);
+int vt_evm_is_reserved(const struct vt_rules *rules,
+                       const struct vt_evm_place *place);
 /* Whether a contract of another VM is there. */
 int vt_evm_is_foreign(const struct vt_evm_place *place);
 /* Whether a contract or a native account has these bytes. An Ethereum key with
@@ -170,9 +171,9 @@ int vt_evm_token_maps(const uint8_t slot[32]);
 /* From this rule version on, Multicall3 is predeployed. */
 #define VT_RULES_MULTICALL 4u
 
-/* The code that every chain has at this address; empty for others. */
+/* The code that the rules put at this address; empty for others. */
 struct vt_view vt_evm_predeployed(const struct vt_rules *rules,
-                                  const uint8_t address[20]);
+                                  const struct vt_evm_place *place);
 int vt_evm_is_history(const uint8_t address[20]);
 
 /* ---- block.c ------------------------------------------------------------- */

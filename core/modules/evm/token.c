@@ -120,6 +120,11 @@ static const char *pay(struct vt_evm_session *s, const struct vt_hash *asset,
             : vt_exec_check_recipient(s->x, &recipient);
 
     vt_evm_find(s->x, from, &holder);
+    /* Multicall3 makes any call for anybody. */
+    if (s->x->rules->version >= VT_RULES_MULTICALL &&
+        vt_evm_is_reserved(s->x->rules, &holder)) {
+        return "only the governors can pay out what this address holds";
+    }
     if (memcmp(from, frame->caller, VT_ETH_ADDRESS_LEN) != 0 &&
         !may_be_spent_from(s->x, &holder)) {
         return "the holder is paused, or may not transact on this chain";

@@ -212,7 +212,7 @@ static void apply(struct vt_evm_job *job, struct vt_exec *x,
     const bool is_token = place.entry.role == VT_EVM_ROLE_TOKEN;
 
     if ((a->has_code || a->has_state || a->slot_count > 0) &&
-        (vt_evm_is_reserved(x->rules, a->address) ||
+        (vt_evm_is_reserved(x->rules, &place) ||
          !vt_address_eq(&place.owner, &place.alias))) {
         refuse(job, a, "its code and storage are the chain's own");
         return;

@@ -504,6 +504,74 @@ START_TEST(the_governors_return_what_version_3_paid_to_a_token_contract)
 }
 END_TEST
 
+static struct vt_address multicall(void)
+{
+    return vt_evm_alias(
+        bytes_of("ca11bde05977b3631167028862be2a173976ca11").ptr);
+}
+
+/* aggregate([(asset, transfer(Bob, units))]) */
+static uint32_t transfer_by_multicall(const struct vt_hash *asset,
+                                      uint64_t units)
+{
+    enum { WORD = 32, TARGET = 3, INPUT = 6, INPUT_LEN = 4 + 2 * WORD };
+    const struct vt_address to = multicall();
+    uint8_t input[4 + 9 * WORD] = {0x25, 0x2d, 0xba, 0x42};
+    uint8_t(*words)[WORD] = (void *)(input + 4);
+    uint8_t *inner = input + 4 + (size_t)INPUT * WORD;
+
+    set_word(words[0], WORD);
+    set_word(words[1], 1);
+    set_word(words[2], WORD);
+    vt_evm_token_address(asset, words[TARGET] + 12);
+    set_word(words[TARGET + 1], UINT64_C(2) * WORD);
+    set_word(words[TARGET + 2], INPUT_LEN);
+    memcpy(inner, bytes_of("a9059cbb").ptr, 4);
+    memcpy(inner + 4 + 12, f.keys[BOB].address, VT_ETH_ADDRESS_LEN);
+    set_word(inner + 4 + WORD, units);
+    return submit(BOB,
+                  draft(vt_evm_shown(&to), 0, vt_view_of(input, sizeof input)));
+}
+
+START_TEST(only_the_governors_pay_out_what_version_3_paid_to_multicall)
+{
+    const struct vt_hash *asset = _i == 0 ? &vt_asset_token : &vt_asset_gas;
+    const struct vt_address stranded = multicall();
+    const struct vt_tx_contract_award p = {.contract = stranded,
+                                           .paid_to = stranded,
+                                           .asset = *asset,
+                                           .amount = {9, 0},
+                                           .to = *dave};
+
+    f.box.rules->version = 3;
+    pay(&stranded, asset, 9);
+    f.box.rules->version = VT_RULES_MULTICALL;
+    ck_assert_uint_eq(transfer_by_multicall(asset, 9), VT_TX_RUN_REVERTED);
+    ck_assert_ptr_nonnull(memmem(f.result.output.ptr, f.result.output.len,
+                                 "call failed", strlen("call failed")));
+    DONE(vt_box_send(&f.box, GOVERNOR, VT_TX_CONTRACT_AWARD, &p, NULL));
+    ck_assert_uint_eq(units_of(dave, asset), 9);
+}
+END_TEST
+
+/* The test lacks the key that deploys there, so it copies a wallet's entry. */
+START_TEST(a_contract_of_version_3_at_multicalls_address_is_an_ordinary_one)
+{
+    const struct vt_address wallet = deploy_wallet();
+    const struct vt_address there = multicall();
+    struct vt_evm_address entry;
+
+    vt_box_open(&f.box);
+    vt_evm_address_load(f.box.exec->store, &wallet, &entry);
+    vt_evm_address_save(f.box.exec->store, &there, &entry);
+    vt_box_close(&f.box);
+    DONE(offer(GOVERNOR, there, vt_asset_token, 9));
+    DONE(submit(BOB, draft(vt_evm_shown(&there), UNIT, NOTHING)));
+    ck_assert_uint_eq(wei_of(vt_evm_shown(&there)), UNIT);
+    ck_assert_uint_eq(award(there, 9), VT_TX_NOT_UNDELIVERED);
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -525,6 +593,7 @@ int main(void)
         only_code_sends_a_value_to_the_zero_address,
         the_factory_passes_a_value_on_but_takes_no_plain_payment,
         a_solidity_contract_is_a_contract_in_every_role,
+        a_contract_of_version_3_at_multicalls_address_is_an_ordinary_one,
         the_governors_return_what_version_3_paid_to_a_token_contract};
     Suite *suite = suite_create("addresses");
     TCase *tcase = tcase_create("addresses");
@@ -536,6 +605,9 @@ int main(void)
     }
     tcase_add_loop_test(tcase, any_form_enrols_revokes_and_frees_an_account, 0,
                         8);
+    tcase_add_loop_test(
+        tcase, only_the_governors_pay_out_what_version_3_paid_to_multicall, 0,
+        2);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }
