@@ -19,6 +19,7 @@ struct vt_far_answer {
     int code;
     char message[512];
     struct vt_json *data;
+    bool is_stale; /* The result is proven, but out of date. */
 };
 
 /* Thread: pool, several at a time; they may take long. */

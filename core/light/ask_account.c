@@ -5,7 +5,7 @@
  *
  * A state is proven by the block above it, which an idle chain makes a moment
  * later: an answer that leaves out what is final already is asked for again for
- * a while.
+ * a while. If it is out of date even then, the client gets it only in an error.
  */
 #include "light/inside.h"
 
@@ -46,11 +46,10 @@ static void put_paging(struct vt_json_maker *m, const struct vt_json *params)
     }
 }
 
-static vt_status ask_once(struct vt_ask *ask, struct entry *e)
+static vt_status ask_node(struct vt_ask *ask, const struct entry *e,
+                          bool wants_proof, struct vt_json **out)
 {
-    struct vt_buf header = VT_BUF_INIT(VT_HEADER_MAX);
     struct vt_json_maker m;
-    vt_status status;
 
     vt_ask_params(ask, &m);
     vt_json_put_members(&m, e->params);
@@ -63,9 +62,17 @@ static vt_status ask_once(struct vt_ask *ask, struct entry *e)
     if (e->paging != NULL) {
         put_paging(&m, e->paging);
     }
-    vt_json_put_bool(&m, "proof", 1);
+    vt_json_put_bool(&m, "proof", wants_proof);
+    return vt_ask_call(ask, e->method, &m, 0, out);
+}
+
+static vt_status ask_once(struct vt_ask *ask, struct entry *e)
+{
+    struct vt_buf header = VT_BUF_INIT(VT_HEADER_MAX);
+    vt_status status;
+
     vt_json_free(e->answer);
-    status = vt_ask_call(ask, e->method, &m, 0, &e->answer);
+    status = ask_node(ask, e, true, &e->answer);
     if (status == VT_OK) {
         status = vt_json_get_hex(e->answer, "header", &header, &ask->err);
     }
@@ -83,6 +90,25 @@ static int is_fresh(const struct vt_head *newest, const struct vt_head *shown)
            (shown->height == newest->height && newest->tx_count == 0);
 }
 
+/* An idle chain may never prove its last block, as under proof of work. The
+ * entries that this block has left alone are still current. */
+static vt_status compare_with_present(struct vt_ask *ask, const struct entry *e)
+{
+    struct vt_json *present = NULL;
+    const vt_status status = ask_node(ask, e, false, &present);
+
+    for (size_t i = 0; i < vt_json_count(present); i++) {
+        const char *key = "";
+        const struct vt_json *value = vt_json_member(present, i, &key);
+
+        ask->is_stale |= strcmp(key, "height") != 0 &&
+                         strcmp(key, "state_root") != 0 &&
+                         !vt_json_equal(value, vt_json_at(e->answer, key));
+    }
+    vt_json_free(present);
+    return status;
+}
+
 static vt_status ask_entry(struct vt_ask *ask, struct entry *e)
 {
     struct timespec tick = {.tv_nsec = 50000000};
@@ -91,11 +117,14 @@ static vt_status ask_entry(struct vt_ask *ask, struct entry *e)
 
     (void)vt_heads_get(ask->light, NULL, &newest);
     status = ask_once(ask, e);
-    for (int i = 0; i < SETTLE_TRIES && status == VT_OK &&
-                    !ask->light->is_stopping && !is_fresh(&newest, &e->head);
-         i++) {
+    for (; ask->waits < SETTLE_TRIES && status == VT_OK &&
+           !ask->light->is_stopping && !is_fresh(&newest, &e->head);
+         ask->waits++) {
         (void)nanosleep(&tick, NULL);
         status = ask_once(ask, e);
+    }
+    if (status == VT_OK && !is_fresh(&newest, &e->head)) {
+        status = compare_with_present(ask, e);
     }
     return status == VT_OK ? vt_light_not_behind(ask, e->head.height) : status;
 }
@@ -489,6 +518,7 @@ vt_status vt_light_nonce(struct vt_ask *ask, const char *address_text,
     struct vt_account account = {0};
     const vt_status status = ask_account(ask, &e, address, &account);
 
+    ask->is_stale = false; /* An old nonce only checks less of a list. */
     *out = account.nonce;
     vt_json_free(e.answer);
     return status;

@@ -48,6 +48,8 @@ struct vt_ask {
     struct vt_err err;
     struct vt_json *result; /* see vt_ask_finish */
     int is_comparing;       /* headers are verified, but not kept */
+    uint32_t waits;         /* for a block that proves the newest state */
+    bool is_stale;          /* a later block has changed what it proves */
 };
 
 /* A call on behalf of a question. params is ended here. Returns as

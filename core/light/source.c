@@ -267,6 +267,7 @@ vt_status vt_sources_ask_other(struct vt_light *light,
             light->turn = place;
             vt_far_forget(out); /* others had refused */
             out->result = ask.result;
+            out->is_stale = ask.is_stale;
         }
     }
     if (status != VT_OK && out->code == 0) {

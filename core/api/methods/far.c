@@ -66,6 +66,14 @@ static void tell_far(struct vt_hop *hop)
                      "policy is open");
         return;
     }
+    if (a->result != NULL && a->is_stale) {
+        vt_call_begin_fail(hop->call, &m, VT_RPC_BUSY,
+                           "the newest block has changed this, and no block "
+                           "proves that yet; ask again after the next block");
+        vt_json_put(&m, "stale_result", a->result);
+        vt_call_end(hop->call, &m);
+        return;
+    }
     if (a->result != NULL) {
         vt_call_begin(hop->call, &m);
         vt_json_put(&m, "result", a->result);

@@ -358,6 +358,17 @@ static int failed_call(struct vt_cli *cli, const char *method,
     }
 }
 
+int vt_cli_check_unproven(struct vt_cli *cli)
+{
+    return vt_cli_allows_stale(cli)
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "not_caught_up",
+                             "no block at %s proves the newest state yet, so "
+                             "the answer would be out of date; try again after "
+                             "the next block, or accept it with --allow-stale",
+                             vt_client_endpoint(cli->client));
+}
+
 static int call(struct vt_cli *cli, const char *method,
                 const struct vt_json *params, uint32_t wait_ms,
                 struct vt_json **out)
@@ -365,6 +376,7 @@ static int call(struct vt_cli *cli, const char *method,
     const uint64_t start_ns = vt_clock_mono_ns();
     struct vt_client *client = NULL;
     struct vt_err err = VT_ERR_INIT;
+    const struct vt_json *stale;
     vt_status status;
 
     if (vt_cli_client(cli, &client) != 0) {
@@ -381,7 +393,20 @@ static int call(struct vt_cli *cli, const char *method,
     vt_cli_trace(cli, "%s %s: %s in %.1f ms", vt_client_endpoint(client),
                  method, vt_status_text(status),
                  (double)(vt_clock_mono_ns() - start_ns) / 1e6);
-    return status == VT_OK ? 0 : failed_call(cli, method, client, &err);
+    if (status == VT_OK) {
+        return 0;
+    }
+    stale = status == VT_E_DENIED
+                ? vt_json_at(vt_client_error(client), "data.stale_result")
+                : NULL;
+    if (stale == NULL) {
+        return failed_call(cli, method, client, &err);
+    }
+    if (vt_cli_check_unproven(cli) != 0) {
+        return cli->exit_code;
+    }
+    *out = vt_json_hold(stale);
+    return 0;
 }
 
 static int is_listed(const char *list, const char *name)

@@ -30,6 +30,9 @@ int vt_cli_choose_node(struct vt_cli *cli, struct vt_context *context);
 int vt_cli_has_node_list(struct vt_cli *cli);
 /* Whether the command or --allow-stale accepts answers that are out of date. */
 int vt_cli_allows_stale(const struct vt_cli *cli);
+/* For a proof that lacks the newest block after its wait. Returns 0 if stale
+ * answers are allowed, and otherwise fails the command. */
+int vt_cli_check_unproven(struct vt_cli *cli);
 
 /* Returns VT_OK, VT_E_STATE if the node is halted, cut off or behind on this
  * chain, or the failure of the request. */

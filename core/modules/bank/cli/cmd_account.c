@@ -214,7 +214,9 @@ static int wait_for_header(struct vt_cli *cli)
         vt_sleep_ms(50);
         code = ask_number(cli, "chain.status", NULL, "executed_height", &now);
     }
-    return code;
+    return code == 0 && now == height && txs > 0 && !vt_cli_given(cli, "height")
+               ? vt_cli_check_unproven(cli)
+               : code;
 }
 
 static void print_controls(const struct vt_json *balances)

@@ -48,7 +48,9 @@ int vt_statement_anchor(struct vt_cli *cli, const struct vt_hash *asset,
         vt_json_free(*out);
         vt_sleep_ms(POLL_MS);
     }
-    return code;
+    return code == 0 && number_at(*out, "height") < awaited
+               ? vt_cli_check_unproven(cli)
+               : code;
 }
 
 struct proving {
