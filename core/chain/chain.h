@@ -229,6 +229,10 @@ struct vt_chain_status {
     char engine_stem[64]; /* and the stem of its file */
     struct vt_hash chain_id, params;
     uint64_t final_height, executed_height;
+    /* The newest block for Ethereum's tools. It is the one below the executed
+     * height if the last block is empty and came before a regular one was due.
+     */
+    uint64_t paced_height;
     uint64_t first_height; /* blocks from there on are kept here */
     uint64_t head_height;  /* tentative, where the engine announces one */
     struct vt_hash final_id, state_root;

@@ -1,15 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * check_timer_blocks.c - an idle chain makes a block for a due timer, and a
- * worker thread runs it.
+ * worker thread runs it. Regular empty blocks keep their pace.
  *
  * The linker replaces the notary's hook with one that sets a timer, and the
  * transfer's hook with one that checks its thread.
  */
 #include "base/bytes.h"
+#include "chain/driver/driver.h"
 #include "ledger/timer.h"
 #include "modules/bank/bank.h"
 #include "modules/notary/schema.h"
+#include "net/loop.h"
 #include "plugin/validate.h"
 #include "support/rpc_probe.h"
 
@@ -109,6 +111,99 @@ START_TEST(an_unannounced_timer_in_a_small_block_runs_on_a_worker)
 }
 END_TEST
 
+/* ---- regular empty blocks ------------------------------------------------ */
+
+/* It is so long that none becomes due after the first. */
+#define INTERVAL_MS INT64_C(3600000)
+
+/* The genesis is old, so the first regular block is due at once. */
+static void start_paced(void)
+{
+    rpc_node = solo_start(&(struct solo_args){
+        .chain = "rules = 4\nengines = evm\nempty_block_interval = 1h\n"});
+    rpc_connect();
+    do {
+        rpc_good("chain.status", "{\"chain\":\"main\"}");
+    } while (rpc_number("executed_height") == 0);
+}
+
+struct pace {
+    struct vt_chain_status status;
+    int64_t due_ms;
+};
+
+static void read_pace(void *out)
+{
+    struct pace *pace = out;
+
+    vt_chain_get_status(solo_chain(rpc_node), &pace->status);
+    pace->due_ms = solo_chain(rpc_node)->ctx.timer_ms;
+}
+
+static void receive_block(void *context)
+{
+    struct vt_chain *chain = context;
+    struct vt_header header = {.version = VT_HEADER_VERSION,
+                               .height = chain->ctx.tip.height + 1,
+                               .exec_height = chain->ctx.tip.height,
+                               .time_ms = vt_clock_wall_ms()};
+    struct vt_block *block;
+
+    ck_assert_int_eq(vt_block_make(&header, NULL, 0, &block, NULL), VT_OK);
+    ck_assert_ptr_nonnull(vt_commit_have(&chain->pipe, block, VT_PEER_NONE));
+    vt_block_unref(block);
+}
+
+/* Returns when the next empty block is due then. The clock moves first. */
+static int64_t due_after_a_proposal(void)
+{
+    struct pace pace;
+
+    (void)nanosleep(&(struct timespec){.tv_nsec = 5000000}, NULL);
+    solo_on_chain(rpc_node, receive_block, solo_chain(rpc_node));
+    solo_on_chain(rpc_node, read_pace, &pace);
+    return pace.due_ms;
+}
+
+START_TEST(only_the_first_proposal_of_a_height_puts_the_next_block_off)
+{
+    start_paced();
+    for (int round = 0; round < 2; round++) {
+        struct pace before;
+        int64_t due_ms;
+
+        solo_blocks(rpc_node, 1);
+        solo_on_chain(rpc_node, read_pace, &before);
+        due_ms = due_after_a_proposal();
+        ck_assert_int_gt(due_ms, before.due_ms);
+        ck_assert_int_eq(due_after_a_proposal(), due_ms);
+    }
+    rpc_tear_down();
+}
+END_TEST
+
+START_TEST(the_block_that_proves_some_work_does_not_end_its_pause)
+{
+    struct pace worked;
+    struct pace pace;
+
+    start_paced();
+    rpc_submit_final(solo_make_asset(rpc_node, 0, 0, 0));
+    solo_on_chain(rpc_node, read_pace, &worked);
+    ck_assert_uint_eq(worked.status.paced_height, 2);
+    ck_assert_int_eq(worked.due_ms,
+                     worked.status.final_time_ms + 3 * INTERVAL_MS);
+    solo_blocks(rpc_node, 1);
+    solo_on_chain(rpc_node, read_pace, &pace);
+    ck_assert_uint_eq(pace.status.paced_height, 2);
+    ck_assert_int_eq(pace.due_ms, worked.due_ms);
+    solo_blocks(rpc_node, 1);
+    solo_on_chain(rpc_node, read_pace, &pace);
+    ck_assert_uint_eq(pace.status.paced_height, 4);
+    rpc_tear_down();
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("core/chain/timers");
@@ -118,6 +213,10 @@ int main(void)
     tcase_add_test(timers, a_due_timer_gets_a_block_also_after_a_restart);
     tcase_add_loop_test(
         timers, an_unannounced_timer_in_a_small_block_runs_on_a_worker, 2, 4);
+    tcase_add_test(timers,
+                   only_the_first_proposal_of_a_height_puts_the_next_block_off);
+    tcase_add_test(timers,
+                   the_block_that_proves_some_work_does_not_end_its_pause);
     suite_add_tcase(suite, timers);
     return vt_suite_run(suite);
 }

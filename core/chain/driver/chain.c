@@ -97,22 +97,42 @@ static void on_written(struct vt_chain *chain)
     vt_ctx_leave(&chain->ctx);
 }
 
+/* ethers polls every four seconds, and reports a log again for each later block
+ * that the same poll finds. A block with work is therefore followed by a pause.
+ */
+static int64_t pause_end_ms(const struct vt_chain *chain)
+{
+    const int64_t pause_intervals = 3;
+
+    return chain->worked_ms +
+           pause_intervals * vt_epochs_rules(&chain->epochs)->empty_block_ms;
+}
+
+/* Proofs wait for the block after one with work, so an engine does not keep to
+ * the pause with that one. Ethereum's tools see it only with the next. */
+static void note_pace(struct vt_chain *chain, const struct vt_header *header)
+{
+    const uint64_t worked_height = chain->duties.checkpoints.changed_height;
+
+    if (header->height == worked_height) {
+        chain->worked_ms = header->time_ms;
+    } else if (header->height == worked_height + 1 &&
+               header->time_ms < pause_end_ms(chain)) {
+        chain->early_height = header->height;
+    }
+}
+
 /* Returns when the chain next needs a block without transactions, or 0. Regular
  * empty blocks are no timers of the ledger, so a subchain does not attest them.
- *
- * ethers polls every four seconds, and reports a log again for each later block
- * that the same poll finds. A block with work is therefore followed by a pause.
  */
 static int64_t next_block_ms(const struct vt_chain *chain)
 {
-    const int64_t pause_intervals = 3;
-    const struct vt_tip *tip = &chain->ctx.tip;
     const int64_t interval_ms = vt_epochs_rules(&chain->epochs)->empty_block_ms;
-    const bool had_work =
-        chain->duties.checkpoints.changed_height == tip->height;
-    int64_t due_ms =
-        tip->time_ms + interval_ms * (had_work ? pause_intervals : 1);
+    int64_t due_ms = chain->ctx.tip.time_ms + interval_ms;
 
+    if (due_ms < pause_end_ms(chain)) {
+        due_ms = pause_end_ms(chain);
+    }
     if (due_ms < chain->proposed_ms + interval_ms) {
         due_ms = chain->proposed_ms + interval_ms;
     }
@@ -155,6 +175,7 @@ static void on_final(struct vt_chain *chain, struct vt_block *block)
     vt_decisions_show(&chain->duties);
     vt_kept_states_note(&chain->duties.moves.kept, block, chain->ctx.tip.state);
     vt_checkpoints_note(&chain->duties, block);
+    note_pace(chain, &block->header);
     vt_transfers_note_block(&chain->duties, block);
     vt_snapshot_note(&chain->sync);
     vt_rejoin_publish(chain);

@@ -69,6 +69,10 @@ struct vt_chain {
     int64_t work_ms;     /* when a timer or a checkpoint is due; 0: none is */
     int64_t proposed_ms; /* when the first block above the tip arrived */
     uint64_t proposed_height; /* the tip's height then, plus one */
+    int64_t worked_ms;        /* the time of the last block with work */
+    /* Of the last empty block that came right after such a block, in its pause.
+     */
+    uint64_t early_height;
     void (*on_stopped)(void *ctx);
     void *on_stopped_ctx;
     struct vt_log_check log_check;

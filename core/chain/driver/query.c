@@ -8,6 +8,7 @@
 #include "chain/driver/driver.h"
 #include "chain/params.h"
 #include "chain/waiting.h"
+#include "ledger/rules.h"
 #include "modules/bank/bank.h"
 #include "modules/bank/changes.h"
 #include "modules/governance/governance.h"
@@ -110,7 +111,12 @@ void vt_chain_get_status(const struct vt_chain *chain,
     out->chain_id = chain->ctx.chain_id;
     out->params = chain->ctx.params;
     out->final_height = chain->pipe.decided_height;
-    out->executed_height = chain->ctx.tip.height;
+    out->executed_height = out->paced_height = chain->ctx.tip.height;
+    if (chain->early_height != 0 &&
+        chain->early_height == chain->ctx.tip.height &&
+        vt_epochs_rules(&chain->epochs)->empty_block_ms != 0) {
+        out->paced_height--;
+    }
     out->has_volatile_log =
         (chain->ctx.args.log.table->flags & VT_SF_VOLATILE) != 0;
     out->first_height = chain->disk.first_height;

@@ -146,7 +146,7 @@ api:
       errors: [refused]
       result:
         network: string The chain id in decimal digits.
-        chainId blockNumber gasPrice peerCount: string The chain id, the executed height, the base fee and the connected peers.
+        chainId blockNumber gasPrice peerCount: string The chain id, the number of the latest block, the base fee and the connected peers.
         syncing: ethereum As in eth_syncing.
     evm.send:
       help: Puts an Ethereum transaction into its envelope and into the mempool, and returns its hash.

@@ -126,33 +126,7 @@ static vt_status set_rows(const char *path, const struct vt_doc *rows,
     return status == VT_OK ? vt_file_replace(path, &after, 0600, err) : status;
 }
 
-/* The option `settle` of most consensus plugins adds an empty block right after
- * a transaction's. ethers would then report its logs twice when it polls. */
-static void omit_settling_block(struct vt_registry *registry,
-                                const struct vt_doc *genesis,
-                                struct vt_doc *rows)
-{
-    const char *plugin = vt_doc_value(genesis, "chain", "consensus", "");
-    const struct vt_module *module = NULL;
-    struct vt_err err = VT_ERR_INIT;
-    char section[64];
-
-    (void)snprintf(section, sizeof section, "consensus.%s", plugin);
-    if (vt_doc_find(genesis, section, "settle") != NULL ||
-        vt_registry_load(registry, plugin, VT_KIND_CONSENSUS, &module, &err) !=
-            VT_OK) {
-        return;
-    }
-    for (uint32_t i = 0; i < module->desc.keys.count; i++) {
-        if (strcmp(VT_AT(struct vt_key, module->desc.keys, i)->name,
-                   "settle") == 0) {
-            vt_doc_set(rows, section, "settle", "0ms");
-        }
-    }
-}
-
-static vt_status write_genesis(const struct vt_devnet *net,
-                               struct vt_registry *registry, struct vt_err *err)
+static vt_status write_genesis(const struct vt_devnet *net, struct vt_err *err)
 {
     SCOPED_DOC genesis = {.first = NULL};
     SCOPED_DOC rows = {.first = NULL};
@@ -169,7 +143,6 @@ static vt_status write_genesis(const struct vt_devnet *net,
                vt_doc_value(&genesis, "chain", "signatures", "schnorr"));
     vt_doc_extend(&rows, "chain", "engines", "evm");
     vt_doc_extend(&rows, "chain", "signatures", "secp256k1");
-    omit_settling_block(registry, &genesis, &rows);
     for (size_t i = 0; i < ACCOUNT_COUNT; i++) {
         vt_doc_set(&funds, "genesis", alias_of(i, alias), FUNDS " %s", gas);
     }
@@ -252,7 +225,7 @@ int vt_evm_dev_prepare(struct vt_cli *cli, const struct vt_devnet *net,
                              "it or choose others with --port",
                              port);
     }
-    status = is_on ? VT_OK : write_genesis(net, registry, &err);
+    status = is_on ? VT_OK : write_genesis(net, &err);
     for (uint32_t i = 0; i < net->node_count && status == VT_OK; i++) {
         status = write_node(net, i, port, &err);
     }

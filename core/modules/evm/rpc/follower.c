@@ -192,7 +192,10 @@ void vt_evm_want_tagged_state(struct vt_evm_job *job)
         vt_evm_fail(job, VT_RPC_NOT_FOUND, "header not found");
         return;
     }
-    vt_evm_want_state(job, height);
+    /* The next transaction runs above a block that is not shown yet. */
+    vt_evm_want_state(job, job->tag.kind == VT_EVM_PENDING
+                               ? job->hop.chain->snap.status.executed_height
+                               : height);
     if (job->tag.kind == VT_EVM_LATEST || job->tag.kind == VT_EVM_PENDING) {
         move_to_present(job);
     }

@@ -169,7 +169,7 @@ static int ask(struct vt_hop *hop)
                         : vt_tx_code_text(VT_TX_EVM_OFF));
         return 1;
     }
-    job->tip = chain->snap.status.executed_height;
+    job->tip = chain->snap.status.paced_height;
     job->prepare(job);
     if (job->code != 0 || job->work == NULL) {
         return 1;

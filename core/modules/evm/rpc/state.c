@@ -30,7 +30,7 @@ void vt_rpc_evm_status(struct vt_call *call, struct vt_args *args)
     }
     (void)vt_buf_printf(&out, "{\"network\":\"%" PRIu64 "\"", chain_id);
     vt_evm_put_u64(&out, "chainId", chain_id);
-    vt_evm_put_u64(&out, "blockNumber", status->executed_height);
+    vt_evm_put_u64(&out, "blockNumber", status->paced_height);
     vt_evm_put_amount(&out, "gasPrice", vt_evm_base_fee(status->rules));
     vt_evm_put_u64(&out, "peerCount", status->peers_up);
     put_syncing(&out, status);
