@@ -73,9 +73,9 @@ set_interval 20ms
 for round in 1 2; do
     pay
     until_true 30 anchor_is ".settled.height > $height"
-    # These take longer than the second between two anchors.
-    until_true 60 status_is ".executed_height > $(vtchain chain status main --json |
-        jq '.executed_height + 80')"
+    # Blocks go on for longer than the second between two anchors.
+    later=$(vtchain chain status main --json | jq '.final_time_ms + 2000')
+    until_true 30 status_is ".final_time_ms > $later"
     expect 0 vtchain settlement list --json
     same "$(json '.[0].asked.height')" $((height + 1)) "the anchor after payment $round"
 done
