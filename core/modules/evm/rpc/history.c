@@ -42,14 +42,20 @@ static void add_events(struct reading *r, struct vt_view result)
     }
 }
 
+/* A declined payment waits at an address with the contract's own 20 bytes. */
+static bool is_account(const struct vt_party *party)
+{
+    return party->kind == VT_PARTY_ADDRESS &&
+           party->address.b[0] <= VT_SCHEME_CODE_MAX;
+}
+
 static struct vt_hash topic_of(const struct vt_party *party)
 {
     struct vt_hash topic = {{0}};
 
     if (party->kind != VT_PARTY_SUPPLY) {
         memcpy(topic.b + VT_HASH_LEN - VT_ETH_ADDRESS_LEN,
-               party->kind == VT_PARTY_ADDRESS ? vt_evm_shown(&party->address)
-                                               : escrow,
+               is_account(party) ? vt_evm_shown(&party->address) : escrow,
                VT_ETH_ADDRESS_LEN);
     }
     return topic;
@@ -58,7 +64,7 @@ static struct vt_hash topic_of(const struct vt_party *party)
 /* Nothing moves for Ethereum when an account collects from its own alias. */
 static int is_collection(const struct vt_posting *p)
 {
-    return p->from.kind == VT_PARTY_ADDRESS && p->to.kind == VT_PARTY_ADDRESS &&
+    return is_account(&p->from) && is_account(&p->to) &&
            p->from.address.b[0] != p->to.address.b[0] &&
            memcmp(vt_evm_shown(&p->from.address), vt_evm_shown(&p->to.address),
                   VT_ETH_ADDRESS_LEN) == 0;
