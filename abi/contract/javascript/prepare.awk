@@ -35,6 +35,7 @@ function list_parts(    dates, numbers, order, words)
     need("objects", stores_objects)
     need("rows", stores_objects)
     need("globals", 1)
+    need("packages", has_packages)
     need("fields", shares_fields)
     need("aliases", has_aliases)
     need("json", uses("JSON") && has_replacer)
@@ -101,6 +102,7 @@ function visit(    i, level, until, inside)
         if (has_aliases) add_guards(i)
         guard_deletion(i)
         rewrite(i, inside[level])
+        if (has_packages) report_writes(i)
     }
 }
 
@@ -114,7 +116,7 @@ END {
         find_escapes()
         visit()
     }
-    ending = ";vt$.variables=()=>[" own_variables "];"
+    ending = ";vt$.variables=()=>[[" own_variables "],[" package_variables "]];"
     printf "" >ENVIRON["VT_NEEDS"]
     list_parts()
     printf "%s", tags >ENVIRON["VT_NEEDS"]

@@ -94,11 +94,14 @@ function find_declarations(i,    f)
     } while (tok[i] == ",")
 }
 
+function is_cache_name(name) { return tolower(name) ~ /cache|memo/ }
+
 # The importing file declares the namespace of a CommonJS package.
 function add_top_level(i)
 {
     if (foreign[i] || tok[i + 2] == "__toESM") package_variable[text[i]] = 1
-    else own_variables = own_variables text[i] ","
+    if (!(text[i] in package_variable)) own_variables = own_variables text[i] ","
+    else if (has_packages && !is_cache_name(text[i])) package_variables = package_variables text[i] ","
 }
 
 function find_variables(    i)

@@ -125,7 +125,7 @@ function read_code(    first)
 {
     rest = $0
     # esbuild names the file that each part of a bundle comes from.
-    if (is_bundle && depth == 0 && rest ~ /^\/\/ /) in_package = rest ~ /node_modules\//
+    if (is_bundle && depth == 0 && rest ~ /^\/\/ /) has_packages += in_package = rest ~ /node_modules\//
     while (rest != "") {
         if (in_comment) {
             in_comment = !match(rest, /\*\//)

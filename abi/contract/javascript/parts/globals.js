@@ -13,15 +13,19 @@ const MUTATORS = new Map([
 // The objects that closures and classes have reported while loading. Most are dead by its end.
 let kept = [];
 let keptMax = 64;
+// What the variables of packages hold after loading, for packages.js.
+export const heldByPackages = new Set();
 // From an object to the functions that list its private fields.
 const privateFields = new WeakMap();
 // From a frozen object to the names of its private fields that this call has assigned to.
 const lasting = new WeakMap();
 
-const isObject = (value) => Object(value) === value;
+export const isObject = (value) => Object(value) === value;
 const isFromSource = (code) => code?.fileName === 'contract.js';
 const isFromPackage = (code) => isFromSource(code) && loader.place(code.lineNumber).includes('node_modules/');
 const classOf = (object) => Object.getPrototypeOf(object)?.constructor ?? Object;
+export const isSameList = (one, other) =>
+  one.length === other.length && one.every((value, i) => Object.is(value, other[i]));
 const hexOf = (buffer) => new Uint8Array(buffer).toHex();
 
 // ---- Comparing ----
@@ -38,23 +42,31 @@ function watch(name, line, read) {
   compareAtEnd(read, read(), () => { throw unstored(name, loader.place(line)); });
 }
 
-// A package may fill an empty variable at its first use, and replace a function with a faster one.
-// Another assignment is a fault if it counts, or if it is all that the contract has called the package for.
-function watchInPackage(name, line, read, isCounter) {
-  const before = read();
-  if (before == null || typeof before === 'function') return;
-  const error = isCounter
-    ? unstored(`the counter ${name} of a package`)
-    : vt$.command && unstored(`the variable ${name} of a package`, loader.place(vt$.command));
+// A package's change is a fault if it is all that the contract has called the package for. On the way
+// to a result, it may be scratch.
+export function reportChange(name, read, before, line, isOwn, mayBeScratch) {
+  const faultAt = isOwn ? line : !mayBeScratch && vt$.command;
   compareAtEnd(read, before, () => {
-    if (error) throw error;
-    chain.log(`${loader.place(line)}: warning: the variable ${name} of this package was changed, and the next ` +
+    if (faultAt) throw unstored(`${name} of a package`, loader.place(faultAt));
+    chain.log(`${loader.place(line)}: warning: ${name} of this package was changed, and the next ` +
       'call will not see that. Configure a package outside of methods.');
   });
 }
 
+// A package may replace a function with a faster one.
+function watchInPackage(name, line, read, role) {
+  const before = read();
+  if (role === 'counter') {
+    const error = unstored(`the counter ${name} of a package`);
+    compareAtEnd(read, before, () => { throw error; });
+  } else if (typeof before !== 'function') {
+    const mayBeScratch = role === 'cache' || (role === 'byproduct' && before == null);
+    reportChange(`the variable ${name}`, read, before, line, false, mayBeScratch);
+  }
+}
+
 // The keys and values that an object holds. A package's caches and lazily bound methods are left out.
-function contentsOf(object, skipsCaches) {
+export function contentsOf(object, skipsCaches) {
   if (ArrayBuffer.isView(object)) return [object.buffer];
   if (object instanceof ArrayBuffer) return [hexOf(object)];
   if (object instanceof Date) return [object.getTime()];
@@ -67,7 +79,7 @@ function contentsOf(object, skipsCaches) {
 }
 
 // A Standard Schema, as of zod or Valibot, keeps its meaning but has many caches.
-const isOpaque = (object) =>
+export const isOpaque = (object) =>
   object === globalThis || '~standard' in object || object[Symbol.toStringTag] === 'Module';
 
 function deepContentsOf(root) {
@@ -85,14 +97,13 @@ function deepContentsOf(root) {
 // A package may change its object and restore it, so this compares the object if a call uses its methods.
 function watchInstance(object) {
   const before = deepContentsOf(object);
-  const isSame = (now) => now.length === before.length && now.every((value, i) => Object.is(value, before[i]));
   const base = Object.getPrototypeOf(object);
   const name = `an instance of ${classOf(object).name}`;
   Reflect.setPrototypeOf(object, new Proxy(Object.create(base), {
     get(_, key, receiver) {
       if (running) {
         Reflect.setPrototypeOf(object, base);
-        compareAtEnd(() => isSame(deepContentsOf(object)), true, () => { throw unstored(name); });
+        compareAtEnd(() => isSameList(deepContentsOf(object), before), true, () => { throw unstored(name); });
       }
       return Reflect.get(base, key, receiver);
     },
@@ -152,27 +163,31 @@ const vt$ = Object.assign(globalThis.vt$, {
   module: Object.create(null),
   // The line of the running statement, if that calls a package and discards the result.
   command: 0,
-  keep(...values) {
+  keep(isOwnCode, ...values) {
     if (kept.length > keptMax) {
-      kept = kept.filter((ref) => ref.deref());
+      kept = kept.filter(([ref]) => ref.deref());
       keptMax = 64 + 2 * kept.length;
     }
-    for (const value of values) if (isObject(value)) kept.push(new WeakRef(value));
+    for (const value of values) if (isObject(value)) kept.push([new WeakRef(value), isOwnCode]);
   },
   // The arguments of bind() last as long as its result.
   bound(...values) {
-    vt$.keep?.(...values);
+    vt$.keep?.(1, ...values);
     return values;
   },
   fields(object, read, isOwnClass) {
     privateFields.set(object, [...(privateFields.get(object) ?? []), read]);
-    if (isOwnClass) vt$.keep(object);
+    if (isOwnClass) vt$.keep(1, object);
   },
   assigns(scope, name, line, read, role) {
     if (!running) return;
     scope[name] = true;
     if (role === 'own') watch(name, line, read);
-    else if (role !== 'scratch') watchInPackage(name, line, read, role === 'counter');
+    else if (role !== 'scratch') watchInPackage(name, line, read, role);
+  },
+  // A package may fill a variable that it has found empty.
+  foundEmpty(scope, name) {
+    if (running && scope) scope[name] = true;
   },
   assignsField(object, name, line, read) {
     const assigned = lasting.get(object);
@@ -185,6 +200,9 @@ const vt$ = Object.assign(globalThis.vt$, {
 });
 
 loader.afterStart.push((contract) => {
-  protect([contract, ...vt$.variables(), ...kept.map((ref) => ref.deref())]);
+  const [own, foreign] = vt$.variables();
+  for (const [ref, isOwnCode] of kept) (isOwnCode ? own : foreign).push(ref.deref());
+  for (const value of foreign) heldByPackages.add(value);
+  protect([contract, ...own]);
   kept = vt$.scope = vt$.keep = vt$.fields = vt$.variables = undefined;
 });

@@ -141,7 +141,8 @@ expect 0 '' node "$sdk/tests/compare.mjs" "$vtchain" "$sdk/tests/programs"
 marked_project packages
 mv "$tmp/packages/modules" "$tmp/packages/node_modules"
 expect 0 'warning: the variable language' "$vtchain" contract test "$tmp/packages"
-[ "$(grep -c ': warning' "$tmp/log")" = 1 ] || fail "there are other warnings"
+grep -q 'warning: an object of this package' "$tmp/log" || fail "a discarded change gives no warning"
+[ "$(grep -c ': warning' "$tmp/log")" = 3 ] || fail "there are other warnings"
 
 project bundled <<'END'
 import half from 'halves';

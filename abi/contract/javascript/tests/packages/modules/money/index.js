@@ -8,4 +8,6 @@ var symbol = '$';
 var choose = function (given) { return symbol = given; };
 Money.currency = choose;
 Money.symbol = () => symbol;
+Money.set = function (options) { for (const key in options) this[key] = options[key]; };
+Money.clone = () => ({ set: Money.set });
 module.exports = Money;
