@@ -21,9 +21,6 @@
 #define VT_MORE(...) __VA_OPT__(,) __VA_ARGS__
 #define VT_NEEDS_SEMICOLON struct vt_declaration
 #define VT_FUNCTION __attribute__((unused)) static
-/* A sanitizer's check would put the path of this file into the code. */
-#define VT_UNCHECKED                                                           \
-    __attribute__((no_sanitize("undefined", "integer"))) VT_FUNCTION
 #define VT_CONSTANT __attribute__((unused)) static const
 
 /* VT_EACH(m, x, a, b) is m(x, a) m(x, b). Each rescan expands one more item,
@@ -95,7 +92,7 @@ enum vt_use { VT_USE_ARGUMENT, VT_USE_STORED, VT_USE_KEY };
     {                                                                          \
         vt_it.present ? T##_write(vt_it.value) : vt_write_raw("null,");        \
     }                                                                          \
-    VT_UNCHECKED void vt_update_##O(O *vt_old, O vt_it, vt_guard vt_may_write) \
+    VT_FUNCTION void vt_update_##O(O *vt_old, O vt_it, vt_guard vt_may_write)  \
     {                                                                          \
         if (vt_old->present && vt_it.present) {                                \
             vt_update_##T(&vt_old->value, vt_it.value, vt_may_write);          \
@@ -125,7 +122,7 @@ enum vt_use { VT_USE_ARGUMENT, VT_USE_STORED, VT_USE_KEY };
         }                                                                      \
         vt_write_close(']');                                                   \
     }                                                                          \
-    VT_UNCHECKED void vt_update_##L(L *vt_old, L vt_it, vt_guard vt_may_write) \
+    VT_FUNCTION void vt_update_##L(L *vt_old, L vt_it, vt_guard vt_may_write)  \
     {                                                                          \
         size_t vt_room = vt_old->count > vt_old->capacity ? vt_old->count      \
                                                           : vt_old->capacity;  \
@@ -156,7 +153,7 @@ enum vt_use { VT_USE_ARGUMENT, VT_USE_STORED, VT_USE_KEY };
 
 #define VT_DEFINE_BASIC(T, text, use, ...)                                     \
     VT_DEFINE_TYPE(T, NULL, text, use, __VA_ARGS__)                            \
-    VT_UNCHECKED void vt_update_##T(T *vt_old, T vt_it, vt_guard vt_may_write) \
+    VT_FUNCTION void vt_update_##T(T *vt_old, T vt_it, vt_guard vt_may_write)  \
     {                                                                          \
         (void)vt_may_write;                                                    \
         *vt_old = vt_it;                                                       \
@@ -202,7 +199,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
         VT_PAIRS(VT_WRITE_FIELD, __VA_ARGS__)                                  \
         vt_write_close('}');                                                   \
     }                                                                          \
-    VT_UNCHECKED void vt_update_##T(T *vt_old, T vt_it, vt_guard vt_may_write) \
+    VT_FUNCTION void vt_update_##T(T *vt_old, T vt_it, vt_guard vt_may_write)  \
     {                                                                          \
         VT_PAIRS(VT_UPDATE_FIELD, __VA_ARGS__)                                 \
     }                                                                          \
@@ -284,7 +281,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
     {                                                                          \
         T##_write(*(T const *)vt_it);                                          \
     }                                                                          \
-    VT_UNCHECKED void vt_assign_##N(void *vt_old, const void *vt_it,           \
+    VT_FUNCTION void vt_assign_##N(void *vt_old, const void *vt_it,            \
                                     vt_guard vt_may_write)                     \
     {                                                                          \
         vt_update_##T((T *)vt_old, *(T const *)vt_it, vt_may_write);           \

@@ -8,6 +8,10 @@ language=c main=contract.c
 
 check_templates
 check_reproducible
+# This contract uses all of the SDK's headers, whose checks name their file.
+"$sdk/build" "$sdk/tests/everything" "$tmp/here"
+"$moved/sdk/build" "$moved/sdk/tests/everything" "$tmp/there"
+cmp "$tmp/here/code" "$tmp/there/code"
 check_everything
 check_book
 check_effects
