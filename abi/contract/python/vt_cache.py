@@ -118,11 +118,10 @@ class Cache:
                 self.storage._write(key, state)
             except ContractError as error:
                 # The other row may have given up the unique value in this call.
-                moved = self.moved(self.entries) if error.name == "Duplicate" else []
-                if all(each.value is value for each in moved):
+                moved = [each for each in self.moved(self.entries) if each is not entry]
+                if error.name != "Duplicate" or not moved:
                     raise
-                self.write_back(moved)
-                self.storage._write(key, state)
+                self.write_back(moved, lambda: self.storage._write(key, state))
         self.entries.pop(key, None)
         if value is not None:
             key = key if entry else self.key_of(given)  # The row exists only now.
@@ -138,9 +137,11 @@ class Cache:
             entry.is_written = True
         entry.save(state, self.indexed)
 
-    def write_back(self, entries: Iterable[Entry], is_retry: bool = False) -> None:
+    def write_back(
+        self, entries: Iterable[Entry], meanwhile: Any = None, is_retry: bool = False
+    ) -> None:
         """Rows may have exchanged unique values, so one that clashes leaves the indexes
-        until the others are written.
+        until the others are written and `meanwhile` has run.
         """
         clashing = []
         for entry in entries:
@@ -157,8 +158,12 @@ class Cache:
                     _request(vtchain._FAIL, name, message, entry.where or "")
                 self.storage._write(entry.key, None)
                 clashing.append(entry)
-        if clashing:
-            self.write_back(clashing, True)
+        try:
+            if meanwhile:
+                meanwhile()
+        finally:
+            if clashing:
+                self.write_back(clashing, is_retry=True)
 
     def moved(self, keys: Iterable[_Key]) -> list[Entry]:
         """Returns those entries whose places in the indexes are out of date."""

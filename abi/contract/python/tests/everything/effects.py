@@ -115,6 +115,9 @@ class Effects(Contract):
             mine.number, other.number = other.number, mine.number
         if how.endswith("store"):
             self.seats[guest] = other
+        if how == "copy":
+            number, mine.number = mine.number, other.number
+            self.seats[guest] = Seat(number)
         if how == "spell":
             self.seats[guest.upper()].number += 10
             other.number += 10
