@@ -237,6 +237,13 @@ def here() -> str | None:
     return f"{frame.f_code.co_filename}:{frame.f_lineno}" if frame else None
 
 
+def unpack(name: str) -> dict[str, bytes]:
+    """Reads what print_hex of the build has written."""
+    text, sources[name] = sources[name], ""  # which would else be in the image twice
+    pairs = (each.split(":") for each in text.split(";")[:-1])
+    return {path: bytes.fromhex(data) for path, data in pairs}
+
+
 def vt_add(name: str, text: str) -> None:
     if name == "vt_others":  # The build packs files in the runtime's own format.
         for file in runtime.source_files(text.encode()):
@@ -259,6 +266,8 @@ def vt_load() -> str | None:
             contract = __import__("vt_contract")
         if "vt_zones" in sources:
             __import__("vt_zoneinfo")
+        if "vt_files" in sources:
+            __import__("vt_data")
         vt_call = contract.load()
         prepare_for_calls()
     except BaseException as error:

@@ -10,9 +10,7 @@ from typing import Any
 
 from vtchain import _host
 
-# A zone is its name and a colon, followed by its TZif file in hexadecimal.
-zones = dict(each.split(":") for each in _host.sources["vt_zones"].split(";")[:-1])
-_host.sources["vt_zones"] = ""  # which would otherwise be in the image twice
+zones = _host.unpack("vt_zones")
 
 
 class ZoneInfoNotFoundError(KeyError):
@@ -29,7 +27,7 @@ def load_tzdata(key: str) -> io.BytesIO:
             f"the contract has no time zone {key}. Check the name, and write it as a "
             "string in the source, where the build looks for the zones to include."
         )
-    return io.BytesIO(bytes.fromhex(zones[key]))
+    return io.BytesIO(zones[key])
 
 
 def load_data(file: io.BytesIO) -> tuple[Any, ...]:

@@ -58,22 +58,34 @@ expect 0 '' "$vtchain" contract test "$tmp/records"
 project library <<'END'
 from datetime import datetime
 from zoneinfo import ZoneInfo
-from formats import country9, load
+from formats import country9, load, read
 from vtchain import Contract
 ZONES = ("Europe/Berlin", 'Etc/GMT+8')
+DATA = 'formats/named.dat'
 class A(Contract):
     def length(self, country: int) -> int:
         return load(country).LENGTH + country9.LENGTH
     def local(self, zone: str, seconds: int) -> str:
         return f"{datetime.fromtimestamp(seconds, ZoneInfo(zone)):%F %R %Z}"
+    def read(self, how: int, name: str) -> int:
+        return len(read(how, name))
     def help(self) -> None:
         __import__("pydoc").getdoc(A)
 END
 mkdir "$tmp/library/formats" "$tmp/library/formats-1.dist-info"
 for n in $(seq 260); do echo "LENGTH = $n" >"$tmp/library/formats/country$n.py"; done
-echo 'formats/__init__.py,,' >"$tmp/library/formats-1.dist-info/RECORD"
+printf 'formats/%s,,\n' __init__.py small.dat named.dat large.dat >"$tmp/library/formats-1.dist-info/RECORD"
+printf 'é\r\n\0' >"$tmp/library/formats/small.dat"
+seq 10000 | tee "$tmp/library/formats/named.dat" >"$tmp/library/formats/large.dat"
 cat >"$tmp/library/formats/__init__.py" <<'END'
-import importlib, pydoc
+import importlib.resources, os, pkgutil, pydoc
+def read(how, name):
+    if how == 0:
+        return importlib.resources.files(__package__).joinpath(name).read_bytes()
+    if how == 1:
+        return pkgutil.get_data(__name__, name)
+    with open(os.path.join(os.path.dirname(os.path.abspath(__file__)), name)) as file:
+        return file.read()
 cache = {}
 def load(n):
     return cache.setdefault(n, importlib.import_module(f"formats.country{n}"))
@@ -85,6 +97,10 @@ call c local Europe/Berlin 1711846799 => "2024-03-31 01:59 CET"
 call c local Europe/Berlin 1711846800 => "2024-03-31 03:00 CEST"
 call c local Etc/GMT+8 0 => "1969-12-31 16:00 -08"
 call c local Asia/Tokyo 0 => error ZoneInfoNotFoundError "write it as a string"
+call c read 0 small.dat => 5
+call c read 1 named.dat => 48894
+call c read 2 small.dat => 3
+call c read 0 large.dat => error FileNotFoundError "formats/large.dat. If a library has it, write"
 call c help => error ModuleNotFoundError "pydoc.getdoc is missing"
 END
 expect 0 '' "$vtchain" contract test "$tmp/library"
