@@ -281,9 +281,13 @@ static void put(vt_bytes request)
         }
         entry->value = NULL;
     }
-    /* An entry may have given up the unique field that this value takes. */
+    /* An entry may have given up the unique field that this value takes. If
+     * it has taken this row's in exchange, the next flush stores it. */
     if (!vt_send(VT_OP_PUT, &error)) {
-        flush(NULL, VT_FLUSH_INDEXED);
+        const char *where = vt_where;
+
+        store_due(NULL, VT_FLUSH_INDEXED, true);
+        vt_where = where;
         vt_write_again(request);
         vt_send(VT_OP_PUT, NULL);
     }

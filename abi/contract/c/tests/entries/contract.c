@@ -30,6 +30,15 @@ VT_METHOD(void, swap, (vt_int32, first), (vt_int32, second))
     *b = old;
 }
 
+VT_METHOD(void, swap_with_copy, (vt_int32, first), (vt_int32, second))
+{
+    Seat *a = vt_entry(seats, first);
+    const Seat old = *a;
+
+    *a = vt_get(seats, second);
+    vt_put(seats, second, old);
+}
+
 VT_METHOD(void, hand_over, (vt_int32, from), (vt_int32, to))
 {
     vt_put(seats, to, (Seat){vt_entry(seats, from)->number++});
