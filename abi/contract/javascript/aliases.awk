@@ -18,7 +18,7 @@ function may_escape(i)
     if (tok[i] == "name" && tok[i - 2] == "this" && text[i] in is_made) return !is_ordinary_use(i)
     if (tok[i] == "name") return text[i] == "storedAs"
     # A bundler adds a number to a name that two files use.
-    return tok[i] ~ /^(cell|map)[0-9]*$/ && tok[i + 1] == "(" && !(i in defines) && !is_field_value(i)
+    return tok[i] ~ /^(cell|map)[0-9]*$/ && tok[i + 1] == "(" && !(i + 1 in function_at) && !is_field_value(i)
 }
 
 function find_escapes(    i)

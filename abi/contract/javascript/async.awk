@@ -58,7 +58,7 @@ function rewrite_arrow(params, arrow,    last, names)
     }
     blank[arrow] = 1
     if (tok[arrow + 1] != "{") surround(arrow, last, "{return(", ")}")
-    kind[arrow] = "async"
+    is_async[arrow] = 1
 }
 
 function rewrite_function(params, star,    body, head)
@@ -67,7 +67,7 @@ function rewrite_function(params, star,    body, head)
     head = "(" stand_ins(params) "){return vt$." (star ? "iterate" : "run")
     to_generator(params, mate[body], head "(this,arguments,", "}")
     blank[star] = 1
-    kind[body] = star ? "async generator" : "async"
+    is_async[body] = 1
 }
 
 # `async` may also be an ordinary name, which stays.
@@ -111,11 +111,11 @@ function rewrite_loop(at,    first, header, i, target)
     surround(mate[header], mate[header], ");yield*vt$i.step();", "{" target ";")
 }
 
-# `inside` is the kind of the innermost function.
-function rewrite(i, inside)
+function rewrite(i,    f)
 {
     if (tok[i] == "async") rewrite_async(i)
-    if (inside !~ /^async/) return
+    for (f = owner[i]; f in is_class;) f = parent[f]
+    if (!(f in is_async)) return
     if (tok[i] == "await" && tok[i - 1] == "for") {
         rewrite_loop(i - 1)
     } else if (tok[i] == "await" && tok[i + 1] != ":") {

@@ -116,7 +116,7 @@ function add_entry(f)
 {
     if (tok[f] == "{") after[f] = after[f] entry[f]
     else if (tok[f + 1] == "{") after[f + 1] = after[f + 1] entry[f]
-    else if (f in kind) before[f] = substr(before[f], 1, length(before[f]) - length("return(")) entry[f] "return("
+    else if (f in is_async) before[f] = substr(before[f], 1, length(before[f]) - length("return(")) entry[f] "return("
     else surround(f + 1, last_of[f], "{" entry[f] "return(", ")}")
 }
 

@@ -62,7 +62,7 @@ function may_store_objects(i)
     if (tok[i] == "*") return tok[i - 1] == "import"
     if (text[i] == "storedAs") return 1
     if (tok[i] != "cell" && tok[i] != "map") return 0
-    if (tok[i + 1] != "(") return tok[i + 1] == "as" || depth == 0 || tok[stack[1] - 1] != "import"
+    if (tok[i + 1] != "(") return tok[i + 1] == "as" || tok[outer[i] - 1] != "import"
     return text[mate[i + 1] - 1] !~ /^.(bool|int32|int|amount|bigint|decimal|string|address|asset).$/ ||
            tok[mate[i + 1] - 2] !~ /^[(,]$/
 }
@@ -87,21 +87,14 @@ function note_use(i,    name)
 
 function is_try(brace) { return tok[mate[brace] - 1] == "try" }
 
-function visit(    i, level, until, inside)
+function visit(    i)
 {
     for (i = 1; i <= n; i++) {
-        while (level > 0 && i > until[level]) level--
-        if (tok[i] == "=>" || is_body(i) || i in kind) {
-            until[++level] = tok[i] == "{" ? mate[i] : arrow_end(i)
-            inside[level] = i in kind ? kind[i] : "plain"
-        }
-        if (opens(i)) stack[++depth] = i
-        else if (closes(i)) depth--
         note_use(i)
         add_global_checks(i)
         if (has_aliases) add_guards(i)
         guard_deletion(i)
-        rewrite(i, inside[level])
+        rewrite(i)
         if (has_packages) report_writes(i)
     }
 }

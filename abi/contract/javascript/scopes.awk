@@ -13,20 +13,10 @@ BEGIN {
 
 # ---- Functions and their variables ----
 
-function add_function(f, first, last,    name)
+function add_function(f, first, last)
 {
     function_at[first] = f
     last_of[f] = last
-    name = first - 1
-    if (tok[name] ~ /^(async|function)$/ || tok[f] == "=>") {
-        while (tok[name] ~ /^(async|function)$/) name--
-        name = tok[name] == "=" && tok[name - 2] ~ /^(const|let|var)$/ ? name - 1 : 0
-    } else if (tok[name - 1] == "function" && name > 2 && tok[name - 2] !~ /^([;{}]|export)$/) {
-        name = 0
-    }
-    if (word[name] && text[name] != "constructor" && !(f in is_class) && tok[last + 1] !~ /^[.(]$/) {
-        defines[name] = 1
-    }
 }
 
 # is_body() takes a method with one of these names for a statement.
@@ -34,7 +24,7 @@ function is_odd_method(i,    name)
 {
     if (tok[i] != "{" || tok[i - 1] != ")") return 0
     name = mate[i - 1] - 1
-    return tok[name] == "with" || tok[name] == "catch" && !is_try(name - 1)
+    return tok[name] == "with" || tok[name - 1] ~ /^(async|\*)$/ || tok[name] == "catch" && !is_try(name - 1)
 }
 
 # Sets owner[i] to the function around token i, and outer[i] to the bracket.
@@ -121,30 +111,14 @@ function declarer(i,    f)
 
 # ---- How an expression is used ----
 
-function is_called(i) { return tok[i + 1] ~ /^[(`]$/ || tok[i + 1] == "?." && tok[i + 2] == "(" }
-
 function starts_body(i) { return tok[i - 1] == ")" && tok[mate[i - 1] - 1] ~ /^(for|if|while)$/ }
 
 function continues(i) { return tok[i + 1] ~ /^([(.`[]|\?\.)$/ }
 
-# Could the expression from `first` to `last` be assigned to, or called as a method?
-function may_be_target(first, last,    i)
-{
-    if (continues(last)) return is_called(last)
-    if (tok[last + 1] ~ ASSIGNMENT || tok[last + 1] ~ /^(\+\+|--|in|of)$/) return 1
-    if (tok[first - 1] ~ /^(\+\+|--|delete)$/) return 1
-    if (tok[first - 1] == "(" && tok[last + 1] == ")") return !word[first - 2] || !ends_value(first - 2)
-    for (i = outer[first]; tok[i] == "{" || tok[i] == "["; i = outer[i]) {
-        if (tok[i] == "[" && (word[i - 1] && ends_value(i - 1) || tok[i - 1] == "]")) return 0
-        if (tok[mate[i] + 1] ~ /^(=|in|of)$/) return 1
-    }
-    return 0
-}
-
 # An operator such as + neither changes its operand nor passes it on.
 function is_operand(first, last)
 {
-    if (continues(last) || may_be_target(first, last)) return 0
+    if (continues(last)) return 0
     if (tok[first - 1] == "${" && tok[last + 1] == "}") return 1
     return tok[last + 1] ~ OPERATOR || tok[first - 1] ~ /^([!~]|typeof)$/ ||
            tok[first - 1] ~ OPERATOR && tok[first - 2] != "yield"

@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { findModule } from '../solidity/packages.mjs';
 
 const DEBIAN = '/usr/share/nodejs/typescript';
 // Errors that say that a tsconfig.json, or one that it extends, cannot be read.
@@ -14,13 +15,6 @@ const UNREADABLE = [5083, 6053];
 function stop(message) {
   console.error(message);
   process.exit(3);
-}
-
-// Like npm, this looks in the folders above the project too.
-function findPackage(folder) {
-  const home = path.join(folder, 'node_modules/typescript');
-  if (existsSync(path.join(home, 'package.json'))) return home;
-  return folder === path.dirname(folder) ? undefined : findPackage(path.dirname(folder));
 }
 
 function isDeclared() {
@@ -90,9 +84,9 @@ async function open(home, exports) {
 }
 
 export async function findCompiler() {
-  const own = findPackage(process.cwd());
+  const own = findModule('.', 'typescript/package.json');
   if (!own && isDeclared()) stop('package.json names TypeScript, which is not installed. Run: npm install');
-  const home = own ?? DEBIAN;
+  const home = own ? path.dirname(own) : DEBIAN;
   if (!existsSync(home)) stop('TypeScript is missing. Install it: sudo apt install node-typescript');
   const { version, exports } = JSON.parse(readFileSync(path.join(home, 'package.json'), 'utf8'));
   let compiler;

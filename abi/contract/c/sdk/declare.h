@@ -282,7 +282,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
         T##_write(*(T const *)vt_it);                                          \
     }                                                                          \
     VT_FUNCTION void vt_assign_##N(void *vt_old, const void *vt_it,            \
-                                    vt_guard vt_may_write)                     \
+                                   vt_guard vt_may_write)                      \
     {                                                                          \
         vt_update_##T((T *)vt_old, *(T const *)vt_it, vt_may_write);           \
     }                                                                          \

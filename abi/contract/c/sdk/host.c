@@ -218,33 +218,27 @@ struct vt_context vt_context(void)
     return context;
 }
 
-static void request_native_assets(void)
-{
-    vt_write_start();
-    vt_request(VT_OP_ASSETS);
-    vt_read_open('[');
-}
-
-vt_asset vt_token(void)
-{
-    request_native_assets();
-    return vt_asset_read();
-}
-
 void vt_resolve_assets(void)
 {
     if (vt_token_name == NULL) {
-        request_native_assets();
+        vt_write_start();
+        vt_request(VT_OP_ASSETS);
+        vt_read_open('[');
         vt_token_name = vt_asset_read();
         vt_gas_name = vt_asset_read();
     }
 }
 
+vt_asset vt_token(void)
+{
+    vt_resolve_assets();
+    return vt_token_name;
+}
+
 vt_asset vt_gas_asset(void)
 {
-    request_native_assets();
-    (void)vt_asset_read(); /* the token */
-    return vt_asset_read();
+    vt_resolve_assets();
+    return vt_gas_name;
 }
 
 vt_amount vt_balance_at(const char *where, vt_address account, vt_asset asset)

@@ -4,8 +4,17 @@ namespace VTChain.Runtime
     /// <summary>
     /// Fills in the libraries' error messages. With string.Format, every contract would contain all formats.
     /// </summary>
+#if NET
+    [Replaces("System.SR")]
+#else
+    [Replaces(typeof(SR))]
+#endif
     static class Messages
     {
+        public static string Format(string format, object a) => Format(format, new[] { a });
+        public static string Format(string format, object a, object b) => Format(format, new[] { a, b });
+        public static string Format(string format, object a, object b, object c) => Format(format, new[] { a, b, c });
+
         public static string Format(string format, params object[] values)
         {
             string text = "";

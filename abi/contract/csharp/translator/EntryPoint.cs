@@ -118,7 +118,7 @@ namespace VTChain.Translator
         {
             var user = new UserCode(System);
             var methods = PublicMethods(contract).Select(m => m.ImplementationIn(contract).Definition);
-            var flows = user.Reachable(methods).Select(m => new ValueFlow(m, System)).ToList();
+            var flows = user.Reachable(methods).Select(m => new ValueFlow(m)).ToList();
             new DroppedObjects(linker, user, flows).Check();
         }
 

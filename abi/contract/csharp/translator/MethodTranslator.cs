@@ -77,10 +77,7 @@ namespace VTChain.Translator
             string location = method.Owner.IsUsers ? System.Lines.Of(method.Definition) : null;
             foreach (Instruction instruction in body.Instructions)
             {
-                if (instruction.Operand is Instruction target)
-                    leaders.Add(target);
-                else if (instruction.Operand is Instruction[] targets)
-                    leaders.UnionWith(targets);
+                leaders.UnionWith(UserCode.Jumps(instruction));
                 if (location != null)
                     locations[instruction] = location = System.Lines.Of(method.Definition, instruction) ?? location;
             }

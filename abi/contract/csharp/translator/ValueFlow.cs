@@ -6,19 +6,14 @@ using Mono.Cecil.Cil;
 
 namespace VTChain.Translator
 {
-    /// <summary>
-    /// Tells for each instruction of a method which instructions pushed its operands. A variable is a local, a
-    /// parameter, or the field in which the compiler keeps one.
-    /// </summary>
+    /// <summary>Tells for each instruction of a method which instructions pushed its operands.</summary>
     sealed class ValueFlow
     {
         readonly Dictionary<Instruction, Instruction[][]> operands = new Dictionary<Instruction, Instruction[][]>();
-        readonly TypeSystem system;
 
-        public ValueFlow(MethodDefinition method, TypeSystem system)
+        public ValueFlow(MethodDefinition method)
         {
             Method = method;
-            this.system = system;
             var entries = method.Body.ExceptionHandlers
                 .Where(h => h.HandlerType == ExceptionHandlerType.Catch || h.FilterStart != null)
                 .SelectMany(h => new[] { h.HandlerStart, h.FilterStart }).Where(start => start != null)
@@ -48,25 +43,11 @@ namespace VTChain.Translator
         public static MethodReference Callee(Instruction i) =>
             Is(i, Code.Call, Code.Callvirt, Code.Newobj) ? (MethodReference)i.Operand : null;
 
-        /// <summary>The variable that an instruction names, or null.</summary>
-        public object Variable(Instruction instruction) =>
-            instruction.Operand is FieldReference field && UserCode.IsHidden(field.DeclaringType)
-                ? system.Definition(field)
-                : instruction.Operand as VariableDefinition ?? (object)(instruction.Operand as ParameterDefinition);
-
-        /// <summary>The variable that holds what an address points to, or null.</summary>
-        public object Pointee(Instruction[] address)
-        {
-            Instruction source = address.Length == 1 ? address[0] : null;
-            if (source == null)
-                return null;
-            if (Is(source, Code.Ldloca, Code.Ldarga, Code.Ldflda))
-                return Variable(source) ?? Pointee(Operands(source)[0]);
-            return source.Operand is ParameterDefinition parameter && IsAddress(parameter) ? parameter : null;
-        }
-
-        public static bool IsAddress(ParameterDefinition parameter) =>
-            parameter.ParameterType.IsByReference || parameter.Index < 0;
+        /// <summary>The local that holds what an address points to, or null.</summary>
+        public object Pointee(Instruction[] address) =>
+            address.Length != 1 ? null
+            : Is(address[0], Code.Ldflda) ? Pointee(Operands(address[0])[0])
+            : Is(address[0], Code.Ldloca) ? address[0].Operand : null;
 
         static List<Instruction[]> Merge(List<Instruction[]> stack, List<Instruction[]> other) =>
             stack.Select((sources, i) => i < other.Count ? sources.Union(other[i]).ToArray() : sources).ToList();

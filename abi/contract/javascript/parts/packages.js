@@ -5,7 +5,7 @@
 import { loader } from 'vtchain';
 import { contentsOf, heldByPackages, isObject, isOpaque, isSameList, reportChange } from './globals.js';
 
-// From an object to the number of times that it is compared: once for a warning, and again for an error.
+// From an object to how this call compares it: 0 not at all, 1 for a warning, or 2 for an error.
 const watched = new WeakMap();
 
 globalThis.vt$.changes = (object, line, isOwn, isByMethod) => {

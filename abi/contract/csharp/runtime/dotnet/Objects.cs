@@ -13,15 +13,6 @@ static class Spans
         System.Runtime.InteropServices.MemoryMarshal.CreateReadOnlySpan(ref first, length);
 }
 
-[Replaces("System.SR")]
-static class ResourceMethods
-{
-    public static string Format(string format, object[] values) => Messages.Format(format, values);
-    public static string Format(string format, object a) => Messages.Format(format, a);
-    public static string Format(string format, object a, object b) => Messages.Format(format, a, b);
-    public static string Format(string format, object a, object b, object c) => Messages.Format(format, a, b, c);
-}
-
 [Replaces(typeof(Array))]
 static unsafe class MoreArrayMethods
 {

@@ -38,15 +38,6 @@ namespace VTChain.Runtime
         public static void StaticConstructor() { }
     }
 
-    [Replaces(typeof(SR))]
-    static class ResourceMethods
-    {
-        public static string Format(string format, object[] values) => Messages.Format(format, values);
-        public static string Format(string format, object a) => Messages.Format(format, a);
-        public static string Format(string format, object a, object b) => Messages.Format(format, a, b);
-        public static string Format(string format, object a, object b, object c) => Messages.Format(format, a, b, c);
-    }
-
     [Replaces(typeof(Environment))]
     static class EnvironmentMethods
     {
