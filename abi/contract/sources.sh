@@ -4,36 +4,23 @@
 # What the builds of JavaScript, TypeScript and Python share. They publish
 # source files, in the list that plugins/engine/wasm/guest_script.h describes.
 # A build sets $sdk to its own folder before it reads this file.
-: "${sdk:?}"
-LC_ALL=C
-export LC_ALL
+# shellcheck source=abi/contract/steps.sh
+. "${sdk:?}/../steps.sh"
+export LC_ALL=C
 
-# fail STATUS MESSAGE...
-fail()
+# begin_sources MAIN_FILE DIR OUT: sets $out and $work, and enters DIR.
+begin_sources()
 {
-    status=$1
+    main_file=$1
     shift
-    printf '%s\n' "$*" >&2
-    exit "$status"
-}
-
-# begin MAIN_FILE DIR OUT: sets $out and $work, and enters DIR.
-begin()
-{
-    [ $# = 3 ] || fail 2 "usage: $0 DIR OUT"
-    [ -f "$2/$1" ] || fail 1 "$1:1: the folder $2 has no such file"
-    mkdir -p -- "$3"
-    out=$(CDPATH='' cd -- "$3" && pwd)
-    work=$out/work.$$
-    trap 'rm -rf "$work"' EXIT
-    mkdir "$work"
-    rm -f "$out/code" "$out/runtime" "$out/interface.json"
+    begin "$@"
+    [ -f "$1/$main_file" ] || fail 1 "$main_file:1: the folder $1 has no such file"
     : >"$work/code"
     case ${VTCHAIN_RUNTIME_DIR:=$sdk/..} in
     /*) ;;
     *) VTCHAIN_RUNTIME_DIR=$PWD/$VTCHAIN_RUNTIME_DIR ;;
     esac
-    CDPATH='' cd -- "$2" || exit 1
+    CDPATH='' cd -- "$1" || exit 1
 }
 
 # add_runtime LANGUAGE FILE

@@ -2,16 +2,12 @@
 # shellcheck shell=sh disable=SC2154
 #
 # The steps of a Java build. The caller sets $sdk to this folder.
+# shellcheck source=abi/contract/steps.sh
+. "$sdk/../steps.sh"
 
-# A contract's bytes must not depend on the user's settings for Java or clang.
-unset CLASSPATH JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS JDK_JAVAC_OPTIONS _JAVA_OPTIONS \
-    CPATH C_INCLUDE_PATH LIBRARY_PATH COMPILER_PATH CCC_OVERRIDE_OPTIONS
+# A contract's bytes must not depend on the user's settings for Java.
+unset CLASSPATH JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS JDK_JAVAC_OPTIONS _JAVA_OPTIONS
 unsafe=--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED
-
-missing() {
-    echo "Java contracts need $1. Install it with: sudo apt install $2" >&2
-    exit 3
-}
 
 # Sets $jdk to the first JDK whose feature release matches the pattern $1.
 find_jdk() {
@@ -25,7 +21,7 @@ find_jdk() {
     return 1
 }
 
-# Sets $jdk, $asm, $clang and its parts. The runtime has patches for two JDKs.
+# Sets $jdk and $asm. The runtime has patches for two JDKs.
 find_tools() {
     find_jdk '17|21' || missing "JDK 17 or 21" openjdk-17-jdk-headless
 
@@ -35,16 +31,7 @@ find_tools() {
         [ -f "$jar" ] || missing "the ASM library" libasm-java
         asm=$asm:$jar
     done
-
-    clang=${CLANG:-clang}
-    command -v "$clang" >/dev/null || missing clang clang
-    linker=$("$clang" --target=wasm32-wasi -print-prog-name=wasm-ld)
-    command -v "$linker" >/dev/null || missing wasm-ld lld
-    libc=$("$clang" --target=wasm32-wasi -print-file-name=libc.a)
-    [ -f "$libc" ] || missing "the C library for WebAssembly" wasi-libc
-    builtins=$("$clang" --target=wasm32-wasi -print-libgcc-file-name)
-    [ -f "$builtins" ] ||
-        missing "clang's runtime for WebAssembly" libclang-rt-dev-wasm32
+    find_clang
 }
 
 # The compiler is also the linter. A later ASM may deprecate what this one has.
@@ -54,23 +41,20 @@ run_javac() {
         -XDstringConcat=inline "$@"
 }
 
+compile_sdk() {
+    echo "Compiling the Java SDK, which is needed only once." >&2
+    run_javac -d "$1/sdk" "$sdk"/sdk/*.java "$sdk"/sdk/internal/*.java \
+        "$sdk"/runtime/*.java
+    "$jdk/bin/jar" -J-XX:TieredStopAtLevel=1 -cMf "$1/vtchain-sdk.jar" -C "$1/sdk" .
+    run_javac -d "$1/translator" "$unsafe" -cp "$1/sdk$asm" \
+        "$sdk"/translator/*.java
+}
+
 # Sets $classes to a cache folder that is named after the sources and the JDK.
 compile_translator() {
-    key=$(cat "$jdk/release" "$sdk/tools.sh" "$sdk"/*/*.java "$sdk"/sdk/internal/*.java |
-        sha256sum)
-    cache=${XDG_CACHE_HOME:-${HOME:?set HOME or XDG_CACHE_HOME}/.cache}/vtchain/java
-    classes=$cache/${key%% *}
-    [ ! -d "$classes" ] || return 0
-    echo "Compiling the Java SDK, which is needed only once." >&2
-    mkdir -p "$cache"
-    draft=$(mktemp -d "$cache/draft.XXXXXX")
-    run_javac -d "$draft/sdk" "$sdk"/sdk/*.java "$sdk"/sdk/internal/*.java \
-        "$sdk"/runtime/*.java
-    "$jdk/bin/jar" -J-XX:TieredStopAtLevel=1 -cMf "$draft/vtchain-sdk.jar" -C "$draft/sdk" .
-    run_javac -d "$draft/translator" "$unsafe" -cp "$draft/sdk$asm" \
-        "$sdk"/translator/*.java
-    # Another build may have finished first.
-    mv -T "$draft" "$classes" 2>/dev/null || rm -rf "$draft"
+    fill_cache "java/$(digest "$jdk/release" "$sdk/tools.sh" "$sdk"/*/*.java \
+        "$sdk"/sdk/internal/*.java)" compile_sdk
+    classes=$cached
 }
 
 run_translator() {
@@ -95,44 +79,21 @@ translate() {
     run_translator "$@"
 }
 
-# Stands for the version of files that have none.
-digest() {
-    echo "sha256.$(cat "$@" | sha256sum | cut -c1-16)"
-}
-
-version_of() {
-    "$1" --version | sed -nE '1s/^[^0-9]*([0-9][^ ]*).*/\1/p'
-}
-
 # Prints the lines of OUT/tools that the translator does not know.
 list_tools() {
-    echo "clang $(version_of "$clang")"
-    echo "wasm-ld $(version_of "$linker")"
-    echo "wasi-libc $(digest "$libc")"
-    echo "compiler-rt $(digest "$builtins")"
+    list_clang
     # The order of the files depends on the locale, so their hashes are sorted.
-    echo "vtchain-java-sdk $(sha256sum -z "$sdk/tools.sh" "$sdk"/translator/*.java \
+    echo "vtchain-java-sdk $(sha256sum -z "$sdk/../steps.sh" "$sdk/tools.sh" "$sdk"/translator/*.java \
         "$sdk"/sdk/*.java "$sdk"/sdk/internal/*.java "$sdk"/runtime/*.java \
         "$sdk/runtime/library.txt" "$sdk/runtime/runtime.h" "$sdk"/../gc/*.h |
         cut -z -c1-64 | LC_ALL=C sort -z | digest -)"
 }
 
 # Compiles the C file $1 to the module $2, with the optimisation option $3 and
-# any further options.
-# The stack comes first, so that its overflow traps and address 4 stays zero.
+# perhaps one more.
 compile_c() {
     # Only unoptimised code keeps its variables in memory.
     stack=16384
     [ "$3" != -O0 ] || stack=1048576
-    c_file=$1
-    module=$2
-    shift 2
-    "$clang" --target=wasm32-wasi -std=gnu11 -w "$@" -I "$sdk/runtime" -I "$sdk/../gc" \
-        -fwrapv -fno-strict-aliasing -fno-delete-null-pointer-checks \
-        -ffp-contract=off -mbulk-memory -mnontrapping-fptoint -msign-ext \
-        -Xclang -disable-lifetime-markers -c -o "$module.o" "$c_file"
-    # Linking is a step of its own, or clang would run a wasm-opt that it finds.
-    "$clang" --target=wasm32-wasi -nostartfiles \
-        -Wl,--no-entry,--stack-first,--strip-all,-z,stack-size=$stack \
-        -o "$module" "$module.o"
+    compile_translated "$1" "$2" $stack -Xclang -disable-lifetime-markers "$3" ${4:+"$4"}
 }

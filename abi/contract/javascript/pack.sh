@@ -7,12 +7,6 @@ scripts=$sdk/../javascript
 # These would change which packages and compilers are found.
 unset NODE_OPTIONS NODE_PATH ESBUILD_BINARY_PATH
 
-need_node()
-{
-    command -v node >/dev/null ||
-        fail 3 "$1 needs Node.js 26. Install it from https://nodejs.org"
-}
-
 find_esbuild()
 {
     esbuild=node_modules/.bin/esbuild

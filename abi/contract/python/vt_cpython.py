@@ -237,13 +237,6 @@ def here() -> str | None:
     return f"{frame.f_code.co_filename}:{frame.f_lineno}" if frame else None
 
 
-def unpack(name: str) -> dict[str, bytes]:
-    """Reads what print_hex of the build has written."""
-    text, sources[name] = sources[name], ""  # which would else be in the image twice
-    pairs = (each.split(":") for each in text.split(";")[:-1])
-    return {path: bytes.fromhex(data) for path, data in pairs}
-
-
 def vt_add(name: str, text: str) -> None:
     if name == "vt_others":  # The build packs files in the runtime's own format.
         for file in runtime.source_files(text.encode()):
@@ -264,10 +257,9 @@ def vt_load() -> str | None:
         compile_sdk()
         with side_by_side():
             contract = __import__("vt_contract")
-        if "vt_zones" in sources:
-            __import__("vt_zoneinfo")
-        if "vt_files" in sources:
-            __import__("vt_data")
+        for name in ("vt_data", "vt_zoneinfo"):
+            if f"{name}.py" in sources:
+                __import__(name)
         vt_call = contract.load()
         prepare_for_calls()
     except BaseException as error:

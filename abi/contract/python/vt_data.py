@@ -9,7 +9,9 @@ from typing import Any
 
 from vtchain import _host
 
-files = _host.unpack("vt_files")
+# A file is its path and a colon, followed by its contents in hexadecimal.
+files = dict(each.split(":") for each in _host.sources["vt_files"].split(";")[:-1])
+_host.sources["vt_files"] = ""  # which would otherwise be in the image twice
 
 
 def open_file(
@@ -24,7 +26,7 @@ def open_file(
             f"the contract has no file {path}. If a library has it, write that path "
             "as a string in the source, where the build looks for large files."
         )
-    data = io.BytesIO(files[path])
+    data = io.BytesIO(bytes.fromhex(files[path]))
     if "b" in mode:
         return data
     encoding = "utf-8" if encoding in (None, "locale") else encoding

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The package zoneinfo, with the zones that the build has put into the file vt_zones.
+"""The package zoneinfo, with the zones that the build has put into the folder vt_zones.
 
 The runtime has CPython's class ZoneInfo, but not the modules that give it its data.
 """
@@ -8,9 +8,9 @@ import struct
 import sys
 from typing import Any
 
-from vtchain import _host
+from vt_data import files
 
-zones = _host.unpack("vt_zones")
+zones = [path.removeprefix("vt_zones/") for path in files if "vt_zones/" in path]
 
 
 class ZoneInfoNotFoundError(KeyError):
@@ -21,13 +21,13 @@ def available_timezones() -> set[str]:
     return set(zones)
 
 
-def load_tzdata(key: str) -> io.BytesIO:
+def load_tzdata(key: str) -> Any:
     if key not in zones:
         raise ZoneInfoNotFoundError(
             f"the contract has no time zone {key}. Check the name, and write it as a "
             "string in the source, where the build looks for the zones to include."
         )
-    return io.BytesIO(zones[key])
+    return open(f"vt_zones/{key}", "rb")
 
 
 def load_data(file: io.BytesIO) -> tuple[Any, ...]:

@@ -22,10 +22,9 @@ default_features=$(settings contract.ini | sed -n 's/^rust default_features //p'
 settings contract.ini | grep '^rust ' |
     grep -vE '^rust (features .*|default_features (true|false))$' >"$work/unknown" || :
 if [ -s "$work/unknown" ]; then
-    echo "contract.ini:$(grep -n -m 1 '\[rust' contract.ini | cut -d : -f 1): [rust] has" \
+    fail 1 "contract.ini:$(grep -n -m 1 '\[rust' contract.ini | cut -d : -f 1): [rust] has" \
         "features = NAME, ... and default_features = true or false, but not:" \
-        "$(head -n 1 "$work/unknown" | cut -d ' ' -f 2-)" >&2
-    exit 1
+        "$(head -n 1 "$work/unknown" | cut -d ' ' -f 2-)"
 fi
 
 # Would rustc alone give the source another meaning than Cargo does?
@@ -65,9 +64,8 @@ find_cargo()
     cargo_version=$("$cargo" --version | cut -d ' ' -f 2)
     minor=$(echo "$cargo_version" | cut -d . -f 2)
     [ "${minor:-0}" -lt 64 ] || return 0
-    echo "This project needs Cargo 1.64 or later, beside $rustc or named by CARGO." \
-        "Install it with rustup, or with: sudo apt install cargo" >&2
-    exit 3
+    fail 3 "This project needs Cargo 1.64 or later, beside $rustc or named by CARGO." \
+        "Install it with rustup, or with: sudo apt install cargo"
 }
 
 # Sets $workspace, and puts the SDK where the manifests expect it.

@@ -74,7 +74,7 @@ only_tools()
 {
     rm -rf "${tmp:?}/bin"
     mkdir "$tmp/bin"
-    for tool in awk cat dirname find grep mkdir mv od rm sed sort test tr \
+    for tool in awk cat dirname find grep mkdir mktemp mv od rm sed sort test tr \
         wc "$@"; do
         for folder in $(echo "$PATH" | tr : ' '); do
             [ ! -x "$folder/$tool" ] || [ -e "$tmp/bin/$tool" ] ||
@@ -111,7 +111,7 @@ check_plain_build()
     expect 1 "$main:1: the folder" "$sdk/build" "$tmp/bin" "$tmp/out"
 
     mkdir "$tmp/bare" "$tmp/bare/$language"
-    cp "$sdks/sources.sh" "$tmp/bare"
+    cp "$sdks/sources.sh" "$sdks/steps.sh" "$tmp/bare"
     cp "$sdk/build" "$sdks/javascript/pack.sh" "$tmp/bare/$language"
     expect 3 'make runtimes' env VTCHAIN_RUNTIME_DIR="$tmp/bare" \
         "$tmp/bare/$language/build" "$sdk/templates/counter" "$tmp/out"
