@@ -83,7 +83,8 @@ wasm_cc()
 
 find_clang()
 {
-    clang_version=$(wasm_cc -dumpversion 2>/dev/null) && [ "${clang_version%%.*}" -ge 14 ] ||
+    clang_version=$(wasm_cc -dumpversion 2>/dev/null) || clang_version=0
+    [ "${clang_version%%.*}" -ge 14 ] ||
         missing "clang 14 or later" "clang lld wasi-libc libclang-rt-dev-wasm32"
     linker=$(command -v "$(wasm_cc -print-prog-name=wasm-ld)") || missing wasm-ld lld
     libc=$(wasm_cc -print-file-name=libc.a)
