@@ -6,13 +6,23 @@ language=go main=contract.go
 # shellcheck source=../../c/tests/lib.sh
 . "$(dirname "$0")/../../c/tests/lib.sh"
 
-cp -R "$sdk/templates/counter" "$sdk/tests/library" "$tmp"
+cp -R "$sdk/templates/counter" "$sdk/tests/library" "$sdk/tests/tags" "$tmp"
 chmod -R u+w "$tmp"
 first_build
+vtchain contract test "$tmp/tags"
 
+# The second version finds its library in a sibling folder.
 cp -R "$tmp/library" "$tmp/library2"
+mv "$tmp/library2/money" "$tmp/shared money"
+sed -i 's,\./money,"../shared money",' "$tmp/library2/go.mod"
 echo 'data_version = 2' >>"$tmp/library2/contract.ini"
 vtchain contract test "$tmp/library"
+mkdir "$tmp/moved"
+mv "$tmp/library2" "$tmp/shared money" "$tmp/moved"
+"$sdk/build" "$tmp/moved/library2" "$tmp/out"
+cmp "$tmp/moved/library2/build/code" "$tmp/out/code"
+echo 'syntax error' >>"$tmp/moved/shared money/money.go"
+ends_with 4 '../shared money/money.go:' vtchain contract test "$tmp/moved/library2"
 
 cat >"$tmp/library/more.go" <<'END'
 package library

@@ -6,7 +6,8 @@ language=go main=contract.go
 # shellcheck source=../../c/tests/lib.sh
 . "$(dirname "$0")/../../c/tests/lib.sh"
 
-cp -R "$sdk/templates/counter" "$sdk/tests/differential" "$sdk/tests/rows" "$tmp"
+cp -R "$sdk/templates/counter" "$sdk/tests/differential" "$sdk/tests/rows" \
+    "$sdk/tests/variables" "$tmp"
 chmod -R u+w "$tmp"
 first_build
 
@@ -18,7 +19,7 @@ first_build
 } >"$tmp/differential/random.test"
 vtchain contract test "$tmp/differential"
 
-for mark in nil view; do
+for mark in nil view detached; do
     sed -i "s,@$mark@,$(line_of "fails: $mark" "$tmp/rows")," "$tmp/rows/rows.test"
 done
 {
@@ -27,3 +28,9 @@ done
     echo 'ask it size => 1500003'
 } >>"$tmp/rows/rows.test"
 vtchain contract test "$tmp/rows"
+
+# A line that ends in "fails: WORD" runs as the case WORD, and the error names it.
+(cd "$tmp/variables" && grep -rn 'fails: ' --include='*.go' .) |
+    sed 's,^\./\([^:]*:[0-9]*\):.*fails: \(.*\),call it run \2 => error UnstoredChange \1,' \
+        >>"$tmp/variables/variables.test"
+vtchain contract test "$tmp/variables"

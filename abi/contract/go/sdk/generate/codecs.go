@@ -142,7 +142,9 @@ func (g *generator) value(t types.Type, r role, at token.Pos) codec {
 		}
 		item := g.value(u.Elem(), r, at)
 		value := fmt.Sprintf("_vtwire.List[%s](&%s)", g.spell(t), item.variable)
-		return g.declare(codec{goType: t, role: r, name: item.name + "[]"}, value)
+		c := g.declare(codec{goType: t, role: r, name: item.name + "[]"}, value)
+		g.write("if _vtcallsBackWrite { _vtwire.KeepItems(&%s, &%s) }", c.variable, item.variable)
+		return c
 	case *types.Struct:
 		return g.record(t, u, r, at)
 	}
@@ -197,7 +199,7 @@ func (g *generator) pointer(t *types.Pointer, r role, at token.Pos) codec {
 
 // isOwn reports whether the package is part of the contract's module.
 func (g *generator) isOwn(pkg *types.Package) bool {
-	return pkg != nil && strings.HasPrefix(pkg.Path()+"/", g.pkg.Path()+"/")
+	return pkg != nil && strings.HasPrefix(pkg.Path()+"/", g.module+"/")
 }
 
 // enum makes a type of the contract's module an enum if it has constants.
@@ -232,10 +234,32 @@ func (g *generator) enum(t types.Type, at token.Pos) (codec, bool) {
 	return g.declare(codec{goType: t, name: name, isKey: true}, value), true
 }
 
-// A field of a struct, with its name in Go and its codec.
+// A field of a struct, with its path in Go and its codec.
 type field struct {
 	selector string
+	// pointers are the embedded pointers on that path.
+	pointers []member
 	codec
+}
+
+// read returns the statement that reads the field of _vtit.
+func (g *generator) read(f field) string {
+	text := fmt.Sprintf("_vtit%s = %s.Read()", f.selector, f.variable)
+	if f.pointers == nil {
+		return text
+	}
+	for _, p := range slices.Backward(f.pointers) {
+		text = fmt.Sprintf("if _vtit%s == nil { _vtit%[1]s = new(%s) }; %s", p.selector, g.spell(pointee(p.Type())), text)
+	}
+	return "if !_vtwire.ReadNull() { " + text + " }"
+}
+
+// write returns the statement that writes the field of _vtit.
+func (f field) write() (text string) {
+	for _, p := range f.pointers {
+		text += "if _vtit" + p.selector + " == nil { _vtwire.WriteRaw(`null,`) } else "
+	}
+	return text + "{ " + f.variable + ".Write(_vtit" + f.selector + ") }"
 }
 
 // structName returns the name of a struct that generated code can reach.
@@ -249,21 +273,21 @@ func (g *generator) structName(t types.Type, at token.Pos) string {
 
 func (g *generator) fields(s *types.Struct, r role, at token.Pos) (fields []field, entries []entry) {
 	entries = []entry{}
-	for i := range s.NumFields() {
-		f, name := s.Field(i), taggedName(s, i)
-		if r == asValue {
-			name = camelCase(f.Name())
-		} else if name == "-" {
-			continue
-		} else if !validName.MatchString(name) && name != camelCase(f.Name()) {
-			g.fail(f.Pos(), "the tag's %q is no name for the chain, which takes letters, digits and underscores; add a tag such as `vt:%q`", name, camelCase(f.Name()))
+	for _, m := range g.members(s, r) {
+		if !validName.MatchString(m.name) && m.name != camelCase(m.Name()) {
+			g.fail(m.Pos(), "the tag's %q is no name for the chain, which takes letters, digits and underscores; add a tag such as `vt:%q`", m.name, camelCase(m.Name()))
 		}
-		if f.Name() == "_" || !f.Exported() && f.Pkg() != g.pkg {
-			g.fail(at, "the field %s is out of reach; export it", f.Name())
+		f := field{selector: m.selector, codec: g.value(m.Type(), r, m.Pos())}
+		for _, step := range append(slices.Clip(m.embeddedIn), m) {
+			if step.Name() == "_" || !step.Exported() && step.Pkg() != g.pkg {
+				g.fail(at, "the field %s is out of reach; export it", step.Name())
+			}
+			if step.Var != m.Var && isPointer(step.Type()) {
+				f.pointers, f.name = append(f.pointers, step), strings.TrimSuffix(f.name, "?")+"?"
+			}
 		}
-		c := g.value(f.Type(), r, f.Pos())
-		fields = append(fields, field{"." + f.Name(), c})
-		g.add(&entries, entry{Name: name, Type: c.name}, f.Pos())
+		fields = append(fields, f)
+		g.add(&entries, entry{Name: m.name, Type: f.name}, m.Pos())
 	}
 	return fields, entries
 }
@@ -288,13 +312,13 @@ func (g *generator) record(t types.Type, s *types.Struct, r role, at token.Pos) 
 	g.write("%s.Read = func() (_vtit %s) {", c.variable, g.spell(t))
 	g.write("for _vtwire.Open('{'); _vtwire.More('}'); { switch _vtwire.ReadString() {")
 	for i, f := range fields {
-		g.write("case %q: _vtit%s = %s.Read()", entries[i].Name, f.selector, f.variable)
+		g.write("case %q: %s", entries[i].Name, g.read(f))
 	}
 	g.write("default: _vtwire.Skip() } }; return }")
 
 	g.write("%s.Write = func(_vtit %s) { _vtwire.WriteRaw(`{`)", c.variable, g.spell(t))
 	for i, f := range fields {
-		g.write("_vtwire.WriteRaw(`%q:`); %s.Write(_vtit%s)", entries[i].Name, f.variable, f.selector)
+		g.write("_vtwire.WriteRaw(`%q:`); %s", entries[i].Name, f.write())
 	}
 	g.write("_vtwire.Close('}') }")
 
@@ -331,7 +355,7 @@ func (g *generator) key(t types.Type, at token.Pos) codec {
 	c = g.declare(c, "")
 	g.write("%s.Read = func() (_vtit %s) {", c.variable, g.spell(t))
 	for _, f := range fields {
-		g.write("_vtit%s = %s.Read()", f.selector, f.variable)
+		g.write("%s", g.read(f))
 	}
 	g.write("return }\n%s.WriteParts = func(_vtit %s, _vtcount int) {", c.variable, g.spell(t))
 	for i, f := range fields {
@@ -371,7 +395,7 @@ func (g *generator) event(t types.Type, at token.Pos) {
 	g.add(&g.description.Events, entry{Name: c.name, Fields: entries}, at)
 	g.write("%s.Write = func(_vtit %s) { _vtwire.WriteQuoted(%q)", c.variable, g.spell(t), c.name)
 	for _, f := range fields {
-		g.write("%s.Write(_vtit%s)", f.variable, f.selector)
+		g.write("%s", f.write())
 	}
 	g.write("}\n_vtwire.Events = append(_vtwire.Events, &%s)", c.variable)
 }

@@ -90,6 +90,9 @@ func (g *generator) contract() {
 		}
 		g.checkDirectives(file)
 	}
+	fmt.Fprintf(&g.variables, "const _vtcallsBackWrite = %t\n",
+		slices.ContainsFunc(g.description.Methods, func(e entry) bool { return e.Reentrant && !e.View }))
+	g.write("_vtwire.CallsBackWrite = _vtcallsBackWrite")
 }
 
 // checkDirectives refuses a directive that would be ignored, which could leave a
@@ -99,7 +102,7 @@ func (g *generator) checkDirectives(file *ast.File) {
 		for _, line := range comment.List {
 			text := strings.TrimLeft(line.Text, "/* \t")
 			if strings.HasPrefix(text, "vt:") && !g.usedDirectives[line] {
-				g.fail(line.Pos(), "write a directive as //vt:name, directly above the contract or one of its exported methods")
+				g.fail(line.Pos(), "write a directive as //vt:name, directly above the contract, one of its exported methods or a variable")
 			}
 		}
 	}
@@ -185,12 +188,11 @@ func (g *generator) method(function *ast.FuncDecl, signature *types.Signature) {
 		}
 		*flags[word] = true
 	}
-	g.isView[function] = e.View
+	if !e.View && !converter.MatchString(function.Name.Name) {
+		g.writers = append(g.writers, function)
+	}
 	if e.Reentrant {
 		g.write("_vtwire.CallsBackRead = true")
-	}
-	if e.Reentrant && !e.View {
-		g.write("_vtwire.CallsBackWrite = true")
 	}
 	r := asMessage
 	if e.Internal && converter.MatchString(function.Name.Name) {

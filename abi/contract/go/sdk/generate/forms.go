@@ -10,24 +10,65 @@ import (
 	"strings"
 )
 
-// taggedName returns the name of a field in arguments, results and events, or "-"
-// if it is left out. The tag vt overrides the tag json.
-func taggedName(s *types.Struct, i int) string {
-	tag := reflect.StructTag(s.Tag(i))
-	name, _, _ := strings.Cut(cmp.Or(tag.Get("vt"), tag.Get("json")), ",")
-	return cmp.Or(name, camelCase(s.Field(i).Name()))
+// A member is a field that a struct has on the chain.
+type member struct {
+	*types.Var
+	name, selector string
+	// embeddedIn are the embedded structs from which the field is promoted.
+	embeddedIn []member
+	// Of the fields with one jsonName, encoding/json takes that of the lowest rank.
+	jsonName string
+	rank     int
 }
 
-// hasTags reports whether t is a record in which a tag renames or hides a field.
-func (g *generator) hasTags(t types.Type) bool {
-	if s, ok := t.Underlying().(*types.Struct); ok && !g.isText(t) {
-		for i := range s.NumFields() {
-			if taggedName(s, i) != camelCase(s.Field(i).Name()) {
-				return true
-			}
+func tagOf(s *types.Struct, i int, key string) string { return reflect.StructTag(s.Tag(i)).Get(key) }
+
+// members returns the fields of a struct in a role. A message of a struct with a
+// json tag has those that encoding/json writes. The tag vt overrides the tag json.
+func (g *generator) members(s *types.Struct, r role) []member {
+	isJSON := false
+	for i := range s.NumFields() {
+		isJSON = isJSON || r != asValue && tagOf(s, i, "json") != ""
+	}
+	all := g.collect(s, r, isJSON, member{})
+	return slices.DeleteFunc(slices.Clone(all), func(m member) bool {
+		return isJSON && slices.ContainsFunc(all, func(o member) bool { return o.jsonName == m.jsonName && o.rank < m.rank })
+	})
+}
+
+func (g *generator) collect(s *types.Struct, r role, isJSON bool, outer member) (members []member) {
+	path := outer.embeddedIn
+	if outer.Var != nil {
+		path = append(slices.Clip(path), outer)
+	}
+	for i := range s.NumFields() {
+		f, tag := s.Field(i), ""
+		if r != asValue {
+			tag, _, _ = strings.Cut(cmp.Or(tagOf(s, i, "vt"), tagOf(s, i, "json")), ",")
+		}
+		m := member{f, cmp.Or(tag, camelCase(f.Name())), outer.selector + "." + f.Name(), path, cmp.Or(tag, f.Name()), 2 * len(path)}
+		named, _ := pointee(types.Unalias(f.Type())).(*types.Named)
+		inner, isStruct := pointee(types.Unalias(f.Type())).Underlying().(*types.Struct)
+		isEmbedded := f.Embedded() && isStruct
+		if tag == "" {
+			m.rank++
+		}
+		switch {
+		case tag == "-" || slices.ContainsFunc(path, func(o member) bool { return o.Var == f }):
+		case isJSON && isEmbedded && tag == "" && named != nil && g.isOwn(named.Obj().Pkg()):
+			members = append(members, g.collect(inner, r, true, m)...)
+		case !isJSON || f.Exported() || isEmbedded || tagOf(s, i, "vt") != "":
+			members = append(members, m)
 		}
 	}
-	return false
+	return members
+}
+
+// hasTags reports whether t is a record whose tags give it another form in messages.
+func (g *generator) hasTags(t types.Type) bool {
+	s, ok := t.Underlying().(*types.Struct)
+	return ok && !g.isText(t) && !slices.EqualFunc(g.members(s, asMessage), g.members(s, asValue),
+		func(a, b member) bool { return a.name == b.name && a.selector == b.selector })
 }
 
 func isTime(t types.Type) bool { return isNamed(t, "time", "Time") }

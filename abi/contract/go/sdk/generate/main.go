@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Generate reads a contract's package and writes its interface description, and
+// Generate reads a contract's packages and writes its interface description, and
 // the code that connects it to the node. The build script runs it on a copy of
-// the package:
+// the module:
 //
-//	generate DIR MODULE EXPORTS INTERFACE FILE...
+//	generate DIR EXPORTS PACKAGES INTERFACE
 //
 // EXPORTS lists the compiled dependencies, as lines of "import/path=file".
+// PACKAGES is the output of `go list -deps -json`, which ends with the contract's.
 package main
 
 import (
@@ -19,26 +20,42 @@ import (
 	"go/types"
 	"io"
 	"os"
+	"path/filepath"
 	"strings"
 
 	"vtchain/wire"
 )
 
-func main() {
-	if len(os.Args) < 6 {
-		exit("usage: generate DIR MODULE EXPORTS INTERFACE FILE...")
+type goPackage struct {
+	ImportPath string
+	GoFiles    []string
+	Module     struct {
+		Path string
+		Main bool
 	}
-	must(os.Chdir(os.Args[1]))
-	g := load(os.Args[2], os.Args[3], os.Args[5:])
+}
+
+func main() {
+	if len(os.Args) != 5 {
+		exit("usage: generate DIR EXPORTS PACKAGES INTERFACE")
+	}
+	must(0, os.Chdir(os.Args[1]))
+	exports := string(must(os.ReadFile(os.Args[2])))
+	var g *generator
+	for decoder := json.NewDecoder(must(os.Open(os.Args[3]))); decoder.More(); {
+		var p goPackage
+		if must(0, decoder.Decode(&p)); p.Module.Main {
+			g = load(p, exports)
+			g.watchVariables()
+		}
+	}
 	g.contract()
 	for _, file := range g.files {
 		ast.Inspect(file, g.visit)
 	}
 	g.checkEffects()
-	description, err := json.Marshal(g.description)
-	must(err)
-	must(os.WriteFile(os.Args[4], description, 0o666))
-	must(os.WriteFile(wire.GeneratedFile, g.source(), 0o666))
+	must(0, os.WriteFile(os.Args[4], must(json.Marshal(g.description)), 0o666))
+	must(0, os.WriteFile(wire.GeneratedFile, g.source(), 0o666))
 }
 
 func exit(message any) {
@@ -46,22 +63,26 @@ func exit(message any) {
 	os.Exit(1)
 }
 
-func must(err error) {
+func must[T any](value T, err error) T {
 	if err != nil {
 		exit(err)
 	}
+	return value
 }
 
 // A generator holds the checked package, and what has been made of it so far.
 type generator struct {
+	module    string
 	positions *token.FileSet
 	files     []*ast.File
 	pkg       *types.Package
 	info      types.Info
 
 	usedDirectives map[*ast.Comment]bool
-	// isView has every method on the chain.
-	isView map[*ast.FuncDecl]bool
+	// named finds functions by name alone, which covers calls through interfaces.
+	named map[string][]*ast.FuncDecl
+	// writers are the methods that are expected to store what they change.
+	writers []*ast.FuncDecl
 
 	description description
 	codecs      []codec
@@ -72,24 +93,28 @@ type generator struct {
 	setup strings.Builder
 }
 
-func load(module, exports string, names []string) *generator {
-	g := &generator{positions: token.NewFileSet(), info: types.Info{
-		Types:     map[ast.Expr]types.TypeAndValue{},
-		Defs:      map[*ast.Ident]types.Object{},
-		Uses:      map[*ast.Ident]types.Object{},
-		Instances: map[*ast.Ident]types.Instance{},
+func load(p goPackage, exports string) *generator {
+	g := &generator{module: p.Module.Path, positions: token.NewFileSet(), info: types.Info{
+		Types:      map[ast.Expr]types.TypeAndValue{},
+		Defs:       map[*ast.Ident]types.Object{},
+		Uses:       map[*ast.Ident]types.Object{},
+		Selections: map[*ast.SelectorExpr]*types.Selection{},
+		Instances:  map[*ast.Ident]types.Instance{},
 	}}
 	g.usedDirectives = map[*ast.Comment]bool{}
-	g.isView = map[*ast.FuncDecl]bool{}
-	for _, name := range names {
-		file, err := parser.ParseFile(g.positions, name, nil, parser.ParseComments)
-		must(err)
+	g.named = map[string][]*ast.FuncDecl{}
+	for _, name := range p.GoFiles {
+		name = filepath.Join(".", strings.TrimPrefix(p.ImportPath, g.module), name)
+		file := must(parser.ParseFile(g.positions, name, nil, parser.ParseComments))
 		g.files = append(g.files, file)
+		for _, declaration := range file.Decls {
+			if f, ok := declaration.(*ast.FuncDecl); ok && f.Body != nil {
+				g.named[f.Name.Name] = append(g.named[f.Name.Name], f)
+			}
+		}
 	}
-	list, err := os.ReadFile(exports)
-	must(err)
 	open := func(path string) (io.ReadCloser, error) {
-		for line := range strings.SplitSeq(string(list), "\n") {
+		for line := range strings.SplitSeq(exports, "\n") {
 			if file, ok := strings.CutPrefix(line, path+"="); ok {
 				return os.Open(file)
 			}
@@ -100,8 +125,7 @@ func load(module, exports string, names []string) *generator {
 		Importer: importer.ForCompiler(g.positions, "gc", open),
 		Sizes:    types.SizesFor("gc", "wasm"),
 	}
-	g.pkg, err = config.Check(module, g.positions, g.files, &g.info)
-	must(err)
+	g.pkg = must(config.Check(p.ImportPath, g.positions, g.files, &g.info))
 	if g.pkg.Name() == "main" {
 		g.fail(g.files[0].Name.Pos(), "a contract is a library; give the package another name than main")
 	}
@@ -129,6 +153,6 @@ func (g *generator) source() []byte {
 	for i, path := range g.imports {
 		text = fmt.Appendf(text, "import _vtimport%d %q\n", i, path)
 	}
-	return fmt.Appendf(text, "\n%s\nfunc init() {\n%s_vtwire.Module = %q\n_vtwire.Prepare()\n}\n",
+	return fmt.Appendf(text, "\n%s\nfunc init() {\n%s_vtwire.Module = %q\n}\n",
 		&g.variables, &g.setup, g.pkg.Path())
 }

@@ -119,8 +119,8 @@ func writeInput(method string, arguments []any) {
 // CallWith calls another contract. It returns the result, or the callee's error
 // after undoing its effects. The method has its name on the chain, in camelCase.
 func CallWith[R any](options CallOptions, method string, arguments ...any) (result R, err error) {
-	if wire.CallsBackRead {
-		saveRows()
+	if wire.CallsBackRead && wire.Flush != nil {
+		wire.Flush()
 	}
 	wire.Begin()
 	writeAddress(options.To)

@@ -27,6 +27,8 @@ type table[V any] struct {
 	// used lists every use of a row since the first query of an index.
 	used                  []*row[V]
 	isQueried, hasEntries bool
+	// detached tests the items of lists that a call back has left without a place.
+	detached []func() bool
 }
 
 // A row is a value that the contract may change in place.
@@ -40,7 +42,6 @@ type row[V any] struct {
 
 // holders are the tables that have rows.
 var holders []interface {
-	saveAll()
 	reload() bool
 	survey()
 	refresh() bool
@@ -67,7 +68,8 @@ func (t *table[V]) hold(key string) *row[V] {
 	i, isHeld := t.find(key)
 	if !isHeld {
 		if t.rows == nil {
-			holders, wire.Save = append(holders, t), saveRows
+			holders = append(holders, t)
+			wire.OnFlush(t.saveAll)
 		}
 		t.rows = slices.Insert(t.rows, i, &row[V]{key: key})
 	}
@@ -223,7 +225,15 @@ func (t *table[V]) check(err error) {
 	}
 }
 
-func (t *table[V]) saveAll() { t.save(t.rows) }
+func (t *table[V]) saveAll() {
+	for _, isUnchanged := range t.detached {
+		if !isUnchanged() {
+			wire.Abort("UnstoredChange", "a call back has changed a list in "+t.name+
+				", so a change to an item that was read before would be lost; read the row again after the call")
+		}
+	}
+	t.save(t.rows)
+}
 
 // reload reads what a call back has stored, and reports whether that may be new.
 func (t *table[V]) reload() (isNew bool) {
@@ -249,17 +259,11 @@ func (t *table[V]) survey() {
 func (t *table[V]) refresh() (hasUpdated bool) {
 	for _, r := range t.rows {
 		if t.change(r) != "" {
-			wire.Refresh(t.codec, &r.value, wire.Decode(t.codec, r.stored))
+			t.detached = append(t.detached, wire.Refresh(t.codec, &r.value, wire.Decode(t.codec, r.stored))...)
 			r.isExact, hasUpdated = false, true
 		}
 	}
 	return hasUpdated
-}
-
-func saveRows() {
-	for _, t := range holders {
-		t.saveAll()
-	}
 }
 
 func reloadRows() {

@@ -209,7 +209,7 @@ func Optional[T any](item *Codec[T]) Codec[*T] {
 	}
 }
 
-// List returns the codec of T[].
+// List returns the codec of T[]. KeepItems completes it for calls back.
 func List[S ~[]T, T any](item *Codec[T]) Codec[S] {
 	return Codec[S]{
 		Read: func() (items S) {
@@ -226,19 +226,7 @@ func List[S ~[]T, T any](item *Codec[T]) Codec[S] {
 			}
 			Close(']')
 		},
-		Update: func(old *S, items S) {
-			kept := len(*old)
-			// If items were removed, their positions do not tell which ones are left.
-			if len(items) < kept {
-				kept = 0
-			}
-			for i := range kept {
-				Assign(item, &(*old)[i], items[i])
-			}
-			if len(items) != len(*old) {
-				*old = append((*old)[:kept:kept], items[kept:]...)
-			}
-		},
+		Update: func(old *S, items S) { *old = items },
 		memory: func(items S) span { return spanOf(unsafe.SliceData(items), len(items)) },
 	}
 }

@@ -88,9 +88,13 @@ func abort(err error) {
 	} else if message = err.Error(); !errors.As(err, &named) {
 		named = NamedError("Error")
 	}
-	place := named.place()
+	AbortAt(named.place(), named.name, message)
+}
+
+// AbortAt fails the call at a "file:line".
+func AbortAt(place, name, message string) {
 	Begin()
-	WriteString(named.name)
+	WriteString(name)
 	WriteString(message)
 	WriteString(place)
 	send(Fail)

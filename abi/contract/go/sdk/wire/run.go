@@ -30,9 +30,25 @@ var (
 	CallsBackRead, CallsBackWrite bool
 )
 
-// Save stores the values that were changed in place. It is nil while there can
-// be none.
-var Save func()
+// Each of these is nil while it has nothing to do.
+var (
+	// Snapshot notes the contract's variables after loading.
+	Snapshot func()
+	// Flush stores or refuses what was changed in place, before another call can run.
+	Flush func()
+)
+
+// OnFlush adds a step to Flush.
+func OnFlush(step func()) {
+	if earlier := Flush; earlier == nil {
+		Flush = step
+	} else {
+		Flush = func() {
+			earlier()
+			step()
+		}
+	}
+}
 
 // Finish ends the call with a result.
 func Finish[T any](codec *Codec[T], result T) {
@@ -77,8 +93,8 @@ func settle() {
 	if runtime.NumGoroutine() > ownGoroutines {
 		runGoroutines()
 	}
-	if Save != nil {
-		Save()
+	if Flush != nil {
+		Flush()
 	}
 }
 
@@ -131,6 +147,9 @@ func touchStack(index int) byte {
 // Prepare does once, while the contract is loaded, what every call would
 // otherwise pay for: it grows the stack, and fills the allocator's caches.
 func Prepare() {
+	if Snapshot != nil {
+		Snapshot()
+	}
 	touchStack(len(Methods) % 2)
 	var pointers []*byte
 	for size := 1; size <= 32; size++ {

@@ -30,6 +30,8 @@ var (
 	// The roots are the rows and what they point to directly. The parts also have
 	// all other memory of the rows, and shared has what occurs twice among them.
 	roots, parts, shared []span
+	// detached has the tests that Refresh returns.
+	detached []func() bool
 )
 
 // FindShared runs a function that calls Survey for each row, and so learns which
@@ -59,13 +61,16 @@ func Survey[T any](c *Codec[T], row *T) {
 }
 
 // Refresh is like Assign, but a row keeps its own object even if that is a part of
-// another row. That row then needs a Refresh too.
-func Refresh[T any](c *Codec[T], row *T, value T) {
+// another row. That row then needs a Refresh too. It returns a test for each part
+// that no longer belongs to the row, which reports whether the part is unchanged.
+func Refresh[T any](c *Codec[T], row *T, value T) []func() bool {
+	detached = nil
 	if c.memory != nil && isLargestRoot(c.memory(*row)) {
 		c.Update(row, value)
 	} else {
 		Assign(c, row, value)
 	}
+	return detached
 }
 
 // isLargestRoot lets at most one of the rows that overlap write to their memory.
@@ -89,6 +94,96 @@ func Assign[T any](c *Codec[T], old *T, value T) {
 	} else if text := string(Encode(c, *old)); text != string(Encode(c, value)) {
 		*old = value
 	}
+}
+
+// KeepItems makes the Update of a list keep its items. Its code is large, so only a
+// contract that a call back can change contains it.
+func KeepItems[S ~[]T, T any](list *Codec[S], item *Codec[T]) {
+	list.Update = func(old *S, items S) { *old = updateList(item, *old, items) }
+}
+
+// updateList returns a list that equals items, and has those objects of the old one
+// that are certainly the same items. It detaches the others.
+func updateList[T any](c *Codec[T], old, items []T) []T {
+	if isSurveying {
+		for i := range old {
+			Assign(c, &old[i], old[i])
+		}
+		return old
+	}
+	before, after := encodeEach(c, old), encodeEach(c, items)
+	if staysInPlace(before, after, c.Update == nil) {
+		for i := range old {
+			if before[i] != after[i] {
+				Assign(c, &old[i], items[i])
+			}
+		}
+		return old
+	}
+	first := unsafe.SliceData(old)
+	detached = append(detached, Unchanged(unsafe.Pointer(first), spanOf(first, len(old)).size()))
+	for i, position := range newPositions(before, after) {
+		if position >= 0 {
+			items[position] = old[i]
+		} else if c.Update != nil && (c.memory == nil || mayWrite(c.memory(old[i]))) {
+			// An object that is shared lives on in another row.
+			detached = append(detached, func() bool { return string(Encode(c, old[i])) == before[i] })
+		}
+	}
+	return items
+}
+
+func encodeEach[T any](c *Codec[T], items []T) []string {
+	texts := make([]string, len(items))
+	for i, item := range items {
+		texts[i] = string(Encode(c, item))
+	}
+	return texts
+}
+
+// staysInPlace reports whether the list has its length and at most one changed item.
+// Plain numbers and strings have no identity but their position, so any may change.
+func staysInPlace(before, after []string, isPlain bool) bool {
+	if len(before) != len(after) {
+		return false
+	}
+	changes := 0
+	for i, text := range before {
+		if text != after[i] && (!isPlain || text[0] == '{') {
+			changes++
+		}
+	}
+	return changes <= 1
+}
+
+// newPositions finds each item by its text, and gives -1 if that is not certain.
+// Equal items can be told apart only if all of them have kept their positions.
+func newPositions(before, after []string) []int {
+	was, is := positionsOf(before), positionsOf(after)
+	positions := slices.Repeat([]int{-1}, len(before))
+	for text, old := range was {
+		if now := is[text]; len(old) == 1 && len(now) == 1 || slices.Equal(old, now) {
+			for i := range old {
+				positions[old[i]] = now[i]
+			}
+		}
+	}
+	return positions
+}
+
+func positionsOf(texts []string) map[string][]int {
+	positions := map[string][]int{}
+	for i, text := range texts {
+		positions[text] = append(positions[text], i)
+	}
+	return positions
+}
+
+// Unchanged returns a test of whether the memory still has its present contents.
+func Unchanged(address unsafe.Pointer, size uintptr) func() bool {
+	memory := unsafe.Slice((*byte)(address), size)
+	contents := string(memory)
+	return func() bool { return string(memory) == contents }
 }
 
 func mayWrite(memory span) bool {

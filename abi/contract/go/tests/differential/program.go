@@ -9,7 +9,8 @@ import (
 
 const keys, steps = 5, 40
 
-type Line struct{ Count int }
+// A Line has an ID, because equal items cannot be told apart after a call back.
+type Line struct{ ID, Count int }
 
 type Order struct {
 	Rank  int
@@ -47,7 +48,7 @@ func wrap[V any](order *Order) V {
 
 // The node escapes the quotation mark in another way than the SDK.
 func newOrder(n int) *Order {
-	return &Order{Rank: n, Note: `"`, Tags: []int{n}, Lines: []*Line{{n}}, Next: &Order{}}
+	return &Order{Rank: n, Note: `"`, Tags: []int{n}, Lines: []*Line{{0, n}}, Next: &Order{}}
 }
 
 // change alters one part of an order. Clip keeps the capacity out of the result.
@@ -62,7 +63,7 @@ func change(order *Order, how int) {
 	case 3:
 		order.Next.Rank++
 	case 4:
-		order.Lines = append(slices.Clip(order.Lines), &Line{how})
+		order.Lines = append(slices.Clip(order.Lines), &Line{len(order.Lines), how})
 	case 5:
 		order.Note += "x"
 	}

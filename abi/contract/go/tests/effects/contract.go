@@ -4,20 +4,12 @@
 package effects
 
 import (
-	"slices"
 	"time"
 
 	"vtchain/vt"
 )
 
-var (
-	errClosed = vt.NewError("Closed")
-	visits    int
-	recent    = []int{2, 1}
-	last      Order
-)
-
-func init() { visits = 1 }
+var errClosed = vt.NewError("Closed")
 
 type Place struct{ City string }
 
@@ -43,13 +35,6 @@ func (s *Shop) Drops() {
 	errClosed.With("closed")               // refused
 	time.AfterFunc(time.Second, func() {}) // refused
 	vt.AmountOf(1).Add(vt.AmountOf(1))     // warned
-}
-
-func (s *Shop) ChangesVariables() int {
-	visits++            // refused
-	slices.Sort(recent) // refused
-	last.mark()         // refused
-	return visits
 }
 
 func (s *Shop) all() (orders []*Order) {

@@ -54,7 +54,7 @@ func (l *Library) MigrateCardsV2(number string, old Card) Card {
 func (l *Library) Lend(id money.ID, loan Loan, zone string) error {
 	location, err := time.LoadLocation(zone)
 	if err != nil {
-		location = time.FixedZone(zone, 3600)
+		location = time.FixedZone(strings.TrimPrefix(zone, "fixed-"), 3600)
 	}
 	loan.Due = loan.Due.In(location)
 	return l.loans.TrySet(id, &loan)

@@ -5,6 +5,7 @@ package rows
 
 import (
 	"math/big"
+	"slices"
 	"strings"
 
 	"vtchain/vt"
@@ -43,6 +44,8 @@ type Rows struct {
 	accounts vt.Map[int, *Account]
 	pools    vt.Map[vt.Asset, int]
 	holdings vt.Map[Holding, *Limits]
+	queue    vt.Cell[[]*Seat]
+	bench    vt.Cell[[]Seat]
 }
 
 func (r *Rows) Init() {
@@ -190,6 +193,56 @@ func (r *Rows) Statement(id int) (numbers []int) {
 		numbers = append(append(numbers, a.Balance, a.Limits.Daily), a.Marks...)
 	}
 	return numbers
+}
+
+// Book holds a guest's seat in a list, and changes it after a call back.
+func (r *Rows) Book(guests string, position int, change string, byValue bool) { // fails: detached
+	queue, bench := []*Seat{}, []Seat{}
+	for _, guest := range guests {
+		queue, bench = append(queue, &Seat{0, string(guest)}), append(bench, Seat{0, string(guest)})
+	}
+	r.queue.Set(queue)
+	r.bench.Set(bench)
+	seat := queue[position]
+	if byValue {
+		seat = &bench[position]
+	}
+	if err := vt.Call(vt.Current().Self, "rearrange", change); err != nil {
+		panic(err)
+	}
+	seat.Number += 5
+}
+
+//vt:reentrant
+func (r *Rows) Rearrange(change string) {
+	rearrange(r.queue.Entry(), change, &Seat{0, "n"}, func(seat **Seat) { (*seat).Number++ })
+	rearrange(r.bench.Entry(), change, Seat{0, "n"}, func(seat *Seat) { seat.Number++ })
+}
+
+func rearrange[T any](list *[]T, change string, added T, edit func(*T)) {
+	for step := range strings.SplitSeq(change, "+") {
+		switch step {
+		case "shift":
+			*list = (*list)[1:]
+		case "reverse":
+			slices.Reverse(*list)
+		case "push":
+			*list = append(*list, added)
+		case "edit":
+			edit(&(*list)[0])
+		}
+	}
+}
+
+//vt:view
+func (r *Rows) Queue(byValue bool) (text string) {
+	for i, seat := range r.queue.Get() {
+		if byValue {
+			seat = &r.bench.Get()[i]
+		}
+		text += seat.Guest + string(rune('0'+seat.Number))
+	}
+	return text
 }
 
 // Spell reports for pairs of spellings whether they give one object.
