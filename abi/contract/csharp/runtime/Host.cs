@@ -84,6 +84,8 @@ namespace VTChain.Runtime
             if (Refusal() != null)
                 throw Refusal();
             TransientField.Check();
+            if (Raw.ReentryWrites())
+                HeldRows.CheckDetached();
             HeldRows.WriteBackAll();
         }
 

@@ -42,20 +42,21 @@ namespace VTChain.Runtime
         static IEnumerable<T> UpdateList<T>(IEnumerable<T> old, IEnumerable<T> fresh)
         {
             if (!(old is List<T> list))
-                return fresh;
+                return AreEqual(old, fresh) ? old : fresh;
             T[] items = ((List<T>)fresh).ToArray();
-            Elements(list.ToArray(), items);
-            if (list.Count != items.Length)
+            if (Elements(list.ToArray(), items) || list.Count != items.Length)
             {
                 list.Clear();
                 foreach (T item in items)
                     list.Add(item);
             }
 
-            // Any assignment would end a loop over the list.
+            // An assignment would end a loop over the list, which a change inside an element must not.
             for (int i = 0; i < items.Length; i++)
             {
-                if (!AreEqual(list[i], items[i]))
+                if (Raw.CanChange<T>())
+                    Raw.Items(list)[i] = items[i];
+                else if (!AreEqual(list[i], items[i]))
                     list[i] = items[i];
             }
             return list;
@@ -74,20 +75,64 @@ namespace VTChain.Runtime
             return isKept || AreEqual(old, fresh) ? old : fresh;
         }
 
-        static void Elements<T>(T[] old, T[] fresh)
+        // Puts the old elements where they are known to be now, and tells whether one has moved. If only one element
+        // differs, it has changed in its place.
+        static bool Elements<T>(T[] old, T[] fresh)
         {
-            for (int i = 0, from = 0; Raw.CanChange<T>() && i < fresh.Length && from < old.Length; i++, from++)
+            if (!Raw.CanChange<T>())
+                return false;
+            var texts = new JsonWriter[old.Length + fresh.Length];
+            for (int i = 0; i < texts.Length; i++)
+                texts[i] = Encode(i < old.Length ? old[i] : fresh[i - old.Length]);
+            int[] kinds = Classify(texts);
+            int differing = old.Length == fresh.Length ? 0 : int.MaxValue;
+            for (int i = 0; i < fresh.Length && differing < 2; i++)
+                differing += kinds[i] == kinds[old.Length + i] ? 0 : 1;
+            bool hasMoved = false;
+            for (int i = 0; i < fresh.Length; i++)
             {
-                // If a list has become shorter, the elements that differ are taken to be removed.
-                while (old.Length - from > fresh.Length - i && !AreEqual(old[from], fresh[i]))
-                    from++;
-                fresh[i] = Of(old[from], fresh[i]);
+                int from = differing < 2 ? i : Source(kinds, old.Length, i);
+                if (from >= 0)
+                    fresh[i] = kinds[from] == kinds[old.Length + i] ? old[from] : Of(old[from], fresh[i]);
+                hasMoved |= from >= 0 && from != i;
             }
+            return hasMoved;
         }
 
-        static bool AreEqual<T>(T a, T b) =>
-            JsonWriter.AreEqual(new JsonWriter { IsComparing = true }.With(a),
-                                new JsonWriter { IsComparing = true }.With(b));
+        // Gives each text the index of the first that is equal to it.
+        static int[] Classify(JsonWriter[] texts)
+        {
+            var hashes = new uint[texts.Length];
+            var kinds = new int[texts.Length];
+            for (int i = 0; i < texts.Length; i++)
+            {
+                hashes[i] = HeldRows.Hash(texts[i]);
+                int first = 0;
+                while (hashes[first] != hashes[i] || !JsonWriter.AreEqual(texts[first], texts[i]))
+                    first++;
+                kinds[i] = first;
+            }
+            return kinds;
+        }
+
+        // The former index of an element, or -1. It is known by its contents, and equal ones only while they all
+        // have their places. The kinds of the new elements follow those of the old ones.
+        static int Source(int[] kinds, int oldCount, int index)
+        {
+            int kind = kinds[oldCount + index], count = 0;
+            bool havePlaces = true;
+            for (int i = 0; i < oldCount || oldCount + i < kinds.Length; i++)
+            {
+                bool wasHere = i < oldCount && kinds[i] == kind;
+                bool isHere = oldCount + i < kinds.Length && kinds[oldCount + i] == kind;
+                havePlaces &= wasHere == isHere;
+                count += (wasHere ? 1 : 0) + (isHere ? 1 : 0);
+            }
+            return havePlaces ? index : kind < oldCount && count == 2 ? kind : -1;
+        }
+
+        static JsonWriter Encode<T>(T value) => new JsonWriter { IsComparing = true }.With(value);
+        static bool AreEqual<T>(T a, T b) => JsonWriter.AreEqual(Encode(a), Encode(b));
 
         struct Fields : IFieldVisitor
         {

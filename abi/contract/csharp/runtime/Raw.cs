@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 using System;
+using System.Collections.Generic;
 
 namespace VTChain.Runtime
 {
@@ -60,6 +61,7 @@ namespace VTChain.Runtime
         [C("$0")] public static extern byte* Address<T>(ref T variable);
         [C("$0")] public static extern ref T At<T>(byte* address);
         [C("DATA($0)")] public static extern byte* Data(object array);
+        [C("AT(ref, $field(_items))")] public static extern T[] Items<T>(List<T> list);
         [C("UNBOX($0)")] public static extern byte* Unbox(object box);
         [C("sizeof($T)")] public static extern int SizeOf<T>();
         [C("COPY($0, $1, $2)")] public static extern void Copy(byte* to, byte* from, int size);

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+using System;
+
 namespace VTChain.Runtime
 {
     /// <summary>
@@ -43,6 +45,24 @@ namespace VTChain.Runtime
             state.isKnown = false;
         }
 
+        /// <summary>Stands for Lazy.Value. The value's creation is no change, but a later change to it is.</summary>
+        public static T ValueOf<T>(Lazy<T> lazy)
+        {
+            if (lazy.IsValueCreated)
+                return lazy.Value;
+            T value = lazy.Value;
+            for (TransientField field = newest; field != null; field = field.older)
+            {
+                if (!field.isKnown)
+                    continue;
+                Content(lazy) = default(T);
+                field.hasChanged |= Fingerprint.Of(field.variable, field.shape) != field.before;
+                Content(lazy) = value;
+                field.before = Fingerprint.Of(field.variable, field.shape);
+            }
+            return value;
+        }
+
         public static void Check()
         {
             for (TransientField field = newest; field != null; field = field.older)
@@ -60,6 +80,7 @@ namespace VTChain.Runtime
         [C("watching")] public static extern bool IsWatching();
 
         [C("initializing != 0")] static extern bool IsInitializing();
+        [C("$field(_value)")] static extern ref T Content<T>(Lazy<T> lazy);
     }
 
     /// <summary>Hashes a variable and the data that it leads to. translator/Shapes.cs describes the shapes.</summary>

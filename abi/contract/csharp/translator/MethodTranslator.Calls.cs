@@ -17,7 +17,7 @@ namespace VTChain.Translator
                 AccessMatrix(method.Close(Callee.DeclaringType));
                 return;
             }
-            ClosedMethod named = ForDates(method.Close(Callee)), callee = linker.Follow(named);
+            ClosedMethod named = ForLazy(ForDates(method.Close(Callee))), callee = linker.Follow(named);
             if (method.Owner.IsUsers)
                 PrepareUserCall(callee);
             if (!method.Owner.IsFramework && JsonShapes.Serializes(callee))

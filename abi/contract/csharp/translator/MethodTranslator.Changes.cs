@@ -29,6 +29,12 @@ namespace VTChain.Translator
             (callee.Owner.Is("System.Linq.Enumerable") &&
              callee.Definition.ReturnType.Name.EndsWith("Enumerable`1", global::System.StringComparison.Ordinal));
 
+        ClosedMethod ForLazy(ClosedMethod callee) =>
+            callee.Name == "get_Value" && callee.Owner.Is("System.Lazy`1") && Constraint == null &&
+            !method.Owner.IsFramework
+                ? System.Helper("TransientField", "ValueOf", callee.Owner.Arguments)
+                : callee;
+
         void WatchStatic(FieldReference reference, bool atReturn = false)
         {
             ClosedType owner = method.Close(reference.DeclaringType);

@@ -40,7 +40,8 @@ namespace VTChain.Translator
             type.Fields.Where(field => !IsView(type, field)).SelectMany(f => Parts(f.Type, offset + f.Offset));
 
         static bool IsView(ClosedType owner, Field field) =>
-            owner.Lineage.First(type => type.Definition == field.Definition.DeclaringType).IsFramework
+            field.Definition.DeclaringType.FullName == "System.Lazy`1" ? field.Name != "_value"
+            : owner.Lineage.First(type => type.Definition == field.Definition.DeclaringType).IsFramework
                 ? !field.Type.IsArray && Views.Contains(field.Name.Replace("m_", "").TrimStart('_'))
                 : IsCache(field.Definition);
 
@@ -57,9 +58,9 @@ namespace VTChain.Translator
         // Other objects of the libraries, such as a Regex, change when they are merely used.
         static bool IsData(ClosedType type) =>
             type.IsFramework
-                ? type.IsValueType || type.Is("System.Text.StringBuilder") ||
+                ? type.IsValueType || type.Is("System.Text.StringBuilder") || type.Is("System.Lazy`1") ||
                   type.Is("System.Tuple`" + type.Arguments.Length) ||
-                  type.ToString().StartsWith("System.Collections.", StringComparison.Ordinal)
+                  Regex.IsMatch(type.ToString(), @"^System\.(Collections\.|Random\b)")
                 : !type.IsDelegate && !type.IsException && !IsGenerated(type.Definition);
 
         static bool LeadsToData(ClosedType type) =>

@@ -2,10 +2,11 @@
 package vtchain.runtime;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 
 /** Takes randomness, reflection and raw memory access out of the collections. */
-final class UtilPatches {
+public final class UtilPatches {
     private UtilPatches() {}
 
     /** The JDK draws these at each start, to vary the order of Set.of and Map.of. */
@@ -13,6 +14,12 @@ final class UtilPatches {
     static final class ImmutableCollectionsPatch {
         static final long SALT32L = 0;
         static final boolean REVERSE = false;
+    }
+
+    /** Shows a generator's state to the search for lost changes. */
+    @Patch("java.util.Random")
+    public static final class RandomPatch {
+        public AtomicLong seed;
     }
 
     @Patch("java.util.HashMap")

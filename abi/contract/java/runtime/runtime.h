@@ -256,10 +256,10 @@ static i32 identity_hash(ref object)
 }
 
 /* The padding after the last element is zero. */
-static i64 hash_of_array(ref array)
+static i64 hash_of_bytes(ref object)
 {
-    const u64 *words = (const u64 *)array;
-    size_t count = (gc_size_of(array) + 7) / 8;
+    const u64 *words = (const u64 *)object;
+    size_t count = (gc_size_of(object) + 7) / 8;
     u64 hash = 0;
 
     for (size_t i = 0; i < count; i++) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.Opcodes;
@@ -34,7 +35,7 @@ import vtchain.internal.WatchedField;
  */
 final class FieldWatch {
     private static final List<Class<?>> CONTAINERS = List.of(Collection.class, Map.class,
-            StringBuilder.class, StringBuffer.class, BitSet.class);
+            StringBuilder.class, StringBuffer.class, BitSet.class, RandomGenerator.class);
 
     private final List<Class<?>> all;
     private final Declarations declarations;

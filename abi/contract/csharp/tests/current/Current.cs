@@ -32,6 +32,9 @@ static class Registry
 {
     public static readonly List<string> Names = []; // fails: names
     [NonSerialized] public static readonly Dictionary<int, int> Cache = [];
+    public static readonly Random Dice = new(1); // fails: dice
+    public static readonly Lazy<List<int>> Limits = new(() => [Floor!.Value[0]]); // fails: lazy
+    static readonly Lazy<int[]> Floor = new(() => [7]);
     static List<int>? rates; // fails: rates
 
     public static int Next { get; set; } // fails: next
@@ -114,6 +117,10 @@ public class Current
         "matrix" => (int)++matrix[1, 1],
         "next" => ++Registry.Next,
         "rates" => ++Registry.Rates[0],
+        "dice" => Registry.Dice.Next(),
+        "lazy" => ++Registry.Limits.Value[0],
+        "factory" => new Lazy<int>(() => ++Registry.Next).Value,
+        "limit" => Registry.Limits.Value[0] + Registry.Limits.Value.Count,
         "names" => ((System.Collections.IList)Registry.Names).Add("x") + Plugin.Load(),
         _ => Registry.Cache[1] = Registry.Names.Count + Plugin.Load() + Registry.Rates[1] + Tiers.Values[0] +
                                  behindInterface.Keys.Count,

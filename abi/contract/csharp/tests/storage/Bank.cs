@@ -85,15 +85,27 @@ public class Bank : IStore
 
     public void ScheduleInterest() => Chain.Schedule(Chain.Time + 1000, Message.Of("payInterest"), 50000000);
     [Internal] public void PayInterest() => accounts[1].Balance++;
-    [Reentrant] public void DropFirstLine() => accounts[1].Lines.RemoveAt(0);
 
-    public void KeepLineAcrossCall()
+    // Adds 100 to some lines, and then keeps those with the given indexes. -1 is a new line.
+    [Reentrant]
+    public void Rearrange(List<int> order, List<int> raised)
     {
-        var second = new Line { Count = 2 };
-        accounts[1].Lines.Add(new Line { Count = 1 });
-        accounts[1].Lines.Add(second);
-        Chain.Call(Chain.Self, Message.Of("dropFirstLine"));
-        second.Count += 5;
+        List<Line> old = accounts[1].Lines;
+        raised.ForEach(index => old[index].Count += 100);
+        accounts[1].Lines = order.ConvertAll(index => index < 0 ? new Line() : old[index]);
+    }
+
+    public void HoldSecondLine(List<int> counts, List<int> order, List<int> raised, int added)
+    {
+        Line second = (accounts[1].Lines = counts.ConvertAll(count => new Line { Count = count }))[1];
+        Chain.Call(Chain.Self, Message.Of("rearrange", order, raised));
+        second.Count += added;
+    }
+
+    public void RaiseInLoop()
+    {
+        foreach (Line line in accounts[1].Lines)
+            Chain.Call(Chain.Self, Message.Of("rearrange", new[] { 0, 1, 2 }, new[] { 0, 1 }));
     }
 
     // The second row moves to the end before the loop gets there.

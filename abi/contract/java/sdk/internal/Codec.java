@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
+import java.util.Arrays;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
 import java.util.Objects;
@@ -92,17 +93,27 @@ public abstract class Codec {
         }
         Object[] olds = parts(old);
         Object[] parts = parts(fresh);
+        Object[] former = align(olds, parts);
         boolean keepsParts = olds.length == parts.length;
-        for (int i = 0, from = 0; i < parts.length && from < olds.length; i++, from++) {
-            // If a list has become shorter, the elements that differ are taken to be removed.
-            while (olds.length - from > parts.length - i
-                    && !partCodec(i).matches(olds[from], parts[i])) {
-                from++;
-            }
-            parts[i] = partCodec(i).merge(olds[from], parts[i], isShared);
-            keepsParts &= parts[i] == olds[from];
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = partCodec(i).merge(former[i], parts[i], isShared);
+            keepsParts = keepsParts && parts[i] == olds[i];
         }
         return keepsParts ? old : assign(old, fresh, parts);
+    }
+
+    /** For each new part, the old one that it is known to be, or null. */
+    Object[] align(Object[] olds, Object[] parts) {
+        return olds;
+    }
+
+    /** A key that is equal for values that would be stored alike. */
+    final Object contents(Object value) {
+        Object[] parts = value == null ? null : parts(value);
+        for (int i = 0; parts != null && i < parts.length; i++) {
+            parts[i] = partCodec(i).contents(parts[i]);
+        }
+        return parts == null ? value : Arrays.asList(parts);
     }
 
     /** Gives a value these parts, or returns a new one like the model if it cannot change. */

@@ -6,7 +6,9 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import vtchain.Address;
 import vtchain.Amount;
@@ -92,6 +94,8 @@ public final class Codecs {
     }
 
     public static final class OfBigDecimal extends Codec {
+        private final Codec[] text = {new OfString()};
+
         @Override
         Object read(JsonReader in) {
             return new BigDecimal(in.text());
@@ -100,6 +104,17 @@ public final class Codecs {
         @Override
         void writeValue(JsonWriter out, Object value) {
             out.string(((BigDecimal) value).toPlainString());
+        }
+
+        /** 1E+2 is read back as 100, which must not look like a change. */
+        @Override
+        Object[] parts(Object value) {
+            return new Object[] {((BigDecimal) value).toPlainString()};
+        }
+
+        @Override
+        public Codec[] partCodecs() {
+            return text;
         }
     }
 
@@ -281,6 +296,44 @@ public final class Codecs {
             List<Object> list = new ArrayList<>();
             Collections.addAll(list, parts);
             return list;
+        }
+
+        /**
+         * If only one element differs, it has changed in its place. Otherwise an element is known
+         * by its contents, and equal ones only while they all have their places.
+         */
+        @Override
+        Object[] align(Object[] olds, Object[] parts) {
+            Object[] former = new Object[parts.length];
+            if (!element.changeable) {
+                return former;
+            }
+            int differing = 0;
+            for (int i = 0; olds.length == parts.length && i < parts.length; i++) {
+                differing += element.matches(olds[i], parts[i]) ? 0 : 1;
+            }
+            if (differing == 1) {
+                return olds;
+            }
+            Map<Object, List<Integer>> before = places(olds);
+            for (Map.Entry<Object, List<Integer>> group : places(parts).entrySet()) {
+                List<Integer> from = before.get(group.getKey());
+                List<Integer> to = group.getValue();
+                if (to.equals(from) || from != null && from.size() == 1 && to.size() == 1) {
+                    for (int i = 0; i < to.size(); i++) {
+                        former[to.get(i)] = olds[from.get(i)];
+                    }
+                }
+            }
+            return former;
+        }
+
+        private Map<Object, List<Integer>> places(Object[] items) {
+            Map<Object, List<Integer>> places = new HashMap<>();
+            for (int i = 0; i < items.length; i++) {
+                places.computeIfAbsent(element.contents(items[i]), key -> new ArrayList<>()).add(i);
+            }
+            return places;
         }
 
         @Override

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
-import java.util.Map;
 import vtchain.Call;
 import vtchain.ChainException;
 import vtchain.Event;
@@ -75,24 +74,17 @@ public final class Dispatcher {
 
     /** Calls another contract, which may call back. */
     JsonReader callOut(JsonWriter request) {
-        if (reentry.reads) {
-            writeBack();
+        for (HeldRows rows = HeldRows.first; reentry.reads && rows != null; rows = rows.next) {
+            rows.writeBack();
         }
         JsonReader answer = Host.send(Operation.CALL, request);
         if (reentry.writes && !WatchedField.idle) {
             Storage.remoteCalls++;
-            Map<Object, Boolean> isShared = null;
-            for (HeldRows rows = HeldRows.first; rows != null; rows = rows.next) {
-                isShared = rows.refresh(isShared);
+            if (HeldRows.first != null) {
+                HeldRows.first.refreshAll();
             }
         }
         return answer;
-    }
-
-    private static void writeBack() {
-        for (HeldRows rows = HeldRows.first; rows != null; rows = rows.next) {
-            rows.writeBack();
-        }
     }
 
     @Export("keep_held_rows")
@@ -155,7 +147,9 @@ public final class Dispatcher {
         if (WatchedField.first != null && !WatchedField.idle) {
             WatchedField.first.checkAll();
         }
-        writeBack();
+        for (HeldRows rows = HeldRows.first; rows != null; rows = rows.next) {
+            rows.finish();
+        }
     }
 
     /** Ends the call, so it does not return. */

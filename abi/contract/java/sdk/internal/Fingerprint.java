@@ -6,9 +6,12 @@ import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import vtchain.runtime.Intrinsic;
+import vtchain.runtime.UtilPatches.RandomPatch;
 
 /**
  * A hash of a value, through containers and the user's classes. Other objects count by their
@@ -66,8 +69,12 @@ public final class Fingerprint {
             add(optional.orElse(null));
         } else if (value instanceof AtomicReference<?> reference) {
             add(reference.get());
+        } else if (value instanceof Random) {
+            add(((RandomPatch) value).seed);
+        } else if (value.getClass().isArray() || value instanceof SplittableRandom) {
+            mix(hashOfBytes(value));
         } else {
-            mix(value.getClass().isArray() ? hashOfArray(value) : System.identityHashCode(value));
+            mix(System.identityHashCode(value));
         }
         mix(-1);
     }
@@ -76,6 +83,6 @@ public final class Fingerprint {
         hash = (Long.rotateLeft(hash, 31) + part + 1) * ODD_MULTIPLIER;
     }
 
-    @Intrinsic("hash_of_array")
-    private static native long hashOfArray(Object numbers);
+    @Intrinsic("hash_of_bytes")
+    private static native long hashOfBytes(Object object);
 }

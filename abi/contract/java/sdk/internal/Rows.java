@@ -23,6 +23,7 @@ public final class Rows<K, V> implements Iterator<Map.Entry<K, V>> {
     private int lastAhead;
     private int heldCount;
     private K lastKey;
+    private boolean canRemove;
     private String cursor;
 
     public Rows(Selection<K, V> selection, int expected) {
@@ -99,10 +100,20 @@ public final class Rows<K, V> implements Iterator<Map.Entry<K, V>> {
         Map.Entry<K, V> row = batch.get(position++);
         HeldRows held = storage.binding().held();
         if (held != null) {
-            row = Map.entry(lastKey, (V) held.adopt(lastKey, row.getValue(), selection.site));
+            row = storage.new Row(lastKey, (V) held.adopt(lastKey, row.getValue(), selection.site));
             heldCount = held.count;
         }
+        canRemove = true;
         return row;
+    }
+
+    @Override
+    public void remove() {
+        if (!canRemove) {
+            throw new IllegalStateException("each remove needs a call of next before it");
+        }
+        storage.delete(lastKey);
+        canRemove = false;
     }
 
     private void readRange() {

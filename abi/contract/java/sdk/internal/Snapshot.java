@@ -32,14 +32,14 @@ final class Snapshot {
         }
     }
 
-    /** Whether the value is unchanged, and no part of it was replaced, even by an equal one. */
-    boolean isIntact() {
+    /** Whether no part was replaced, even by an equal one, or changed, if the test is deep. */
+    boolean isIntact(boolean isDeep) {
         try {
             Object[] now = codec.changeable ? codec.parts(value) : parts;
             boolean same = now.length == parts.length;
             for (int i = 0; same && i < parts.length; i++) {
                 same = parts[i] instanceof Snapshot inner
-                        ? inner.value == now[i] && inner.isIntact()
+                        ? inner.value == now[i] && (!isDeep || inner.isIntact(true))
                         : codec.partCodec(i).matches(now[i], parts[i]);
             }
             return same;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
+import java.util.AbstractMap;
 import java.util.List;
 import java.util.Map;
 import vtchain.runtime.Intrinsic;
@@ -29,6 +30,24 @@ public abstract class Storage<K, V> {
 
     /** A line of the user's source. */
     public record Site(String file, int line) {}
+
+    /** As in a TreeMap, setting the value writes through, unless the key has been removed. */
+    @SuppressWarnings("serial")
+    final class Row extends AbstractMap.SimpleEntry<K, V> {
+        Row(K key, V value) {
+            super(key, value);
+        }
+
+        @Override
+        public V setValue(V value) {
+            V current = load(getKey(), false);
+            if (current != null) {
+                store(getKey(), value);
+            }
+            V seen = super.setValue(value);
+            return current != null ? current : seen;
+        }
+    }
 
     protected Storage(V fallback) {
         this.fallback = fallback;
@@ -156,7 +175,7 @@ public abstract class Storage<K, V> {
     final Map.Entry<K, V> readRow(JsonReader in) {
         K key = (K) (binding.composite != null ? binding.composite.readFields(in.open())
                 : binding.keyParts[0].read(in.open()));
-        return Map.entry(key, (V) binding.value.read(in));
+        return new Row(key, (V) binding.value.read(in));
     }
 
     final void send(JsonWriter request) {

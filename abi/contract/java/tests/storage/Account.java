@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -7,6 +8,8 @@ import java.util.List;
 final class Account {
     static class Line {
         int count;
+        /** Storage spells it as 100. */
+        BigDecimal price = BigDecimal.valueOf(1, -2);
     }
 
     record Limits(int[] daily) {}

@@ -29,7 +29,7 @@ public class Bank {
     interface Self {
         void deposit(int id, int count);
 
-        void dropFirstLine(int id);
+        void rearrange(List<Integer> order, List<Integer> raised);
 
         void replaceLimits(int id);
     }
@@ -97,17 +97,37 @@ public class Bank {
         accounts.get(1).balance++;
     }
 
+    /** Adds 100 to some lines, and then keeps those with the given indexes. -1 is a new line. */
     @Reentrant
-    public void dropFirstLine(int id) {
-        accounts.get(id).lines.remove(0);
+    public void rearrange(List<Integer> order, List<Integer> raised) {
+        List<Account.Line> lines = accounts.get(1).lines;
+        List<Account.Line> old = List.copyOf(lines);
+        raised.forEach(index -> old.get(index).count += 100);
+        lines.clear();
+        order.forEach(index -> lines.add(index < 0 ? new Account.Line() : old.get(index)));
     }
 
-    public void keepLineAcrossCall() {
-        accounts.get(1).addLine(1);
-        accounts.get(1).addLine(2);
-        Account.Line second = accounts.get(1).lines.get(1);
-        Call.to(Chain.self()).as(Self.class).dropFirstLine(1);
-        second.count += 5;
+    public void holdSecondLine(List<Integer> counts, List<Integer> order, List<Integer> raised,
+            int added) {
+        Account account = accounts.get(1);
+        account.lines.clear();
+        counts.forEach(account::addLine);
+        Account.Line second = account.lines.get(1);
+        Call.to(Chain.self()).as(Self.class).rearrange(order, raised);
+        second.count += added;
+    }
+
+    public List<Integer> editInLoop() {
+        List<Integer> replaced = new ArrayList<>();
+        for (var rows = accounts.entries().iterator(); rows.hasNext();) {
+            var row = rows.next();
+            if (row.getKey() == 2) {
+                rows.remove();
+            }
+            replaced.add(row.setValue(new Account(row.getKey())).balance);
+            row.getValue().balance += 10;
+        }
+        return replaced;
     }
 
     /** The second row moves to the end before the loop gets there. */

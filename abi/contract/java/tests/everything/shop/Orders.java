@@ -6,6 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 import vtchain.Cell;
 import vtchain.StorageMap;
 import vtchain.View;
@@ -35,6 +38,8 @@ abstract class Orders extends Owned {
 
     static final class Numbers {
         static long next;
+        static final Random DICE = new Random(1);
+        static final RandomGenerator COIN = new SplittableRandom(1);
     }
 
     private final StorageMap<String, Order> orders = new StorageMap<>();
@@ -72,8 +77,10 @@ abstract class Orders extends Owned {
             case "fallback" -> tags.get(7).add("x");
             case "bytes" -> seal.get()[0] = 1;
             case "static" -> Numbers.next++;
+            case "dice" -> Numbers.DICE.nextInt();
+            case "coin" -> Numbers.COIN.nextBoolean();
             case "member" -> sample.counts()[0]++;
-            case "cache" -> cache.put("a", 1L);
+            case "cache" -> cache.put("a", Numbers.next);
             case "subclass" -> orders.put("a", new Order("a") {});
             case "null" -> orders.put("a", new Order(null));
             default -> {
