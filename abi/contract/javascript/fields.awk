@@ -6,6 +6,7 @@
 
 BEGIN {
     set_of("at delete emit entries get has index page range set storedAs unique", FIELD_METHOD)
+    set_of("forEach keys values", MAP_METHOD)
 }
 
 # A bundler may write a field as `define(this, "name", cell())`.
@@ -40,7 +41,7 @@ function is_plain_use(first, last)
 
 function is_ordinary_use(i)
 {
-    if (tok[i + 1] == ".") return text[i + 2] in FIELD_METHOD
+    if (tok[i + 1] == ".") return text[i + 2] in FIELD_METHOD || text[i + 2] in MAP_METHOD && tok[i + 3] == "("
     return tok[i + 1] == "=" || tok[i - 3] == "of" && tok[i + 1] == ")"
 }
 
@@ -51,6 +52,25 @@ function find_field_use(i,    body)
     shares_fields = 1
     if (tok[i - 2] == "this" && (body = class_of_this(i - 2)) && is_plain_use(i - 2, i)) {
         plain_uses[body] = plain_uses[body] sprintf("[\"%s\",%d],", text[i], line[i])
+    }
+}
+
+# Is the method at token i called in a statement such as `this.rows.set(key, row);`?
+function drops_result(i,    after)
+{
+    if (tok[i + 1] != "(") return 0
+    after = mate[i + 1] + 1
+    while (tok[i] == "name") i -= 2
+    if (!word[i] || outer[i] && tok[outer[i]] != "{") return 0
+    return (tok[i - 1] ~ /^([;{})]|else)$/ || starts_statement(i)) && (tok[after] ~ /^[;}]$/ || starts_statement(after))
+}
+
+# Without aliases, only `this.field` can be a cell or a map.
+function find_used_result(i)
+{
+    if (text[i] !~ /^["']?(set|delete)["']?$/ || tok[i] == "delete" && tok[i + 1] != ":") return
+    if (tok[i] == "name" ? has_aliases || text[i - 2] in is_made : has_aliases && !foreign[i]) {
+        if (tok[i] != "name" || !drops_result(i)) uses_results = 1
     }
 }
 

@@ -29,6 +29,7 @@ function list_parts(    dates, numbers, order, words)
     need("places", is_bundle)
     need("hashes", uses("sha256 keccak256 sm3 chain["))
     need("ranges", uses(".index( .unique( .range( .page("))
+    need("maps", uses_results || uses("entries forEach iterator keys range values"))
     need("messages", has_catch || uses(".catch( allSettled"))
     need("promises", uses("async Promise queueMicrotask fromAsync AsyncDisposableStack"))
     need("snapshots", stores_objects)
@@ -91,6 +92,7 @@ function visit(    i)
 {
     for (i = 1; i <= n; i++) {
         note_use(i)
+        find_used_result(i)
         add_global_checks(i)
         if (has_aliases) add_guards(i)
         guard_deletion(i)
@@ -115,6 +117,7 @@ END {
     printf "%s", tags >ENVIRON["VT_NEEDS"]
     for (i = 1; i <= n; i++) printf "%s%s%s%s", gap[i], before[i], blank[i] ? "" : text[i], after[i]
     printf "%s", pending
+    if (uses_results) ending = ending ";vt$.usesResults=true;"
     if (keeps_set) ending = ending ";vt$.keepsSet=true;"
     # Most likely the source is wrong, and then the interpreter says so first.
     if (lost) {

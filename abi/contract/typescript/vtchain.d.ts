@@ -20,8 +20,9 @@ declare module 'vtchain' {
     /** One key gives one object during a call. Changes to it are stored when the call succeeds. */
     get(...key: Key): Value | undefined;
     has(...key: Key): boolean;
-    set(...keyAndValue: [...Key, Value]): void;
-    delete(...key: Key): void;
+    set(...keyAndValue: [...Key, Value]): this;
+    /** Returns whether there was a value. */
+    delete(...key: Key): boolean;
   }
 
   export interface Cell<Value> extends Storage<[], Value> {
@@ -32,8 +33,8 @@ declare module 'vtchain' {
   export interface Range<Key extends unknown[]> {
     /** The first parts of the key. */
     prefix?: Partial<Key>;
-    /** A whole key. One of a single part needs no brackets. */
-    after?: Key | (Key extends [infer Only] ? Only : never);
+    /** A whole key. */
+    after?: Key | KeyOf<Key>;
     limit?: number;
   }
 
@@ -51,10 +52,16 @@ declare module 'vtchain' {
     limit?: number;
   }
 
+  /** A key of a single part has no brackets. */
+  type KeyOf<Key> = Key extends [infer Only] ? Only : Key;
+
   export interface StorageMap<Key extends unknown[], Value>
     extends Storage<Key, Value>, Iterable<[...Key, Value]> {
     /** Rows in key order, which are read as they are needed. */
     entries(range?: Range<Key>): IterableIterator<[...Key, Value]>;
+    keys(range?: Range<Key>): IterableIterator<KeyOf<Key>>;
+    values(range?: Range<Key>): IterableIterator<Value>;
+    forEach(action: (value: Value, key: KeyOf<Key>, map: this) => void, self?: unknown): void;
     /** Declares an index on fields of the record, or without any on the value. */
     index(name: string, ...fields: (keyof Value & string)[]): StorageMap<Key, Value>;
     /** The same, but `set` throws `Duplicate` if another row has these fields. */

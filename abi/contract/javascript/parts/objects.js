@@ -35,15 +35,18 @@ export function graft(copy, { ref, parts, offset }) {
   return copy;
 }
 
-// Returns the objects that occur in more than one place among the values. A recursive
+// Returns the values and the objects inside them, once for each place. A recursive
 // closure would be a cycle of references, which keeps all of them alive.
+export function allParts(values) {
+  const queue = [...values];
+  for (const value of queue) for (const [, part] of partsOf(value)) queue.push(part);
+  return queue;
+}
+
+// Returns the objects that occur in more than one place among the values.
 export function sharedParts(values) {
-  const [seen, shared, queue] = [new Set(), new Set(), [...values]];
-  for (const value of queue) {
-    (seen.has(value) ? shared : seen).add(value);
-    for (const [, part] of partsOf(value)) queue.push(part);
-  }
-  return shared;
+  const seen = new Set();
+  return new Set(allParts(values).filter((part) => seen.has(part) || !seen.add(part)));
 }
 
 // The contract may have stored 5 or null, where the node gives back 5n or undefined.
@@ -52,6 +55,28 @@ export function isEqual(mine, stored) {
   if (!isContainer(stored)) return mine === stored || `${mine.toJSON?.() ?? mine}` === `${stored.toJSON?.() ?? stored}`;
   return (!Array.isArray(stored) || mine.length === stored.length) &&
     Object.keys(stored).every((key) => isEqual(mine[key], stored[key]));
+}
+
+// Equal values give one text.
+function textOf(value) {
+  if (!isContainer(value)) return value == null ? '' : JSON.stringify(`${value.toJSON?.() ?? value}`);
+  if (Array.isArray(value)) return `[${value.map((item) => `${textOf(item)};`)}]`;
+  return `{${Object.keys(value).filter((key) => value[key] != null).sort().map((key) => key + textOf(value[key]))}}`;
+}
+
+// Gives each stored item the object that it is for certain, if any. An only change is one in place.
+// Otherwise an item is known by its contents, and equal items only while all are in their places.
+function matchItems(mine, stored) {
+  if (!stored.some(isObject)) return mine;
+  if (mine.length === stored.length && stored.filter((item, i) => !isEqual(mine[i], item)).length < 2) return mine;
+  const [before, after] = [mine, stored].map((list) => Map.groupBy(list.keys(), (i) => textOf(list[i])));
+  const items = [];
+  for (const [text, to] of after) {
+    const from = before.get(text) ?? [];
+    if (from.length !== to.length || (to.length > 1 && `${from}` !== `${to}`)) continue;
+    to.forEach((place, i) => { items[place] = mine[from[i]]; });
+  }
+  return items;
 }
 
 // Returns `mine` with the contents of `stored`, or else `stored`. A shared object
@@ -64,7 +89,8 @@ export function merge(mine, stored, shared) {
     mine.set(stored);
   } else {
     if (Object.isFrozen(mine)) return stored;
-    for (const key of Object.keys(stored)) mine[key] = merge(mine[key], stored[key], shared);
+    const parts = Array.isArray(mine) ? matchItems(mine, stored) : mine;
+    for (const key of Object.keys(stored)) mine[key] = merge(parts[key], stored[key], shared);
     if (Array.isArray(mine)) mine.length = stored.length;
   }
   return mine;

@@ -6,7 +6,7 @@
 // set() and delete() reach the node at once. Other changes are written when something
 // could notice them: the end of the call, an index, or a call that may come back.
 import { chain, loader, received } from 'vtchain';
-import { graft, isAlive, isEqual, isObject, merge, sharedParts, weaken } from './objects.js';
+import { allParts, graft, isAlive, isEqual, isObject, merge, sharedParts, weaken } from './objects.js';
 import { shapeOf } from './snapshots.js';
 
 /**
@@ -28,6 +28,8 @@ const RELEASE_SUSPECTS = 8;
 
 /** @type {Map<string, Row>} In the order of their first use, which is also that of writing. */
 const held = new Map();
+// The objects that a call back has taken out of their rows.
+const detached = new Set();
 let releaseAt = RELEASE_BYTES;
 let isMigrating = false;
 let hasEnding = false;
@@ -84,11 +86,12 @@ function write(table, key, value, snapshot) {
   table.noteWrite?.(key);
 }
 
+const nameOf = ({ table, key }) => `${table.name}${key.length > 0 ? JSON.stringify(key) : ''}`;
+
 // No handler of the contract may catch this, because the contract could not tell which rows were written.
-function refuse({ table, key }, error) {
-  const name = `${table.name}${key.length > 0 ? JSON.stringify(key) : ''}`;
+function refuse(row, error) {
   const cure = error.name === 'ReadOnly' ? '. Change a copy, such as structuredClone(value) or list.toSorted().' : '';
-  error.message = `${name} was changed and cannot be stored: ${error.message}${cure}`;
+  error.message = `${nameOf(row)} was changed and cannot be stored: ${error.message}${cure}`;
   if (isEnding) throw error;
   loader.fail(error);
 }
@@ -227,18 +230,48 @@ function updateIndexes(table) {
   table.releaseAt = RELEASE_SUSPECTS + 2 * suspects.size;
 }
 
+const contentsOf = (object) => (object.toJSON ? [object.toJSON()] : Object.entries(object).flat());
+
+// A change to the object would be lost, so it ends the call. The setters also notice the assignment
+// of an old value. Other changes show at the end, and are reported at `call`.
+function detach(object, row, call) {
+  const fail = (declaredAt) => {
+    const message = `a call back has changed ${nameOf(row)}, and this object is no longer part of it. ` +
+      'Read the row again after the call.';
+    loader.fail(Object.assign(new Error(message), { name: 'UnstoredChange', declaredAt }));
+  };
+  const before = contentsOf(object);
+  if (!object.toJSON && !Array.isArray(object)) {
+    for (const [key, value] of Object.entries(object)) {
+      Reflect.defineProperty(object, key, { get: () => value, set() { fail(); } });
+    }
+  }
+  detached.add(object);
+  loader.atEnd(() => {
+    const now = contentsOf(object);
+    if (now.length !== before.length || now.some((part, i) => part !== before[i])) fail(loader.origin(call));
+  });
+}
+
 // After a call that may have come back and written.
 function refresh() {
+  const values = () => Array.from(held.values(), ({ value }) => value);
+  const owners = new Map();
   let shared;
   for (const row of [...held.values()]) {
     const stored = read(row.table, row.key);
     if (stored === undefined) {
       forget(row.id);
     } else if (!isEqual(row.value, stored)) {
-      shared ??= sharedParts(Array.from(held.values(), ({ value }) => value));
+      shared ??= sharedParts(values()).union(detached);
+      for (const part of allParts([row.value])) owners.set(part, row);
       replaceValue(row, merge(row.value, stored, shared));
     }
   }
+  if (!shared) return;
+  for (const part of allParts(values())) owners.delete(part);
+  const call = new Error();
+  for (const [part, { table, key }] of owners) if (!detached.has(part)) detach(part, { table, key }, call);
 }
 
 // ---- The methods of a storage ----

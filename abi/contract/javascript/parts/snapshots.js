@@ -16,6 +16,8 @@ import { loader } from 'vtchain';
 const { getPrototypeOf, keys } = Object;
 const { stringify } = JSON;
 const { jsonOf } = loader;
+// An error deep inside a value must still lead to the contract's line.
+Error.stackTraceLimit = 64;
 
 // For a value that is no plain object or array, where the type asks for one.
 function otherJson(value, wanted) {
@@ -26,8 +28,14 @@ function otherJson(value, wanted) {
 
 const hexOf = (bytes) => (bytes instanceof Uint8Array ? bytes.toHex() : bytes ?? undefined);
 
+// Looking for a property of bytes would cost gas for each byte.
+function takeBytes(bytes) {
+  if (bytes instanceof Uint8Array) Reflect.preventExtensions(bytes);
+  return hexOf(bytes);
+}
+
 /** @type {Map<string, Shape>} */
-const shapes = new Map([['bytes', { take: hexOf, toJson: jsonOf, isSame: (bytes, hex) => hexOf(bytes) === hex }]]);
+const shapes = new Map([['bytes', { take: takeBytes, toJson: jsonOf, isSame: (bytes, hex) => hexOf(bytes) === hex }]]);
 
 /** @returns {Shape} */
 function listShape(item) {
@@ -36,12 +44,16 @@ function listShape(item) {
     take: (list, isOld) => (item ? list?.map((each) => item.take(each, isOld)) : list?.slice()),
     toJson(list) {
       if (!isList(list)) return otherJson(list, 'a list');
+      if (keys(list).length > list.length) {
+        throw new TypeError(`storage keeps only the items of an array, and not its property ${keys(list).at(-1)}. ` +
+          'Declare a field of a record for it, or store [...array]');
+      }
       return item ? `[${Array.from(list, (each) => item.toJson(each))}]` : stringify(list);
     },
     isSame(list, snapshot) {
       if (!snapshot) return list == null;
       let left = snapshot.length;
-      if (!isList(list) || list.length !== left) return false;
+      if (!isList(list) || list.length !== left || keys(list).length > left) return false;
       while (left-- > 0) if (item ? !item.isSame(list[left], snapshot[left]) : list[left] !== snapshot[left]) break;
       return left < 0;
     },

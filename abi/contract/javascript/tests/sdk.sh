@@ -129,6 +129,23 @@ expect 0 '' "$vtchain" contract test "$tmp/effects"
 marked_project rows
 expect 0 '' "$vtchain" contract test "$tmp/rows"
 
+# Without an alias, the build finds the used result by the name of the field.
+project results <<'END'
+import { cell } from 'vtchain';
+export default class A {
+  static methods = { f: '() -> bool[]' };
+  one = cell('int32');
+  all = cell('int32[]');
+  f() {
+    this.one.set(1);
+    this.all.set([1]);
+    return [this.one.delete(), this.one.delete(), this.all.delete(), this.all.delete()];
+  }
+}
+END
+printf '%s\n' 'deploy it' 'call it f => [true, false, true, false]' >"$tmp/results/results.test"
+expect 0 '' "$vtchain" contract test "$tmp/results"
+
 # SEEDS random programs give the same results on stored collections as in memory.
 project differential "$sdk/tests/differential"
 for seed in $(seq "${SEEDS:-16}"); do

@@ -44,7 +44,8 @@ function visit(rows, key, how) {
   if (!row) return;
   if (how === 0) return rows.delete(key);
   row.rank = (row.rank + how) % 4;
-  if (how === 1) row.lines.push({ count: 9n, marks: [] });
+  // A line that equals an earlier one would detach that one.
+  if (how === 1) row.lines.push({ count: row.lines.reduce((sum, { count }) => sum + count, 1n), marks: [] });
   if (how === 2 && row.lines[0]) row.lines[0].count += 100n;
 }
 

@@ -96,7 +96,7 @@ export default class Effects {
   confuse(how) {
     const { total, rows } = this;
     if (how === 'compare') return `${total > 0n}`; // fails: compare
-    if (how === 'keys') rows.keys();
+    if (how === 'clear') rows.clear();
     return how === 'nothing' ? `${rows.get(1)}` : `${rows[how]}`; // fails: missing
   }
 

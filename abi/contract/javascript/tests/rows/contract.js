@@ -18,6 +18,7 @@ export default class Rows {
     init: '()', change: '(how: string)', peek: 'view () -> bool', renumber: '(how: string) -> string?',
     spell: '(other: string) -> bool[]', lend: '(how: string) -> int32[]', back: 'reentrant (how: string)',
     grow: '() -> int', fill: '(count: int32)', sweep: '() -> int32', patch: '()', twins: '() -> int32[]',
+    hold: '(counts: int32[], edit: string, how: string) -> int32[]', edit: 'reentrant (how: string)', like: '() -> string',
   };
 
   orders = map('string', 'Order').unique('byNumber', 'number');
@@ -26,7 +27,8 @@ export default class Rows {
   tree = cell('Tree');
   pages = map('int32', 'string[]');
   blobs = map('int32', 'bytes');
-  self = remote({ back: '(how: string)' });
+  self = remote({ back: '(how: string)', edit: '(how: string)' });
+  sizes = map('string', 'int32');
 
   init() {
     this.orders.set('a', fresh('1'));
@@ -47,6 +49,8 @@ export default class Rows {
     if (how === 'nothing') this.orders.set('a', NaN); // fails: nothing
     if (how === 'parts') this.orders.set('c', fresh(), 1); // fails: parts
     if (how === 'index') this.orders['b'] = order; // fails: index
+    if (how === 'array') order.lines.total = 1;
+    if (how === 'bytes') this.blobs.set(1, new Uint8Array(1)).get(1).total = 1; // fails: bytes
     if (how === 'undone') order.paid = false;
   }
 
@@ -107,6 +111,43 @@ export default class Rows {
   back(how) {
     this.orders.get('a').lines[0].count *= 10;
     if (how === 'throws') throw new RangeError('no');
+  }
+
+  // Holds the second line while a call back edits the list.
+  hold(counts, edit, how) {
+    this.orders.get('a').lines = counts.map((count) => ({ count }));
+    const line = this.orders.get('a').lines[1];
+    this.self.at(chain.address).edit(edit); // fails: call
+    if (how === 'assign') line.count += 50; // fails: assign
+    if (how === 'same') line.count = counts[1];
+    if (how === 'delete') delete line.count;
+    if (how === 'again') this.orders.get('a').lines[0].count += 50;
+    return this.orders.get('a').lines.map(({ count }) => count);
+  }
+
+  edit(how) {
+    const { lines } = this.orders.get('a');
+    if (how.includes('raise')) lines[1].count += 10;
+    if (how.includes('shift')) lines.shift();
+    if (how === 'reverse') lines.reverse();
+    if (how === 'push') lines.push({ count: 9 });
+    if (how === 'remove') lines.splice(1, 1);
+  }
+
+  // Returns the first result that differs from that of a Map.
+  like() {
+    const use = (rows) => {
+      const seen = [Object.is(rows.set('a', 1).set('b', 2).set('c', 3), rows), [...rows.keys()], [...rows.values()]];
+      rows.forEach((value, key, all) => seen.push([key, value, Object.is(all, rows)]));
+      for (const rest of [rows.entries(), rows.keys(), rows.values()]) {
+        const [first] = rest;
+        seen.push(first, [...rest], [...rest]);
+      }
+      for (const key of rows.keys()) seen.push(key, rows.set('d', 4).get('d'), rows.delete('c'));
+      return seen.map((each) => JSON.stringify(each));
+    };
+    const wanted = use(new Map());
+    return use(this.sizes).find((each, i) => each !== wanted[i]) ?? 'none';
   }
 
   // Only views of the bytes are left during the call.
