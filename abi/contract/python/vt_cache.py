@@ -6,7 +6,7 @@ A change inside an object is found by comparing the object with a snapshot.
 """
 from dataclasses import dataclass
 from gc import get_referents
-from operator import call, is_, length_hint
+from operator import call, is_, length_hint, ne
 from sys import getrefcount
 from types import NoneType
 from typing import Any, Callable, Iterable
@@ -19,6 +19,10 @@ EVICTION_INTERVAL = 32
 
 # The caches that this call has filled, in the order of their first use.
 active: dict["Cache", None] = {}
+# By id, the objects that a call back has taken out of their rows: each with its
+# contents at that time, the name of the row, and the place of the call.
+detached: dict[int, tuple[Any, list[Any], str, str]] = {}
+guarded: set[type] = set()
 
 
 @dataclass
@@ -93,6 +97,9 @@ class Cache:
                 return _plain_key([*map(call, decoders, rows[0][:-1])]) if rows else key
         return key
 
+    def name_of(self, entry: Entry) -> str:
+        return f"{self.storage._name}{list(entry.key) or ''}"
+
     def add(self, key: _Key, value: Any, state: Any, where: str | None) -> Entry:
         if len(self.entries) >= self.limit:
             self.evict()
@@ -151,7 +158,7 @@ class Cache:
                 name, message, _ = _host.describe(error, "")
                 if is_retry or name != "Duplicate":
                     # This ends the call, since no handler expects the error here.
-                    row = f"{self.storage._name}{list(entry.key) or ''}"
+                    row = self.name_of(entry)
                     message = f"{row} was changed and cannot be stored: {message}"
                     if name == "ReadOnly":
                         message += ". Change a copy.deepcopy() of it."
@@ -241,27 +248,61 @@ def merge(held: Any, fresh: Any, shared: set[int]) -> Any:
 
 
 def merge_items(held: list[Any], fresh: list[Any], shared: set[int]) -> list[Any]:
-    """An unchanged item keeps its object wherever it is now, and a changed one keeps
-    the object of its position.
+    """An item keeps its object if that is certain. An only change is one in place.
+    Otherwise an item is known by its contents, and equal items only while all are in
+    their places.
     """
     old, new = ([_host.dumps(_plain(item)) for item in each] for each in (held, fresh))
-    sources = {i: i for i, (one, other) in enumerate(zip(old, new)) if one == other}
-    shifted: dict[str, list[int]] = {}
-    for i in reversed(range(len(old))):
-        if i not in sources:
-            shifted.setdefault(old[i], []).append(i)
-    for i, text in enumerate(new):
-        if i not in sources and shifted.get(text):
-            sources[i] = shifted[text].pop()
-    for i in set(range(len(old))).difference(sources.values()):
-        sources.setdefault(i, i)
-    return [
-        merge(held[sources[i]], item, shared) if i in sources else item
-        for i, item in enumerate(fresh)
-    ]
+    if len(old) == len(new) and sum(map(ne, old, new)) < 2:
+        return [merge(one, other, shared) for one, other in zip(held, fresh)]
+    places: dict[str, tuple[list[int], list[int]]] = {}
+    for side, texts in enumerate((old, new)):
+        for i, text in enumerate(texts):
+            places.setdefault(text, ([], []))[side].append(i)
+    items = fresh[:]
+    for before, after in places.values():
+        if before == after or len(before) == len(after) == 1:
+            for source, target in zip(before, after):
+                items[target] = held[source]
+    return items
+
+
+def contents_of(node: Any) -> list[Any]:
+    if type(node) in vtchain._records:
+        return [getattr(node, name, None) for name, _, _ in node._keys]
+    return list(node)
+
+
+def refuse_change(node: Any, where: str | None = None) -> None:
+    """Ends the call, since no handler expects the error here."""
+    _, _, row, place = detached[id(node)]
+    cause = f"a call back has changed {row}, and this object is no longer part of it"
+    message = f"{cause}. Read the row again after the call."
+    _request(vtchain._FAIL, "UnstoredChange", message, where or place)
+
+
+def detach(node: Any, row: str) -> None:
+    """A change to the object would be lost. flush() compares its contents, but only a
+    guard notices the assignment of an old value. The guard ends with the call.
+    """
+    cls: Any = type(node)
+    detached.setdefault(id(node), (node, contents_of(node), row, _host.here() or ""))
+    if cls in vtchain._records and cls not in guarded:
+        guarded.add(cls)
+        assign = cls.__setattr__
+
+        def guard(self: Any, name: str, value: object) -> None:
+            if id(self) in detached and name[0] != "_":
+                refuse_change(self, _host.here())
+            assign(self, name, value)
+
+        cls.__setattr__ = guard
 
 
 def flush(evict: bool = False) -> None:
+    for node, contents, _, _ in detached.values() if detached else ():
+        if contents_of(node) != contents:
+            refuse_change(node)
     for cache in active:
         if evict:
             cache.evict()
@@ -284,10 +325,17 @@ def refresh() -> None:
     held.sort(key=lambda pair: (len(pair[1].nodes), id(pair[1]) not in changed))
     shared = shared_parts([entry for _, entry in held])
     taken: set[int] = set()
+    left: dict[int, tuple[Any, str]] = {}
     for cache, entry in held:
         own = {id(entry.value)} - taken
         taken |= own
         if id(entry) in changed or not is_equal(_plain(entry.value), entry.saved):
             fresh = cache.storage._decode(entry.saved)
-            entry.value = merge(entry.value, fresh, shared - own)
+            row = cache.name_of(entry)
+            left.update({id(node): (node, row) for node in entry.nodes})
+            entry.value = merge(entry.value, fresh, shared - own | detached.keys())
             entry.save(entry.saved, cache.indexed)
+    kept = {id(node) for _, entry in held for node in entry.nodes}
+    for node, row in left.values():
+        if id(node) not in kept and type(node) is not dict:
+            detach(node, row)

@@ -24,6 +24,7 @@ MISUSE = (TypeError, AttributeError)
 ADVICE: list[tuple[Any, str, str]] = [
     (MISUSE, "'Cell'", "Use get(), set() or delete()."),
     (MISUSE, "'Map'", "Use [], in, get() or items(), and count its rows in a Cell."),
+    (MISUSE, "'MapView'", "Pass it to list() first."),
     (MISUSE, "'Index'", "Use items(), first() or page()."),
     (MemoryError, "", "A contract has about 48 MiB. Import less, or hold fewer rows."),
     (ModuleNotFoundError, "'asyncio", "There is no event loop, so remove async."),

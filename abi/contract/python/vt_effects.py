@@ -240,6 +240,9 @@ def prepare(classes: list[type]) -> None:
         examine(file, codes)
         if file in modules and file in files:
             found.add_namespace("", modules[file])
+            # A contract of one file should not pay for this.
+            if len(files) > 1 or any("globals" in code.co_names for code in codes):
+                found.add_extensible(f"{modules[file].__name__}.", modules[file])
             for code in codes:
                 for name in names_used(code, "STORE_GLOBAL"):
                     found.add_attribute(name, modules[file], name)

@@ -303,11 +303,69 @@ def _bound(key: Any) -> _Key | None:
     return None if key is None else _plain_key(key)
 
 
+class MapView(Generic[T]):
+    """What items(), keys() and values() give. Like the view of a dict, it reads the
+    rows again for each use. It has no len(), since list() would then read them twice.
+    """
+
+    def __init__(
+        self, scan: Callable[[int | None], Iterator[Any]], limit: int | None,
+        kind: str = "items", whole: Any = None,
+    ) -> None:
+        self._scan, self._limit, self._kind = scan, limit, kind
+        self._whole = whole  # the Map, if these are all of its keys
+        self._rest: Iterator[T] | None = None
+
+    def __next__(self) -> T:
+        """This turns the view into an iterator, so a loop goes on from here."""
+        self._rest = iter(self)
+        return next(self._rest)
+
+    def __iter__(self) -> Iterator[T]:
+        part = {"keys": 0, "values": 1, "items": slice(2)}[self._kind]
+        return self._rest or (row[part] for row in self._scan(self._limit))
+
+    def __bool__(self) -> bool:
+        return any(self._scan(1 if self._limit is None else min(self._limit, 1)))
+
+    def __contains__(self, item: object) -> bool:
+        return item in (iter(self) if self._whole is None else self._whole)
+
+    def _in_memory(self) -> Any:
+        return getattr(dict(row[:2] for row in self._scan(self._limit)), self._kind)()
+
+    @staticmethod
+    def _delegate(name: str) -> Callable[..., Any]:
+        def method(*views: Any) -> Any:
+            first, *rest = (v._in_memory() if type(v) is MapView else v for v in views)
+            return getattr(first, name)(*rest)
+
+        return method
+
+    __eq__, __lt__, __le__, __gt__, __ge__, __repr__, __reversed__ = map(
+        _delegate, [f"__{name}__" for name in "eq lt le gt ge repr reversed".split()]
+    )
+    __and__, __or__, __sub__, __xor__, __rand__, __ror__, __rsub__, __rxor__ = map(
+        _delegate, [f"__{r}{n}__" for r in ("", "r") for n in "and or sub xor".split()]
+    )
+    isdisjoint = _delegate("isdisjoint")
+
+
 class _Order(_Handle, Generic[K, V]):
     """What a Map and an Index share. An Index gets `_rows` from its Map."""
 
     _index: str | None = None
     _rows: Callable[..., Iterator[tuple[K, V, Any]]]
+    items: Callable[..., MapView[tuple[K, V]]]
+
+    def keys(self, *args: Any, **bounds: Any) -> MapView[K]:
+        rows = self.items(*args, **bounds)
+        whole = None if args or bounds or self._index else self
+        return MapView(rows._scan, rows._limit, "keys", whole)
+
+    def values(self, *args: Any, **bounds: Any) -> MapView[V]:
+        rows = self.items(*args, **bounds)
+        return MapView(rows._scan, rows._limit, "values")
 
     def _span(
         self, prefix: Any, start: Any = None, stop: Any = None, reverse: bool = False
@@ -349,12 +407,7 @@ class Map(_Storage, _Order[K, V]):
         self._put(key, None)
 
     def __iter__(self) -> Iterator[K]:
-        return (key for key, _ in self.items())
-
-    keys = __iter__
-
-    def values(self) -> Iterator[V]:
-        return (value for _, value in self.items())
+        return iter(self.keys())
 
     def setdefault(self, key: K, default: V) -> V:
         return self._setdefault(key, default)
@@ -368,12 +421,12 @@ class Map(_Storage, _Order[K, V]):
     def items(
         self, prefix: Any = (), after: K | None = None, limit: int | None = None,
         *, start: Any = None, stop: Any = None, reverse: bool = False,
-    ) -> Iterator[tuple[K, V]]:
+    ) -> MapView[tuple[K, V]]:
         is_range = start is not None or stop is not None or reverse
         if is_range and after is not None:
             raise TypeError("after excludes start, stop and reverse. Use page().")
         span = self._span(prefix, start, stop, reverse) if is_range else None
-        return (row[:2] for row in self._rows(span, _bound(after), limit, prefix))
+        return MapView(lambda n: self._rows(span, _bound(after), n, prefix), limit)
 
     def _rows(
         self, span: Any, after: Any, limit: int | None, prefix: Any = None
@@ -425,9 +478,9 @@ class Index(_Order[K, V]):
     def items(
         self, prefix: Any = (), limit: int | None = None,
         *, start: Any = None, stop: Any = None, reverse: bool = False,
-    ) -> Iterator[tuple[K, V]]:
+    ) -> MapView[tuple[K, V]]:
         span = self._span(prefix, start, stop, reverse)
-        return (row[:2] for row in self._rows(span, None, limit))
+        return MapView(lambda n: self._rows(span, None, n), limit)
 
     def first(self, prefix: Any = (), **bounds: Any) -> tuple[K, V] | None:
         return next(self.items(prefix, 1, **bounds), None)

@@ -109,7 +109,7 @@ rm -r "$tmp/library/formats"
 expect 3 'install tzdata' env TZDIR="$tmp" "$sdk/build" "$tmp/library" "$tmp/out"
 mkdir "$tmp/library/tables"
 seq 700000 >"$tmp/library/tables/all.py"
-expect 1 'tables:1: the source has' "$sdk/build" "$tmp/library" "$tmp/out"
+expect 1 'tables/all.py:1: the source has' "$sdk/build" "$tmp/library" "$tmp/out"
 
 # A long file is compiled in pieces, which keep its strings, flags and line numbers.
 awk 'BEGIN {

@@ -195,6 +195,8 @@ class Checks(Contract):
             without_wraps.calls += 1
         if what == "mark":
             remember.last = what
+        if what == "module":
+            calendar.latest = what
         return audit.size
 
     async def _check(self) -> None:

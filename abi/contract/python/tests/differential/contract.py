@@ -43,10 +43,11 @@ def visit(rows: dict[int, Row] | Map[int, Row], key: int) -> int:
         del rows[key]
     else:
         row.rank += 1
-        for part in row.parts[:1]:
-            part.marks.append(row.count)
-        # A part that equals an earlier one could be taken for that one.
-        row.parts.append(Part(-100 * len(row.parts), []))
+        # Doing both, or adding a part that equals another, would detach a part.
+        if row.parts and row.rank % 2:
+            row.parts[0].marks.append(row.count)
+        else:
+            row.parts.append(Part(-100 * len(row.parts), []))
     return row.count if row else -1
 
 

@@ -37,6 +37,9 @@ class Itself(Remote):
     def pay_first(self) -> None:
         raise NotImplementedError
 
+    def edit(self, how: str) -> None:
+        raise NotImplementedError
+
     def is_paid(self, key: int) -> bool:
         raise NotImplementedError
 
@@ -173,6 +176,57 @@ class Effects(Contract):
     def pay_first(self) -> None:
         self.archive.get([])[0].paid = True
 
+    def hold(self, numbers: list[int], edit: str, how: str) -> list[int]:
+        """Holds the second order while a call back edits the list."""
+        self.archive.set([Order(False, [number]) for number in numbers])
+        order = self.archive.get([])[1]
+        Itself(chain.address).edit(edit)
+        if how == "assign":
+            order.lines = [order.lines[0] + 50]
+        if how == "same":
+            order.paid = False
+        if how == "append":
+            order.lines.append(1)
+        if how == "again":
+            self.archive.get([])[0].lines[0] += 50
+        return [each.lines[0] for each in self.archive.get([])]
+
+    @reentrant
+    def edit(self, how: str) -> None:
+        archive = self.archive.get([])
+        if "raise" in how:
+            archive[1].lines[0] += 10
+        if "shift" in how:
+            del archive[0]
+        if how == "reverse":
+            archive.reverse()
+        if how == "push":
+            archive.append(Order(False, [9]))
+        if how == "remove":
+            del archive[1]
+
+    def views(self, guest: Address) -> list[bool]:
+        def use(rows: Any, order: Any) -> list[Any]:
+            keys, values, items = views = order.keys(), order.values(), order.items()
+            seen: list[Any] = [bool(each) for each in views]
+            rows[guest] = Seat(1)
+            seen += [(bool(each), list(each), [*reversed(each)]) for each in views * 2]
+            seen += [guest in keys, guest in keys, chain.caller in keys]
+            seen += [Seat(1) in values, (guest, Seat(1)) in items, Seat(2) in values]
+            seen += [keys == {guest}, keys != order.keys(), keys < {guest}, f"{keys}"]
+            seen += [keys & {guest}, {guest, ""} - keys, keys.isdisjoint([guest])]
+            del rows[guest]
+            return seen
+
+        memory: dict[Address, Seat] = {}
+        wanted = use(memory, memory)
+        return [use(self.seats, by) == wanted for by in (self.seats, self.by_number)]
+
+    def skip(self) -> list[int]:
+        keys = self.orders.keys(after=0, limit=3)
+        is_inside, rest = 4 in keys, [10 * next(keys), *keys]
+        return [int(is_inside), 1 if self.orders.keys(limit=0) else 0, *rest]
+
     def confuse(self, how: str) -> int:
         orders: Any = self.orders
         if how == "test" and not self.archive or how == "compare" and orders != 0:
@@ -181,6 +235,8 @@ class Effects(Contract):
             return len(f"{self.archive}")
         if how == "count":
             return len(orders)
+        if how == "view":
+            return len(orders.keys())
         if how == "clear":
             orders.clear()
         if how == "assign":
