@@ -296,6 +296,8 @@ void vt_fetch_arrived(struct vt_sync *sync, const struct vt_candidate *c)
     struct fetch *f = find(sync, &c->block->id);
 
     if (f != NULL) {
+        /* The engine now counts on it, however many more that peer sends. */
+        vt_candidate_keep(vt_blocks_get(&sync->pipe->blocks, &f->id), 0);
         fetch_end(sync, f, c->block);
     }
 }
