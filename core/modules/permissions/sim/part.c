@@ -192,6 +192,18 @@ const struct vt_lsim_generator vt_return_step_generators[] = {
 
 /* ---- the model ----------------------------------------------------------- */
 
+/* A return also takes what was paid to the account's 0x form. */
+static void gather(struct vt_lsim_chain *c, const struct vt_tx_return_step *p)
+{
+    struct vt_address alias = p->account;
+
+    alias.b[0] = VT_SCHEME_SECP256K1;
+    if (vt_rules_version(c->rules) >= VT_RULES_ADDRESSES) {
+        vt_lsim_book(c, &alias, &p->account, &p->asset,
+                     vt_lsim_funds(c, &alias, &p->asset));
+    }
+}
+
 static void predict_step(struct vt_lsim_chain *c, const struct vt_tx *tx,
                          const struct vt_tx_return_step *p)
 {
@@ -202,6 +214,7 @@ static void predict_step(struct vt_lsim_chain *c, const struct vt_tx *tx,
         vt_lsim_violation(c, "unauthorised: funds were taken from dave on %s",
                           c->name);
     } else if (p->act == VT_RETURN_PAY) {
+        gather(c, p);
         vt_lsim_book(c, &p->account, &m->to, &p->asset, p->amount.lo);
     }
 }
