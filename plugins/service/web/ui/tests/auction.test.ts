@@ -189,8 +189,11 @@ test('auction: operator, seller and bidders take a car from registration to titl
   assert.deepEqual(s.errors, []);
   s.allowErrors(/status of 401/);
   const refused = new Set<string | undefined>();
+  let isSignedInAgain = false;
   carol.page.context().on('response', (response) => {
-    if (response.status() === 401) refused.add(response.request().headers().authorization);
+    const { authorization } = response.request().headers();
+    if (response.status() === 401) refused.add(authorization);
+    else if (authorization && refused.size > 0) isSignedInAgain ||= !refused.has(authorization);
   });
   await network.cli('tx', 'revoke', `${workFolder(network)}/issued/carol/node.crt`,
     ...AS_REGISTRAR);
@@ -207,6 +210,7 @@ test('auction: operator, seller and bidders take a car from registration to titl
   await dave.sees(/Heron.*Your bid was refunded/s);
   const house = await openHouse(network);
   assert.equal(await house.client.balance(house.address), '0');
+  await until('the wallet has asked again, and has signed in anew', () => isSignedInAgain);
   assert.equal(refused.size, 1, 'the node accepts the token that replaces the ended one');
 });
 
