@@ -38,11 +38,17 @@ static _Atomic uint32_t default_level = VT_LOG_INFO;
 static vt_log_sink_fn sink_fn;
 static void *sink_ctx;
 static int64_t (*clock_fn)(void);
+static vt_log_write_fn write_fn = vt_log_write;
 
 void vt_log_set_sink(vt_log_sink_fn fn, void *ctx)
 {
     sink_fn = fn;
     sink_ctx = ctx;
+}
+
+void vt_log_set_writer(vt_log_write_fn fn)
+{
+    write_fn = fn;
 }
 
 void vt_log_set_clock(int64_t (*wall_ms)(void))
@@ -149,7 +155,7 @@ static void clean(char *text)
     }
 }
 
-static void write_line(const char *line, size_t len)
+void vt_log_write(const char *line, size_t len)
 {
     while (len > 0) {
         ssize_t done = write(STDERR_FILENO, line, len);
@@ -162,14 +168,24 @@ static void write_line(const char *line, size_t len)
     }
 }
 
+size_t vt_log_format(const char *subsystem, uint32_t level, const char *text,
+                     char line[VT_LOG_LINE_SIZE])
+{
+    const char *name =
+        level_names[level <= VT_LOG_PLUGIN_MISBEHAVING ? level : VT_LOG_FATAL];
+    char when[40];
+
+    stamp(when);
+    (void)snprintf(line, VT_LOG_LINE_SIZE, "%s%s%-5s %.96s: %.1023s\n", when,
+                   when[0] == '\0' ? "" : " ", name, subsystem, text);
+    return strlen(line);
+}
+
 void vt_log(const char *subsystem, uint32_t level, const char *fmt, ...)
 {
     char text[LINE_MAX_BYTES];
-    char line[LINE_MAX_BYTES + 160];
-    char when[40];
+    char line[VT_LOG_LINE_SIZE];
     va_list args;
-    int len;
-    const char *name;
 
     if (!vt_log_enabled(subsystem, level)) {
         return;
@@ -182,15 +198,7 @@ void vt_log(const char *subsystem, uint32_t level, const char *fmt, ...)
         sink_fn(sink_ctx, level, subsystem, text);
         return;
     }
-    name =
-        level_names[level <= VT_LOG_PLUGIN_MISBEHAVING ? level : VT_LOG_FATAL];
-    stamp(when);
-    len = snprintf(line, sizeof line, "%s%s%-5s %s: %s\n", when,
-                   when[0] == '\0' ? "" : " ", name, subsystem, text);
-    if (len > 0) {
-        write_line(line,
-                   (size_t)len < sizeof line ? (size_t)len : sizeof line - 1);
-    }
+    write_fn(line, vt_log_format(subsystem, level, text, line));
 }
 
 const char *vt_log_quote(struct vt_view text, char out[256])

@@ -12,6 +12,7 @@
 #include "base/cgroup.h"
 #include "base/file.h"
 #include "base/log.h"
+#include "base/log_queue.h"
 #include "base/status.h"
 #include "identity/keyfile.h"
 #include "identity/password.h"
@@ -736,6 +737,7 @@ vt_status vt_node_main(const struct vt_node_run *run, struct vt_err *err)
     vt_status status;
 
     vt_log_set_clock(vt_clock_wall_ms);
+    vt_log_use_queue();
     vt_crash_watch();
     vt_alloc_tune(vt_usable_cores());
     /* A write beyond the limit on file sizes must fail like any other. */

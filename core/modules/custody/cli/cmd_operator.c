@@ -5,6 +5,7 @@
 #include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/log.h"
+#include "base/log_queue.h"
 #include "cli/service.h"
 #include "modules/custody/cli/operator.h"
 #include "modules/custody/cli/plain.h"
@@ -265,6 +266,7 @@ static int operate(struct vt_operator *op)
 
     vt_catch_interrupts(0);
     vt_log_set_clock(vt_clock_wall_ms);
+    vt_log_use_queue();
     declare_metrics(&s);
     code = vt_cli_service_open(op->cli, "operator", &op->adapter.key.account,
                                &s.service);

@@ -6,6 +6,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/file.h"
+#include "base/log_queue.h"
 #include "cli/acting.h"
 #include "cli/commands.h"
 #include "cli/keys.h"
@@ -215,6 +216,7 @@ static int serve(struct vt_cli *cli, struct service *s)
         return vt_cli_usage(cli, "--state or --identity is too long");
     }
     (void)snprintf(s->state, sizeof s->state, "%s", vt_cli_text(cli, "state"));
+    vt_log_use_queue();
     s->server = (struct vt_signer_server){s->keys, cli->arg_count,
                                           vt_cli_text(cli, "clients")};
     if (open_tls(cli, s, &err) != VT_OK ||
