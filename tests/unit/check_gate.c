@@ -140,14 +140,12 @@ END_TEST
 
 START_TEST(one_client_too_many_is_told_so)
 {
-    struct probe_args args = {.clients_max = 2};
+    struct probe_args args = {.clients_max = 2, .head_deadline_ms = 600000};
     struct probe_server *small = probe_start(&args);
     int one = probe_connect(probe_endpoint(small));
     int two = probe_connect(probe_endpoint(small));
     int three;
 
-    ck_assert_int_eq(ask(one, ECHO), 200);
-    ck_assert_int_eq(ask(two, ECHO), 200);
     three = probe_connect(probe_endpoint(small));
     ck_assert_int_eq(probe_answer(three, out, sizeof out, 2000), 503);
     ck_assert_ptr_nonnull(strstr(out, "Retry-After: 1\r\n"));
@@ -163,7 +161,7 @@ START_TEST(one_client_too_many_is_told_so)
     ck_assert_str_eq(strstr(out, "\r\n\r\n") + 4,
                      ": 503 too many clients at a time\nretry: 1000\n");
     ck_assert(probe_closed(three, 3000));
-    ck_assert_uint_eq(probe_calls(small), 2);
+    ck_assert_uint_eq(probe_calls(small), 0);
     ck_assert_int_eq(ask(one, ECHO), 200);
     (void)close(two);
     (void)close(three);
@@ -178,6 +176,28 @@ START_TEST(one_client_too_many_is_told_so)
     ck_assert_int_eq(ask(two, ECHO), 200);
     (void)close(one);
     (void)close(two);
+    probe_stop(small);
+}
+END_TEST
+
+START_TEST(the_longest_idle_connection_gives_way)
+{
+    struct probe_args args = {.clients_max = 2, .head_deadline_ms = 600000};
+    struct probe_server *small = probe_start(&args);
+    const int one = probe_connect(probe_endpoint(small));
+    const int two = probe_connect(probe_endpoint(small));
+    int three;
+
+    ck_assert_int_eq(ask(two, ECHO), 200);
+    ck_assert_int_eq(ask(one, ECHO), 200);
+    (void)usleep(2 * VT_GATE_GIVE_WAY_MS * 1000);
+    three = probe_connect(probe_endpoint(small));
+    ck_assert_int_eq(ask(three, ECHO), 200);
+    ck_assert(probe_closed(two, 3000));
+    ck_assert_int_eq(ask(one, ECHO), 200);
+    (void)close(one);
+    (void)close(two);
+    (void)close(three);
     probe_stop(small);
 }
 END_TEST
@@ -746,6 +766,7 @@ int main(void)
     };
     const TTest *const room[] = {
         one_client_too_many_is_told_so,
+        the_longest_idle_connection_gives_way,
         a_crowd_comes_and_goes,
         bodies_under_way_have_a_common_limit,
         chunked_bodies_count_towards_the_common_limit,

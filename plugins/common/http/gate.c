@@ -103,6 +103,7 @@ static void on_flushed(struct vt_gate_conn *conn)
             start_linger(conn);
         } else {
             conn->state = VT_CONN_IDLE;
+            conn->idle_since_ns = vt_gate_now_ns();
             vt_gate_timer_ms(conn, VT_GATE_IDLE_MS);
         }
         break;
@@ -243,6 +244,28 @@ static void on_end(struct bufferevent *socket, short what, void *ctx)
     conn_free(ctx);
 }
 
+/* Closes the connection that has been idle for the longest time. Its client
+ * connects again when it has a request, as after the timeout. Clients that
+ * are at work keep their places, so that a flood cannot displace them. */
+static bool make_room(struct vt_gate *http)
+{
+    uint64_t since_ns =
+        vt_gate_now_ns() - VT_GATE_GIVE_WAY_MS * UINT64_C(1000000);
+    struct vt_gate_conn *oldest = NULL;
+
+    for (struct vt_gate_conn *conn = LIST_FIRST(&http->conns); conn != NULL;
+         conn = LIST_NEXT(conn, entry)) {
+        if (conn->state == VT_CONN_IDLE && conn->idle_since_ns <= since_ns) {
+            since_ns = conn->idle_since_ns;
+            oldest = conn;
+        }
+    }
+    if (oldest != NULL) {
+        vt_gate_cut(oldest);
+    }
+    return oldest != NULL;
+}
+
 /* Returns 0 if out of memory. */
 static int conn_start(struct vt_gate_conn *conn)
 {
@@ -257,7 +280,7 @@ static int conn_start(struct vt_gate_conn *conn)
                         conn) == NULL) {
         return 0;
     }
-    if (conn->http->clients > args->clients_max) {
+    if (conn->http->clients > args->clients_max && !make_room(conn->http)) {
         conn->state = VT_CONN_FULL;
         /* The form of the refusal depends on the request, if one comes. */
         vt_gate_timer_ms(conn, VT_GATE_LINGER_MS);

@@ -20,7 +20,9 @@ struct vt_http_call;
 struct vt_https;
 struct vt_https_session;
 
-#define VT_GATE_IDLE_MS 30000u   /* between two requests of a connection */
+#define VT_GATE_IDLE_MS 30000u /* between two requests of a connection */
+#define VT_GATE_GIVE_WAY_MS                                                    \
+    1000u /* the same if another client needs its place */
 #define VT_GATE_BODY_RATE 65536u /* bytes a second a body must come with */
 #define VT_GATE_BODIES 8u /* largest bodies that may be under way together */
 #define VT_GATE_ANSWER_MS 90000u    /* from a whole request to its answer */

@@ -36,6 +36,7 @@ struct vt_gate_conn {
     struct vt_gate_client client;
     size_t thrown_away;
     int must_close;
+    uint64_t idle_since_ns;
     /* the current request */
     struct vt_head_scan scan;
     struct vt_http_buf head_bytes;
@@ -71,6 +72,8 @@ struct vt_http_call {
     size_t fields_len; /* at least the size if they did not fit */
 };
 
+/* gate_in.c: the monotonic clock. */
+uint64_t vt_gate_now_ns(void);
 /* gate_in.c: the socket's read callback; ctx is the connection. */
 void vt_gate_on_input(struct bufferevent *socket, void *ctx);
 

@@ -15,7 +15,7 @@
 #define SHORT_BODY_DIVISOR 64u /* of the largest size */
 #define NO_MEMORY "no memory for a request"
 
-static uint64_t now_ns(void)
+uint64_t vt_gate_now_ns(void)
 {
     struct timespec now = {0};
 
@@ -108,7 +108,7 @@ static int reserve_body(struct vt_gate_conn *conn, uint64_t len)
     struct vt_gate *http = conn->http;
     const uint64_t largest = http->args.rules.body_max_bytes;
     const uint64_t total = http->body_bytes - conn->body_len + len;
-    const uint64_t spent_ns = now_ns() - conn->body_began_ns;
+    const uint64_t spent_ns = vt_gate_now_ns() - conn->body_began_ns;
     const uint64_t allowed_ns =
         http->args.head_deadline_ns + len * 1000000000u / VT_GATE_BODY_RATE;
 
@@ -173,7 +173,7 @@ static void on_whole_head(struct vt_gate_conn *conn, struct evbuffer *in)
         vt_gate_refuse(conn, 503, VT_GATE_FULL_TEXT);
         return;
     }
-    conn->body_began_ns = now_ns();
+    conn->body_began_ns = vt_gate_now_ns();
     if (!reserve_body(conn, head->content_length)) {
         vt_gate_refuse(conn, 503, TOO_MANY_BODIES);
         return;
