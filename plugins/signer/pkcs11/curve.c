@@ -35,14 +35,17 @@ int curve_has_scheme(const char *scheme)
 
 const struct curve *curve_find(struct vt_view params)
 {
-    /* Tokens name Ed25519 by its object identifier or by a string. */
+    /* Tokens name Ed25519 by the object identifier of RFC 8410, by OpenPGP's,
+     * as Thales Luna does, or by a string. */
     static const struct {
         struct vt_view der;
         const struct curve *curve;
-    } names[] = {{DER("\x06\x03\x2b\x65\x70"), &ed25519},
-                 {DER("\023\014edwards25519"), &ed25519},
-                 {DER("\x06\x08\x2a\x86\x48\xce\x3d\x03\x01\x07"), &p256},
-                 {DER("\x06\x05\x2b\x81\x04\x00\x0a"), &secp256k1}};
+    } names[] = {
+        {DER("\x06\x03\x2b\x65\x70"), &ed25519},
+        {DER("\x06\x09\x2b\x06\x01\x04\x01\xda\x47\x0f\x01"), &ed25519},
+        {DER("\023\014edwards25519"), &ed25519},
+        {DER("\x06\x08\x2a\x86\x48\xce\x3d\x03\x01\x07"), &p256},
+        {DER("\x06\x05\x2b\x81\x04\x00\x0a"), &secp256k1}};
 
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         if (params.len == names[i].der.len &&

@@ -102,11 +102,15 @@ static int is_same(const struct pin *a, const struct pin *b)
     return a->len == b->len && memcmp(a->bytes, b->bytes, a->len) == 0;
 }
 
-/* Whether a login failed before the token could count it. */
+/* Whether a login failed because the token was away or busy, so before it could
+ * count the attempt. */
 static int is_absence(CK_RV rv)
 {
     return rv == CKR_DEVICE_REMOVED || rv == CKR_TOKEN_NOT_PRESENT ||
-           rv == CKR_SESSION_CLOSED || rv == CKR_SESSION_HANDLE_INVALID;
+           rv == CKR_SESSION_CLOSED || rv == CKR_SESSION_HANDLE_INVALID ||
+           rv == CKR_SESSION_COUNT || rv == CKR_USER_TOO_MANY_TYPES ||
+           rv == CKR_USER_ANOTHER_ALREADY_LOGGED_IN ||
+           rv == CKR_OPERATION_ACTIVE;
 }
 
 static vt_status check_risk(const struct login *login, const struct pin *pin,

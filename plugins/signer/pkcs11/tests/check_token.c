@@ -104,8 +104,8 @@ START_TEST(an_unexplained_failure_is_repeated_once_and_a_removal_always)
     struct login login = {0};
 
     reports_attempts = 0;
-    refusal = CKR_DEVICE_REMOVED;
-    for (int i = 0; i < 5; i++) {
+    for (int i = 0; i < 10; i++) {
+        refusal = i < 5 ? CKR_DEVICE_REMOVED : CKR_SESSION_COUNT;
         ck_assert_int_eq(try_with(&login, "111111"), VT_E_IO);
     }
     wrong_attempts = 0;
@@ -168,6 +168,9 @@ START_TEST(a_point_is_read_bare_or_wrapped_and_at_no_other_length)
     uint8_t key[CURVE_KEY_MAX];
 
     ck_assert_ptr_eq(ed25519, curve_find(VIEW("\x06\x03\x2b\x65\x70")));
+    ck_assert_ptr_eq(
+        ed25519,
+        curve_find(VIEW("\x06\x09\x2b\x06\x01\x04\x01\xda\x47\x0f\x01")));
     ck_assert_ptr_null(curve_find(VIEW(P256 "\0")));
     point[66] = 1;
     for (size_t len = 0; len <= sizeof point; len++) {
