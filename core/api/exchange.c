@@ -158,6 +158,8 @@ static void add_headers(const struct vt_exchange *x,
 
     (void)evhttp_add_header(headers, "Host", x->name);
     (void)evhttp_add_header(headers, "Connection", "close");
+    /* Common firewall rules refuse a request without it. */
+    (void)evhttp_add_header(headers, "User-Agent", "vtchain");
     if (x->token != NULL && x->token[0] != '\0') {
         char value[HEAD_MAX];
 

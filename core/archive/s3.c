@@ -174,10 +174,11 @@ static int configure(struct request *r, const struct vt_s3_credentials *keys)
                    config->s3[len - 1] == '/' ? "" : "/", r->name);
     return sign(r, keys) && set_method(r) && SET(URL, url) &&
            SET(HTTPHEADER, r->headers) && SET(PROXY, "") && SET(NOSIGNAL, 1L) &&
-           SET(WRITEFUNCTION, on_body) && SET(WRITEDATA, r) &&
-           SET(XFERINFOFUNCTION, on_progress) && SET(XFERINFODATA, r) &&
-           SET(PREREQFUNCTION, on_send) && SET(PREREQDATA, r) &&
-           SET(NOPROGRESS, 0L) && SET(CONNECTTIMEOUT, CONNECT_TIMEOUT_S) &&
+           SET(USERAGENT, "vtchain") && SET(WRITEFUNCTION, on_body) &&
+           SET(WRITEDATA, r) && SET(XFERINFOFUNCTION, on_progress) &&
+           SET(XFERINFODATA, r) && SET(PREREQFUNCTION, on_send) &&
+           SET(PREREQDATA, r) && SET(NOPROGRESS, 0L) &&
+           SET(CONNECTTIMEOUT, CONNECT_TIMEOUT_S) &&
            SET(LOW_SPEED_LIMIT, STALL_BYTES_PER_S) &&
            SET(LOW_SPEED_TIME, STALL_S) &&
            (config->ca[0] == '\0' || SET(CAINFO, config->ca));

@@ -196,12 +196,13 @@ static int configure(struct web_fetch *f)
     const struct web_fetch_args *args = &f->args;
     const char *ca = f->upstream->ca;
 
-    return SET(PRIVATE, f) && SET(NOSIGNAL, 1L) && SET(PROXY, "") &&
-           SET(PATH_AS_IS, 1L) && SET(HTTPHEADER, f->headers) &&
-           SET(HEADERFUNCTION, on_header) && SET(HEADERDATA, f) &&
-           SET(PREREQFUNCTION, on_send) && SET(PREREQDATA, f) &&
-           SET(WRITEFUNCTION, on_body) && SET(WRITEDATA, f) &&
-           SET(CONNECTTIMEOUT, CONNECT_TIMEOUT_S) && SET(TCP_KEEPALIVE, 1L) &&
+    return SET(PRIVATE, f) && SET(NOSIGNAL, 1L) && SET(USERAGENT, "vtchain") &&
+           SET(PROXY, "") && SET(PATH_AS_IS, 1L) &&
+           SET(HTTPHEADER, f->headers) && SET(HEADERFUNCTION, on_header) &&
+           SET(HEADERDATA, f) && SET(PREREQFUNCTION, on_send) &&
+           SET(PREREQDATA, f) && SET(WRITEFUNCTION, on_body) &&
+           SET(WRITEDATA, f) && SET(CONNECTTIMEOUT, CONNECT_TIMEOUT_S) &&
+           SET(TCP_KEEPALIVE, 1L) &&
            SET(TIMEOUT, f->is_sign_out          ? SIGN_OUT_TIMEOUT_S
                         : args->on_data == NULL ? CALL_TIMEOUT_S
                                                 : 0L) &&

@@ -82,6 +82,7 @@ static int configure(struct vt_signer_key *key)
            curl_slist_append(key->headers, "Expect:") != NULL &&
            SET(CONNECT_TO, key->route) && SET(HTTPHEADER, key->headers) &&
            SET(PROXY, "") && SET(PROTOCOLS_STR, "https") && SET(NOSIGNAL, 1L) &&
+           SET(USERAGENT, "vtchain") &&
            SET(HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) &&
            SET(SSLVERSION, (long)CURL_SSLVERSION_TLSv1_3) &&
            SET(CAINFO, uri->ca) && SET(CAPATH, (const char *)NULL) &&
