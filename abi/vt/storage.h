@@ -46,6 +46,9 @@ struct vt_db_cursor;
  *         exists and is this store's alone. Recovers from a crash. Returns
  *         VT_OK and *out; VT_E_CORRUPT names file and offset and the cure;
  *         VT_E_IO, VT_E_NOMEM, VT_E_INVALID. Thread: init.
+ *         Unless the store is VT_SF_VOLATILE, it refuses a folder that is open
+ *         already, is missing or cannot be written, and one that has foreign
+ *         files and no store. The text of each refusal names the folder.
  * close   all transactions are over; NULL is fine. Returns nothing.
  *         Thread: init.
  * begin   flags VT_TX_RO or VT_TX_RW. Returns VT_OK and *out; VT_E_STATE when

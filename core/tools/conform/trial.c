@@ -325,12 +325,14 @@ void vt_trial_elsewhere(struct vt_trial *t, uint32_t number,
 
 static void limit_memory(void)
 {
-    struct rlimit as = {MEMORY_MAX, MEMORY_MAX};
+    /* Not the address space, of which a store that maps its files reserves
+     * far more than it uses. */
+    struct rlimit data = {MEMORY_MAX, MEMORY_MAX};
     struct rlimit core = {0, 0};
 
     (void)setrlimit(RLIMIT_CORE, &core);
     if (!vt_trial_is_instrumented()) {
-        (void)setrlimit(RLIMIT_AS, &as);
+        (void)setrlimit(RLIMIT_DATA, &data);
     }
 }
 
