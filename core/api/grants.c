@@ -8,15 +8,19 @@
 #include "base/items.h"
 #include "base/status.h"
 #include "base/text.h"
+#include "base/utf8.h"
 #include "config/ini.h"
 #include "config/option.h"
 #include "identity/certs.h"
+
+#include <event2/http.h>
 
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -204,13 +208,36 @@ vt_status vt_grant_parse(const char *path, struct vt_view text,
     return status;
 }
 
-/* Clients choose the name, so it is validated before it enters a path. */
+bool vt_grant_set_name(struct vt_grant *grant, const char *name)
+{
+    /* Keycloak sends the path of a group. */
+    name += grant->kind == VT_GRANT_GROUP && name[0] == '/';
+    return (size_t)snprintf(grant->name, sizeof grant->name, "%s", name) <
+           sizeof grant->name;
+}
+
+/* An identity provider chooses the form of its groups' names. */
+static bool has_good_name(const struct vt_grant *grant)
+{
+    return grant->kind == VT_GRANT_GROUP
+               ? grant->name[0] != '\0' &&
+                     vt_utf8_is_plain(vt_view_str(grant->name))
+               : vt_node_name_ok(grant->name);
+}
+
+/* Clients choose the name, so it is escaped before it enters a path. */
 static int grant_path(const char *dir, const struct vt_grant *grant,
                       char out[PATH_MAX])
 {
-    return dir != NULL && dir[0] != '\0' && vt_node_name_ok(grant->name) &&
-           snprintf(out, PATH_MAX, "%s/%s-%s.ini", dir,
-                    vt_grant_kinds[grant->kind], grant->name) < PATH_MAX;
+    char *escaped = evhttp_uriencode(grant->name, -1, 0);
+    const int is_made =
+        escaped != NULL && dir != NULL && dir[0] != '\0' &&
+        has_good_name(grant) &&
+        snprintf(out, PATH_MAX, "%s/%s-%s.ini", dir,
+                 vt_grant_kinds[grant->kind], escaped) < PATH_MAX;
+
+    free(escaped);
+    return is_made;
 }
 
 static vt_status find_file(const char *dir, const struct vt_grant *grant,
@@ -256,7 +283,7 @@ static int take_name(const char *text, const char *prefix, const char *end,
         return 0;
     }
     memcpy(out->name, text + skip, (size_t)(end - text) - skip);
-    return vt_node_name_ok(out->name);
+    return 1;
 }
 
 vt_status vt_grant_of_token(const char *dir, const char *token,
@@ -265,7 +292,8 @@ vt_status vt_grant_of_token(const char *dir, const char *token,
     struct vt_hash hash;
     vt_status status;
 
-    if (!take_name(token, TOKEN_PREFIX, strrchr(token, '_'), out)) {
+    if (!take_name(token, TOKEN_PREFIX, strrchr(token, '_'), out) ||
+        !vt_node_name_ok(out->name)) {
         return vt_err_set(err, VT_E_NOTFOUND, "the token is malformed");
     }
     out->kind = VT_GRANT_TOKEN;
@@ -279,18 +307,21 @@ vt_status vt_grant_of_token(const char *dir, const char *token,
 
 int vt_grant_of_filename(const char *filename, struct vt_grant *out)
 {
-    const char *suffix = strrchr(filename, '.');
+    char *plain = evhttp_uridecode(filename, 0, NULL);
+    char path[PATH_MAX];
     char prefix[16];
+    int is_grant = 0;
 
-    for (int kind = 0; kind < VT_GRANT_KINDS && suffix != NULL; kind++) {
+    for (int kind = 0; kind < VT_GRANT_KINDS && plain != NULL && !is_grant;
+         kind++) {
         (void)snprintf(prefix, sizeof prefix, "%s-", vt_grant_kinds[kind]);
-        if (strcmp(suffix, ".ini") == 0 &&
-            take_name(filename, prefix, suffix, out)) {
-            out->kind = (enum vt_grant_kind)kind;
-            return 1;
-        }
+        is_grant = take_name(plain, prefix, strrchr(plain, '.'), out);
+        out->kind = (enum vt_grant_kind)kind;
     }
-    return 0;
+    free(plain);
+    /* The node reads a grant under one spelling only. */
+    return is_grant && grant_path(".", out, path) &&
+           strcmp(path + strlen("./"), filename) == 0;
 }
 
 /* ---- writing ------------------------------------------------------------- */
@@ -381,7 +412,8 @@ vt_status vt_grant_save(const char *dir, const struct vt_grant *grant,
     if (!grant_path(dir, grant, path)) {
         return vt_err_set(err, VT_E_INVALID,
                           "'%s' cannot name a grant; use letters, digits, '.', "
-                          "'_' and '-', starting with a letter or digit",
+                          "'_' and '-', starting with a letter or digit, or "
+                          "for a group any printable text",
                           grant->name);
     }
     if (strchr(grant->rights, ':') == NULL) {

@@ -64,6 +64,9 @@ vt_status vt_grant_rights(const struct vt_grant *grant, const char *chain,
 vt_status vt_rights_on(const char *list, const char *chain, uint32_t *out,
                        struct vt_err *err);
 
+/* Sets the name of a grant whose kind is set. Returns false if it is too long.
+ */
+bool vt_grant_set_name(struct vt_grant *grant, const char *name);
 /* Generates a token for grant->name and sets grant->hash. Returns VT_OK, or
  * VT_E_IO if the system has no random numbers. */
 vt_status vt_grant_new_token(struct vt_grant *grant, char token[VT_TOKEN_SIZE],

@@ -260,9 +260,7 @@ static vt_status add_group(struct vt_auth *auth, const struct vt_json *group,
     struct vt_err cause = VT_ERR_INIT;
     vt_status status = VT_E_NOTFOUND;
 
-    name += name[0] == '/'; /* Keycloak sends the path of a group. */
-    if (strlen(name) < sizeof grant.name) {
-        (void)snprintf(grant.name, sizeof grant.name, "%.63s", name);
+    if (vt_grant_set_name(&grant, name)) {
         status = vt_grant_load(auth->node->args.config->api_grants_dir, &grant,
                                &cause);
     }
@@ -319,6 +317,7 @@ static void name_user(const char *subject, struct vt_caller *caller)
 vt_status vt_auth_identify_user(struct vt_auth *auth, struct vt_view token,
                                 struct vt_caller *caller, struct vt_err *err)
 {
+    const char *claim = auth->node->args.config->api_oidc_claim;
     struct vt_json *claims = NULL;
     const struct vt_json *groups;
     vt_status status = vt_oidc_check(auth->oidc, token, &claims, err);
@@ -328,14 +327,22 @@ vt_status vt_auth_identify_user(struct vt_auth *auth, struct vt_view token,
     }
     name_user(vt_json_text_or(claims, "sub", ""), caller);
     caller->grant.expires_ms =
-        (int64_t)(uint32_t)vt_json_u64_or(claims, "exp", 0) * 1000;
+        (int64_t)(uint32_t)vt_json_floor_or(claims, "exp", 0) * 1000;
     caller->session.until_ms = caller->grant.expires_ms + VT_SIGN_IN_SKEW_MS;
     caller->session.issued_ms =
-        (int64_t)(uint32_t)vt_json_u64_or(claims, "iat", 0) * 1000;
+        (int64_t)(uint32_t)vt_json_floor_or(claims, "iat", 0) * 1000;
     vt_hash_plain(caller->principal, strlen(caller->principal),
                   &caller->session.owner);
     status = vt_sign_outs_check(&auth->sign_outs, &caller->session, err);
-    groups = find_claim(claims, auth->node->args.config->api_oidc_claim);
+    groups = find_claim(claims, claim);
+    /* Entra ID does this for a user who is in more than 200 groups. */
+    if (status == VT_OK && groups == NULL &&
+        find_claim(vt_json_at(claims, "_claim_names"), claim) != NULL) {
+        status = vt_err_set(err, VT_E_DENIED,
+                            "the provider has left the user's groups out of "
+                            "the token; let it send only those of this "
+                            "application, or use its roles");
+    }
     if (status == VT_OK && !vt_json_is_array(groups)) {
         status = add_group(auth, groups, caller, err);
     }

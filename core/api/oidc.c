@@ -8,6 +8,7 @@
 #include "api/outside.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/items.h"
 #include "base/log.h"
 #include "base/pool.h"
 #include "base/status.h"
@@ -197,6 +198,26 @@ static int is_for(const struct vt_json *audience, const char *client)
     return strcmp(vt_json_text_or(audience, "", ""), client) == 0;
 }
 
+/* A provider may add this node to the audience of any application's token. The
+ * client that holds it is `azp` in OpenID Connect, and `client_id` in RFC 9068.
+ */
+static bool is_held_by_known_client(const struct vt_node_config *config,
+                                    const struct vt_json *claims)
+{
+    const char *client = vt_json_text_or(
+        claims, "azp",
+        vt_json_text_or(claims, "client_id", config->api_oidc_audience));
+    const char *others = config->api_oidc_clients;
+    bool is_known = strcmp(client, config->api_oidc_audience) == 0;
+    const char *item;
+    size_t len;
+
+    while (!is_known && (len = vt_item_next(&others, &item)) > 0) {
+        is_known = vt_view_eq(vt_view_of(item, len), vt_view_str(client));
+    }
+    return is_known;
+}
+
 static const char *fault_in(const struct vt_node_config *config,
                             const struct vt_json *claims)
 {
@@ -209,14 +230,18 @@ static const char *fault_in(const struct vt_node_config *config,
     if (!is_for(vt_json_at(claims, "aud"), config->api_oidc_audience)) {
         return "the token is not for [api] oidc_audience";
     }
+    if (!is_held_by_known_client(config, claims)) {
+        return "the token was issued to a client that [api] oidc_clients does "
+               "not list";
+    }
     if (vt_json_text_or(claims, "sub", "")[0] == '\0') {
         return "the token names no subject";
     }
     if (vt_json_at(claims, "nbf") != NULL &&
-        vt_json_u64_or(claims, "nbf", UINT64_MAX) > now_s + CLOCK_SKEW_S) {
+        vt_json_floor_or(claims, "nbf", UINT64_MAX) > now_s + CLOCK_SKEW_S) {
         return "the token is not valid yet; check the clocks";
     }
-    return vt_json_u64_or(claims, "exp", 0) <= now_s
+    return vt_json_floor_or(claims, "exp", 0) <= now_s
                ? "the token has expired; sign in again"
                : NULL;
 }

@@ -106,7 +106,8 @@ struct vt_node_config {
     char *api_sign_in, *api_sign_in_rights, *api_own_files;      /* lists */
     uint64_t api_sign_in_max_ns;
     uint32_t api_own_proofs;
-    char *api_oidc_issuer, *api_oidc_audience, *api_oidc_claim, *api_oidc_ca;
+    char *api_oidc_issuer, *api_oidc_audience, *api_oidc_clients;
+    char *api_oidc_claim, *api_oidc_ca;
     /* [plugins] */
     char *plugin_path;         /* extra folder, "" = none */
     uint32_t plugin_signature; /* 0 off, 1 warn, 2 enforce */

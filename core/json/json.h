@@ -124,5 +124,8 @@ const char *vt_json_text_or(const struct vt_json *json, const char *path,
 int vt_json_bool_or(const struct vt_json *json, const char *path, int fallback);
 uint64_t vt_json_u64_or(const struct vt_json *json, const char *path,
                         uint64_t other);
+/* The same for a number that may have a fraction, which is dropped. */
+uint64_t vt_json_floor_or(const struct vt_json *json, const char *path,
+                          uint64_t other);
 
 #endif

@@ -420,6 +420,17 @@ int vt_json_bool_or(const struct vt_json *json, const char *path, int fallback)
                                                                : fallback;
 }
 
+uint64_t vt_json_floor_or(const struct vt_json *json, const char *path,
+                          uint64_t other)
+{
+    json_t *node = NULL;
+
+    return find(json, path, JSON_REAL, "a number", &node, NULL) == VT_OK &&
+                   json_real_value(node) >= 0 && json_real_value(node) < 0x1p63
+               ? (uint64_t)json_real_value(node)
+               : vt_json_u64_or(json, path, other);
+}
+
 uint64_t vt_json_u64_or(const struct vt_json *json, const char *path,
                         uint64_t other)
 {

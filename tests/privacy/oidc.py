@@ -43,7 +43,7 @@ class Provider(http.server.BaseHTTPRequestHandler):
                 {"issuer": ISSUER, "jwks_uri": ISSUER + "keys"},
             "/realm/keys": {"keys": [public(*item) for item in KEYS.items()]},
         }[self.path]).encode()
-        self.send_response(200)
+        self.send_response(200 if self.headers["User-Agent"] else 403)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
@@ -101,10 +101,15 @@ def main():
     until(lambda: ask(token()) == ["read"])
     for good in (token(alg="PS256"), token("ec", "ES256"),
                  token(aud=["other", "pages"]), token(roles="readers"),
+                 token(azp="pages"), token(azp="batch"), token(client_id="reports"),
+                 token(exp=time.time() + 600.5, nbf=time.time() - 0.5),
+                 token(roles="审计部"), token(roles="../Internal Audit"),
+                 token(roles=["bank:audit"]), token(roles=["/bank/audit"] * 16),
                  token(roles=["/readers", "../x", "a" * 99, 7])):
         assert ask(good) == ["read"], ask(good)
     assert ask(token(roles=["readers", "tellers"])) == ["read", "submit"]
     assert ask(token(roles=["leavers"])) == ask(token(realm_access=None)) == []
+    assert ask(token(roles=["bank%3Aaudit", "bank", "audit"])) == []
     assert ask(Path("shop.token").read_text().strip()) == ["subscribe"]
 
     head, _, signature = token().split(".")
@@ -123,6 +128,12 @@ def main():
                        (token(iss="https://other.example"), "not from"),
                        (token(aud="shop"), "not for"), (token(sub=""), "no subject"),
                        (token(exp=int(time.time()) - 1), "expired"),
+                       (token(azp="wiki"), "oidc_clients"),
+                       (token(azp="batc"), "oidc_clients"),
+                       (token(client_id="wiki"), "oidc_clients"),
+                       (token(realm_access=None,
+                              _claim_names={"realm_access.roles": "src1"}),
+                        "left the user's groups out"),
                        (token(exp=None), "expired"),
                        (token(nbf=int(time.time()) + 3600), "not valid yet"),
                        (token(nbf=time.time() + 3600.5), "not valid yet"),

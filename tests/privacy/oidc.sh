@@ -16,9 +16,14 @@ port=$((${api_1##*:} + 1))
 expect 0 vtchain ca init example --ca ca --no-password
 expect 0 vtchain ca issue provider --ca ca --hosts 127.0.0.1 --unencrypted-key
 sed -i "s|^\[api\]|&\nanonymous = none\noidc_issuer = https://127.0.0.1:$port/realm/\\
-oidc_audience = pages\noidc_claim = realm_access.roles\noidc_ca = $PWD/provider/ca.crt|" "$ini"
+oidc_audience = pages\noidc_clients = reports, batch\noidc_claim = realm_access.roles\noidc_ca = $PWD/provider/ca.crt|" "$ini"
 expect 0 vtchain access group readers --config "$ini" --rights '*:read'
 expect 0 vtchain access group tellers --config "$ini" --rights 'main:submit'
+for group in bank:audit /bank/audit '../Internal Audit' 审计部; do
+    expect 0 vtchain access group "$group" --config "$ini" --rights '*:read'
+done
+expect 0 vtchain access list --config "$ini"
+has "$out" bank:audit bank/audit '../Internal Audit' 审计部
 expect 0 vtchain access group leavers --config "$ini" --rights '*:all'
 expect 0 vtchain access revoke leavers --group --config "$ini"
 expect 0 vtchain access token shop.eu.1 --config "$ini" --rights main:subscribe --out shop.token

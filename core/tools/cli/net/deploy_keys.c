@@ -305,7 +305,7 @@ static int add_group(struct vt_deploy *run, const struct vt_doc_row *row)
 {
     struct vt_grant grant = {.kind = VT_GRANT_GROUP};
 
-    if (strlen(row->key) >= sizeof grant.name ||
+    if (!vt_grant_set_name(&grant, row->key) ||
         strlen(row->value) >= sizeof grant.rights) {
         return vt_cli_bad_input(run->cli,
                                 "%s: a group's name has at most %u bytes, and "
@@ -313,7 +313,6 @@ static int add_group(struct vt_deploy *run, const struct vt_doc_row *row)
                                 row->where, VT_GRANT_NAME_MAX,
                                 VT_GRANT_RIGHTS_MAX);
     }
-    (void)snprintf(grant.name, sizeof grant.name, "%s", row->key);
     (void)snprintf(grant.rights, sizeof grant.rights, "%s", row->value);
     return add_grant(run, VT_NET_ADMIN, &grant, row->where);
 }

@@ -42,11 +42,10 @@ static int find_folder(struct vt_cli *cli, char out[PATH_MAX])
 static int locate_grant(struct vt_cli *cli, struct vt_grant *grant,
                         char dir[PATH_MAX])
 {
-    if (strlen(vt_cli_arg(cli, 0)) > VT_GRANT_NAME_MAX) {
-        return vt_cli_bad_input(cli, "a grant's name has at most %u characters",
+    if (!vt_grant_set_name(grant, vt_cli_arg(cli, 0))) {
+        return vt_cli_bad_input(cli, "a grant's name has at most %u bytes",
                                 VT_GRANT_NAME_MAX);
     }
-    (void)snprintf(grant->name, sizeof grant->name, "%s", vt_cli_arg(cli, 0));
     return find_folder(cli, dir);
 }
 
