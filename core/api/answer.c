@@ -154,7 +154,8 @@ static void answer_on_chain(struct vt_call *call, struct vt_args *args,
     *args = (struct vt_args){.method = args->method}; /* The job owns them. */
     vt_call_begin(call, &job.answer.json);
     if (query->place == VT_ON_BLOCKS) {
-        vt_call_send_read(call, job.args.chain, &job.hop, sizeof job);
+        job.hop.turns = &job.args.chain->block_reads;
+        vt_call_send(call, job.args.chain, &job.hop, sizeof job);
     } else {
         vt_call_send(call, job.args.chain, &job.hop, sizeof job);
     }

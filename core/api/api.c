@@ -262,6 +262,8 @@ void vt_api_remove_chain(struct vt_api *api, const struct vt_chain *chain)
     }
     /* its thread has ended: every question is on its way back, or waits for a
      * block that will not come */
+    vt_calls_cancel(&c->block_reads);
+    vt_calls_cancel(&c->queries);
     vt_api_waiters_on_event(c, &over);
     vt_hops_drain(&api->node.hops);
     vt_events_remove_chain(api->events, c);

@@ -346,6 +346,19 @@ vt_status vt_auth_identify(struct vt_auth *auth,
 
 /* ---- admission ----------------------------------------------------------- */
 
+uint64_t vt_caller_key(const struct vt_caller *caller)
+{
+    const struct vt_view name =
+        caller->is_signed_in
+            ? vt_view_of(&caller->sign_in.signer, sizeof caller->sign_in.signer)
+            : vt_view_str(caller->principal[0] != '\0' ? caller->principal
+                                                       : caller->address);
+    struct vt_hash hash;
+
+    vt_hash_plain(name.ptr, name.len, &hash);
+    return vt_get_u64(hash.b);
+}
+
 int vt_auth_charge(const struct vt_caller *caller)
 {
     struct vt_auth *auth = caller->auth;
@@ -373,10 +386,8 @@ int vt_auth_admit(struct vt_auth *auth, struct vt_http_call *http,
     struct vt_err err = VT_ERR_INIT;
     const vt_status status = vt_auth_identify(auth, http, out, &err);
 
-    if (config->api_rate != 0) {
-        vt_allowlist_client_address(config->api_proxies, client->fd,
-                                    client->forwarded_for, out->address);
-    }
+    vt_allowlist_client_address(config->api_proxies, client->fd,
+                                client->forwarded_for, out->address);
     if (!vt_auth_charge(out)) {
         vt_http_answer_later(
             http, 429, "the rate limit is exceeded; try again in a second");

@@ -19,7 +19,7 @@
 #include "config/node_config.h"
 #include "identity/certs.h"
 
-#define VT_GROUPS_MAX 4U /* of one user that have a grant */
+#define VT_GROUPS_MAX 16U /* of one user that have a grant */
 #define VT_CHAIN_OUTAGE_TEXT                                                   \
     "is closed for now on this node; `vtchain status` gives the cause"
 
@@ -58,11 +58,13 @@ struct vt_caller {
     uint32_t group_count;
     /* "token NAME", "certificate NAME", "user SUBJECT" or "" */
     char principal[80];
-    char address[VT_ADDRESS_TEXT]; /* set if its rate is limited */
+    char address[VT_ADDRESS_TEXT]; /* empty for a service's call */
 };
 
 /* ---- auth.c -------------------------------------------------------------- */
 
+/* Tells callers apart by their credential, or else by their address. */
+uint64_t vt_caller_key(const struct vt_caller *caller);
 /* Whether any option says that more than local programs call the API. */
 int vt_auth_is_exposed(const struct vt_node_config *config);
 /* Checks the access options and loads the TLS files into a zeroed auth. Returns

@@ -18,6 +18,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#define BLOCK_READS_MAX 8u
+/* One runs at a time. The others keep it fed, but delay each other caller. */
+#define QUERIES_MAX 3u
 #define KNOWN_ASSETS_MAX (UINT32_MAX / 4) /* the most that a map holds */
 
 /* ---- adding -------------------------------------------------------------- */
@@ -49,6 +52,8 @@ static struct vt_api_chain *chain_new(struct vt_api_node *node,
     }
     chain->node = node;
     chain->route.hops = &node->hops;
+    vt_turns_init(&chain->block_reads, BLOCK_READS_MAX);
+    vt_turns_init(&chain->queries, QUERIES_MAX);
     (void)pthread_mutex_init(&chain->lock, NULL);
     (void)snprintf(chain->name, sizeof chain->name, "%s", name);
     if (vt_random(seed, sizeof seed) == VT_OK) {

@@ -51,7 +51,8 @@ struct vt_api_chain {
     const struct vt_rules *genesis_rules;
     const struct vt_chain_config *config;
     struct vt_hash id;
-    uint32_t block_reads, replays;
+    struct vt_turns block_reads, queries; /* of calls */
+    uint32_t replays;
     uint32_t is_refreshing; /* a look is under way */
     uint64_t look_turn;     /* see vt_runner_is_look_due */
     int is_attached;        /* the assets that accounts hold are known */

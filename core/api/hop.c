@@ -27,7 +27,7 @@ static void release(struct vt_hop *hop)
 
 static void hop_free(struct vt_hop *hop)
 {
-    hop->hops->count--;
+    hop->route.hops->count--;
     if (hop->counter != NULL) {
         (*hop->counter)--;
     }
@@ -54,8 +54,10 @@ void vt_hops_end_burst(struct vt_hops *hops)
     set_unwoken(hops, NULL);
 }
 
-static vt_status post(const struct vt_hop_route *route, struct vt_hop *hop)
+static vt_status post(struct vt_hop *hop)
 {
+    const struct vt_hop_route *route = &hop->route;
+
     if (route->runner == NULL) {
         return vt_pool_submit(route->pool, on_chain, hop);
     }
@@ -64,6 +66,30 @@ static vt_status post(const struct vt_hop_route *route, struct vt_hop *hop)
     }
     set_unwoken(route->hops, route->runner);
     return vt_runner_queue(route->runner, on_chain, hop);
+}
+
+/* If the chain's own queue is full, the next job that comes or goes tries
+ * again. */
+static void give_turns(struct vt_turns *turns)
+{
+    while (turns->room > 0 && vt_turns_next(turns) != NULL) {
+        struct vt_hop *hop =
+            VT_CONTAINER(vt_turns_next(turns), struct vt_hop, turn);
+
+        if (hop->route.hops->is_stopping || post(hop) != VT_OK) {
+            return;
+        }
+        vt_turns_start(turns, &hop->turn);
+    }
+}
+
+static void end(struct vt_hop *hop)
+{
+    if (hop->turns != NULL) {
+        vt_turns_leave(hop->turns, &hop->turn);
+        give_turns(hop->turns);
+    }
+    hop_free(hop);
 }
 
 vt_status vt_hop_send(const struct vt_hop_route *route, struct vt_hop *job,
@@ -77,15 +103,19 @@ vt_status vt_hop_send(const struct vt_hop_route *route, struct vt_hop *job,
         release(job);
         return is_full ? VT_E_LIMIT : VT_E_NOMEM;
     }
-    hop->hops = hops;
+    hop->route = *route;
     vt_list_init(&hop->list);
     hops->count++;
     if (hop->counter != NULL) {
         (*hop->counter)++;
     }
-    if (post(route, hop) != VT_OK) {
+    if (job->turns != NULL ? !vt_turns_join(job->turns, &hop->turn)
+                           : post(hop) != VT_OK) {
         hop_free(hop);
         return VT_E_LIMIT;
+    }
+    if (job->turns != NULL) {
+        give_turns(job->turns);
     }
     if (job->holder != NULL) {
         *job->holder = hop;
@@ -100,7 +130,7 @@ static void on_loop(void *arg)
 
 void vt_hop_return(struct vt_hop *hop)
 {
-    struct vt_hops *hops = hop->hops;
+    struct vt_hops *hops = hop->route.hops;
     int must_tell;
 
     (void)pthread_mutex_lock(&hops->lock);
@@ -121,10 +151,10 @@ static void finish(struct vt_hop *hop)
     if (hop->holder != NULL) {
         *hop->holder = NULL;
     }
-    if (hop->tell != NULL && !hop->hops->is_stopping) {
+    if (hop->tell != NULL && !hop->route.hops->is_stopping) {
         hop->tell(hop);
     }
-    hop_free(hop);
+    end(hop);
 }
 
 void vt_hops_drain(struct vt_hops *hops)
@@ -152,7 +182,10 @@ void vt_hops_drain(struct vt_hops *hops)
 void vt_hop_forget(struct vt_hop *hop)
 {
     hop->holder = NULL;
-    if (hop->take_back != NULL && hop->take_back(hop)) {
+    if (hop->turns != NULL && vt_turn_waits(&hop->turn)) {
+        vt_turns_leave(hop->turns, &hop->turn);
         hop_free(hop);
+    } else if (hop->take_back != NULL && hop->take_back(hop)) {
+        end(hop);
     }
 }

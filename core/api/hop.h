@@ -6,6 +6,7 @@
 #ifndef VT_API_HOP_H
 #define VT_API_HOP_H
 
+#include "api/turns.h"
 #include "base/list.h"
 #include "net/links.h"
 
@@ -49,11 +50,14 @@ struct vt_hop {
      * *counter is one higher. */
     struct vt_hop **holder;
     uint32_t *counter;
+    /* May be NULL. The job then waits there for the turn of turn.caller. */
+    struct vt_turns *turns;
+    struct vt_turn turn;
     /* For the callbacks; hop.c does not look at them. */
     struct vt_api_chain *chain;
     struct vt_call *call;
 
-    struct vt_hops *hops;
+    struct vt_hop_route route;
     struct vt_list list;
 };
 
@@ -67,7 +71,8 @@ void vt_hops_begin_burst(struct vt_hops *hops);
 void vt_hops_end_burst(struct vt_hops *hops);
 /* Thread: any. */
 void vt_hop_return(struct vt_hop *hop);
-/* Nobody waits for it any more: its holder becomes NULL. */
+/* Nobody waits for it any more: its holder becomes NULL. A job that has not had
+ * its turn is freed. */
 void vt_hop_forget(struct vt_hop *hop);
 /* Frees what came back. */
 void vt_hops_drain(struct vt_hops *hops);

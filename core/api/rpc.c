@@ -342,6 +342,9 @@ void vt_call_send(struct vt_call *call, struct vt_api_chain *chain,
     job->chain = chain;
     job->call = call;
     job->holder = &call->hop;
+    if (job->turns != NULL) {
+        job->turn.caller = vt_caller_key(&call->batch->caller);
+    }
     if (vt_hop_send(&chain->route, job, size) != VT_OK ||
         vt_heap_put(&rpc->deadlines, &call->deadline, at) != VT_OK) {
         vt_call_fail(
@@ -353,15 +356,12 @@ void vt_call_send(struct vt_call *call, struct vt_api_chain *chain,
     }
 }
 
-void vt_call_send_read(struct vt_call *call, struct vt_api_chain *chain,
-                       struct vt_hop *job, size_t size)
+void vt_calls_cancel(struct vt_turns *turns)
 {
-    if (chain->block_reads < VT_API_BLOCK_READS_MAX) {
-        job->counter = &chain->block_reads;
-        vt_call_send(call, chain, job, size);
-    } else {
-        job->release(job);
-        vt_call_fail(call, VT_RPC_BUSY, "too many blocks are being read");
+    while (vt_turns_next(turns) != NULL) {
+        vt_call_fail(
+            VT_CONTAINER(vt_turns_next(turns), struct vt_hop, turn)->call,
+            VT_RPC_BUSY, "this node left the chain");
     }
 }
 

@@ -11,7 +11,6 @@
 #include "base/heap.h"
 
 #define VT_API_ANSWER_MAX 8388608u /* bytes of the answer to a request */
-#define VT_API_BLOCK_READS_MAX 8u  /* blocks being read, per chain */
 #define VT_API_CALL_MS 10000u      /* for a chain to answer */
 #define VT_API_MESSAGE_MAX 512u    /* bytes of an error's message */
 
@@ -80,10 +79,8 @@ struct vt_call {
  * the call is open. If the job cannot be sent, the call fails. */
 void vt_call_send(struct vt_call *call, struct vt_api_chain *chain,
                   struct vt_hop *job, size_t size);
-/* The same for a job that reads blocks, of which a chain runs only a few.
- * It must have a release function. */
-void vt_call_send_read(struct vt_call *call, struct vt_api_chain *chain,
-                       struct vt_hop *job, size_t size);
+/* Fails the calls whose jobs wait for their turn at a chain that has gone. */
+void vt_calls_cancel(struct vt_turns *turns);
 
 /* Begin the response with its result open, or without one: then put "result".
  * vt_call_end closes what is open, and frees the call. */

@@ -240,7 +240,8 @@ struct vt_chain_status {
     /* In force in this epoch; immutable, and valid as long as the chain. */
     const struct vt_chain_config *config;
     const struct vt_rules *rules;
-    const struct vt_electorate *electorate; /* NULL in a light node */
+    const struct vt_options *engine_options; /* NULL in a light node */
+    const struct vt_electorate *electorate;  /* NULL in a light node */
     uint64_t envelope_max; /* bytes of a transaction besides its payload */
     uint64_t epoch, epoch_start;         /* first height of this epoch */
     struct vt_switch switching;          /* phase 0: none under way; no spec */
@@ -252,6 +253,7 @@ struct vt_chain_status {
     uint64_t txs_total;      /* in final blocks */
     uint64_t evidence_count; /* records of members who lied */
     uint64_t mempool_count, mempool_bytes;
+    uint64_t mempool_runnable;   /* those that wait for no missing nonce */
     uint32_t member_count, self; /* VT_PEER_NONE = observer */
     uint32_t peers_up;
     int lacks_quorum;      /* too few validators are in reach */
@@ -266,7 +268,7 @@ struct vt_chain_status {
     int is_parent_too_old;     /* so the node refuses users' transactions */
     int is_upgrading;          /* it has voted for newer rules */
     char upgrade_obstacle[256]; /* why it has not */
-    int has_volatile_log;      /* its storage has VT_SF_VOLATILE */
+    int has_volatile_log;       /* its storage has VT_SF_VOLATILE */
     int syncing;
     uint64_t best_peer_height;
     int halted;

@@ -107,6 +107,7 @@ static void put_heights(struct vt_json_maker *m,
     vt_show_u64(m, "evidence_count", s->evidence_count);
     vt_show_u64(m, "mempool_count", s->mempool_count);
     vt_show_u64(m, "mempool_bytes", s->mempool_bytes);
+    vt_show_u64(m, "mempool_runnable", s->mempool_runnable);
 }
 
 static void put_members(struct vt_json_maker *m,
@@ -479,5 +480,6 @@ void vt_rpc_block_get(struct vt_call *call, struct vt_args *args)
                            "'height' and 'id' are both given: give one");
         return;
     }
-    vt_call_send_read(call, args->chain, &job.hop, sizeof job);
+    job.hop.turns = &args->chain->block_reads;
+    vt_call_send(call, args->chain, &job.hop, sizeof job);
 }

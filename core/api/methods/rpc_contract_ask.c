@@ -113,7 +113,7 @@ static void tell(struct vt_hop *hop)
         vt_call_fail(
             hop->call, VT_RPC_BUSY,
             a->status == VT_E_LIMIT
-                ? "too many contract queries are running; try again"
+                ? "the query needs more memory than is free; try again"
                 : "the chain is changing its epoch or stopping; try again");
     } else if (a->status != VT_OK) {
         vt_call_fail(hop->call, VT_RPC_INTERNAL,
@@ -146,15 +146,17 @@ static void free_ask(struct vt_hop *hop)
 static void send(struct vt_call *call, const struct vt_args *args,
                  struct vt_view input, uint64_t gas, uint16_t kind)
 {
-    struct ask_hop job = {
-        .hop = {.ask = ask, .tell = tell, .release = free_ask},
-        .question = {.contract = args->address,
-                     .caller = args->caller,
-                     .kind = kind,
-                     .gas = gas},
-        .input = vt_memdup(input.ptr, input.len),
-        .result = VT_BUF_INIT(2 * (size_t)VT_RUN_RESULT_MAX +
-                              VT_TRIAL_POSTINGS_BYTES)};
+    struct ask_hop job = {.hop = {.ask = ask,
+                                  .tell = tell,
+                                  .release = free_ask,
+                                  .turns = &args->chain->queries},
+                          .question = {.contract = args->address,
+                                       .caller = args->caller,
+                                       .kind = kind,
+                                       .gas = gas},
+                          .input = vt_memdup(input.ptr, input.len),
+                          .result = VT_BUF_INIT(2 * (size_t)VT_RUN_RESULT_MAX +
+                                                VT_TRIAL_POSTINGS_BYTES)};
 
     if (job.input == NULL) {
         vt_call_fail(call, VT_RPC_BUSY, "no memory for a request");

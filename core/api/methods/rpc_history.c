@@ -229,6 +229,7 @@ void vt_rpc_tx_list(struct vt_call *call, struct vt_args *args)
 
     if (read_concerns(call, args, &job)) {
         /* a page can be as large as a block */
-        vt_call_send_read(call, args->chain, &job.hop, sizeof job);
+        job.hop.turns = &args->chain->block_reads;
+        vt_call_send(call, args->chain, &job.hop, sizeof job);
     }
 }

@@ -266,5 +266,6 @@ void vt_rpc_tx_proof(struct vt_call *call, struct vt_args *args)
         .in.seal = VT_BUF_INIT(VT_SEAL_MAX),
         .above.seal = VT_BUF_INIT(VT_SEAL_MAX)};
 
-    vt_call_send_read(call, args->chain, &job.hop, sizeof job);
+    job.hop.turns = &args->chain->block_reads;
+    vt_call_send(call, args->chain, &job.hop, sizeof job);
 }

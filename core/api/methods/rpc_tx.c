@@ -120,7 +120,8 @@ void vt_rpc_tx_get(struct vt_call *call, struct vt_args *args)
         .id = args->id,
         .run = VT_BUF_INIT(VT_RUN_RESULT_MAX)};
 
-    vt_call_send_read(call, args->chain, &job.hop, sizeof job);
+    job.hop.turns = &args->chain->block_reads;
+    vt_call_send(call, args->chain, &job.hop, sizeof job);
 }
 
 void vt_compute_tx_waiting(struct vt_answer *a, const struct vt_args *args)

@@ -11,8 +11,7 @@
 #include "modules/accounts/accounts.h"
 #include "modules/contracts/contracts.h"
 
-#define QUESTIONS_MAX 16u /* that wait; one at a time is asked */
-#define HEAD_MAX 44u      /* bytes of the numbers in an answer; see chain.h */
+#define HEAD_MAX 44u /* bytes of the numbers in an answer; see chain.h */
 
 struct question {
     struct vt_list list; /* in chain->questions; the first one runs */
@@ -43,9 +42,6 @@ static void question_free(struct question *q)
 
 static void answer(struct question *q)
 {
-    struct vt_chain *chain = q->chain;
-
-    chain->question_count--;
     q->done(q->ctx, q->status,
             q->status == VT_OK ? vt_buf_view(&q->result) : vt_view_of(NULL, 0));
     question_free(q);
@@ -220,8 +216,7 @@ vt_status vt_chain_ask(struct vt_chain *chain,
                        const struct vt_contract_question *question,
                        vt_answer_fn tell, void *ctx)
 {
-    struct question *q =
-        chain->question_count < QUESTIONS_MAX ? vt_alloc(sizeof *q) : NULL;
+    struct question *q = vt_alloc(sizeof *q);
     vt_status status = VT_OK;
 
     if (q == NULL) {
@@ -246,7 +241,6 @@ vt_status vt_chain_ask(struct vt_chain *chain,
         return status;
     }
     vt_list_append(&chain->questions, &q->list);
-    chain->question_count++;
     return VT_OK;
 }
 

@@ -64,7 +64,6 @@ struct vt_chain {
     uint64_t sealed; /* what the engine was told to stop at; 0: nothing */
     int is_switch_scheduled;  /* at the last vt_handover_follow() */
     struct vt_list questions; /* to contracts: contracts.c */
-    size_t question_count;
     int is_tracing;
     int64_t work_ms;     /* when a timer or a checkpoint is due; 0: none is */
     int64_t proposed_ms; /* when the first block above the tip arrived */
