@@ -351,6 +351,7 @@ methods:
         instead: proposal|null A competing proposal.
       txs_total evidence_count: number The numbers of final transactions and of evidence records.
       mempool_count mempool_bytes: number The pending transactions.
+      mempool_runnable?: number Those of them that wait for no missing nonce.
       member_count peers_up: number The numbers of validators and of connected peers.
       self: number|null This node's index among the validators.
       syncing caught_up: bool Whether it is fetching blocks, and whether enough peers confirm its height.
@@ -408,6 +409,11 @@ methods:
       rules rules_supported: number The chain's rule version, and the newest that this node can run.
       epoch: number The current epoch.
       parameters: parameter[] The consensus parameters and the governors.
+      consensus?:
+        plugin: string The name of the consensus plugin in force.
+        options[]:
+          name value: string One of its options, unless that is a secret or a path.
+          is_default: bool Whether neither the genesis file nor a switch has set it.
       pending|null:
         phase: (proposed|scheduled|sealing) How far the change has come.
         at: number The last height before it.

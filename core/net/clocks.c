@@ -134,7 +134,7 @@ static int report_proposal(const struct vt_chain *chain,
 
     /* It matters only while the proposal itself holds up the chain. */
     if (skewed == NULL || skewed->final_height != status->final_height ||
-        status->mempool_count == 0 ||
+        status->mempool_runnable == 0 ||
         skewed->time_ms - vt_clock_wall_ms() <= tolerance_ms ||
         vt_chain_epoch(chain, skewed->epoch, &epoch) != VT_OK ||
         skewed->proposer >= epoch.member_count) {

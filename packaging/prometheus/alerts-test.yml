@@ -51,8 +51,8 @@ tests:
 
   - interval: 1m
     input_series:
-      - {series: 'vtchain_chain_mempool_transactions{instance="bad",chain="main"}', values: 3x30}
-      - {series: 'vtchain_chain_mempool_transactions{instance="good",chain="main"}', values: 3x30}
+      - {series: 'vtchain_chain_mempool_runnable_transactions{instance="bad",chain="main"}', values: 3x30}
+      - {series: 'vtchain_chain_mempool_runnable_transactions{instance="good",chain="main"}', values: 3x30}
       - {series: 'vtchain_chain_final_height{instance="bad",chain="main"}', values: 7x30}
       - {series: 'vtchain_chain_final_height{instance="good",chain="main"}', values: 7+1x30}
     promql_expr_test:

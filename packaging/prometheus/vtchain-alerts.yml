@@ -39,7 +39,7 @@ groups:
           summary: Too few validators are reachable. `vtchain doctor` names them.
 
       - alert: VTChainStalled
-        expr: vtchain_chain_mempool_transactions > 0 and changes(vtchain_chain_final_height[5m]) == 0
+        expr: vtchain_chain_mempool_runnable_transactions > 0 and changes(vtchain_chain_final_height[5m]) == 0
         for: 5m
         labels: {severity: critical}
         annotations:

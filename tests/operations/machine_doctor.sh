@@ -39,7 +39,13 @@ require pay_bob 2 1
 expect 0 vtchain doctor "$ini" --json
 same "$(json '.findings | length')" 0 findings
 
-echo "a transaction that no block can take"
+echo "a transaction that waits for a missing nonce"
 require submit 1 --nonce 7
+expect 0 chain_is 1 '.mempool_count == 1 and .mempool_runnable == 0'
+expect 0 on_node 1 doctor --watch 1s
+
+echo "a validator that is connected, but does not vote"
+kill -STOP "$pid_2"
+require submit 1
 eventually 30 doctor_finds stalled --node "$(api_of 1)" --watch 1s
 finish

@@ -128,6 +128,7 @@ void vt_chain_get_status(const struct vt_chain *chain,
     out->final_time_ms = chain->ctx.tip.time_ms;
     out->config = chain->epochs.current->config;
     out->rules = chain->epochs.current->rules;
+    out->engine_options = chain->epochs.current->parts->options;
     out->electorate = &chain->epochs.current->electorate;
     out->envelope_max = vt_epoch_envelope_max(chain->epochs.current);
     out->epoch = chain->epochs.current->cs.epoch;
@@ -136,6 +137,7 @@ void vt_chain_get_status(const struct vt_chain *chain,
     out->txs_total = chain->ctx.tip.txs_total;
     out->evidence_count = chain->duties.evidence.count;
     out->mempool_count = vt_mempool_count(chain->intake.pool);
+    out->mempool_runnable = vt_mempool_backlog(chain->intake.pool);
     out->mempool_bytes = vt_mempool_bytes(chain->intake.pool);
     out->member_count = chain->engine.epoch.members.count;
     out->self = chain->engine.self;

@@ -169,7 +169,8 @@ static int is_behind(const struct vt_json *status)
 /* An idle chain makes no blocks, so only one with work to do can stall. */
 static int has_work(const struct vt_json *status)
 {
-    return is_behind(status) || vt_json_u64_or(status, "mempool_count", 0) > 0;
+    return is_behind(status) ||
+           vt_json_u64_or(status, "mempool_runnable", 0) > 0;
 }
 
 static int differs(const struct vt_json *a, const struct vt_json *b,
@@ -205,8 +206,7 @@ static void check_progress(struct vt_doctor *doctor, const char *chain,
     const struct vt_finding stalled = {
         "stalled",
         "If nothing else is reported here, run `vtchain doctor` on the other "
-        "validators. A transaction also waits if an earlier nonce of its "
-        "account is missing (`vtchain account show`).",
+        "validators.",
         chain, 0};
     const struct vt_finding behind = {
         "catching_up", "Wait; `vtchain chain status` shows the progress.",
@@ -219,7 +219,8 @@ static void check_progress(struct vt_doctor *doctor, const char *chain,
                       "no new block within %.1f s: height %" PRIu64
                       ", best peer %" PRIu64 ", pending transactions %" PRIu64,
                       (double)vt_cli_u64(doctor->cli, "watch") / NS_PER_S,
-                      height, best, vt_json_u64_or(status, "mempool_count", 0));
+                      height, best,
+                      vt_json_u64_or(status, "mempool_runnable", 0));
     } else if (is_behind(status)) {
         vt_doctor_add(doctor, behind,
                       "this node is catching up: height %" PRIu64
