@@ -170,6 +170,25 @@ require on_node 1 chain set main "governors.carol=$carol" --key "$net/node1/node
 takes_effect
 same "$(value_of governors.carol)" "$carol" "the governor whom the validator has named"
 
+echo "== a change of one consensus option keeps the others"
+options_are()
+{
+    require on_node 1 chain params main --json
+    same "$(json '[.consensus.options[] | select(.is_default | not)
+        | .name + "=" + .value] | join(" ")')" "$1" "the options in force"
+}
+require on_node 1 chain switch main --options 'ping = 60ms; window = 32' --at +120 --key carol
+takes_effect
+options_are "window=32 ping=60ms"
+require on_node 1 chain switch main --to org.vtchain.raft --options ping=70ms --at +120 \
+    --key carol
+takes_effect
+options_are "window=32 ping=70ms"
+require on_node 1 chain params main
+has "$out" "Options of raft" "  window = 32" "  settle = 500ms"
+expect 4 on_node 1 chain switch main --to com.example.raft --at +120 --key carol
+has "$err" "no plugin here has this id"
+
 echo "== new chains begin with the newest rule version"
 require on_node 1 chain params main --json
 newest=$(json .rules_supported)

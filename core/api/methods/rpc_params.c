@@ -7,9 +7,11 @@
 
 #include "chain/params.h"
 #include "config/governed.h"
+#include "config/option.h"
 #include "modules/governance/governance.h"
 
 #include <stdio.h>
+#include <string.h>
 
 struct listing {
     struct vt_json_maker *m;
@@ -59,6 +61,33 @@ static void put_pending(struct vt_json_maker *m, const struct vt_state *state)
     vt_json_close(m);
 }
 
+/* Secrets and paths are the node's own business. */
+static void put_consensus(struct vt_json_maker *m,
+                          const struct vt_chain_status *status)
+{
+    const struct vt_options *options = status->engine_options;
+    const struct vt_tab table = vt_options_table(options);
+
+    vt_json_open_object(m, "consensus");
+    vt_json_put_text(m, "plugin", status->engine_stem);
+    vt_json_open_array(m, "options");
+    for (uint32_t i = 0; i < table.count; i++) {
+        const struct vt_key *key = VT_AT(struct vt_key, table, i);
+
+        if ((key->flags & VT_KF_SECRET) == 0 && key->type != VT_T_PATH) {
+            vt_json_open_object(m, NULL);
+            vt_json_put_text(m, "name", key->name);
+            vt_json_put_text(m, "value", vt_options_text(options, i));
+            vt_json_put_bool(m, "is_default",
+                             strcmp(vt_options_origin(options, i), "default") ==
+                                 0);
+            vt_json_close(m);
+        }
+    }
+    vt_json_close(m);
+    vt_json_close(m);
+}
+
 void vt_compute_chain_params(struct vt_answer *a, const struct vt_args *args)
 {
     const struct vt_chain_status *status = &args->snap->status;
@@ -71,6 +100,9 @@ void vt_compute_chain_params(struct vt_answer *a, const struct vt_args *args)
     vt_governed_list(status->config, put_row,
                      &(struct listing){m, vt_rules_version(status->rules)});
     vt_json_close(m);
+    if (status->engine_options != NULL) {
+        put_consensus(m, status);
+    }
     put_pending(m, a->d.state);
 }
 

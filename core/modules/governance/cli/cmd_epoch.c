@@ -10,6 +10,7 @@
 #include "cli/send.h"
 #include "modules/governance/cli/members.h"
 #include "modules/governance/cli/proposals.h"
+#include "modules/governance/cli/protocol.h"
 #include "modules/governance/proposal.h"
 
 #include <inttypes.h>
@@ -66,7 +67,8 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
     static const struct vt_cli_members none;
     struct vt_cli_members *members = vt_alloc(sizeof *members);
     SCOPED_BUF rows = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
-    struct vt_tx_switch p = {.engine = vt_view_str(vt_cli_text(cli, "to"))};
+    SCOPED_BUF name = VT_BUF_INIT(SIZE_MAX);
+    struct vt_tx_switch p = {0};
     int code;
 
     if (members == NULL) {
@@ -77,13 +79,14 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
         code = vt_cli_members_read(cli, vt_cli_text(cli, "validators"), &none,
                                    members);
     }
-    if (code == 0 && p.engine.len == 0 && members->count == 0) {
+    if (code == 0) {
+        code = vt_cli_protocol(cli, &name, &rows);
+    }
+    if (code == 0 && name.len == 0 && members->count == 0) {
         code = vt_cli_bad_input(
-            cli, "nothing would change: give --to, --validators or both");
+            cli, "nothing would change: give --to, --options or --validators");
     }
-    if (vt_cli_text(cli, "options")[0] != '\0') {
-        (void)vt_buf_printf(&rows, "%s\n", vt_cli_rows(cli));
-    }
+    p.engine = vt_buf_view(&name);
     p.options = vt_buf_view(&rows);
     if (code == 0 && !vt_cli_switch_encode(p, members, payload)) {
         code = vt_cli_bad_input(
@@ -309,11 +312,12 @@ const struct vt_cli_command vt_cli_switch_commands[] = {
      .options =
          {ENVELOPE,
           TEXT("to", "", "PLUGIN", VT_COMPLETE_STEM,
-               "consensus plugin; the current one with its options by default"),
+               "consensus plugin; the current one by default"),
           STRING("at", "HEIGHT",
                  "last height before the change, or +N blocks from now"),
           STRING("options", "ROWS",
-                 "options of the consensus plugin, `a = 1; b = 2`"),
+                 "options to change, `a = 1; b = 2`; if the plugin stays, so "
+                 "do its other options"),
           OPTION("validators", VT_T_STRING, 0, "", NULL, "ROWS",
                  VT_COMPLETE_NONE,
                  "`name = public key[, weight]; ...`; unchanged by default"),

@@ -29,6 +29,13 @@ void vt_cli_print_params(const struct vt_json *answer)
 
     (void)vt_table_array(vt_json_at(answer, "parameters"), VT_COLUMNS(columns),
                          "", stdout);
+    if (vt_json_at(answer, "consensus") != NULL) {
+        vt_json_show(answer, "\nOptions of {consensus.plugin}, which `vtchain "
+                             "chain switch --options` changes:\n");
+    }
+    VT_JSON_FOR (option, vt_json_at(answer, "consensus.options")) {
+        vt_json_show(option, "  {name} = {value}\n");
+    }
     if (!vt_json_is_null(pending)) {
         vt_json_show(pending, "\n{phase}, to take effect after block {at}:\n");
     }
