@@ -14,7 +14,6 @@
 #include <poll.h>
 #include <pthread.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -90,7 +89,7 @@ static void write_or_queue(const char *line, size_t len)
     (void)pthread_mutex_unlock(&lock);
 }
 
-static void wait_for_reader(void)
+void vt_log_flush(void)
 {
     struct timespec end;
     int error = 0;
@@ -107,5 +106,4 @@ static void wait_for_reader(void)
 void vt_log_use_queue(void)
 {
     vt_log_set_writer(write_or_queue);
-    (void)atexit(wait_for_reader);
 }

@@ -9,7 +9,10 @@
 #define VT_LOG_QUEUE_MAX (1u << 20)
 
 /* From now on vt_log never waits for the reader. Call it before the process
- * starts threads. At its exit, the process gives the reader one more second. */
+ * starts threads. */
 void vt_log_use_queue(void);
+/* Gives the reader up to a second for the lines that wait. Call it before the
+ * process exits. Thread: any. */
+void vt_log_flush(void);
 
 #endif

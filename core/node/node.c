@@ -778,5 +778,6 @@ vt_status vt_node_main(const struct vt_node_run *run, struct vt_err *err)
     if (status == VT_OK && !run->check_only) {
         vt_log("node", VT_LOG_INFO, "stopped");
     }
+    vt_log_flush();
     return status;
 }

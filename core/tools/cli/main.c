@@ -4,6 +4,7 @@
  */
 #include "cli/cli.h"
 
+#include "base/log_queue.h"
 #include "cli/request_id.h"
 #include "cli/term.h"
 #include "plugin/registry.h"
@@ -21,6 +22,7 @@ int main(int argc, char **argv)
         code = vt_cli_is_for_each(&cli) ? vt_cli_run_for_each(&cli)
                                         : vt_cli_run(&cli);
     }
+    vt_log_flush();
     cli.exit_code = code;
     code = vt_cli_finish(&cli);
     vt_cli_fini(&cli);
