@@ -83,6 +83,23 @@ static void give_turns(struct vt_turns *turns)
     }
 }
 
+/* Jobs that wait leave half of the API's places to those that need not. */
+static bool line_up(struct vt_hop *hop)
+{
+    struct vt_turns *turns = hop->turns;
+
+    if ((turns->room == 0 && hop->route.hops->count > VT_API_HOPS_MAX / 2) ||
+        !vt_turns_join(turns, &hop->turn)) {
+        return false;
+    }
+    give_turns(turns);
+    if (turns->room > 0 && vt_turn_waits(&hop->turn)) {
+        vt_turns_leave(turns, &hop->turn); /* the chain has refused it */
+        return false;
+    }
+    return true;
+}
+
 static void end(struct vt_hop *hop)
 {
     if (hop->turns != NULL) {
@@ -109,13 +126,9 @@ vt_status vt_hop_send(const struct vt_hop_route *route, struct vt_hop *job,
     if (hop->counter != NULL) {
         (*hop->counter)++;
     }
-    if (job->turns != NULL ? !vt_turns_join(job->turns, &hop->turn)
-                           : post(hop) != VT_OK) {
+    if (job->turns != NULL ? !line_up(hop) : post(hop) != VT_OK) {
         hop_free(hop);
         return VT_E_LIMIT;
-    }
-    if (job->turns != NULL) {
-        give_turns(job->turns);
     }
     if (job->holder != NULL) {
         *job->holder = hop;

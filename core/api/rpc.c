@@ -344,6 +344,7 @@ void vt_call_send(struct vt_call *call, struct vt_api_chain *chain,
     job->holder = &call->hop;
     if (job->turns != NULL) {
         job->turn.caller = vt_caller_key(&call->batch->caller);
+        job->turn.is_member = call->batch->caller.principal[0] != '\0';
     }
     if (vt_hop_send(&chain->route, job, size) != VT_OK ||
         vt_heap_put(&rpc->deadlines, &call->deadline, at) != VT_OK) {

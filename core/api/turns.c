@@ -30,7 +30,8 @@ bool vt_turns_join(struct vt_turns *turns, struct vt_turn *turn)
             turn->round = turn_at(item)->round + 1;
         }
     }
-    if (all == VT_TURNS_WAITING_MAX || own == VT_TURNS_SHARE_MAX) {
+    if (all >= VT_TURNS_WAITING_MAX / (turn->is_member ? 1 : 2) ||
+        own == VT_TURNS_SHARE_MAX) {
         return false;
     }
     while (later != end && turn_at(later)->round <= turn->round) {

@@ -13,8 +13,8 @@
 
 #include <stdint.h>
 
-#define VT_TURNS_WAITING_MAX 1024u
-#define VT_TURNS_SHARE_MAX 128u /* jobs of one caller that wait */
+#define VT_TURNS_WAITING_MAX 1024u /* half of it is kept for members */
+#define VT_TURNS_SHARE_MAX 128u    /* jobs of one caller that wait */
 
 struct vt_turns {
     struct vt_list waiting; /* struct vt_turn, by round */
@@ -26,6 +26,7 @@ struct vt_turns {
 struct vt_turn {
     struct vt_list list; /* empty unless it waits */
     uint64_t caller, round;
+    bool is_member; /* it has a credential, which not everybody can make */
 };
 
 void vt_turns_init(struct vt_turns *turns, uint32_t running_max);

@@ -6,6 +6,8 @@
 
 #include "api/turns.h"
 
+#define STRANGERS 10000u /* and higher numbers */
+
 static struct vt_turns turns;
 static struct vt_turn jobs[VT_TURNS_WAITING_MAX + 2];
 static size_t used;
@@ -19,6 +21,7 @@ static void set_up(void)
 static bool join(uint64_t caller)
 {
     jobs[used].caller = caller;
+    jobs[used].is_member = caller < STRANGERS;
     if (!vt_turns_join(&turns, &jobs[used])) {
         return false;
     }
@@ -74,6 +77,10 @@ START_TEST(a_full_share_refuses_only_its_caller)
         ck_assert(join(0));
     }
     ck_assert(!join(0));
+    while (used < VT_TURNS_WAITING_MAX / 2) {
+        ck_assert(join(STRANGERS + used));
+    }
+    ck_assert(!join(STRANGERS));
     while (used < VT_TURNS_WAITING_MAX) {
         ck_assert(join(used));
     }
