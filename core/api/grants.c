@@ -236,7 +236,7 @@ static int grant_path(const char *dir, const struct vt_grant *grant,
         snprintf(out, PATH_MAX, "%s/%s-%s.ini", dir,
                  vt_grant_kinds[grant->kind], escaped) < PATH_MAX;
 
-    free(escaped);
+    free(escaped); /* discouraged: libevent's */
     return is_made;
 }
 
@@ -318,7 +318,7 @@ int vt_grant_of_filename(const char *filename, struct vt_grant *out)
         is_grant = take_name(plain, prefix, strrchr(plain, '.'), out);
         out->kind = (enum vt_grant_kind)kind;
     }
-    free(plain);
+    free(plain); /* discouraged: libevent's */
     /* The node reads a grant under one spelling only. */
     return is_grant && grant_path(".", out, path) &&
            strcmp(path + strlen("./"), filename) == 0;

@@ -198,15 +198,25 @@ static int is_for(const struct vt_json *audience, const char *client)
     return strcmp(vt_json_text_or(audience, "", ""), client) == 0;
 }
 
-/* A provider may add this node to the audience of any application's token. The
- * client that holds it is `azp` in OpenID Connect, and `client_id` in RFC 9068.
- */
+/* OpenID Connect, RFC 9068, Okta and version 1 of Entra ID's tokens each have
+ * their own claim for the client to which a token was issued. */
+static const char *client_of(const struct vt_json *claims, const char *fallback)
+{
+    static const char *const names[] = {"azp", "client_id", "cid", "appid"};
+
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        if (vt_json_at(claims, names[i]) != NULL) {
+            return vt_json_text_or(claims, names[i], "");
+        }
+    }
+    return fallback;
+}
+
+/* A provider may add this node to the audience of any application's token. */
 static bool is_held_by_known_client(const struct vt_node_config *config,
                                     const struct vt_json *claims)
 {
-    const char *client = vt_json_text_or(
-        claims, "azp",
-        vt_json_text_or(claims, "client_id", config->api_oidc_audience));
+    const char *client = client_of(claims, config->api_oidc_audience);
     const char *others = config->api_oidc_clients;
     bool is_known = strcmp(client, config->api_oidc_audience) == 0;
     const char *item;

@@ -83,4 +83,9 @@ has "$(values)" 'maxUnavailable: 0' 'validator: false'
 rm -rf "$net"
 deploy 5 'a b c' '[chain.main]' 'consensus = raft'
 has "$(values)" 'maxUnavailable: 1'
+
+echo "a group whose file no Secret can hold"
+rm -rf "$net"
+deploy 4 a '[oidc]' 'issuer = https://127.0.0.1:1' 'audience = x' '[groups]' 'bank/audit = *:read'
+has "$err" 'group-bank%2Faudit.ini: a Secret cannot'
 finish

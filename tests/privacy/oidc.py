@@ -129,6 +129,8 @@ def main():
                        (token(aud="shop"), "not for"), (token(sub=""), "no subject"),
                        (token(exp=int(time.time()) - 1), "expired"),
                        (token(azp="wiki"), "oidc_clients"),
+                       (token(cid="wiki"), "oidc_clients"),
+                       (token(appid="wiki"), "oidc_clients"),
                        (token(azp="batc"), "oidc_clients"),
                        (token(client_id="wiki"), "oidc_clients"),
                        (token(realm_access=None,

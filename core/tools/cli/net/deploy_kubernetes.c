@@ -15,6 +15,8 @@
 #define FOLDER "kubernetes"
 #define SECRETS FOLDER "/secrets"
 #define HEAD "# `vtchain net init` wrote this file; change the deployment.\n"
+#define SECRET_KEY_CHARACTERS                                                  \
+    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 #define SECRET_MAX 1048576u /* bytes; the API server takes no more */
 #define PROBE_PORT 7301u
 
@@ -263,6 +265,14 @@ static void add_file(void *ctx, const char *name)
     (void)snprintf(path, sizeof path, "%s/%s", s->dir, name);
     if (s->run->cli->exit_code != 0 || name[0] == '.' ||
         stat(path, &info) != 0 || !S_ISREG(info.st_mode)) {
+        return;
+    }
+    if (name[strspn(name, SECRET_KEY_CHARACTERS)] != '\0') {
+        (void)vt_cli_bad_input(
+            s->run->cli,
+            "%s: a Secret cannot have a file of this name; name files and "
+            "groups with letters, digits, '.', '_' and '-'",
+            path);
         return;
     }
     error = vt_file_read(path, &content);
