@@ -45,7 +45,8 @@ static int find_name(struct vt_cli *cli, const char *id, struct vt_buf *name)
                ? 0
                : vt_cli_bad_input(cli,
                                   "--to '%.100s': no plugin here has this id; "
-                                  "give the name of its file, without .so",
+                                  "give a plugin name, which is that of its "
+                                  "file without .so",
                                   id);
 }
 
@@ -73,8 +74,10 @@ static void keep_options(struct vt_cli *cli, const struct vt_json *params,
         const char *key = vt_json_text_or(option, "name", "");
 
         if (!vt_json_bool_or(option, "is_default", 1) && !is_typed(cli, key)) {
-            (void)vt_buf_printf(rows, "%s = %s\n", key,
-                                vt_json_text_or(option, "value", ""));
+            const char *value = vt_json_text_or(option, "value", "");
+
+            vt_cli_note(cli, "the proposal keeps %s = %s", key, value);
+            (void)vt_buf_printf(rows, "%s = %s\n", key, value);
         }
     }
 }
@@ -95,6 +98,11 @@ int vt_cli_protocol(struct vt_cli *cli, struct vt_buf *name,
         return cli->exit_code;
     }
     current = vt_json_text_or(params, "consensus.plugin", "");
+    if (current[0] == '\0') {
+        vt_cli_note(
+            cli, "this node does not show the protocol in force, so --to is "
+                 "needed, and options that are not given get their defaults");
+    }
     if (strchr(to, '.') == nullptr) {
         (void)vt_buf_printf(name, "%s", to[0] != '\0' ? to : current);
     } else if (find_name(cli, to, name) != 0) {

@@ -166,11 +166,16 @@ static int is_behind(const struct vt_json *status)
            !vt_json_bool_or(status, "caught_up", 1);
 }
 
+static uint64_t count_runnable(const struct vt_json *status)
+{
+    return vt_json_u64_or(status, "mempool_runnable",
+                          vt_json_u64_or(status, "mempool_count", 0));
+}
+
 /* An idle chain makes no blocks, so only one with work to do can stall. */
 static int has_work(const struct vt_json *status)
 {
-    return is_behind(status) ||
-           vt_json_u64_or(status, "mempool_runnable", 0) > 0;
+    return is_behind(status) || count_runnable(status) > 0;
 }
 
 static int differs(const struct vt_json *a, const struct vt_json *b,
@@ -219,8 +224,7 @@ static void check_progress(struct vt_doctor *doctor, const char *chain,
                       "no new block within %.1f s: height %" PRIu64
                       ", best peer %" PRIu64 ", pending transactions %" PRIu64,
                       (double)vt_cli_u64(doctor->cli, "watch") / NS_PER_S,
-                      height, best,
-                      vt_json_u64_or(status, "mempool_runnable", 0));
+                      height, best, count_runnable(status));
     } else if (is_behind(status)) {
         vt_doctor_add(doctor, behind,
                       "this node is catching up: height %" PRIu64
