@@ -560,6 +560,11 @@ static int ask(struct fake_chain *n, const char *method,
         chain_status(n, m);
         return 1;
     }
+    if (strcmp(method, "chain.params") == 0) {
+        vt_json_open_array(m, "parameters");
+        vt_json_close(m);
+        return 1;
+    }
     for (size_t i = 0; i < sizeof methods / sizeof methods[0]; i++) {
         if (strcmp(methods[i].name, method) == 0) {
             return methods[i].fn(n, params, m);

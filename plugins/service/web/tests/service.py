@@ -434,7 +434,7 @@ class Proxy(Case):
         answer = self.site(PORT + 4).ask("/files/a", {**TOKEN, "Cookie": "a"})
         self.assertEqual(answer.status, 200)
         self.assertEqual(answer.json(), {
-            **TOKEN, "Host": "localhost", "Accept": "*/*",
+            **TOKEN, "Host": "localhost", "Accept": "*/*", "User-Agent": "vtchain",
             "VTChain-Exposed": "1", "X-Forwarded-For": "127.0.0.1"})
 
     def test_a_stream_larger_than_all_buffers_stays_whole(self) -> None:
