@@ -43,6 +43,7 @@ struct vt_engine {
     size_t event_count;
     struct vt_list effects; /* of the step under way */
     struct vt_out out;
+    uint64_t sealed; /* the height that it was told to stop at; 0: none */
     int is_pumping, is_full;
     int is_paused;             /* it gets no events, see rejoin.c */
     struct vt_map *slot_sizes; /* slot -> bytes + 1 */

@@ -61,7 +61,6 @@ struct vt_chain {
     struct vt_pruner pruner;
     struct vt_history_port port;
     struct vt_dump_session dump;
-    uint64_t sealed; /* what the engine was told to stop at; 0: nothing */
     int is_switch_scheduled;  /* at the last vt_handover_follow() */
     struct vt_list questions; /* to contracts: contracts.c */
     int is_tracing;

@@ -378,7 +378,7 @@ void vt_chain_worked(struct vt_chain *chain, uint64_t token, uint64_t nonce)
 /* The block it seals was COMMITted, its seal is the proof. */
 static void do_sealed(struct vt_chain *chain)
 {
-    if (chain->sealed == 0) {
+    if (chain->engine.sealed == 0) {
         vt_engine_blame(&chain->engine, "ended its epoch unasked");
     }
 }

@@ -71,11 +71,12 @@ void vt_handover_follow(struct vt_chain *chain)
             vt_readiness_report(&chain->duties, &sw);
             chain->ctx.wants_blocks =
                 !vt_readiness_in_grace(&chain->duties, &sw);
-        } else if (sw.phase == VT_SWITCH_SEALING && chain->sealed != sw.at &&
-                   vt_chain_rule_seals()) {
-            chain->sealed = sw.at;
+        } else if (sw.phase == VT_SWITCH_SEALING &&
+                   chain->engine.sealed != sw.at && vt_chain_rule_seals()) {
+            chain->engine.sealed = sw.at;
             vt_readiness_end(&chain->duties, sw.at);
             vt_engine_seal(&chain->engine, sw.at, &sw.digest);
+            vt_check_height(&chain->pipe, sw.at + 1);
         }
     } else if (epoch_is_over(chain)) {
         chain->ctx.is_suspended = 1;
@@ -163,7 +164,7 @@ static void start(struct vt_chain *chain)
     vt_quorum_recount(&chain->sync);
     chain->ctx.is_suspended = 0;
     chain->ctx.wants_blocks = chain->is_switch_scheduled = 0;
-    chain->sealed = 0;
+    chain->engine.sealed = 0;
     vt_restart_end(&chain->engine);
     vt_engine_start(&chain->engine);
     vt_gossip_anew(&chain->intake);

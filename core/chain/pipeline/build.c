@@ -456,6 +456,9 @@ static void try_start(struct build *b)
         return;
     }
     if (vt_check_parent(pipe, &b->parent_id, &parent)) {
+        if (vt_check_awaits_seal(pipe, &parent)) {
+            return;
+        }
         pipe->build_count--;
         start(b, &parent);
     } else if (!parent.is_known || parent.bad != NULL) {

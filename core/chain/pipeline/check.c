@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/pipeline/pipeline.h"
+#include "chain/rules.h"
 #include "ledger/missing.h"
 #include "ledger/speculate.h"
 #include "ledger/timer.h"
@@ -73,6 +74,18 @@ int vt_check_parent(struct vt_pipeline *pipe, const struct vt_hash *id,
     out->state = p->state;
     out->receipts_root = p->receipts_root;
     return 1;
+}
+
+/* The engine learns of the end from the final state, which may lag behind its
+ * votes by more than switch_freeze. It would then decide blocks above the end.
+ * Tentative blocks do no harm there, and an engine may need them to finalise.
+ */
+bool vt_check_awaits_seal(const struct vt_pipeline *pipe,
+                          const struct vt_parent *parent)
+{
+    return vt_chain_rule_seals() && pipe->engine->sealed == 0 &&
+           !vt_head_is_used(pipe->epochs) &&
+           vt_handover_is_tail(pipe->epochs, parent->state, parent->height + 1);
 }
 
 /* ---- the verdict --------------------------------------------------------- */
@@ -611,6 +624,9 @@ static void try_check(struct vt_pipeline *pipe, struct vt_candidate *c)
         }
         return; /* its parent's turn comes first */
     }
+    if (!c->is_final && vt_check_awaits_seal(pipe, &parent)) {
+        return;
+    }
     if (is_too_early(pipe, c, &parent)) {
         answer(pipe, c, VT_LATER);
         return;
@@ -659,6 +675,17 @@ void vt_check_children(struct vt_pipeline *pipe, const struct vt_hash *parent)
 
         if (c->want_check && c->stage == VT_BLOCK_HAVE &&
             vt_hash_eq(&c->block->header.parent, parent)) {
+            try_check(pipe, c);
+        }
+    }
+}
+
+void vt_check_height(struct vt_pipeline *pipe, uint64_t height)
+{
+    VT_LIST_FOR_SAFE (item, next, &pipe->blocks.all) {
+        struct vt_candidate *c = VT_CONTAINER(item, struct vt_candidate, all);
+
+        if (c->block->header.height == height) {
             try_check(pipe, c);
         }
     }

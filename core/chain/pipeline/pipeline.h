@@ -66,6 +66,12 @@ struct vt_parent {
 };
 int vt_check_parent(struct vt_pipeline *pipe, const struct vt_hash *id,
                     struct vt_parent *out);
+/* Must a block on this parent wait until the engine knows that its epoch ends
+ * below it? */
+bool vt_check_awaits_seal(const struct vt_pipeline *pipe,
+                          const struct vt_parent *parent);
+/* Those of this height that have waited for that can go on. */
+void vt_check_height(struct vt_pipeline *pipe, uint64_t height);
 /* NULL, or what is wrong with the header or size of a block of this epoch. */
 const char *vt_check_fault(const struct vt_pipeline *pipe,
                            const struct vt_block *block,
