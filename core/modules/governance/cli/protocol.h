@@ -2,8 +2,8 @@
  *
  * protocol.h - the consensus plugin and options that `chain switch` proposes.
  */
-#ifndef VT_GOVERNANCE_CLI_PROTOCOL_H
-#define VT_GOVERNANCE_CLI_PROTOCOL_H
+#ifndef VT_MODULES_GOVERNANCE_CLI_PROTOCOL_H
+#define VT_MODULES_GOVERNANCE_CLI_PROTOCOL_H
 
 #include "base/buf.h"
 #include "cli/cli.h"
