@@ -72,8 +72,9 @@ class House:
         opened = self.call("bob", "open", VIN, json.dumps(TERMS))
         self.auction = str(opened["run"]["result"])
         self.price = 1
-        self.nonce = int(tool("account", "show", "dave", "--chain", CHAIN, "--node",
-                              self.api, *self.network.keys)["nonce"])
+        dave = tool("key", "address", "dave", *self.network.keys)["address"]
+        self.nonce = int(call(self.api, "account.get", chain=CHAIN,
+                              address=dave)["nonce"])
         self.call("dave", "bid", self.auction, "--value", "1",
                   "--nonce", str(self.nonce))
         self.gas = 0
