@@ -155,10 +155,8 @@ static void answer_on_chain(struct vt_call *call, struct vt_args *args,
     vt_call_begin(call, &job.answer.json);
     if (query->place == VT_ON_BLOCKS) {
         job.hop.turns = &job.args.chain->block_reads;
-        vt_call_send(call, job.args.chain, &job.hop, sizeof job);
-    } else {
-        vt_call_send(call, job.args.chain, &job.hop, sizeof job);
     }
+    vt_call_send(call, job.args.chain, &job.hop, sizeof job);
 }
 
 void vt_answer_call(struct vt_call *call, struct vt_args *args,
