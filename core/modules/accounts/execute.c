@@ -324,6 +324,13 @@ uint32_t vt_key_accept_check(struct vt_exec *x, const struct vt_tx *tx,
                : VT_TX_DONE;
 }
 
+static void end_guardians(struct vt_account_keys *keys)
+{
+    keys->guardian_count = keys->threshold = 0;
+    keys->delay_ms = 0;
+    keys->recovery_key = none;
+}
+
 static void take_over(struct vt_exec *x, const struct vt_address *account,
                       struct vt_account_keys *keys,
                       const struct vt_address *key)
@@ -351,6 +358,11 @@ uint32_t vt_key_accept_execute(struct vt_exec *x, const struct vt_tx *tx,
 
     if (code == VT_TX_DONE) {
         vt_keys_of(x->store, &tx->sender, &keys);
+        /* A thief may have named them, and would take the account back. */
+        if (x->rules->version >= VT_RULES_DECISIONS &&
+            !is_recovery_by(x, &keys, p)) {
+            end_guardians(&keys);
+        }
         take_over(x, &tx->sender, &keys, p);
     }
     return code;
@@ -363,8 +375,6 @@ void vt_key_inherit(struct vt_exec *x, const struct vt_address *account,
     struct vt_account_keys keys;
 
     vt_keys_of(x->store, account, &keys);
-    keys.guardian_count = keys.threshold = 0;
-    keys.delay_ms = 0;
-    keys.recovery_key = none;
+    end_guardians(&keys);
     take_over(x, account, &keys, key);
 }

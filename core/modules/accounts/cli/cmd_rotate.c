@@ -277,8 +277,8 @@ static int vt_cmd_account_rotate(struct vt_cli *cli)
         vt_cli_note(cli,
                     "the old key still signs for multisig lists and other "
                     "accounts that have listed it; ask their owners to remove "
-                    "it. Guardians stay, so review them with `vtchain account "
-                    "keys`");
+                    "it. Guardians and limited keys end with the old key; name "
+                    "them again with `vtchain account guardians` and `limit`");
     }
     return code;
 }

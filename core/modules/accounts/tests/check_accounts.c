@@ -496,7 +496,23 @@ START_TEST(guardians_recover_after_the_delay)
     EXPECT(pay(TILL, 1), not_signer);
     EXPECT(pay(OWNER, 1), not_signer);
     EXPECT(pay(NEW, 1), done);
+    EXPECT(approve(ANN, &who[TILL]), done);
     vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_rotation_ends_the_guardians_from_version_4)
+{
+    for (uint32_t version = 3; version <= 4; version++) {
+        begin();
+        box.rules->version = version;
+        EXPECT(guard(2), done);
+        EXPECT(sign(OWNER, VT_TX_KEY_OFFER, &who[NEW]), done);
+        EXPECT(take_over(NEW), done);
+        ck_assert_uint_eq(approve(ANN, &who[TILL]),
+                          version == 3 ? VT_TX_DONE : VT_TX_NOT_GUARDIAN);
+        vt_box_end(&box);
+    }
 }
 END_TEST
 
@@ -603,6 +619,7 @@ int main(void)
         a_recovery_does_not_open_an_excluded_account,
         an_approval_of_a_chain_recovery_cannot_name_its_sender,
         guardians_recover_after_the_delay,
+        a_rotation_ends_the_guardians_from_version_4,
         an_objection_a_withdrawal_or_new_guardians_end_a_recovery,
         a_limited_key_stays_within_its_terms,
         fees_and_all_actions_count_against_the_budget};
