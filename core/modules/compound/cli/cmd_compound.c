@@ -13,13 +13,17 @@
 #include "modules/compound/compound.h"
 #include "modules/contracts/cli/target.h"
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define FILE_MAX (1u << 20)
 
+#define SENT_LINE "# These actions have been sent."
+
 struct actions {
     struct vt_buf list; /* encoded */
     uint32_t count;
+    bool is_sent; /* Their file says so. */
 };
 
 static int add(struct vt_cli *cli, struct actions *a, uint16_t kind,
@@ -99,6 +103,7 @@ static int read_file(struct vt_cli *cli, const char *path, struct vt_buf *text,
     struct vt_view line;
 
     for (unsigned n = 1; code == 0 && vt_text_next_line(&rest, &line); n++) {
+        a->is_sent |= vt_view_eq(vt_text_trim(line), vt_view_str(SENT_LINE));
         code = read_line(cli, path, n, line, a);
     }
     return code;
@@ -137,6 +142,11 @@ static int append(struct vt_cli *cli, const struct vt_cli_send *send)
     struct vt_err err = VT_ERR_INIT;
     int code = access(path, F_OK) == 0 ? read_file(cli, path, &text, &a) : 0;
 
+    if (code == 0 && a.is_sent) {
+        vt_cli_note(cli, "the actions in %s have been sent, so it begins anew",
+                    path);
+        text.len = a.list.len = a.count = 0;
+    }
     code = code != 0 ? code : add_sent(cli, &a, send);
     if (code == 0) {
         if (send->before != NULL) {
@@ -282,6 +292,30 @@ int vt_cli_action_send(struct vt_cli *cli, const struct vt_cli_send *send)
     return code;
 }
 
+/* Says in the file that its actions are sent, so that --add-to does not put the
+ * next order behind them. That comes first, because the command may be killed
+ * while it waits. A file that cannot be replaced gets no more actions. */
+static int send_file(struct vt_cli *cli, struct vt_cli_send send,
+                     const struct actions *a, struct vt_buf *text)
+{
+    const char *path = vt_cli_arg(cli, 0);
+    SCOPED_BUF marked = VT_BUF_INIT(SIZE_MAX);
+    struct stat info;
+    bool is_marked;
+    int code;
+
+    (void)vt_buf_printf(&marked, SENT_LINE "\n%s", vt_buf_text(text));
+    is_marked =
+        !a->is_sent && !vt_cli_flag(cli, "dry_run") &&
+        lstat(path, &info) == 0 && S_ISREG(info.st_mode) &&
+        vt_file_replace(path, &marked, info.st_mode & 0777, NULL) == VT_OK;
+    code = send_all(cli, send, a);
+    if (is_marked && code != VT_EXIT_OK && code < VT_EXIT_PENDING) {
+        (void)vt_file_replace(path, text, info.st_mode & 0777, NULL);
+    }
+    return code;
+}
+
 static int cmd_tx_compound(struct vt_cli *cli)
 {
     const struct vt_cli_send send = {.chain = vt_cli_chain(cli),
@@ -295,7 +329,7 @@ static int cmd_tx_compound(struct vt_cli *cli)
         code = vt_cli_bad_input(
             cli, "%s has no actions; commands add them with --add-to", path);
     }
-    code = code != 0 ? code : send_all(cli, send, &a);
+    code = code != 0 ? code : send_file(cli, send, &a, &text);
     vt_buf_fini(&a.list);
     return code;
 }
