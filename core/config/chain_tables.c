@@ -86,8 +86,8 @@ static const struct vt_setting chain_keys[] = {
         "0.4"),
     KEY(empty_block_interval_ns, "empty_block_interval", VT_T_DURATION_NS, SAME,
         "2s", "0s..1h",
-        "Time between the blocks of an idle chain that has the EVM, from rule "
-        "version 4; 0s for none.",
+        "Time between the blocks of an idle chain that has the EVM or "
+        "elections, from rule version 4; 0s for none.",
         "0.4"),
     KEY(log_check_bytes, "log_check", VT_T_BYTES, 0, "256MiB", NULL,
         "How much of the log's newest part is read and checked at start; 0 is "

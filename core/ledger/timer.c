@@ -5,6 +5,7 @@
  */
 #include "ledger/timer.h"
 
+#include "config/governed.h"
 #include "ledger/dispatch.h"
 #include "ledger/internal.h"
 #include "ledger/timer_queue.h"
@@ -219,4 +220,14 @@ int64_t vt_timers_next(const struct vt_state *state)
         return 0;
     }
     return due_ms == 0 ? 1 : (int64_t)due_ms;
+}
+
+void vt_rules_pace(struct vt_rules *rules, const struct vt_chain_config *config)
+{
+    const uint64_t ns_per_ms = 1000000;
+
+    if (rules->version >= VT_RULES_EMPTY_BLOCKS) {
+        rules->empty_block_ms =
+            (int64_t)(config->empty_block_interval_ns / ns_per_ms);
+    }
 }

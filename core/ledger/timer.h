@@ -43,5 +43,9 @@ void vt_timers_run(struct vt_exec *x);
 int vt_timers_are_due(const struct vt_exec *x);
 /* Returns the first block time that would run a timer, or 0 if none waits. */
 int64_t vt_timers_next(const struct vt_state *state);
+/* For a module that measures time in blocks: from rule version 4, the chain
+ * makes blocks while it is idle. */
+void vt_rules_pace(struct vt_rules *rules,
+                   const struct vt_chain_config *config);
 
 #endif

@@ -6,18 +6,14 @@
 #include "ledger/timer.h"
 #include "modules/evm/private.h"
 
-#define NS_PER_MS 1000000u
-
 /* Ethereum's contracts and tools measure time in blocks. */
 vt_status vt_evm_configure(const struct vt_chain_config *config,
                            struct vt_rules *rules, struct vt_err *err)
 {
     (void)err;
     for (size_t i = 0; i < config->engine_count; i++) {
-        if (rules->version >= VT_RULES_EMPTY_BLOCKS &&
-            strcmp(config->engines[i], "evm") == 0) {
-            rules->empty_block_ms =
-                (int64_t)(config->empty_block_interval_ns / NS_PER_MS);
+        if (strcmp(config->engines[i], "evm") == 0) {
+            vt_rules_pace(rules, config);
         }
     }
     return VT_OK;

@@ -7,6 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "ledger/timer.h"
 #include "modules/governance/governance.h"
 #include "modules/staking/election.h"
 #include "modules/staking/internal.h"
@@ -22,6 +23,11 @@ vt_status vt_staking_configure(const struct vt_chain_config *config,
     const struct vt_election_config *from = &config->election;
     struct election_rules *to = &r->election;
 
+    /* Elections and unbonding count blocks, so on a quiet chain stake would
+     * never come free. */
+    if (from->every > 0) {
+        vt_rules_pace(r, config);
+    }
     to->every = from->every;
     to->unbond = from->unbond;
     to->presence_percent = from->presence_percent;
