@@ -280,14 +280,14 @@ struct vt_address vt_participant_form(const struct vt_rules *rules,
                                       struct vt_ledger_store *store,
                                       const struct vt_address *signer)
 {
+    const struct vt_address alias = vt_ethereum_form(signer);
     struct vt_tx_participant binding;
-    struct forms forms;
 
-    if (signer->b[0] == VT_SCHEME_SECP256K1) {
-        return *signer;
-    }
-    list_forms(rules, signer, &forms);
-    return find_binding(store, &forms, &binding) ? binding.account : *signer;
+    return !vt_participant_load(store, signer, &binding) &&
+                   vt_address_names(rules, &alias, signer) &&
+                   vt_participant_load(store, &alias, &binding)
+               ? alias
+               : *signer;
 }
 
 struct vt_view vt_signer_roles(const struct vt_rules *rules,
