@@ -359,29 +359,17 @@ struct vt_address vt_address_signer(const struct vt_rules *rules,
     return *address;
 }
 
-int vt_exec_is_ambiguous(struct vt_exec *x, const struct vt_address *account,
-                         uint32_t *reads)
+bool vt_exec_is_ambiguous(struct vt_exec *x, const struct vt_address *account)
 {
     struct vt_forms forms;
-    int is_in_use = 0;
 
-    *reads = 0;
     if (x->rules->version < VT_RULES_ADDRESSES ||
         account->b[0] != VT_SCHEME_SECP256K1 ||
         vt_address_has_signed(x->store, account)) {
-        return 0;
+        return false;
     }
     vt_forms_load(x->rules, x->store, account, &forms);
-    for (uint32_t i = 1; i < forms.count; i++) {
-        struct vt_account form;
-
-        vt_account_load(x->store, &forms.items[i], &form);
-        is_in_use |= !vt_amount_is_zero(form.token) ||
-                     !vt_amount_is_zero(form.gas) ||
-                     vt_address_has_signed(x->store, &forms.items[i]);
-    }
-    *reads = forms.count;
-    return is_in_use;
+    return forms.count > 1;
 }
 
 /* ---- outside of blocks --------------------------------------------------- */

@@ -140,12 +140,9 @@ struct vt_address vt_address_signer(const struct vt_rules *rules,
                                     struct vt_ledger_store *store,
                                     const struct vt_address *address);
 
-/* Whether the account is an Ethereum address for which nobody has signed,
- * although a native form of it is in use. Anybody can pay a made-up form, so
- * that does not show whose it is. *reads is the number of forms that were read.
- */
-int vt_exec_is_ambiguous(struct vt_exec *x, const struct vt_address *account,
-                         uint32_t *reads);
+/* Whether the account is an Ethereum address for which nobody has signed, so
+ * that a key of any scheme may own it. */
+bool vt_exec_is_ambiguous(struct vt_exec *x, const struct vt_address *account);
 
 /* ---- outside of blocks --------------------------------------------------- */
 

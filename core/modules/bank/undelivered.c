@@ -42,12 +42,19 @@ void vt_undelivered_add(struct vt_exec *x, const struct vt_posting *payment)
 }
 
 /* Older rules kept no record of such payments, so the address stands in for
- * their payer. Scheme 0 is left out, because escrows have such addresses. */
+ * their payer. Scheme 0 is left out, because escrows have such addresses, and
+ * so is an address that holds what a contract has declined, which has records.
+ */
 static int names_whole_balance(const struct vt_exec *x,
                                const struct vt_undelivered *part)
 {
+    struct vt_address contract = part->paid_to;
+
+    contract.b[0] = 0;
     return x->rules->version >= VT_RULES_ADDRESSES && part->paid_to.b[0] != 0 &&
-           vt_address_eq(&part->contract, &part->paid_to);
+           vt_address_eq(&part->contract, &part->paid_to) &&
+           (part->paid_to.b[0] != UINT8_MAX ||
+            vt_address_standing(x->store, &contract) == VT_STANDING_NONE);
 }
 
 int vt_undelivered_covers(struct vt_exec *x, const struct vt_undelivered *part)

@@ -317,12 +317,10 @@ static int check_account(struct vt_checker *c, const struct vt_token *token,
                          const struct vt_address *address)
 {
     const struct vt_address account = vt_exec_account(c->x, address);
-    uint32_t reads;
-    const int is_ambiguous = vt_exec_is_ambiguous(c->x, &account, &reads);
 
-    c->gas += (uint64_t)(1 + reads) * VT_GAS_READ;
+    c->gas += VT_GAS_READ;
     vt_put_json_address(c->out, c->rules, &account);
-    return !is_ambiguous ||
+    return !vt_exec_is_ambiguous(c->x, &account) ||
            vt_check_fail(c, token,
                          "the account's own address, because no transaction "
                          "has shown whose Ethereum address this is");

@@ -297,14 +297,7 @@ static int read_integer(struct vt_abi *abi, enum vt_type_kind kind,
 static int put_owner(struct vt_abi *abi, const struct vt_evm_place *place,
                      struct vt_buf *out)
 {
-    uint32_t reads;
-    const int is_ambiguous =
-        vt_exec_is_ambiguous(abi->x, &place->owner, &reads);
-
-    if (!spend(abi, (uint64_t)reads * VT_GAS_READ)) {
-        return 0;
-    }
-    if (is_ambiguous) {
+    if (vt_exec_is_ambiguous(abi->x, &place->owner)) {
         return misread(abi, "the owner of this address must first send any "
                             "transaction, to show which account it means");
     }

@@ -104,13 +104,12 @@ void vt_evm_identify(const struct vt_rules *rules,
     }
 }
 
-/* A Solidity contract accepts the gas asset by its code, which a plain payment
- * would bypass. Other assets are ERC-20 tokens, whose recipient has no say. */
+/* A Solidity contract cannot say that it takes plain payments, and nobody could
+ * return them. */
 int vt_evm_declines(struct vt_ledger_store *store,
                     const struct vt_plain_payment *payment)
 {
     return payment->asset != NULL &&
-           vt_hash_eq(payment->asset, &vt_asset_gas) &&
            vt_evm_standing(store, payment->to) != VT_STANDING_NONE;
 }
 
@@ -369,7 +368,9 @@ uint32_t vt_evm_screen_addresses(struct vt_exec *x, const struct vt_tx *tx,
     int found;
 
     if (tx->sender.b[0] != VT_SCHEME_SECP256K1) {
-        x->arriving = arriving_gas(x, tx);
+        if (x->rules->version < VT_RULES_ADDRESSES) {
+            x->arriving = arriving_gas(x, tx);
+        }
     } else if (vt_evm_is_taken(x, vt_evm_shown(&tx->sender))) {
         return VT_TX_EVM_INVALID;
     }

@@ -111,8 +111,8 @@ refused 1 frozen vtchain asset issue "$alice_0x" 1 "$deposit" --key bob
 expect 0 vtchain account show "$alice_0x" --json
 same "$(json .address)" "$alice" "the account behind a 0x address"
 refused 1 dead_recipient vtchain tx send "$gold" 1 --key alice
-expect 0 vtchain tx send "$store" 1 --key alice
-has "$err" "the recipient is a contract"
+refused 1 payment_declined vtchain tx send "$store" 1 --key alice
+expect 0 vtchain contract call 0x0000000000000000000000000000000000001000 transfer "$store" 1 --key alice
 refused 1 payment_declined vtchain tx send "$store" 1 BVG --key alice
 expect 0 vtchain rpc balance.get "[\"main\", \"$alice_0x\", \"BVC\"]" --json
 by_0x=$(json .amount)

@@ -187,6 +187,22 @@ START_TEST(the_governors_return_what_a_new_immutable_contract_declines)
 }
 END_TEST
 
+START_TEST(what_a_contract_declines_is_awarded_only_by_its_records)
+{
+    struct vt_tx_contract_award whole = {.asset = vt_asset_token,
+                                         .amount = {4, 0}};
+
+    begin_with_immutable_recipient(4);
+    DONE(run("transfer [$B,'4','BVC']"));
+    vt_declined_address(&h.contracts[1], &whole.paid_to);
+    whole.contract = whole.paid_to;
+    whole.to = h.box.people[HOLDER];
+    ck_assert_uint_eq(submit(0, VT_TX_CONTRACT_AWARD, &whole),
+                      VT_TX_NOT_UNDELIVERED);
+    harness_end();
+}
+END_TEST
+
 static void decide(struct vt_hash asset, enum vt_decision_kind act,
                    struct vt_address address)
 {
@@ -249,7 +265,7 @@ static uint32_t name(struct vt_address address)
     return invoke(OWNER, VT_INVOKE_CALL, 1, NULL, input);
 }
 
-START_TEST(no_contract_is_given_the_ethereum_form_of_an_account_in_use)
+START_TEST(no_contract_is_given_an_ethereum_form_that_has_not_signed)
 {
     struct vt_address alias;
     struct vt_hash code;
@@ -264,7 +280,7 @@ START_TEST(no_contract_is_given_the_ethereum_form_of_an_account_in_use)
     alias.b[0] = VT_SCHEME_SECP256K1;
     ck_assert_uint_eq(name(alias), SINCE_4(VT_TX_RUN_REVERTED));
     alias.b[1] ^= 1;
-    DONE(name(alias));
+    ck_assert_uint_eq(name(alias), SINCE_4(VT_TX_RUN_REVERTED));
     harness_end();
 }
 END_TEST
@@ -424,6 +440,7 @@ int main(void)
         anybody_can_refill_a_contract_that_runs_timers,
         no_contract_declines_a_refund_from_another,
         the_governors_cannot_award_what_a_contract_paid_to_an_unlisted_key,
+        what_a_contract_declines_is_awarded_only_by_its_records,
         the_decisions_about_a_contract_hold_for_what_it_declines,
         a_contract_keeps_what_it_is_paid_in_its_own_call,
         an_account_spends_what_its_ethereum_address_was_paid};
@@ -434,8 +451,7 @@ int main(void)
     tcase_add_loop_test(
         loops, a_contract_declines_the_plain_payment_of_a_stranger, 3, 5);
     tcase_add_loop_test(
-        loops, no_contract_is_given_the_ethereum_form_of_an_account_in_use, 3,
-        5);
+        loops, no_contract_is_given_an_ethereum_form_that_has_not_signed, 3, 5);
     tcase_add_loop_test(
         loops, the_governors_return_what_a_new_immutable_contract_declines, 3,
         5);

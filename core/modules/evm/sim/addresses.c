@@ -31,8 +31,7 @@ enum vt_lsim_payee vt_evm_sim_judge_payee(struct vt_lsim_chain *c,
     if (party != VT_PARTY_PUPPET) {
         return party == VT_EVM_PARTIES ? VT_PAYEE_UNKNOWN : VT_PAYEE_HAS_KEY;
     }
-    return vt_hash_eq(&payment->asset, &vt_asset_gas) ? VT_PAYEE_DECLINES
-                                                      : VT_PAYEE_ACCEPTS;
+    return VT_PAYEE_DECLINES;
 }
 
 /* vt_evm_sim_check() compares the reserve with the remainders that it backs. */

@@ -126,9 +126,11 @@ expect 0 vtchain contract deploy caller "$(json .ethereum_address)" --key "$key"
 expect 0 vtchain contract call caller deposit --value 1.5 --key "$key" --json
 same "$(json .result)" 150000000 "the vault's balance in units of the gas asset"
 stranger=0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed
-expect 0 vtchain contract query caller echo "$stranger" --json
+expect 1 vtchain contract query caller echo "$stranger"
+has "$err" "must first send any transaction"
+expect 0 vtchain contract query caller echo "$fresh_0x" --json
 same "$(json '.result | [.to[0], .text, .price, .kind] | join(" ")')" \
-    "$stranger tea -12.5 1" "a record that went to WebAssembly and back"
+    "$fresh_0x tea -12.5 1" "a record that went to WebAssembly and back"
 expect 0 vtchain contract query caller isSeen --json
 same "$(json .result)" true "the Solidity contract as the caller"
 expect 0 vtchain contract call caller put --key "$key"

@@ -348,6 +348,17 @@ START_TEST(an_ethereum_key_owns_a_made_up_form_of_its_address)
 }
 END_TEST
 
+/* Version 4 refuses a plain payment to a contract. */
+static void pay_under_version_3(const struct vt_address *contract,
+                                uint64_t units)
+{
+    const uint32_t version = f.box.rules->version;
+
+    f.box.rules->version = 3;
+    pay(contract, &vt_asset_token, units);
+    f.box.rules->version = version;
+}
+
 START_TEST(a_contract_has_no_other_form)
 {
     const struct vt_address wallet = deploy_wallet();
@@ -355,7 +366,7 @@ START_TEST(a_contract_has_no_other_form)
 
     made_up.b[0] = VT_SCHEME_SCHNORR;
     pay(&made_up, &vt_asset_token, 9);
-    pay(&wallet, &vt_asset_token, 5);
+    pay_under_version_3(&wallet, 5);
     ck_assert_uint_eq(balance_of(vt_evm_shown(&wallet)), 5);
     ck_assert_uint_eq(total(&made_up), 9);
 }
@@ -387,9 +398,9 @@ static int crosses(const struct vt_address *address)
     return is_good;
 }
 
-START_TEST(no_contract_learns_the_wrong_form_of_an_account_in_use)
+START_TEST(no_contract_learns_the_wrong_form_of_an_account)
 {
-    ck_assert(crosses(dave));
+    ck_assert(!crosses(dave));
     pay(dave, &vt_asset_token, 1);
     ck_assert(!crosses(dave));
     DONE(offer(DAVE, *dave, vt_asset_token, 1));
@@ -463,6 +474,8 @@ START_TEST(a_solidity_contract_is_a_contract_in_every_role)
         vt_box_send(&f.box, DAVE, VT_TX_GUARDIANS_SET, &guardians, NULL),
         VT_TX_CANNOT_SIGN);
     ck_assert_uint_eq(offer(GOVERNOR, wallet, vt_asset_gas, 1),
+                      VT_TX_PAYMENT_DECLINED);
+    ck_assert_uint_eq(offer(GOVERNOR, wallet, vt_asset_token, 1),
                       VT_TX_PAYMENT_DECLINED);
     DONE(submit(BOB, draft(vt_evm_shown(&wallet), UNIT, NOTHING)));
     vt_box_open(&f.box);
@@ -565,7 +578,9 @@ START_TEST(a_contract_of_version_3_at_multicalls_address_is_an_ordinary_one)
     vt_evm_address_load(f.box.exec->store, &wallet, &entry);
     vt_evm_address_save(f.box.exec->store, &there, &entry);
     vt_box_close(&f.box);
-    DONE(offer(GOVERNOR, there, vt_asset_token, 9));
+    ck_assert_uint_eq(offer(GOVERNOR, there, vt_asset_token, 9),
+                      VT_TX_PAYMENT_DECLINED);
+    pay_under_version_3(&there, 9);
     DONE(submit(BOB, draft(vt_evm_shown(&there), UNIT, NOTHING)));
     ck_assert_uint_eq(wei_of(vt_evm_shown(&there)), UNIT);
     ck_assert_uint_eq(award(there, 9), VT_TX_NOT_UNDELIVERED);
@@ -588,7 +603,7 @@ int main(void)
         a_registrar_can_sign_and_is_listed_once,
         an_ethereum_key_owns_a_made_up_form_of_its_address,
         a_contract_has_no_other_form,
-        no_contract_learns_the_wrong_form_of_an_account_in_use,
+        no_contract_learns_the_wrong_form_of_an_account,
         the_ledgers_own_addresses_are_not_paid,
         only_code_sends_a_value_to_the_zero_address,
         the_factory_passes_a_value_on_but_takes_no_plain_payment,
