@@ -109,8 +109,7 @@ void vt_evm_identify(const struct vt_rules *rules,
 int vt_evm_declines(struct vt_ledger_store *store,
                     const struct vt_plain_payment *payment)
 {
-    return payment->asset != NULL &&
-           vt_evm_standing(store, payment->to) != VT_STANDING_NONE;
+    return vt_evm_standing(store, payment->to) != VT_STANDING_NONE;
 }
 
 struct vt_address vt_evm_owner(struct vt_exec *x, const uint8_t address[20])
