@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "chain/genesis.h"
 #include "chain/pipeline/pipeline.h"
+#include "chain/rules.h"
 #include "ledger/missing.h"
 #include "ledger/speculate.h"
 #include "modules/contracts/contracts.h"
@@ -446,6 +447,28 @@ static void start(struct build *b, const struct vt_parent *parent)
     }
 }
 
+/* A new leader may need one more block to decide those that it inherits, and
+ * gets none above the end before its engine knows the end. So until then, a
+ * leader that extends its own block leaves half of switch_freeze to its
+ * successors, whatever its window. The payload tells its terms apart. */
+static bool must_leave_room(const struct build *b,
+                            const struct vt_parent *parent)
+{
+    const struct vt_pipeline *pipe = b->pipe;
+    const struct vt_candidate *below =
+        vt_blocks_get(&pipe->blocks, &b->parent_id);
+    struct vt_switch sw;
+
+    return vt_chain_rule_seals() && pipe->engine->sealed == 0 && !b->is_join &&
+           !vt_head_is_used(pipe->epochs) && below != nullptr &&
+           below->block->header.proposer_index == pipe->engine->self &&
+           vt_view_eq(below->block->header.payload,
+                      vt_view_of(b->payload, b->payload_len)) &&
+           vt_switch_get(parent->state, &sw) == VT_OK &&
+           sw.phase == VT_SWITCH_SEALING &&
+           b->height + pipe->ctx->args.config->switch_freeze / 2 > sw.at;
+}
+
 /* Start it when its parent is executed and the stores keep up. */
 static void try_start(struct build *b)
 {
@@ -456,7 +479,8 @@ static void try_start(struct build *b)
         return;
     }
     if (vt_check_parent(pipe, &b->parent_id, &parent)) {
-        if (vt_check_awaits_seal(pipe, &parent)) {
+        if (vt_check_awaits_seal(pipe, &parent) ||
+            must_leave_room(b, &parent)) {
             return;
         }
         pipe->build_count--;
