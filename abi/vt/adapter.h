@@ -16,6 +16,22 @@
  * the text that names an asset on the outside ledger, or "" for its own coin.
  * All arguments are borrowed for the call. Calls of one instance never overlap.
  * The types of settlement.h are part of this interface. Since ABI 1.1.
+ *
+ * The conformance tests also require:
+ *  - Different secrets give different keys, whichever byte differs.
+ *  - A call that needs the outside node fails if that is away or answers
+ *    garbage, and reports no event. It asks a bounded number of times, and a
+ *    failed allocation or request never gives a wrong result.
+ *  - `address` refuses a threshold of 0 or above the number of keys, and a
+ *    malformed key.
+ *  - Each deposit has its own id, which stays when it is mined again. `scan`
+ *    reports only the blocks that it was asked for, and does not go on from one
+ *    that a reorganisation has replaced.
+ *  - `send` counts a signature only for its own key and this version of the
+ *    payout, and reports nothing if there are too few.
+ *  - final_height is never above the tip. `pending` names a transaction as
+ *    `scan` does, and leaves out what has been mined. Funds at a plain address
+ *    are a deposit only once they are collected.
  */
 #ifndef VT_ADAPTER_H
 #define VT_ADAPTER_H

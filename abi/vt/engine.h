@@ -17,6 +17,14 @@
  *
  * Accounts are addresses: 21 bytes, then zeros. Amounts are the chain's token,
  * in smallest units, big-endian.
+ *
+ * The conformance tests also require:
+ *  - `sample` stores its input, reads it back and returns it, with the same gas
+ *    and calls to the host in every instance and process. With less gas it runs
+ *    out of gas.
+ *  - validate says in err why it refuses code. Damaged code that it accepts
+ *    runs to an outcome within its gas.
+ *  - gas_table writes some text, which is the same for all instances.
  */
 #ifndef VT_ENGINE_H
 #define VT_ENGINE_H

@@ -16,6 +16,14 @@
  * names, so a VM remembers neither. Numbers of 32 bytes are big-endian.
  * Arguments are borrowed for the call, and a view that the host returns is
  * valid until its next function. Determinism and faults are as in vm.h.
+ *
+ * The conformance tests also require:
+ *  - Each `enter` has its `leave` before transact returns VT_OK. The VM uses no
+ *    host function after a fault, and does not go on with a frame that the host
+ *    has ended.
+ *  - An endless loop runs out of gas, and an endless recursion fits a thread
+ *    with a stack of 512 KiB.
+ *  - A failed allocation leaks nothing and never changes a result.
  */
 #ifndef VT_EVM_H
 #define VT_EVM_H

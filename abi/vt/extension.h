@@ -20,6 +20,13 @@
  *
  * Shutdown: before destroy, every open request is cancelled and every accepted
  * call is completed. From then on, call and respond return VT_E_STATE.
+ *
+ * The conformance tests also require:
+ *  - Each request gets a well-formed response within its timeout, also if its
+ *    input is malformed or its calls fail. The service goes on after cancelled
+ *    requests.
+ *  - It names only requests that it has received, and does not use the API
+ *    after destroy.
  */
 #ifndef VT_EXTENSION_H
 #define VT_EXTENSION_H

@@ -14,6 +14,30 @@
  *
  *   loaded -> self_test -> create/open -> calls ... -> destroy/close
  *   once      once         per chain                   per chain
+ *
+ * The conformance tests require of every plugin:
+ *  - The file keeps its section headers, and is compiled with -fPIC and linked
+ *    with -z relro. No segment, and not the stack, is both writable and
+ *    executable. It loads and passes self_test within 0.1 s of processor time
+ *    and 10 s in all.
+ *  - It writes nothing to standard output or error, and imports none of printf,
+ *    vprintf, puts, putchar, fputs, perror, exit, _exit, _Exit, quick_exit,
+ *    atexit, fork, vfork, execv, execve, execvp, system, dlopen, signal,
+ *    sigaction, setlocale, chdir, fchdir, umask, setenv, putenv and unsetenv.
+ *  - A consensus plugin or virtual machine sets VT_PF_DETERMINISTIC. It imports
+ *    only the functions for allocation, memory and strings, and qsort, bsearch,
+ *    snprintf and abort. README.md has the exceptions for virtual machines.
+ *  - The id has a dot. The version begins with a digit, and has only letters,
+ *    digits and ".+-~". Vendor and license are not empty, no unknown flag is
+ *    set, and the doc of each option is one line.
+ *  - It asks only for services in `needs`, and reads no more of one than
+ *    min_size. It works without the optional ones. Without any other one it
+ *    fails, with a text in err.
+ *  - For each value in the range of an option, it works or fails with
+ *    VT_E_INVALID, VT_E_LIMIT or VT_E_NOMEM and a text in err.
+ *  - It survives the failure of any allocation, and writes to err only if it
+ *    fails. Its instances leave no memory behind, not even in a library. It
+ *    uses at most 4 GiB of memory.
  */
 #ifndef VT_PLUGIN_H
 #define VT_PLUGIN_H

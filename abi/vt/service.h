@@ -30,6 +30,13 @@
  *   block        ends the block; has its header, and tip_height
  *   evicted      the host ended the subscription for this reason; a start
  * follows
+ *
+ * The conformance tests also require:
+ *  - create returns within 2 s, and so do 2,000 calls of put together. put
+ *    returns VT_E_LIMIT before 512 MiB of events wait.
+ *  - `taken` never names a lower number than before, or one that was not put.
+ *    `report` never gets NULL, only an index calls `seek`, and the feed is not
+ *    used after destroy.
  */
 #ifndef VT_SERVICE_H
 #define VT_SERVICE_H

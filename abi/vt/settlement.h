@@ -12,6 +12,12 @@
  * twice has one effect, poll() is resumable: R45. submit, poll and cost run on
  * operators only. An adapter has no network of its own: it asks by x.net/1, so
  * that an operator decides whom it talks to, and can wall it off.
+ *
+ * The conformance tests also require:
+ *  - Nothing is reported as settled unless the other ledger has answered. A
+ *    poll from the last position repeats no note.
+ *  - check_proof gives VT_BAD for random bytes, and for a proof of another
+ *    block.
  */
 #ifndef VT_SETTLEMENT_H
 #define VT_SETTLEMENT_H

@@ -10,6 +10,17 @@
  * Who calls, when, how often: keypair and sign from the wallet and the node's
  * signer; verify_many from worker threads with every batch of transactions and
  * votes. All functions may be called at once from any thread.
+ *
+ * The conformance tests also require:
+ *  - A seed always gives the same key or the same refusal, and one of any 16
+ *    random seeds gives a key. pk_check accepts that key, and none of another
+ *    length.
+ *  - A signature has 1 to sig_max bytes. It is BAD with a bit flipped in it, in
+ *    the message or in the key, and with another length. So are a signature and
+ *    a key of zeros.
+ *  - verify_many writes exactly one verdict for each item.
+ *  - A scheme with a published rule set gives its known keys and verdicts.
+ *  - An aggregate or a part with a flipped bit is BAD.
  */
 #ifndef VT_SIGNATURE_H
 #define VT_SIGNATURE_H

@@ -11,6 +11,14 @@
  * Calls on one key never overlap; calls on different keys may. All arguments
  * are borrowed for the call. Signers are granted vt.clock/1. R47. Since
  * ABI 1.2.
+ *
+ * The conformance tests also require:
+ *  - open returns VT_E_INVALID for a text that is no URI. Each failure of open
+ *    and sign has a text in err.
+ *  - A key has only flags that the table has, and VT_SIGNER_HAS_VRF only if its
+ *    scheme has such a function. Its public key passes pk_check.
+ *  - A guard cannot be avoided by sending the digest of a vote under another
+ *    purpose.
  */
 #ifndef VT_SIGNER_H
 #define VT_SIGNER_H

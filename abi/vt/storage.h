@@ -17,6 +17,26 @@
  * commit is atomic and ordered: after a crash the store holds the effect of a
  * prefix of the commits, never part of one, and at least all that were made
  * with VT_COMMIT_SYNC before the crash. R42.
+ *
+ * The conformance tests also require:
+ *  - key_max is at least 64, and batch_max at least value_max. put accepts a
+ *    batch up to within 2% and 2 MiB of batch_max, and the transaction stays
+ *    usable after VT_E_LIMIT.
+ *  - put and del fail in an RO transaction. get returns VT_E_NOTFOUND for an
+ *    empty key or an unknown space. An empty value is a value.
+ *  - A new cursor stands before the first key. One that has passed an end stays
+ *    there, and a step back finds the nearest key, also after a seek past the
+ *    end. Its key stays valid if its transaction deletes it.
+ *  - A failed open leaves *out NULL. Its text is one line that names the folder
+ *    and has a colon before the cure. begin says in err why it returns
+ *    VT_E_STATE.
+ *  - A commit with VT_COMMIT_SYNC fails if its files cannot be flushed.
+ *  - checkpoint returns VT_E_UNSUPPORTED if and only if the store is
+ *    VT_SF_VOLATILE. It refuses a folder that is not empty, and names it.
+ *  - stats writes at least one line. Name and unit have only a-z and _, the
+ *    value has only digits, and each line ends with a line feed.
+ *  - With VT_SF_CHECKSUMMED, a flipped bit in a file never gives a wrong
+ *    answer. For at least 10 of 60 such bits, open, a read or verify fails.
  */
 #ifndef VT_STORAGE_H
 #define VT_STORAGE_H
@@ -46,9 +66,9 @@ struct vt_db_cursor;
  *         exists and is this store's alone. Recovers from a crash. Returns
  *         VT_OK and *out; VT_E_CORRUPT names file and offset and the cure;
  *         VT_E_IO, VT_E_NOMEM, VT_E_INVALID. Thread: init.
- *         Unless the store is VT_SF_VOLATILE, it refuses a folder that is open
- *         already, is missing or cannot be written, and one that has foreign
- *         files and no store. The text of each refusal names the folder.
+ *         Unless the store is VT_SF_VOLATILE, it refuses a second open of a
+ *         folder, a folder that is missing or cannot be written, and one that
+ *         has foreign files and no store.
  * close   all transactions are over; NULL is fine. Returns nothing.
  *         Thread: init.
  * begin   flags VT_TX_RO or VT_TX_RW. Returns VT_OK and *out; VT_E_STATE when

@@ -17,6 +17,18 @@
  *
  * Chains need rule version 2 for these VMs. The draft in engine.h keeps
  * loading, and contracts of both interfaces can call each other.
+ *
+ * The conformance tests also require:
+ *  - Loading uses gas, the same each time, and runs out of gas under a smaller
+ *    limit. Damaged code is refused with a reason or runs to an outcome; it
+ *    never causes a fault.
+ *  - `sample` gives the same output, gas and calls to the host in every
+ *    instance, process, thread and nested call, with VT_VM_INTERPRET, and under
+ *    every sufficient limit. Under a smaller one it runs out of gas.
+ *  - frame->gas is read again after each host function, never grows, and never
+ *    falls below 0. No host function is used after one has returned VT_E_STATE.
+ *  - No program runs for 2 s of processor time under a small gas limit.
+ *  - gas_table writes some text, which is the same for all instances.
  */
 #ifndef VT_VM_H
 #define VT_VM_H

@@ -277,7 +277,8 @@ static uint32_t judge(struct vt_trial *t, const struct claim *c,
 
     VT_EXPECT(t, status == VT_OK, "%s returned %d, not a verdict",
               c->is_short ? "check_short" : "check_proof", status);
-    VT_EXPECT(t, verdict == VT_GOOD || verdict == VT_BAD, "%s: verdict %u",
+    VT_EXPECT(t, verdict == VT_GOOD || verdict == VT_BAD,
+              "%s must give VT_GOOD or VT_BAD, but gives %u",
               c->is_short ? "check_short" : "check_proof", verdict);
     return verdict;
 }

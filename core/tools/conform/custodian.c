@@ -459,7 +459,9 @@ static vt_status start_operators(struct vt_custodian *c, uint64_t salt)
         if (status == VT_OK) {
             status = vt_custodian_call(c, i, VT_CALL_PUBLIC_KEY);
             VT_EXPECT(c->t, c->result.len <= VT_AD_KEY_MAX,
-                      "a key of %" PRIu64 " bytes", c->result.len);
+                      "public_key must write at most VT_AD_KEY_MAX bytes, but "
+                      "writes %" PRIu64 " bytes",
+                      c->result.len);
             memcpy(c->keys[i], c->result.bytes, VT_AD_KEY_MAX);
             c->key_views[0][i] = vt_view_of(c->keys[i], (size_t)c->result.len);
             c->key_views[1][VT_CUSTODIAN_OPERATORS - 1 - i] =

@@ -90,7 +90,8 @@ static vt_status live_engine(struct vt_life *life)
     vt_status status;
 
     count = count > table->members_max ? table->members_max : count;
-    VT_EXPECT(life->t, count <= 64, "members_min is %u", table->members_min);
+    VT_EXPECT(life->t, count <= 64, "members_min must be at most 64, but is %u",
+              table->members_min);
     make_epoch(&epoch, members, pk, count);
     epoch.cfg = life->cfg;
     status = table->create(life->host, life->cfg, &start, &cs, &life->err);

@@ -81,7 +81,9 @@ static void verify(struct vt_rig_node *node, const struct vt_eff_verify *e)
     uint8_t verdicts[1024];
 
     if (e->items.count == 0 || e->items.count > sizeof verdicts) {
-        vt_rig_fail(node, "VERIFY of %u signatures", e->items.count);
+        vt_rig_fail(
+            node, "one VERIFY has %u signatures, but the tests allow 1 to 1024",
+            e->items.count);
     }
     for (uint32_t i = 0; i < e->items.count; i++) {
         const struct vt_verify_item *item =
@@ -111,7 +113,10 @@ static void build(struct vt_rig_node *node, const struct vt_eff_build *e)
                              .payload_len = e->payload.len};
 
     if (e->payload.len > sizeof ask.payload) {
-        vt_rig_fail(node, "puts %zu bytes into a header", e->payload.len);
+        vt_rig_fail(
+            node,
+            "puts %zu bytes into a header, but the tests allow at most 4096",
+            e->payload.len);
     }
     node->rig->builder = node;
     node->rig->build_view = e->view;

@@ -33,7 +33,7 @@ static const struct vt_host *new_host(const struct vt_module *module,
                                       .is_dry_run = is_dry_run};
     const struct vt_host *host = vt_host_new(&args);
 
-    EXPECT_SOME(host);
+    SET_UP(host != NULL);
     return host;
 }
 
@@ -56,9 +56,9 @@ static void set_up(void)
     char home[56];
 
     (void)snprintf(home, sizeof home, "%.48s/w", vt_st.t->work);
-    EXPECT_EQ(mkdir(home, 0755), 0);
+    SET_UP(mkdir(home, 0755) == 0);
     (void)snprintf(vt_st.dir, sizeof vt_st.dir, "%s/store", home);
-    EXPECT_EQ(mkdir(vt_st.dir, 0755), 0);
+    SET_UP(mkdir(vt_st.dir, 0755) == 0);
     vt_st.db = NULL;
 }
 
@@ -93,12 +93,29 @@ void vt_st_both(struct vt_trial *t, void (*test)(void))
     vt_host_free(vt_st.validated_host);
 }
 
-void vt_st_text(const char *test, const char *what, const char *have,
-                const char *want, int equal)
+void vt_st_expect_status(vt_status have, vt_status want, const char *what)
 {
-    EXPECT_THAT((strcmp(have, want) == 0) == equal,
-                "%s: %.120s is \"%.80s\", %s \"%.80s\"", test, what, have,
-                equal ? "not" : "as", want);
+    EXPECT_THAT(have == want, "%s must return %s, but returns %s", what,
+                vt_status_name(want), vt_status_name(have));
+}
+
+/* `call` is source text, such as vt_st_get(tx, 0, "a"). */
+void vt_st_text(const char *call, const char *have, const char *want)
+{
+    const char *helper = strstr(call, "vt_st_");
+
+    EXPECT_THAT(strcmp(have, want) == 0,
+                "%.120s must find \"%.80s\", but finds \"%.80s\"",
+                helper == call ? call + strlen("vt_st_") : "the cursor", want,
+                have);
+}
+
+void vt_st_expect_folder(const struct vt_err *err, const char *dir,
+                         const char *what)
+{
+    EXPECT_THAT(strstr(err->text, dir) != NULL,
+                "the error for %s must name the folder, but is \"%s\"", what,
+                err->text);
 }
 
 void vt_st_use(int validated)
@@ -117,7 +134,7 @@ const char *vt_st_folder(const char *name)
 
     (void)snprintf(path, sizeof path, "%.*s/%s",
                    (int)(strrchr(vt_st.dir, '/') - vt_st.dir), vt_st.dir, name);
-    EXPECT_EQ(mkdir(path, 0755), 0);
+    SET_UP(mkdir(path, 0755) == 0);
     return path;
 }
 
@@ -130,7 +147,7 @@ struct vt_db *vt_st_open_at(const char *dir)
 
     EXPECT_THAT(status == VT_OK, "open: %s: %s", vt_status_name(status),
                 err.text);
-    EXPECT_SOME(db);
+    EXPECT_THAT(db != NULL, "open must give a store when it returns VT_OK");
     return db;
 }
 
@@ -176,13 +193,15 @@ void vt_st_commit(struct vt_db_tx *tx, uint32_t flags)
 void vt_st_put(struct vt_db_tx *tx, uint32_t space, const char *key,
                const char *val)
 {
-    EXPECT_EQ(vt_st.table->put(tx, space, vt_view_str(key), vt_view_str(val)),
-              VT_OK);
+    vt_st_expect_status(
+        vt_st.table->put(tx, space, vt_view_str(key), vt_view_str(val)), VT_OK,
+        "put");
 }
 
 void vt_st_del(struct vt_db_tx *tx, uint32_t space, const char *key)
 {
-    EXPECT_EQ(vt_st.table->del(tx, space, vt_view_str(key)), VT_OK);
+    vt_st_expect_status(vt_st.table->del(tx, space, vt_view_str(key)), VT_OK,
+                        "del");
 }
 
 const char *vt_st_get(struct vt_db_tx *tx, uint32_t space, const char *key)
@@ -196,7 +215,7 @@ const char *vt_st_get(struct vt_db_tx *tx, uint32_t space, const char *key)
     if (status == VT_E_NOTFOUND) {
         return "(none)";
     }
-    EXPECT_EQ(status, VT_OK);
+    vt_st_expect_status(status, VT_OK, "get of a stored key");
     (void)snprintf(text[turn], sizeof text[turn], "%.*s", (int)val.len,
                    (const char *)val.ptr);
     return text[turn];
@@ -206,7 +225,7 @@ struct vt_db_cursor *vt_st_cursor(struct vt_db_tx *tx, uint32_t space)
 {
     struct vt_db_cursor *cur = NULL;
 
-    EXPECT_EQ(vt_st.table->cursor(tx, space, &cur), VT_OK);
+    vt_st_expect_status(vt_st.table->cursor(tx, space, &cur), VT_OK, "cursor");
     return cur;
 }
 
@@ -217,7 +236,7 @@ static const char *moved(vt_status status, struct vt_view k, struct vt_view v)
     if (status == VT_E_NOTFOUND) {
         return "(end)";
     }
-    EXPECT_EQ(status, VT_OK);
+    vt_st_expect_status(status, VT_OK, "seek or step to a stored key");
     (void)snprintf(text, sizeof text, "%.*s=%.*s", (int)k.len,
                    (const char *)k.ptr, (int)v.len, (const char *)v.ptr);
     return text;
@@ -257,6 +276,7 @@ void vt_st_chain_commit(uint64_t seed, uint64_t n)
 {
     struct vt_db_tx *tx = vt_st_begin(VT_TX_RW);
 
-    EXPECT_EQ(vt_commit_changes(seed, n, change, tx), VT_OK);
+    vt_st_expect_status(vt_commit_changes(seed, n, change, tx), VT_OK,
+                        "writing a batch of ordinary changes");
     vt_st_commit(tx, vt_commit_is_synced(seed, n) ? VT_COMMIT_SYNC : 0);
 }

@@ -75,25 +75,16 @@ void vt_st_both(struct vt_trial *t, void (*test)(void));
     }
 
 #define EXPECT_THAT(cond, ...) VT_EXPECT(vt_st.t, cond, __VA_ARGS__)
-#define EXPECT_TRUE(cond) EXPECT_THAT(cond, "%s: not so: %s", __func__, #cond)
-#define EXPECT_OP(a, op, b)                                                    \
-    do {                                                                       \
-        int64_t expect_a = (int64_t)(a);                                       \
-        int64_t expect_b = (int64_t)(b);                                       \
-                                                                               \
-        EXPECT_THAT(expect_a op expect_b, "%s: %s %s %s: %lld, %lld",          \
-                    __func__, #a, #op, #b, (long long)expect_a,                \
-                    (long long)expect_b);                                      \
-    } while (0)
-#define EXPECT_EQ(a, b) EXPECT_OP(a, ==, b)
-#define EXPECT_NE(a, b) EXPECT_OP(a, !=, b)
-#define EXPECT_GE(a, b) EXPECT_OP(a, >=, b)
-#define EXPECT_LE(a, b) EXPECT_OP(a, <=, b)
-#define EXPECT_SOME(p) EXPECT_THAT((p) != NULL, "%s: no %s", __func__, #p)
-#define EXPECT_NONE(p) EXPECT_THAT((p) == NULL, "%s: %s", __func__, #p)
-#define EXPECT_TEXT(a, b) vt_st_text(__func__, #a, a, b, 1)
-#define EXPECT_OTHER_TEXT(a, b) vt_st_text(__func__, #a, a, b, 0)
-void vt_st_text(const char *test, const char *what, const char *have,
-                const char *want, int equal);
+/* A step of the test itself, which says nothing about the plugin. */
+#define SET_UP(cond)                                                           \
+    EXPECT_THAT(cond, "the test cannot be set up: %s is false", #cond)
+/* `what` names the call, as in "put with an empty key". */
+void vt_st_expect_status(vt_status have, vt_status want, const char *what);
+/* `have` is what vt_st_get, vt_st_seek or vt_st_step has given. */
+#define EXPECT_TEXT(have, want) vt_st_text(#have, have, want)
+void vt_st_text(const char *call, const char *have, const char *want);
+/* The error of the call `what` must name this folder. */
+void vt_st_expect_folder(const struct vt_err *err, const char *dir,
+                         const char *what);
 
 #endif

@@ -81,9 +81,10 @@ STORE_TEST(there_is_one_writer)
 
     vt_st_open();
     first = vt_st_begin(VT_TX_RW);
-    EXPECT_EQ(vt_st.table->begin(vt_st.db, VT_TX_RW, &second, &err),
-              VT_E_STATE);
-    EXPECT_OTHER_TEXT(err.text, "");
+    vt_st_expect_status(vt_st.table->begin(vt_st.db, VT_TX_RW, &second, &err),
+                        VT_E_STATE, "begin of a second RW transaction");
+    EXPECT_THAT(err.text[0] != '\0',
+                "begin must say in err why it refuses a second RW transaction");
     vt_st_put(first, 0, "a", "1");
     vt_st_commit(first, 0);
     second = vt_st_begin(VT_TX_RW);
@@ -97,9 +98,11 @@ STORE_TEST(a_reader_cannot_write)
 
     vt_st_open();
     tx = vt_st_begin(VT_TX_RO);
-    EXPECT_NE(vt_st.table->put(tx, 0, vt_view_str("a"), vt_view_str("1")),
-              VT_OK);
-    EXPECT_NE(vt_st.table->del(tx, 0, vt_view_str("a")), VT_OK);
+    EXPECT_THAT(vt_st.table->put(tx, 0, vt_view_str("a"), vt_view_str("1")) !=
+                    VT_OK,
+                "put in an RO transaction must fail");
+    EXPECT_THAT(vt_st.table->del(tx, 0, vt_view_str("a")) != VT_OK,
+                "del in an RO transaction must fail");
     vt_st_commit(tx, VT_COMMIT_SYNC); /* the same as abort */
     tx = vt_st_begin(VT_TX_RO);
     EXPECT_TEXT(vt_st_get(tx, 0, "a"), "(none)");
@@ -118,20 +121,27 @@ STORE_TEST(values_stay_where_they_are_until_the_end)
             uint8_t val[100];
 
             memset(val, i + round, sizeof val);
-            EXPECT_EQ(vt_st.table->put(tx, 1, vt_view_of(&i, 1),
-                                       vt_view_of(val, sizeof val)),
-                      VT_OK);
+            vt_st_expect_status(vt_st.table->put(tx, 1, vt_view_of(&i, 1),
+                                                 vt_view_of(val, sizeof val)),
+                                VT_OK, "put");
         }
         vt_st_commit(tx, 0);
         tx = vt_st_begin(VT_TX_RO);
         for (uint8_t i = 0; i < 50; i++) {
-            EXPECT_EQ(vt_st.table->get(tx, 1, vt_view_of(&i, 1), &vals[i]),
-                      VT_OK);
+            vt_st_expect_status(
+                vt_st.table->get(tx, 1, vt_view_of(&i, 1), &vals[i]), VT_OK,
+                "get of a stored key");
         }
         for (uint8_t i = 0; i < 50; i++) {
-            EXPECT_EQ(vals[i].len, 100);
-            EXPECT_EQ(vals[i].ptr[0], i + round);
-            EXPECT_EQ(vals[i].ptr[99], i + round);
+            EXPECT_THAT(
+                vals[i].len == 100,
+                "a value from get must stay valid until its transaction ends");
+            EXPECT_THAT(
+                vals[i].ptr[0] == i + round,
+                "a value from get must stay valid until its transaction ends");
+            EXPECT_THAT(
+                vals[i].ptr[99] == i + round,
+                "a value from get must stay valid until its transaction ends");
         }
         vt_st.table->abort(tx);
     }
@@ -145,15 +155,18 @@ STORE_TEST(an_empty_value_is_a_value)
 
     vt_st_open();
     tx = vt_st_begin(VT_TX_RW);
-    EXPECT_EQ(vt_st.table->put(tx, 0, vt_view_str("a"), vt_view_of(NULL, 0)),
-              VT_OK);
-    EXPECT_EQ(vt_st.table->get(tx, 0, vt_view_str("a"), &val), VT_OK);
-    EXPECT_EQ(val.len, 0);
+    vt_st_expect_status(
+        vt_st.table->put(tx, 0, vt_view_str("a"), vt_view_of(NULL, 0)), VT_OK,
+        "put of an empty value");
+    vt_st_expect_status(vt_st.table->get(tx, 0, vt_view_str("a"), &val), VT_OK,
+                        "get of an empty value");
+    EXPECT_THAT(val.len == 0, "an empty value must be read with the length 0");
     vt_st_commit(tx, VT_COMMIT_SYNC);
     tx = vt_st_begin(VT_TX_RO);
     val.len = 7;
-    EXPECT_EQ(vt_st.table->get(tx, 0, vt_view_str("a"), &val), VT_OK);
-    EXPECT_EQ(val.len, 0);
+    vt_st_expect_status(vt_st.table->get(tx, 0, vt_view_str("a"), &val), VT_OK,
+                        "get of a committed empty value");
+    EXPECT_THAT(val.len == 0, "an empty value must be read with the length 0");
     cur = vt_st_cursor(tx, 0);
     EXPECT_TEXT(vt_st_seek(cur, ""), "a=");
     vt_st.table->cursor_close(cur);
@@ -251,15 +264,22 @@ STORE_TEST(a_cursor_does_not_see_its_transactions_writes)
     cur = vt_st_cursor(tx, 0);
     status = vt_st.table->seek(cur, k, &k, &v);
     while (status == VT_OK) { /* deleting under the cursor */
-        EXPECT_EQ(vt_st.table->del(tx, 0, k), VT_OK);
+        vt_st_expect_status(vt_st.table->del(tx, 0, k), VT_OK,
+                            "del of the key under a cursor");
         vt_st_put(tx, 0, "zz", "new");
-        EXPECT_EQ(k.len, 1);
-        EXPECT_EQ(k.ptr[0], 'a' + seen);
+        EXPECT_THAT(
+            k.len == 1,
+            "a cursor must keep its key and not see its transaction's writes");
+        EXPECT_THAT(
+            k.ptr[0] == 'a' + seen,
+            "a cursor must keep its key and not see its transaction's writes");
         seen++;
         status = vt_st.table->step(cur, 1, &k, &v);
     }
-    EXPECT_EQ(status, VT_E_NOTFOUND);
-    EXPECT_EQ(seen, 26);
+    vt_st_expect_status(status, VT_E_NOTFOUND, "step past the last key");
+    EXPECT_THAT(
+        seen == 26,
+        "a cursor must still see the keys that its transaction has deleted");
     vt_st.table->cursor_close(cur);
     EXPECT_TEXT(vt_st_get(tx, 0, "m"), "(none)");
     vt_st_commit(tx, 0);
@@ -316,30 +336,36 @@ STORE_TEST(keys_and_spaces_have_the_declared_limits)
     vt_st_open();
     memset(key, 'k', (size_t)vt_st.table->key_max + 1);
     tx = vt_st_begin(VT_TX_RW);
-    EXPECT_EQ(vt_st.table->put(tx, 0, vt_view_of(key, 0), one), VT_E_LIMIT);
-    EXPECT_EQ(
+    vt_st_expect_status(vt_st.table->put(tx, 0, vt_view_of(key, 0), one),
+                        VT_E_LIMIT, "put with an empty key");
+    vt_st_expect_status(
         vt_st.table->put(tx, 0, vt_view_of(key, vt_st.table->key_max + 1), one),
-        VT_E_LIMIT);
-    EXPECT_EQ(
+        VT_E_LIMIT, "put with a key above key_max");
+    vt_st_expect_status(
         vt_st.table->put(tx, vt_st.table->spaces_max, vt_view_of(key, 1), one),
-        VT_E_LIMIT);
-    EXPECT_EQ(vt_st.table->del(tx, 0, vt_view_of(key, 0)), VT_E_LIMIT);
-    EXPECT_EQ(vt_st.table->del(tx, vt_st.table->spaces_max, vt_view_of(key, 1)),
-              VT_E_LIMIT);
-    EXPECT_EQ(vt_st.table->cursor(tx, vt_st.table->spaces_max, &cur),
-              VT_E_LIMIT);
-    EXPECT_EQ(vt_st.table->put(tx, vt_st.table->spaces_max - 1,
-                               vt_view_of(key, vt_st.table->key_max), one),
-              VT_OK);
+        VT_E_LIMIT, "put into an unknown space");
+    vt_st_expect_status(vt_st.table->del(tx, 0, vt_view_of(key, 0)), VT_E_LIMIT,
+                        "del with an empty key");
+    vt_st_expect_status(
+        vt_st.table->del(tx, vt_st.table->spaces_max, vt_view_of(key, 1)),
+        VT_E_LIMIT, "del in an unknown space");
+    vt_st_expect_status(vt_st.table->cursor(tx, vt_st.table->spaces_max, &cur),
+                        VT_E_LIMIT, "cursor of an unknown space");
+    vt_st_expect_status(
+        vt_st.table->put(tx, vt_st.table->spaces_max - 1,
+                         vt_view_of(key, vt_st.table->key_max), one),
+        VT_OK, "put of a key of key_max bytes into the last space");
     vt_st_commit(tx, VT_COMMIT_SYNC);
     tx = vt_st_begin(VT_TX_RO);
-    EXPECT_EQ(vt_st.table->get(tx, vt_st.table->spaces_max - 1,
-                               vt_view_of(key, vt_st.table->key_max), &val),
-              VT_OK);
-    EXPECT_EQ(vt_st.table->get(tx, 0, vt_view_of(key, 0), &val), VT_E_NOTFOUND);
-    EXPECT_EQ(
+    vt_st_expect_status(vt_st.table->get(tx, vt_st.table->spaces_max - 1,
+                                         vt_view_of(key, vt_st.table->key_max),
+                                         &val),
+                        VT_OK, "get of a key of key_max bytes");
+    vt_st_expect_status(vt_st.table->get(tx, 0, vt_view_of(key, 0), &val),
+                        VT_E_NOTFOUND, "get with an empty key");
+    vt_st_expect_status(
         vt_st.table->get(tx, vt_st.table->spaces_max, vt_view_of(key, 1), &val),
-        VT_E_NOTFOUND);
+        VT_E_NOTFOUND, "get in an unknown space");
     vt_st.table->abort(tx);
     vt_free(key);
 }
@@ -356,16 +382,20 @@ STORE_TEST(values_have_the_declared_limit)
         val[i] = (uint8_t)(i * 7 >> 3);
     }
     tx = vt_st_begin(VT_TX_RW);
-    EXPECT_EQ(
+    vt_st_expect_status(
         vt_st.table->put(tx, 0, vt_view_str("a"), vt_view_of(val, max + 1)),
-        VT_E_LIMIT);
-    EXPECT_EQ(vt_st.table->put(tx, 0, vt_view_str("a"), vt_view_of(val, max)),
-              VT_OK);
+        VT_E_LIMIT, "put of a value above value_max");
+    vt_st_expect_status(
+        vt_st.table->put(tx, 0, vt_view_str("a"), vt_view_of(val, max)), VT_OK,
+        "put of a value of value_max bytes");
     vt_st_commit(tx, VT_COMMIT_SYNC);
     tx = vt_st_begin(VT_TX_RO);
-    EXPECT_EQ(vt_st.table->get(tx, 0, vt_view_str("a"), &got), VT_OK);
-    EXPECT_EQ(got.len, max);
-    EXPECT_TRUE(memcmp(got.ptr, val, max) == 0);
+    vt_st_expect_status(vt_st.table->get(tx, 0, vt_view_str("a"), &got), VT_OK,
+                        "get of a value of value_max bytes");
+    EXPECT_THAT(got.len == max,
+                "a value of value_max bytes must be read as it was put");
+    EXPECT_THAT(memcmp(got.ptr, val, max) == 0,
+                "a value of value_max bytes must be read as it was put");
     vt_st.table->abort(tx);
     vt_free(val);
 }
@@ -385,7 +415,8 @@ STORE_TEST(a_batch_has_the_declared_limit)
         uint8_t key[4];
 
         vt_put_u32(key, count);
-        EXPECT_LE(total, vt_st.table->batch_max);
+        EXPECT_THAT(total <= vt_st.table->batch_max,
+                    "put must refuse a batch above batch_max");
         status =
             vt_st.table->put(tx, 0, vt_view_of(key, 4), vt_view_of(val, len));
         if (status == VT_OK) {
@@ -393,8 +424,10 @@ STORE_TEST(a_batch_has_the_declared_limit)
             count++;
         }
     }
-    EXPECT_EQ(status, VT_E_LIMIT);
-    EXPECT_GE(total + total / 50 + 2 * len, vt_st.table->batch_max);
+    vt_st_expect_status(status, VT_E_LIMIT, "put into a full batch");
+    EXPECT_THAT(
+        total + total / 50 + 2 * len >= vt_st.table->batch_max,
+        "put must accept a batch up to within 2%% and 2 MiB of batch_max");
     vt_st_put(tx, 1, "still", "usable");
     EXPECT_TEXT(vt_st_get(tx, 1, "still"), "usable");
     vt_st.table->abort(tx);
@@ -406,9 +439,11 @@ STORE_TEST(ending_nothing_is_fine)
     vt_st.table->close(NULL);
     vt_st.table->abort(NULL);
     vt_st.table->cursor_close(NULL);
-    EXPECT_GE(vt_st.table->key_max, 64);
-    EXPECT_GE(vt_st.table->spaces_max, 16);
-    EXPECT_GE(vt_st.table->batch_max, vt_st.table->value_max);
+    EXPECT_THAT(vt_st.table->key_max >= 64, "key_max must be at least 64");
+    EXPECT_THAT(vt_st.table->spaces_max >= 16,
+                "spaces_max must be at least 16");
+    EXPECT_THAT(vt_st.table->batch_max >= vt_st.table->value_max,
+                "batch_max must be at least value_max");
 }
 
 const struct vt_conform_test vt_tests_store_basic[] = {

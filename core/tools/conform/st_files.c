@@ -98,11 +98,10 @@ STORE_TEST(a_folder_is_opened_once)
     if (vt_st_is_volatile()) {
         return;
     }
-    EXPECT_NE(
-        vt_st.table->open(vt_st.host, &vt_st.t->cfg, vt_st.dir, &second, &err),
-        VT_OK);
-    EXPECT_THAT(strstr(err.text, vt_st.dir) != NULL, "no folder in: %s",
-                err.text);
+    EXPECT_THAT(vt_st.table->open(vt_st.host, &vt_st.t->cfg, vt_st.dir, &second,
+                                  &err) != VT_OK,
+                "open must refuse a folder that is open already");
+    vt_st_expect_folder(&err, vt_st.dir, "a second open");
     grow(4, 6);
     expect(6);
 }
@@ -121,24 +120,30 @@ STORE_TEST(a_checkpoint_is_the_last_commit_before_it)
     dir = vt_st_folder("copy");
     status = vt_st.table->checkpoint(vt_st.db, dir, &err);
     if (vt_st_is_volatile()) {
-        EXPECT_EQ(status, VT_E_UNSUPPORTED);
+        vt_st_expect_status(status, VT_E_UNSUPPORTED,
+                            "checkpoint of a volatile store");
         return;
     }
-    EXPECT_THAT(status == VT_OK, "%s", err.text);
+    EXPECT_THAT(
+        status == VT_OK,
+        "checkpoint must succeed unless the store is volatile, but says: %s",
+        err.text);
     grow(CHAIN + 1, CHAIN + 60); /* goes on, and does not touch the copy */
     original = vt_st.db;
     vt_st.db = vt_st_open_at(dir);
     expect(CHAIN);
     grow(CHAIN + 1, CHAIN + 90);
     expect(CHAIN + 90);
-    EXPECT_EQ(vt_st.table->verify(vt_st.db, 1, &err), VT_OK);
+    vt_st_expect_status(vt_st.table->verify(vt_st.db, 1, &err), VT_OK,
+                        "verify of a checkpoint");
     vt_st_close();
     vt_st.db = original;
     expect(CHAIN + 60);
     vt_st_reopen();
     expect(CHAIN + 60);
-    EXPECT_NE(vt_st.table->checkpoint(vt_st.db, dir, &err), VT_OK);
-    EXPECT_THAT(strstr(err.text, dir) != NULL, "no folder in: %s", err.text);
+    EXPECT_THAT(vt_st.table->checkpoint(vt_st.db, dir, &err) != VT_OK,
+                "checkpoint must refuse a folder that is not empty");
+    vt_st_expect_folder(&err, dir, "a checkpoint into a used folder");
 }
 
 static void *keep_writing(void *arg)
@@ -160,20 +165,22 @@ STORE_TEST(a_checkpoint_beside_the_writer_is_some_commit)
     if (vt_st_is_volatile()) {
         return;
     }
-    EXPECT_EQ(pthread_create(&writer, NULL, keep_writing, &from), 0);
+    SET_UP(pthread_create(&writer, NULL, keep_writing, &from) == 0);
     for (int i = 0; i < 5; i++) {
         char name[16];
         const char *dir;
 
         (void)snprintf(name, sizeof name, "copy%d", i);
         dir = vt_st_folder(name);
-        EXPECT_THAT(vt_st.table->checkpoint(vt_st.db, dir, &err) == VT_OK, "%s",
+        EXPECT_THAT(vt_st.table->checkpoint(vt_st.db, dir, &err) == VT_OK,
+                    "checkpoint of a sound store must succeed, but says: %s",
                     err.text);
-        EXPECT_THAT(vt_st.table->verify(vt_st.db, 1, &err) == VT_OK, "%s",
+        EXPECT_THAT(vt_st.table->verify(vt_st.db, 1, &err) == VT_OK,
+                    "verify of a sound store must succeed, but says: %s",
                     err.text);
         (void)usleep(20000);
     }
-    EXPECT_EQ(pthread_join(writer, NULL), 0);
+    SET_UP(pthread_join(writer, NULL) == 0);
     original = vt_st.db;
     for (int i = 0; i < 5; i++) {
         char dir[80];
@@ -183,7 +190,8 @@ STORE_TEST(a_checkpoint_beside_the_writer_is_some_commit)
                        i);
         vt_st.db = vt_st_open_at(dir);
         tx = vt_st_begin(VT_TX_RO);
-        EXPECT_EQ(vt_commit_number(vt_st.table, tx, &n), VT_OK);
+        vt_st_expect_status(vt_commit_number(vt_st.table, tx, &n), VT_OK,
+                            "reading a checkpoint");
         vt_st.table->abort(tx);
         expect(n);
         vt_st_close();
@@ -200,17 +208,19 @@ STORE_TEST(a_sound_store_is_found_sound)
 
     vt_st_open();
     for (uint32_t depth = 0; depth < 2; depth++) {
-        EXPECT_THAT(vt_st.table->verify(vt_st.db, depth, &err) == VT_OK, "%s",
+        EXPECT_THAT(vt_st.table->verify(vt_st.db, depth, &err) == VT_OK,
+                    "verify of a sound store must succeed, but says: %s",
                     err.text);
     }
     grow(1, CHAIN);
     for (uint32_t depth = 0; depth < 2; depth++) {
-        EXPECT_THAT(vt_st.table->verify(vt_st.db, depth, &err) == VT_OK, "%s",
+        EXPECT_THAT(vt_st.table->verify(vt_st.db, depth, &err) == VT_OK,
+                    "verify of a sound store must succeed, but says: %s",
                     err.text);
     }
     vt_st_reopen();
-    EXPECT_THAT(vt_st.table->verify(vt_st.db, 1, &err) == VT_OK, "%s",
-                err.text);
+    EXPECT_THAT(vt_st.table->verify(vt_st.db, 1, &err) == VT_OK,
+                "verify of a sound store must succeed, but says: %s", err.text);
 }
 
 /* Length of the line at text when it is "name value unit\n", else 0. */
@@ -238,14 +248,17 @@ STORE_TEST(stats_are_lines_of_name_value_unit)
     vt_st_open();
     grow(1, 20);
     vt_buf_sink(&text, &sink);
-    EXPECT_EQ(vt_st.table->stats(vt_st.db, &sink), VT_OK);
+    vt_st_expect_status(vt_st.table->stats(vt_st.db, &sink), VT_OK, "stats");
     for (line = vt_buf_text(&text); *line != '\0'; lines++) {
         size_t len = stats_line_len(line);
 
-        EXPECT_THAT(len > 0, "not a line of stats: %s", line);
+        EXPECT_THAT(len > 0,
+                    "stats must write lines of `name value unit`, with a-z and "
+                    "_ in the words and digits in the value, but writes: %s",
+                    line);
         line += len;
     }
-    EXPECT_GE(lines, 1);
+    EXPECT_THAT(lines >= 1, "stats must write at least one line");
     vt_buf_fini(&text);
 }
 
@@ -258,12 +271,13 @@ static void expect_refusal(const char *dir, const char *what)
     vt_status status =
         vt_st.table->open(vt_st.host, &vt_st.t->cfg, dir, &db, &err);
 
-    EXPECT_THAT(status != VT_OK, "%s was opened", what);
-    EXPECT_NONE(db);
-    EXPECT_THAT(strstr(err.text, dir) != NULL, "%s: no folder in: %s", what,
-                err.text);
+    EXPECT_THAT(status != VT_OK, "open must refuse %s", what);
+    EXPECT_THAT(db == NULL, "open must leave *out NULL when it fails");
+    vt_st_expect_folder(&err, dir, what);
     EXPECT_THAT(strchr(err.text, ':') != NULL && strchr(err.text, '\n') == NULL,
-                "%s: no line with a cure: %s", what, err.text);
+                "the error for %s must be one line with a colon before the "
+                "cure, but is \"%s\"",
+                what, err.text);
 }
 
 STORE_TEST(folders_that_cannot_hold_a_store_are_refused)
@@ -276,7 +290,7 @@ STORE_TEST(folders_that_cannot_hold_a_store_are_refused)
     (void)snprintf(path, sizeof path, "%s/missing", vt_st.dir);
     expect_refusal(path, "a missing folder");
     (void)snprintf(path, sizeof path, "%s/file", vt_st.dir);
-    EXPECT_EQ(vt_file_create(path, vt_view_str("text"), 0666), 0);
+    SET_UP(vt_file_create(path, vt_view_str("text"), 0666) == 0);
     expect_refusal(path, "a file");
     expect_refusal(vt_st.dir, "a folder with foreign files");
 }
@@ -289,7 +303,7 @@ STORE_TEST(a_folder_that_may_not_be_written_is_refused)
     if (vt_st.t->module->storage->flags & VT_SF_VOLATILE) {
         return;
     }
-    EXPECT_EQ(chmod(vt_st.dir, 0555), 0);
+    SET_UP(chmod(vt_st.dir, 0555) == 0);
     child = fork();
     if (child == 0) { /* not as root, who may write everywhere */
         if (geteuid() == 0 && (chmod(vt_st.dir, 0555) != 0 ||
@@ -299,9 +313,15 @@ STORE_TEST(a_folder_that_may_not_be_written_is_refused)
         expect_refusal(vt_st.dir, "a folder without write permission");
         _exit(0);
     }
-    EXPECT_EQ(waitpid(child, &status, 0), child);
-    EXPECT_EQ(status, 0);
-    EXPECT_EQ(chmod(vt_st.dir, 0755), 0);
+    SET_UP(waitpid(child, &status, 0) == child);
+    if (status != 0 && vt_st.t->page->outcome != VT_TRIAL_OPEN) {
+        _exit(1); /* The child has said why. */
+    }
+    EXPECT_THAT(status == 0,
+                "open must refuse a folder without write permission, but the "
+                "process that tried ended with status %d",
+                status);
+    SET_UP(chmod(vt_st.dir, 0755) == 0);
 }
 
 static const void *no_service(const struct vt_host *self, const char *id,
@@ -330,7 +350,8 @@ STORE_TEST(a_host_without_services_is_enough)
     bare.service = no_service;
     EXPECT_THAT(vt_st.table->open(&bare, &vt_st.t->cfg, vt_st.dir, &vt_st.db,
                                   &err) == VT_OK,
-                "%s", err.text);
+                "open must work without optional services, but says: %s",
+                err.text);
     grow(1, 5);
     expect(5);
 }
@@ -344,7 +365,7 @@ static uint32_t list_files(char names[64][64])
     struct dirent *entry;
     uint32_t count = 0;
 
-    EXPECT_SOME(d);
+    SET_UP(d != NULL);
     while ((entry = readdir(d)) != NULL && count < 64) {
         char path[200];
         struct stat info;
@@ -369,12 +390,12 @@ static void flip(const char *name, uint64_t place, int bit)
 
     (void)snprintf(path, sizeof path, "%s/%s", vt_st.dir, name);
     fd = open(path, O_RDWR);
-    EXPECT_GE(fd, 0);
-    EXPECT_EQ(fstat(fd, &info), 0);
+    SET_UP(fd >= 0);
+    SET_UP(fstat(fd, &info) == 0);
     place %= (uint64_t)info.st_size;
-    EXPECT_EQ((int)pread(fd, &byte, 1, (off_t)place), 1);
+    SET_UP((int)pread(fd, &byte, 1, (off_t)place) == 1);
     byte ^= (uint8_t)(1 << bit);
-    EXPECT_EQ((int)pwrite(fd, &byte, 1, (off_t)place), 1);
+    SET_UP((int)pwrite(fd, &byte, 1, (off_t)place) == 1);
     (void)close(fd);
 }
 
@@ -382,8 +403,8 @@ static void copy_file(const char *from, const char *to)
 {
     struct vt_buf bytes = VT_BUF_INIT(SIZE_MAX / 2);
 
-    EXPECT_EQ(vt_file_read(from, &bytes), 0);
-    EXPECT_EQ(vt_file_write(to, &bytes, 0666, NULL), VT_OK);
+    SET_UP(vt_file_read(from, &bytes) == 0);
+    SET_UP(vt_file_write(to, &bytes, 0666, NULL) == VT_OK);
     vt_buf_fini(&bytes);
 }
 
@@ -396,9 +417,9 @@ static void copy_store(const char *from, const char *to)
     DIR *d;
 
     vt_dir_remove(to);
-    EXPECT_EQ(mkdir(to, 0755), 0);
+    SET_UP(mkdir(to, 0755) == 0);
     d = opendir(from);
-    EXPECT_SOME(d);
+    SET_UP(d != NULL);
     while ((entry = readdir(d)) != NULL) {
         struct stat info;
 
@@ -422,8 +443,7 @@ static const char *read_damaged(const struct vt_model *m)
     memset(&err, 0, sizeof err);
     if (vt_st.table->open(vt_st.host, &vt_st.t->cfg, vt_st.dir, &vt_st.db,
                           &err) != VT_OK) {
-        EXPECT_THAT(strstr(err.text, vt_st.dir) != NULL, "no place in: %s",
-                    err.text);
+        vt_st_expect_folder(&err, vt_st.dir, "a damaged store");
         return err.text;
     }
     tx = vt_st_begin(VT_TX_RO);
@@ -468,7 +488,8 @@ STORE_TEST(a_flipped_bit_is_never_a_wrong_answer)
         vt_st_close();
         copy_store(good, vt_st.dir);
     }
-    EXPECT_GE(found, 10);
+    EXPECT_THAT(found >= 10, "with VT_SF_CHECKSUMMED, open, reading or verify "
+                             "must notice at least 10 of 60 flipped bits");
     vt_model_clear(&m);
 }
 

@@ -32,10 +32,11 @@ static void write_generation(uint64_t n)
         uint32_t space = (i & 1) && (n & 1) ? 2 : 1;
         size_t len = 8 + (size_t)i * 70;
 
-        EXPECT_EQ(vt_st.table->del(tx, 3 - space, vt_view_of(&i, 1)), VT_OK);
-        EXPECT_EQ(vt_st.table->put(tx, space, vt_view_of(&i, 1),
-                                   vt_view_of(value, len)),
-                  VT_OK);
+        vt_st_expect_status(vt_st.table->del(tx, 3 - space, vt_view_of(&i, 1)),
+                            VT_OK, "del beside readers");
+        vt_st_expect_status(vt_st.table->put(tx, space, vt_view_of(&i, 1),
+                                             vt_view_of(value, len)),
+                            VT_OK, "put beside readers");
     }
     vt_st_commit(tx, n % 50 == 0 ? VT_COMMIT_SYNC : 0);
 }
@@ -52,11 +53,13 @@ static uint64_t read_generation(struct vt_db_tx *tx, int dir)
         struct vt_view v;
         vt_status status;
 
-        EXPECT_EQ(vt_st.table->cursor(tx, space, &cur), VT_OK);
+        vt_st_expect_status(vt_st.table->cursor(tx, space, &cur), VT_OK,
+                            "cursor beside the writer");
         status =
             vt_st.table->seek(cur, vt_view_str(dir > 0 ? "" : "\xff"), &k, &v);
         if (dir < 0) {
-            EXPECT_EQ(status, VT_E_NOTFOUND);
+            vt_st_expect_status(status, VT_E_NOTFOUND,
+                                "seek past the last key");
             status = vt_st.table->step(cur, -1, &k, &v);
         }
         for (; status == VT_OK; status = vt_st.table->step(cur, dir, &k, &v)) {
@@ -65,15 +68,18 @@ static uint64_t read_generation(struct vt_db_tx *tx, int dir)
             EXPECT_THAT(number == 0 || n == number,
                         "one snapshot shows commits %llu and %llu",
                         (unsigned long long)number, (unsigned long long)n);
-            EXPECT_EQ(v.len, 8 + (size_t)k.ptr[0] * 70);
-            EXPECT_TRUE(v.len == 8 || v.ptr[v.len - 1] == (n & 0x7f));
+            EXPECT_THAT(v.len == 8 + (size_t)k.ptr[0] * 70,
+                        "a reader beside the writer must get whole values");
+            EXPECT_THAT(v.len == 8 || v.ptr[v.len - 1] == (n & 0x7f),
+                        "a reader beside the writer must get whole values");
             number = n;
             seen++;
         }
-        EXPECT_EQ(status, VT_E_NOTFOUND);
+        vt_st_expect_status(status, VT_E_NOTFOUND, "step past an end");
         vt_st.table->cursor_close(cur);
     }
-    EXPECT_EQ(seen, KEYS);
+    EXPECT_THAT(seen == KEYS,
+                "a reader beside the writer must see all keys of one commit");
     return number;
 }
 
@@ -89,12 +95,19 @@ static void *reader(void *arg)
         uint8_t key = (uint8_t)(turn % (int)KEYS) & 0xfe;
         uint64_t n;
 
-        EXPECT_EQ(vt_st.table->begin(vt_st.db, VT_TX_RO, &tx, &err), VT_OK);
+        vt_st_expect_status(vt_st.table->begin(vt_st.db, VT_TX_RO, &tx, &err),
+                            VT_OK, "begin beside the writer");
         n = read_generation(tx, turn % 2 == 0 ? 1 : -1);
-        EXPECT_GE(n, last);
-        EXPECT_EQ(vt_st.table->get(tx, 1, vt_view_of(&key, 1), &val), VT_OK);
-        EXPECT_EQ(vt_get_u64(val.ptr), n);
-        EXPECT_EQ(read_generation(tx, 1), n);
+        EXPECT_THAT(n >= last,
+                    "a later transaction must not see an earlier commit");
+        vt_st_expect_status(vt_st.table->get(tx, 1, vt_view_of(&key, 1), &val),
+                            VT_OK, "get beside the writer");
+        EXPECT_THAT(
+            vt_get_u64(val.ptr) == n,
+            "a transaction must keep seeing the commit that it began with");
+        EXPECT_THAT(
+            read_generation(tx, 1) == n,
+            "a transaction must keep seeing the commit that it began with");
         last = n;
         vt_st.table->abort(tx);
         turn++;
@@ -114,7 +127,7 @@ STORE_TEST(readers_see_whole_commits_while_the_writer_goes_on)
     write_generation(1);
     for (int i = 0; i < READERS; i++) {
         turns[i] = i;
-        EXPECT_EQ(pthread_create(&threads[i], NULL, reader, &turns[i]), 0);
+        SET_UP(pthread_create(&threads[i], NULL, reader, &turns[i]) == 0);
     }
     for (uint64_t n = 2; n <= COMMITS; n++) {
         write_generation(n);
@@ -124,12 +137,13 @@ STORE_TEST(readers_see_whole_commits_while_the_writer_goes_on)
     }
     atomic_store(&stop, 1);
     for (int i = 0; i < READERS; i++) {
-        EXPECT_EQ(pthread_join(threads[i], NULL), 0);
+        SET_UP(pthread_join(threads[i], NULL) == 0);
     }
     {
         struct vt_db_tx *tx = vt_st_begin(VT_TX_RO);
 
-        EXPECT_EQ(read_generation(tx, 1), COMMITS);
+        EXPECT_THAT(read_generation(tx, 1) == COMMITS,
+                    "a new transaction must see the last commit");
         vt_st.table->abort(tx);
     }
 }

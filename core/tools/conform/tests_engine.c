@@ -108,7 +108,9 @@ static void keeps_within_its_gas(struct vt_trial *t)
                   vt_cell_run(&cell, vt_cell_sample(&cell), gas, &end) ==
                           VT_OK &&
                       end.status == VT_OK,
-                  "status %d with %" PRId64 " units of gas", end.status, gas);
+                  "execute must return VT_OK under any gas limit, but returns "
+                  "%d with %" PRId64 " units of gas",
+                  end.status, gas);
         VT_EXPECT(t, end.outcome == (gas < need ? VT_OUT_NO_GAS : VT_OUT_DONE),
                   "needs %" PRId64 " units of gas, and with %" PRId64
                   " its outcome is %d",
@@ -137,7 +139,8 @@ static void ends_where_the_host_refuses(struct vt_trial *t)
         VT_EXPECT(t,
                   end.status == VT_E_LIMIT ||
                       (end.status == VT_OK && end.outcome > 0),
-                  "status %d, outcome %d after a refusal at call %" PRIu64,
+                  "a refusal of the host must end the call, but it has status "
+                  "%d and outcome %d after one at call %" PRIu64,
                   end.status, end.outcome, at);
     }
     cell.refuse_at = 0;
@@ -192,7 +195,8 @@ static void stands_hostile_code(struct vt_trial *t)
         VT_EXPECT(t, status == VT_OK, "validate returned %d, not a verdict",
                   status);
         VT_EXPECT(t, verdict == VT_GOOD || verdict == VT_BAD,
-                  "validate: verdict %u", verdict);
+                  "validate must give VT_GOOD or VT_BAD, but gives %u",
+                  verdict);
         VT_EXPECT(t, verdict == VT_GOOD || err.text[0] != '\0',
                   "refuses code and does not say why");
         if (verdict == VT_GOOD) {
@@ -201,7 +205,9 @@ static void stands_hostile_code(struct vt_trial *t)
             VT_EXPECT(t,
                       end.status == VT_OK && end.outcome >= 0 &&
                           end.gas_left >= 0 && end.gas_left <= HOSTILE_GAS,
-                      "status %d, outcome %d, %" PRId64 " units left",
+                      "damaged code must end with an outcome and within its "
+                      "gas, but has status %d, outcome %d and %" PRId64
+                      " units left",
                       end.status, end.outcome, end.gas_left);
         }
     }

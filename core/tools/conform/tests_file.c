@@ -425,9 +425,11 @@ static void describes_itself(struct vt_trial *t)
 {
     const struct vt_plugin *d = &t->module->desc;
 
-    VT_EXPECT(t, is_version(d->version), "version \"%.40s\" is none",
+    VT_EXPECT(t, is_version(d->version),
+              "the version must begin with a digit and have only letters, "
+              "digits and .+-~, but is \"%.40s\"",
               d->version);
-    VT_EXPECT(t, d->vendor[0] != '\0', "no vendor");
+    VT_EXPECT(t, d->vendor[0] != '\0', "the descriptor must name a vendor");
     VT_EXPECT(t, d->license[0] != '\0', "no SPDX license expression");
     VT_EXPECT(t, strchr(d->id, '.') != NULL && d->id[0] != '.',
               "id \"%.60s\" is not reverse DNS", d->id);

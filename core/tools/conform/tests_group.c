@@ -67,7 +67,9 @@ static void expect_judged(struct vt_trial *t, const struct crowd *c,
     VT_EXPECT(t,
               table_of(t)->verify_aggregate(tab, bytes, &verdict) == VT_OK &&
                   verdict == want,
-              "verify_aggregate of %u says %u", count, verdict);
+              "verify_aggregate must accept only the unchanged aggregate of "
+              "its items, but for %u items its verdict is %u",
+              count, verdict);
 }
 
 static void an_aggregate_stands_for_all(struct vt_trial *t)
@@ -261,7 +263,9 @@ static void a_bent_part_is_found(struct vt_trial *t)
                   table->group_check(&g.what, 0, g.nonces[0], g.parts[0],
                                      &verdict) == VT_OK &&
                       verdict == VT_BAD,
-                  "a part with bit %u turned is %u", bit, verdict);
+                  "group_check must find a part with bit %u flipped BAD, but "
+                  "its verdict is %u",
+                  bit, verdict);
         g.part[0][bit / 8] ^= (uint8_t)(1u << bit % 8);
     }
 }

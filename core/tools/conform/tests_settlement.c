@@ -87,7 +87,8 @@ static uint32_t judge(struct vt_settler_trial *s, const struct vt_st_note *note)
     VT_EXPECT(s->t, status == VT_OK, "check_proof returned %s, not a verdict",
               vt_status_name(status));
     VT_EXPECT(s->t, verdict == VT_GOOD || verdict == VT_BAD,
-              "check_proof: verdict %" PRIu32, verdict);
+              "check_proof must give VT_GOOD or VT_BAD, but gives %" PRIu32,
+              verdict);
     return verdict;
 }
 
@@ -135,7 +136,8 @@ static void stands_what_is_no_proof(struct vt_trial *t)
             bytes[1] = (uint8_t)(len - 2 < 0x80 ? len - 2 : 0x7f);
         }
         note.proof = vt_view_of(bytes, len);
-        VT_EXPECT(t, judge(&s, &note) == VT_BAD, "noise is a proof");
+        VT_EXPECT(t, judge(&s, &note) == VT_BAD,
+                  "check_proof must find random bytes BAD, but accepts them");
     }
     vt_settler_end(&s);
 }

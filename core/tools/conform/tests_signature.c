@@ -52,8 +52,8 @@ static void make_signature(struct vt_trial *t, struct vt_rng *rng,
     VT_EXPECT(t, table_of(t)->sign(s->sk, s->msg, s->sig, &s->sig_len) == VT_OK,
               "sign failed");
     VT_EXPECT(t, s->sig_len > 0 && s->sig_len <= table_of(t)->sig_max,
-              "a signature of %u bytes, at most %u", s->sig_len,
-              table_of(t)->sig_max);
+              "a signature has %u bytes, but must have 1 to sig_max, %u",
+              s->sig_len, table_of(t)->sig_max);
 }
 
 static uint32_t verify(struct vt_trial *t, struct vt_view pk,
@@ -63,8 +63,8 @@ static uint32_t verify(struct vt_trial *t, struct vt_view pk,
     vt_status status = table_of(t)->verify(pk, msg, sig, &verdict);
 
     VT_EXPECT(t, status == VT_OK, "verify returned %d, not a verdict", status);
-    VT_EXPECT(t, verdict == VT_GOOD || verdict == VT_BAD, "verify: verdict %u",
-              verdict);
+    VT_EXPECT(t, verdict == VT_GOOD || verdict == VT_BAD,
+              "verify must give VT_GOOD or VT_BAD, but gives %u", verdict);
     return verdict;
 }
 
@@ -326,12 +326,13 @@ static void expect_bad(struct vt_trial *t, struct vt_view pk,
     uint8_t many = 77;
 
     vt_trial_note(t, "%s", what);
-    VT_EXPECT(t, verify(t, pk, msg, sig) == VT_BAD, "%s is GOOD", what);
+    VT_EXPECT(t, verify(t, pk, msg, sig) == VT_BAD,
+              "%s must be BAD, but is GOOD", what);
     VT_EXPECT(t,
               table_of(t)->verify_many((struct vt_tab){&item, 1, sizeof item},
                                        &many) == VT_OK &&
                   many == VT_BAD,
-              "%s is GOOD in a batch", what);
+              "%s must be BAD in a batch too, but is GOOD", what);
 }
 
 static void a_bent_signature_is_bad(struct vt_trial *t)
