@@ -43,6 +43,27 @@
  * one slot become durable in the order emitted. TIMER, BUILD, BATCH, JOIN,
  * PLACE, LANES, VALIDATE, FETCH, VERIFY, WORK, PROVE, SYNC, STAGE, METRIC,
  * TRACE start at once. VT_EFF_EARLY lifts the rule for one effect. R36.
+ *
+ * The conformance tests also require:
+ *  - create accepts an observer. It refuses fewer than members_min members, and
+ *    slots that it cannot use, with a text in err. members_min is at most 64.
+ *  - A vote is PERSISTed before its SIGN or SEND, without VT_EFF_EARLY, and its
+ *    block is STOREd. So the chain goes on after all members lose power.
+ *  - An answer with an unknown token is ignored with VT_OK. If an allocation
+ *    fails, step may fail, but destroy still frees everything.
+ *  - Effects have their size, known flags and zero in reserved members, and
+ *    name only members and blocks that exist. Those that do not fit into `room`
+ *    follow after MORE. With instant finality there is no HEAD, and any other
+ *    HEAD stands on the final block.
+ *  - A proof is not empty. It is BAD for another height, block or epoch, and
+ *    with a bit flipped or a byte more or less. check_proof refuses what
+ *    shorten_proof has shortened.
+ *  - Blocks become final although messages are lost or repeated, and although a
+ *    block takes 30 s to execute. An observer follows them.
+ *  - An instance uses at most 64 timers and 1,024 slots, and has at most 1,024
+ *    BUILD and VALIDATE open. A VERIFY has 1 to 1,024 items, and a payload at
+ *    most 4,096 bytes. With the options in NAME.conform.ini, a WORK takes at
+ *    most 16,000 hashes.
  */
 #ifndef VT_CONSENSUS_H
 #define VT_CONSENSUS_H
@@ -565,7 +586,15 @@ struct vt_cs_start {
     uint8_t final_id[32];  /* epoch->parent when nothing is final yet */
     struct vt_view final_proof; /* empty when nothing is final yet */
     struct vt_view handoff;     /* of the previous epoch, or empty */
+    uint32_t flags;             /* VT_START_; missing with an older host */
 };
+
+/* Governors propose these options, and the instance is destroyed at once.
+ * create() should refuse options that are unsafe for a real network. It must
+ * still accept them without this flag, because a stored chain may have them. */
+#define VT_START_PROPOSED 1u
+/* Set only with VT_START_PROPOSED: the chain will get ANCHOR events. */
+#define VT_START_ANCHORED 2u
 
 /* Bytes of a flaw: it fits into one item of evidence. */
 #define VT_CS_FLAW_MAX 65000u

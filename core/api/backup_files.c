@@ -6,6 +6,7 @@
 #include "api/backup_files.h"
 
 #include "api/module_service.h"
+#include "plugin/retired.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -43,6 +44,8 @@ static void add_node_roots(const struct vt_node_config *config,
     static const struct vt_file_root receipts = {"receipts", "*.json", 2, 0,
                                                  ""};
     static const struct vt_file_root recoveries = {"recoveries", "*", 0, 1, ""};
+    static const struct vt_file_root retired = {VT_RETIRED, "*." VT_RETIRED, 0,
+                                                0, ""};
     static const struct vt_file_root revocations = {"revocations",
                                                     "known-crls.pem", 0, 0, ""};
 
@@ -52,6 +55,7 @@ static void add_node_roots(const struct vt_node_config *config,
     vt_file_roots_add(out, &left, config->data_dir, "/subchains");
     vt_file_roots_add(out, &receipts, config->data_dir, "/settlements");
     vt_file_roots_add(out, &recoveries, config->recoveries, "");
+    vt_file_roots_add(out, &retired, config->data_dir, "/" VT_RETIRED);
     vt_file_roots_add(out, &revocations, config->data_dir, "");
 }
 

@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/params.h"
+#include "chain/plugin_names.h"
 #include "ledger/rules.h"
 #include "modules/contracts/machines.h"
 #include "modules/governance/amendment.h"
@@ -194,6 +195,7 @@ static vt_status load(struct vt_setup *s, const struct vt_chain_config *config,
     vt_status status = vt_chain_config_amend(config, text, &s->config, err);
 
     if (status == VT_OK) {
+        vt_chain_name_plugins(s->config, s->parts_args.registry);
         status = check_sizes(config, s->config, err);
     }
     if (status == VT_OK) {

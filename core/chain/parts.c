@@ -8,6 +8,7 @@
 #include "base/buf.h"
 #include "base/status.h"
 #include "config/ini.h"
+#include "plugin/retired.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -22,11 +23,15 @@ vt_status vt_parts_load(const struct vt_parts_args *args, const char *engine,
                                               .host_name = args->host_name,
                                               .chain_name = args->chain_name,
                                               .mono_ns = args->mono_ns};
+    const vt_status status =
+        args->isolation == NULL ? vt_registry_load(args->registry, engine,
+                                                   VT_KIND_CONSENSUS, out, err)
+                                : vt_isolated_load(&isolated, engine, out, err);
 
-    return args->isolation == NULL
-               ? vt_registry_load(args->registry, engine, VT_KIND_CONSENSUS,
-                                  out, err)
-               : vt_isolated_load(&isolated, engine, out, err);
+    return status == VT_OK || err == nullptr || err->code != status
+               ? status
+               : vt_retired_load(args->registry, engine, args->chain_name, out,
+                                 err);
 }
 
 void vt_parts_unload(const struct vt_module *module)
@@ -189,6 +194,37 @@ vt_status vt_parts_new(const struct vt_parts_args *args, const char *engine,
         return status;
     }
     return vt_parts_of(args, module, options, out, err);
+}
+
+static bool is_set(const struct vt_options *options, int index)
+{
+    return index >= 0 &&
+           strcmp(vt_options_origin(options, (uint32_t)index), "default") != 0;
+}
+
+vt_status vt_parts_keep_options(struct vt_parts *parts,
+                                const struct vt_parts *before,
+                                struct vt_err *err)
+{
+    const struct vt_tab table = vt_options_table(parts->options);
+    vt_status status = VT_OK;
+
+    for (uint32_t i = 0; i < table.count && status == VT_OK; i++) {
+        const char *name = VT_AT(struct vt_key, table, i)->name;
+        const int old = vt_options_index(before->options, name);
+
+        if (is_set(before->options, old) && !is_set(parts->options, (int)i)) {
+            status = vt_options_set(
+                parts->options, name,
+                vt_options_text(before->options, (uint32_t)old),
+                vt_options_origin(before->options, (uint32_t)old), err);
+        }
+    }
+    if (status == VT_OK && parts->module->isolated != nullptr &&
+        vt_isolated_set(parts->module->isolated, &parts->cfg) != VT_OK) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for a plugin");
+    }
+    return status;
 }
 
 void vt_parts_free(struct vt_parts *parts)

@@ -16,7 +16,7 @@ struct vt_parts {
     const struct vt_consensus *consensus; /* perhaps wrapped by the validator */
     const struct vt_host *host;
     struct vt_options *options;
-    struct vt_cfg cfg; /* of options */
+    struct vt_cfg cfg;   /* of options */
     int borrows_options; /* from the parts of an earlier epoch */
 };
 
@@ -52,7 +52,7 @@ struct vt_parts_args {
 
 /* A consensus plugin, here or in a process of its own: then it belongs to the
  * caller until vt_parts_of() takes it or vt_parts_unload() ends it. Returns as
- * vt_registry_load. */
+ * vt_registry_load, or the stand-in of plugin/retired.h. */
 vt_status vt_parts_load(const struct vt_parts_args *args, const char *engine,
                         const struct vt_module **out, struct vt_err *err);
 void vt_parts_unload(const struct vt_module *module);
@@ -73,6 +73,11 @@ vt_status vt_parts_of(const struct vt_parts_args *args,
 vt_status vt_parts_renew(const struct vt_parts_args *args,
                          const struct vt_parts *before, struct vt_parts **out,
                          struct vt_err *err);
+/* Gives each option that was not set its value in `before`. Returns as
+ * vt_options_set. */
+vt_status vt_parts_keep_options(struct vt_parts *parts,
+                                const struct vt_parts *before,
+                                struct vt_err *err);
 /* NULL is fine. */
 void vt_parts_free(struct vt_parts *parts);
 

@@ -9,6 +9,7 @@
 #include "base/status.h"
 #include "chain/genesis.h"
 #include "chain/params.h"
+#include "chain/plugin_names.h"
 #include "ledger/request.h"
 
 #include <stdio.h>
@@ -206,6 +207,7 @@ static vt_status load(struct vt_setup *s, const struct vt_setup_args *args,
                                         args->config_text.len, &s->config, err);
 
     if (status == VT_OK) {
+        vt_chain_name_plugins(s->config, args->registry);
         fit_memory(s->config, args->memory_bytes);
         s->parts_args.chain_name = s->config->name;
         status = vt_rules_new(s->config, &s->rules, err);

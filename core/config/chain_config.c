@@ -334,6 +334,37 @@ static void doubt_names(struct vt_chain_config *c)
     }
 }
 
+/* A chain that exists may have such a row in its id, so it is not refused. */
+static void doubt_effects(struct vt_chain_config *c)
+{
+    static const char listed[] = "access = listed; anybody may read this chain";
+    const struct {
+        const char *section, *key;
+        bool has_effect;
+        const char *needs;
+    } keys[] = {
+        {"chain", "anchor_every", c->parent[0] != '\0', "a parent"},
+        {"chain", "anchor_depth", c->anchor_every > 0, "anchor_every"},
+        {"chain", "isolation_memory", c->is_isolated, "isolation = process"},
+        {"chain", "isolation_timeout", c->is_isolated, "isolation = process"},
+        {"channel", "organisations", c->access.is_listed, listed},
+        {"channel", "roles", c->access.is_listed, listed},
+        {"channel", "certificates", c->access.is_listed, listed}};
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        struct vt_config_row *row =
+            vt_sections_row(&c->sections, keys[i].section, keys[i].key);
+        const struct vt_key *key = vt_options_key(
+            vt_sections_find(&c->sections, keys[i].section), keys[i].key);
+
+        if (row != nullptr && row->warning == nullptr && !keys[i].has_effect &&
+            strcmp(row->value, key->defval) != 0) {
+            row->warning = vt_sections_text(
+                &c->sections, "it has no effect without %s", keys[i].needs);
+        }
+    }
+}
+
 static vt_status check_election(const struct vt_chain_config *c,
                                 struct vt_err *err)
 {
@@ -448,6 +479,7 @@ static vt_status fill(struct vt_chain_config *c, struct vt_err *err)
     }
     doubt_time(c);
     doubt_names(c);
+    doubt_effects(c);
     if (c->channel[0] == '\0') {
         c->channel = c->name;
     }

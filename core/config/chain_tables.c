@@ -17,11 +17,11 @@ static const struct vt_setting chain_keys[] = {
     KEY(channel, "channel", VT_T_STRING, 0, "", "0..64",
         "Channel its data is published on; empty means the chain's name.",
         "0.1"),
-    KEY(consensus, "consensus", VT_T_STRING, VT_KF_REQUIRED, NULL, "1..32",
+    KEY(consensus, "consensus", VT_T_STRING, VT_KF_REQUIRED, NULL, "1..128",
         "Consensus plugin.", "0.1"),
-    KEY(storage, "storage", VT_T_STRING, 0, "leveldb", "1..32",
+    KEY(storage, "storage", VT_T_STRING, 0, "leveldb", "1..128",
         "Storage plugin for the state.", "0.1"),
-    KEY(log_storage, "log_storage", VT_T_STRING, 0, "segment", "1..32",
+    KEY(log_storage, "log_storage", VT_T_STRING, 0, "segment", "1..128",
         "Storage plugin for the log of blocks and votes.", "0.1"),
     KEY(scheme_list, "signatures", VT_T_STRING, SAME, "schnorr", "1..160",
         "Signature schemes transactions may use; the first one also signs "
@@ -121,9 +121,7 @@ static const struct vt_setting chain_keys[] = {
         "parameters. 0 is more than half of them.",
         "0.1"),
     KEY(switch_freeze, "switch_freeze", VT_T_UINT, SAME, "80", "16..100000",
-        "Blocks before a switch at which it is confirmed or cancelled; at "
-        "least twice the consensus window and 16.",
-        "0.1"),
+        "Blocks before a switch at which it is confirmed or cancelled.", "0.1"),
     KEY(anchor_every, "anchor_every", VT_T_UINT, SAME, "0", "0..1000000",
         "Validators anchor every Nth block on the parent chain; 0 is never.",
         "0.1"),
@@ -171,7 +169,7 @@ static const struct vt_setting economy_keys[] = {
 static const struct vt_setting election_keys[] = {VT_ELECTION_SETTINGS};
 
 #define LEDGER(kind)                                                           \
-    KEY(ledger_storage[kind], "storage", VT_T_STRING, 0, "", "0..32",          \
+    KEY(ledger_storage[kind], "storage", VT_T_STRING, 0, "", "0..128",         \
         "Storage plugin for this ledger; empty means the chain's storage.",    \
         "0.1"),                                                                \
         KEY(retain_text[kind], "retain", VT_T_STRING, 0, "", "0..40",          \

@@ -247,6 +247,8 @@ void vt_image_put_start(struct vt_buf *out, const struct vt_cs_start *s)
     (void)vt_buf_put(out, s->final_id, 32);
     (void)vt_buf_put_var(out, s->final_proof);
     (void)vt_buf_put_var(out, s->handoff);
+    (void)vt_buf_put_u32(out,
+                         VT_HAS(struct vt_cs_start, s, flags) ? s->flags : 0);
     (void)vt_buf_put_u32(out, s->slots.count);
     for (uint32_t i = 0; i < s->slots.count; i++) {
         const struct vt_slot *slot = VT_AT(struct vt_slot, s->slots, i);
@@ -262,13 +264,14 @@ void vt_image_get_start(struct vt_rd *rd, struct vt_arena *arena,
     struct vt_slot *slots;
 
     memset(s, 0, sizeof *s);
-    s->size = VT_UPTO(struct vt_cs_start, handoff);
+    s->size = VT_UPTO(struct vt_cs_start, flags);
     s->self = vt_rd_u32(rd);
     vt_rd_copy(rd, s->seed, 32);
     s->final_height = vt_rd_u64(rd);
     vt_rd_copy(rd, s->final_id, 32);
     s->final_proof = vt_rd_var(rd, UINT32_MAX);
     s->handoff = vt_rd_var(rd, UINT32_MAX);
+    s->flags = vt_rd_u32(rd);
     slots = vt_image_get_rows(rd, arena, SLOTS_MAX, sizeof *slots, &s->slots);
     for (uint32_t i = 0; i < s->slots.count; i++) {
         slots[i].slot = vt_rd_u64(rd);

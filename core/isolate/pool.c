@@ -424,6 +424,7 @@ vt_status vt_isolated_load(const struct vt_isolated_args *args,
 
 vt_status vt_isolated_set(struct vt_isolated *s, const struct vt_cfg *cfg)
 {
+    vt_buf_clear(&s->options);
     (void)vt_buf_put_u32(&s->options, s->module.desc.keys.count);
     for (uint32_t i = 0; i < s->module.desc.keys.count; i++) {
         (void)vt_buf_put_u64(&s->options, cfg->u64(cfg, i));

@@ -6,6 +6,7 @@
 #include "isolate/reach.h"
 
 #include "base/status.h"
+#include "plugin/libraries.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -90,6 +91,22 @@ int vt_reach_begin(void)
     return rules;
 }
 
+/* They may lie outside the plugin's folder. Loading reports what is wrong. */
+static void allow_libraries(int rules, const char *file, const char *dir)
+{
+    struct vt_libraries libraries = {};
+    struct vt_err ignored = VT_ERR_INIT;
+    const bool is_read = vt_libraries_of(file, &libraries, &ignored) == VT_OK;
+
+    for (size_t i = 0; is_read && i < libraries.count; i++) {
+        char path[PATH_MAX + VT_LIBRARY_NAME_SIZE];
+
+        (void)snprintf(path, sizeof path, "%s/%s", dir, libraries.at[i].name);
+        allow(rules, path);
+    }
+    vt_libraries_fini(&libraries);
+}
+
 void vt_reach_add(int rules, const char *file)
 {
     const char *slash = strrchr(file, '/');
@@ -98,6 +115,7 @@ void vt_reach_add(int rules, const char *file)
     if (rules >= 0 && slash != NULL && slash != file) {
         (void)snprintf(dir, sizeof dir, "%.*s", (int)(slash - file), file);
         allow(rules, dir);
+        allow_libraries(rules, file, dir);
     }
 }
 

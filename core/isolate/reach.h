@@ -12,7 +12,8 @@
 /* Rules that allow the system's folders of libraries so far; -1 where Linux has
  * no Landlock: the process then reads what its user can. */
 int vt_reach_begin(void);
-/* Also what lies in the folder of this file; "" is none. */
+/* Also what lies in the folder of this plugin, and its private libraries; "" is
+ * none. */
 void vt_reach_add(int rules, const char *file);
 /* From here on nothing else. Returns VT_OK, VT_E_UNSUPPORTED. */
 vt_status vt_reach_end(int rules, struct vt_err *err);

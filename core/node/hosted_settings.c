@@ -6,6 +6,7 @@
 
 #include "base/status.h"
 #include "config/chain_reading.h"
+#include "plugin/search.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -29,7 +30,9 @@ static vt_status read_storage(struct vt_node_config *config,
     const struct vt_options *own =
         vt_sections_find(&config->sections, "subchains");
     const uint32_t index = (uint32_t)vt_options_index(own, key);
-    const char *plugin = vt_options_text(own, index);
+    char name[VT_PLUGIN_NAME_SIZE];
+    const char *plugin =
+        vt_registry_name(registry, vt_options_text(own, index), name);
     const struct vt_module *module = NULL;
     char section[64];
     vt_status status;

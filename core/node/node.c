@@ -23,6 +23,7 @@
 #include "node/hosted_settings.h"
 #include "node/hosting.h"
 #include "node/notify.h"
+#include "node/plugin_search.h"
 #include "node/plugin_watch.h"
 #include "node/reload.h"
 #include "node/restoring.h"
@@ -196,7 +197,7 @@ static vt_status load_config(struct node *n, struct vt_err *err)
     return status;
 }
 
-vt_status vt_node_registry(const struct vt_node_config *config,
+vt_status vt_node_registry(struct vt_node_config *config,
                            const char *plugin_path,
                            struct vt_plugin_watch **watch,
                            struct vt_registry **out, struct vt_err *err)
@@ -225,7 +226,11 @@ vt_status vt_node_registry(const struct vt_node_config *config,
     } else if (vt_dir_make(cache, err) != VT_OK) {
         return VT_E_IO;
     }
-    return vt_registry_new(&policy, out, err);
+    status = vt_registry_new(&policy, out, err);
+    if (status == VT_OK) {
+        vt_node_use_registry(config, *out);
+    }
+    return status;
 }
 
 /* The node starts even if the signer is absent. */
@@ -573,6 +578,9 @@ static vt_status make(struct node *n, struct vt_err *err)
     if (status == VT_OK) {
         status = vt_node_registry(n->config, n->run.plugin_path, &n->watch,
                                   &n->registry, err);
+    }
+    if (status == VT_OK && n->run.check_only) {
+        vt_node_find_records(n->registry, n->real_data_dir);
     }
     if (status == VT_OK && !is_ordinary(n) && !n->run.is_chain_file) {
         status = open_key(n, err);

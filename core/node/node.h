@@ -39,7 +39,7 @@ struct vt_registry;
 vt_status vt_node_lock(const char *dir, int *out_fd, struct vt_err *err);
 /* Makes the registry that [plugins] describes. The caller frees *out and then
  * *watch, also after a failure. Returns VT_OK, VT_E_IO or VT_E_NOMEM. */
-vt_status vt_node_registry(const struct vt_node_config *config,
+vt_status vt_node_registry(struct vt_node_config *config,
                            const char *plugin_path,
                            struct vt_plugin_watch **watch,
                            struct vt_registry **out, struct vt_err *err);

@@ -10,6 +10,7 @@
 #include "base/file_access.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "plugin/libraries.h"
 #include "plugin/loader.h"
 
 #include <errno.h>
@@ -191,37 +192,68 @@ static vt_status own_dir(const char *dir, struct vt_err *err)
                : vt_refuse(err, VT_E_IO, dir, "copy", "%s", strerror(error));
 }
 
-static vt_status make_copy(const char *cache_dir, const char *stem,
-                           const uint8_t *bytes, size_t len,
-                           const uint8_t sha256[32], char **out,
+/* Copies a file to `name` below `dir`, with the folders on the way. *out is the
+ * copy's path. */
+static vt_status put_copy(const char *dir, const char *name,
+                          struct vt_view bytes, char out[PATH_MAX],
+                          struct vt_err *err)
+{
+    const int len = snprintf(out, PATH_MAX, "%s/%s", dir, name);
+    vt_status status = VT_OK;
+
+    if (len < 0 || len + 16 > PATH_MAX) {
+        return vt_refuse(err, VT_E_LIMIT, dir, "copy", "path too long");
+    }
+    for (char *slash = out + strlen(dir); slash != nullptr && status == VT_OK;
+         slash = strchr(slash + 1, '/')) {
+        *slash = '\0';
+        status = own_dir(out, err);
+        *slash = '/';
+    }
+    return status != VT_OK || same_bytes(out, bytes.ptr, bytes.len)
+               ? status
+               : write_all(out, bytes.ptr, bytes.len, err);
+}
+
+/* The libraries keep their places relative to the plugin, which lies deep
+ * enough for none to leave the folder that is named after all their bytes. */
+static vt_status make_copy(const char *cache_dir,
+                           const struct vt_file_bytes *file, char **out,
                            struct vt_err *err)
 {
-    char hex[65];
+    const struct vt_libraries *libraries = file->libraries;
+    const struct vt_view parts[] = {vt_view_of(file->sha256, 32),
+                                    vt_view_str(libraries->rows)};
+    char name[VT_LIBRARY_NAME_SIZE + 128];
     char path[PATH_MAX];
-    vt_status status = own_dir(cache_dir, err);
-    int used;
+    struct vt_hash hash;
+    size_t len = 2 * sizeof hash.b;
+    vt_status status;
 
-    vt_hex_encode(sha256, 32, hex);
+    memcpy(hash.b, file->sha256, sizeof hash.b);
+    if (libraries->count > 0) {
+        vt_hash_tagged("VTC/plugincopy/1", parts, 2, &hash);
+    }
+    vt_hex_encode(hash.b, sizeof hash.b, name);
+    for (unsigned up = vt_libraries_ascent(libraries); up > 0; up--) {
+        len += (size_t)snprintf(name + len, sizeof name - len, "/_");
+    }
+    (void)snprintf(name + len, sizeof name - len, "/%s.so", file->stem);
+    status = put_copy(cache_dir, name, file->bytes, path, err);
     if (status != VT_OK) {
         return status;
-    }
-    used = snprintf(path, sizeof path, "%s/%s", cache_dir, hex);
-    if (used < 0 || (size_t)used + VT_STEM_MAX + 16 > sizeof path) {
-        return vt_refuse(err, VT_E_LIMIT, cache_dir, "copy", "path too long");
-    }
-    status = own_dir(path, err);
-    if (status != VT_OK) {
-        return status;
-    }
-    (void)snprintf(path + used, sizeof path - (size_t)used, "/%s.so", stem);
-    if (!same_bytes(path, bytes, len)) {
-        status = write_all(path, bytes, len, err);
-        if (status != VT_OK) {
-            return status;
-        }
     }
     *out = vt_strdup(path);
-    return *out == NULL ? VT_E_NOMEM : VT_OK;
+    *strrchr(path, '/') = '\0';
+    for (size_t i = 0; i < libraries->count && status == VT_OK; i++) {
+        const struct vt_library *library = &libraries->at[i];
+        char unused[PATH_MAX];
+
+        status =
+            put_copy(path, library->name,
+                     vt_view_of(library->bytes, library->len), unused, err);
+    }
+    return *out == nullptr ? VT_E_NOMEM : status;
 }
 
 /* A file cut short maps all the same and kills the process with SIGBUS at the
@@ -254,25 +286,36 @@ static vt_status check_elf(const char *path, const uint8_t *bytes, size_t len,
     return VT_OK;
 }
 
+vt_status vt_shared_object_read(const char *path, struct vt_library *out,
+                                struct vt_err *err)
+{
+    const vt_status status =
+        read_all(path, &out->bytes, &out->len, &out->owner, err);
+
+    return status == VT_OK ? check_elf(path, out->bytes, out->len, err)
+                           : status;
+}
+
 vt_status vt_file_copy(const struct vt_registry_policy *policy,
                        const char *path, const char *stem, char **out,
                        struct vt_module *module, struct vt_err *err)
 {
-    struct vt_file_bytes file = {.path = path, .stem = stem};
-    uint8_t *bytes = NULL;
-    size_t len = 0;
+    struct vt_libraries libraries = {};
+    struct vt_file_bytes file = {
+        .path = path, .stem = stem, .libraries = &libraries};
+    struct vt_library plugin = {};
     struct vt_hash hash;
-    vt_status status = read_all(path, &bytes, &len, &file.owner, err);
+    vt_status status = vt_shared_object_read(path, &plugin, err);
 
     *out = NULL;
-    if (status != VT_OK) {
-        return status;
+    if (status == VT_OK) {
+        vt_hash_plain(plugin.bytes, plugin.len, &hash);
+        memcpy(module->sha256, hash.b, sizeof module->sha256);
+        memcpy(file.sha256, hash.b, sizeof file.sha256);
+        file.bytes = vt_view_of(plugin.bytes, plugin.len);
+        file.owner = plugin.owner;
+        status = vt_libraries_read(policy, path, file.bytes, &libraries, err);
     }
-    vt_hash_plain(bytes, len, &hash);
-    memcpy(module->sha256, hash.b, sizeof module->sha256);
-    memcpy(file.sha256, hash.b, sizeof file.sha256);
-    file.bytes = vt_view_of(bytes, len);
-    status = check_elf(path, bytes, len, err);
     if (status == VT_OK) {
         status = vt_file_vouch(policy, &file, &module->origin, err);
     }
@@ -281,9 +324,9 @@ vt_status vt_file_copy(const struct vt_registry_policy *policy,
         *out = vt_strdup(path);
         status = *out == NULL ? VT_E_NOMEM : VT_OK;
     } else if (status == VT_OK) {
-        status =
-            make_copy(policy->cache_dir, stem, bytes, len, hash.b, out, err);
+        status = make_copy(policy->cache_dir, &file, out, err);
     }
-    vt_free(bytes);
+    vt_libraries_fini(&libraries);
+    vt_free(plugin.bytes);
     return status;
 }

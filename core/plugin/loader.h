@@ -26,8 +26,9 @@ int vt_stem_of_path(const char *path, char out[VT_STEM_MAX + 1]);
 vt_status vt_file_check(const struct vt_registry_policy *policy,
                         const char *path, struct vt_err *err);
 /* The bytes' hash, who stands behind them, and a copy of exactly those bytes
- * under cache_dir/<hash>/<stem>.so; *out is malloced. Without a cache it is
- * path. sha256 and origin of module are set. */
+ * under cache_dir/<hash>, with its private libraries. The caller frees *out,
+ * also after a refusal. Without a cache it is path. sha256 and origin of module
+ * are set. */
 vt_status vt_file_copy(const struct vt_registry_policy *policy,
                        const char *path, const char *stem, char **out,
                        struct vt_module *module, struct vt_err *err);
@@ -38,6 +39,7 @@ struct vt_file_bytes {
     uint32_t owner; /* user */
     struct vt_view bytes;
     uint8_t sha256[32];
+    const struct vt_libraries *libraries;
 };
 /* Returns VT_OK and who stands behind it, perhaps nobody; VT_E_DENIED when the
  * policy wants somebody. */

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/status.h"
+#include "plugin/libraries.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -31,6 +32,7 @@ vt_status vt_manifest_encode(const struct vt_manifest *m, struct vt_buf *out)
     if (m->build_id[0] != '\0') {
         (void)vt_buf_printf(out, "debug = build-id:%s\n", m->build_id);
     }
+    (void)vt_buf_printf(out, "%s", m->libraries);
     if (m->publisher[0] != '\0') {
         (void)vt_buf_printf(out, "[signature]\nkey = %s\ned25519 = %s\n",
                             m->publisher, m->signature);
@@ -58,6 +60,17 @@ static int put_offers(const struct vt_plugin *d, char *out, size_t size)
     return used < size;
 }
 
+static vt_status put_libraries(const char *path, struct vt_manifest *m,
+                               struct vt_err *err)
+{
+    struct vt_libraries libraries = {};
+    const vt_status status = vt_libraries_of(path, &libraries, err);
+
+    memcpy(m->libraries, libraries.rows, sizeof m->libraries);
+    vt_libraries_fini(&libraries);
+    return status;
+}
+
 vt_status vt_manifest_of(const struct vt_module *module,
                          struct vt_manifest *out, struct vt_err *err)
 {
@@ -80,7 +93,7 @@ vt_status vt_manifest_of(const struct vt_module *module,
                           "too long for a manifest",
                           module->file);
     }
-    return VT_OK;
+    return put_libraries(module->file, out, err);
 }
 
 /* ---- reading ------------------------------------------------------------- */
@@ -106,6 +119,21 @@ static void take(struct lines *in, const char *key, char *out, size_t size)
     }
 }
 
+static void take_libraries(struct lines *in, struct vt_manifest *m)
+{
+    char row[65 + VT_LIBRARY_NAME_SIZE];
+
+    for (size_t i = 0; i < VT_LIBRARIES_MAX; i++) {
+        const size_t used = strlen(m->libraries);
+
+        take(in, VT_MANIFEST_LIBRARY, row, sizeof row);
+        if (row[0] != '\0') {
+            (void)snprintf(m->libraries + used, sizeof m->libraries - used,
+                           VT_MANIFEST_LIBRARY "%s\n", row);
+        }
+    }
+}
+
 static void take_about(struct lines *in, struct vt_manifest *m)
 {
     char text[80];
@@ -127,6 +155,7 @@ static void take_about(struct lines *in, struct vt_manifest *m)
     take(in, "size = ", text, sizeof text);
     m->size = strtoull(text, NULL, 10);
     take(in, "debug = build-id:", m->build_id, sizeof m->build_id);
+    take_libraries(in, m);
 }
 
 vt_status vt_manifest_decode(struct vt_view text, struct vt_manifest *out,

@@ -14,6 +14,7 @@
  *   sha256 = <hex of the whole file>
  *   size = 812336
  *   debug = build-id:<hex>                 not there when the file has none
+ *   library = <sha256> <path>              one for each private library
  *   [signature]                            not there before it is signed
  *   key = acme-2026                        name of the publisher
  *   ed25519 = <Base64>                     over all above [signature]
@@ -25,7 +26,9 @@
 
 #include "plugin/registry.h"
 
-#define VT_MANIFEST_MAX 4096u /* bytes of one */
+#define VT_MANIFEST_MAX 8192u /* bytes of one */
+#define VT_MANIFEST_LIBRARY "library = "
+#define VT_MANIFEST_LIBRARIES_SIZE 4096u
 
 struct vt_manifest {
     char id[129], name[33], version[65], offers[513], license[129];
@@ -33,13 +36,14 @@ struct vt_manifest {
     uint32_t protocol;
     uint8_t sha256[32];
     uint64_t size;
-    char build_id[VT_BUILD_ID_TEXT]; /* hexadecimal, "" = none */
-    char publisher[65];              /* "" = not signed */
-    char signature[89];              /* Base64 */
+    char build_id[VT_BUILD_ID_TEXT];            /* hexadecimal, "" = none */
+    char libraries[VT_MANIFEST_LIBRARIES_SIZE]; /* whole lines */
+    char publisher[65];                         /* "" = not signed */
+    char signature[89];                         /* Base64 */
 };
 
 /* Of a plugin that was loaded from a file, not signed. VT_E_LIMIT when it says
- * more about itself than fits. */
+ * more about itself than fits, or a refusal of its private libraries. */
 vt_status vt_manifest_of(const struct vt_module *module,
                          struct vt_manifest *out, struct vt_err *err);
 /* Appended to out. */

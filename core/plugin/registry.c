@@ -11,6 +11,7 @@
 #include "base/status.h"
 #include "plugin/crash.h"
 #include "plugin/loader.h"
+#include "plugin/search.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -40,7 +41,7 @@ static const struct vt_builtin *builtins;
 
 struct vt_registry {
     struct vt_registry_policy policy;
-    char path[PATH_MAX], cache[PATH_MAX], native[PATH_MAX];
+    char path[PATH_MAX], cache[PATH_MAX], native[PATH_MAX], records[PATH_MAX];
     const char *dirs[DIRS_MAX];
     size_t dir_count;
 };
@@ -309,6 +310,7 @@ static const struct vt_plugin *find_builtin(const char *stem)
 static vt_status search_dirs(const struct vt_registry *r, const char *stem,
                              char path[FOUND_MAX], struct vt_err *err)
 {
+    char nearest[VT_PLUGIN_NAME_SIZE];
     char dirs[160] = "";
 
     for (size_t i = 0; i < r->dir_count; i++) {
@@ -321,20 +323,24 @@ static vt_status search_dirs(const struct vt_registry *r, const char *stem,
         (void)snprintf(dirs + used, sizeof dirs - used, "%s%s",
                        used == 0 ? "" : ", ", r->dirs[i]);
     }
-    return vt_err_set(err, VT_E_NOTFOUND,
-                      "plugin %s: find: no %s.so in %s: install it or set "
-                      "[plugins] path",
-                      stem, stem, dirs);
+    vt_registry_suggest(r, stem, nearest);
+    return vt_err_set(
+        err, VT_E_NOTFOUND,
+        "plugin %s: find: no %s.so in %s: %s%s%sinstall it or set "
+        "[plugins] path",
+        stem, stem, dirs, nearest[0] == '\0' ? "" : "did you mean '", nearest,
+        nearest[0] == '\0' ? "" : "'? Otherwise ");
 }
 
 static vt_status check_stem(const char *stem, struct vt_err *err)
 {
     return vt_stem_valid(stem)
                ? VT_OK
-               : vt_err_set(err, VT_E_INVALID,
-                            "plugin %.40s: find: give a plugin name of a-z, "
-                            "0-9 and _, not a file",
-                            stem);
+               : vt_err_set(
+                     err, VT_E_INVALID,
+                     "plugin %.40s: find: give a plugin name of a-z, "
+                     "0-9 and _, or an installed plugin's id, not a file",
+                     stem);
 }
 
 static vt_status load_stem(struct vt_registry *r, const char *stem,
@@ -407,9 +413,11 @@ vt_status vt_registry_load(struct vt_registry *registry, const char *stem,
                            enum vt_plugin_kind kind,
                            const struct vt_module **out, struct vt_err *err)
 {
+    char name[VT_PLUGIN_NAME_SIZE];
     vt_status status;
 
     *out = NULL;
+    stem = vt_registry_name(registry, stem, name);
     (void)pthread_mutex_lock(&lock);
     status = load_stem(registry, stem, out, err);
     (void)pthread_mutex_unlock(&lock);
@@ -586,52 +594,90 @@ static size_t read_dir(const char *dir, char *names[FILES_MAX])
     return count;
 }
 
-static int list_builtins(struct vt_registry *r, vt_registry_list_fn fn,
-                         void *ctx)
+void vt_registry_walk(const struct vt_registry *registry,
+                      vt_registry_walk_fn fn, void *ctx)
 {
+    char stem[VT_STEM_MAX + 1];
+
     for (const struct vt_builtin *b = builtins; b != NULL && b->name != NULL;
          b++) {
-        struct vt_err why = VT_ERR_INIT;
-        const struct vt_module *module = NULL;
-        char stem[VT_STEM_MAX + 1];
-
         (void)snprintf(stem, sizeof stem, "%.*s",
                        (int)(strstr(b->name, "_LTX_") - b->name), b->name);
-        (void)pthread_mutex_lock(&lock);
-        (void)load_stem(r, stem, &module, &why);
-        (void)pthread_mutex_unlock(&lock);
-        if (fn(ctx, "built in", module, &why) != 0) {
-            return 1;
-        }
+        fn(ctx, stem, nullptr, b->address);
     }
-    return 0;
-}
-
-vt_status vt_registry_list(struct vt_registry *registry, vt_registry_list_fn fn,
-                           void *ctx, struct vt_err *err)
-{
-    int stop = list_builtins(registry, fn, ctx);
-
-    (void)err;
-    for (size_t i = 0; i < registry->dir_count && !stop; i++) {
+    for (size_t i = 0; i < registry->dir_count; i++) {
         char *names[FILES_MAX];
         size_t count = read_dir(registry->dirs[i], names);
 
         for (size_t k = 0; k < count; k++) {
-            struct vt_err why = VT_ERR_INIT;
-            const struct vt_module *module = NULL;
             char path[2 * PATH_MAX];
 
             (void)snprintf(path, sizeof path, "%s/%s", registry->dirs[i],
                            names[k]);
-            if (!stop) {
-                (void)pthread_mutex_lock(&lock);
-                (void)load_path(registry, path, &module, &why);
-                (void)pthread_mutex_unlock(&lock);
-                stop = fn(ctx, path, module, &why) != 0;
-            }
+            names[k][strlen(names[k]) - strlen(".so")] = '\0';
+            fn(ctx, names[k], path, nullptr);
             vt_free(names[k]);
         }
     }
+}
+
+struct listing {
+    struct vt_registry *registry;
+    vt_registry_list_fn fn;
+    void *ctx;
+    bool is_ended;
+};
+
+static void list_one(void *ctx, const char *name, const char *path,
+                     const struct vt_plugin *)
+{
+    struct listing *l = ctx;
+    struct vt_err why = VT_ERR_INIT;
+    const struct vt_module *module = NULL;
+
+    if (l->is_ended) {
+        return;
+    }
+    (void)pthread_mutex_lock(&lock);
+    (void)(path == nullptr ? load_stem(l->registry, name, &module, &why)
+                           : load_path(l->registry, path, &module, &why));
+    (void)pthread_mutex_unlock(&lock);
+    l->is_ended =
+        l->fn(l->ctx, path == nullptr ? "built in" : path, module, &why) != 0;
+}
+
+vt_status vt_registry_list(struct vt_registry *registry, vt_registry_list_fn fn,
+                           void *ctx, struct vt_err *)
+{
+    vt_registry_walk(registry, list_one,
+                     &(struct listing){registry, fn, ctx, false});
     return VT_OK;
+}
+
+void vt_registry_set_records(struct vt_registry *registry, const char *dir)
+{
+    (void)snprintf(registry->records, sizeof registry->records, "%s", dir);
+}
+
+const char *vt_registry_folder(const struct vt_registry *registry, size_t index)
+{
+    if (index > registry->dir_count) {
+        return nullptr;
+    }
+    return index == 0 ? registry->records : registry->dirs[index - 1];
+}
+
+vt_status vt_registry_find_record(const struct vt_registry *registry,
+                                  const char *name, char *path, size_t size,
+                                  struct vt_err *err)
+{
+    for (size_t i = 0; i <= registry->dir_count; i++) {
+        const char *dir = vt_registry_folder(registry, i);
+
+        (void)snprintf(path, size, "%s/%s", dir, name);
+        if (dir[0] != '\0' && access(path, F_OK) == 0) {
+            return vt_file_check(&registry->policy, path, err);
+        }
+    }
+    return VT_E_NOTFOUND;
 }

@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "plugin/libraries.h"
 #include "plugin/loader.h"
 #include "plugin/manifest.h"
 
@@ -73,16 +74,22 @@ static void read_build_id(struct vt_view bytes, char out[VT_BUILD_ID_TEXT])
 }
 
 /* Only root can have put it into root's folder of installed plugins. */
-static int is_installed(const char *path, uint32_t owner)
+static int is_installed(const struct vt_file_bytes *file)
 {
+    const char *path = file->path;
     char dir[PATH_MAX];
     char real[PATH_MAX];
     char installed[PATH_MAX];
     struct stat st;
 
+    for (size_t i = 0; i < file->libraries->count; i++) {
+        if (file->libraries->at[i].owner != 0) {
+            return 0;
+        }
+    }
     (void)snprintf(dir, sizeof dir, "%.*s", (int)(strrchr(path, '/') - path),
                    path);
-    return owner == 0 && realpath(dir, real) != NULL &&
+    return file->owner == 0 && realpath(dir, real) != NULL &&
            realpath(VT_PLUGINDIR, installed) != NULL &&
            strcmp(real, installed) == 0 && stat(real, &st) == 0 &&
            st.st_uid == 0;
@@ -148,6 +155,12 @@ static vt_status check_manifest(const struct vt_registry_policy *policy,
                             "but changed, damaged or another release: install "
                             "it again");
     }
+    if (status == VT_OK && strcmp(m.libraries, file->libraries->rows) != 0) {
+        status = vt_err_set(
+            err, VT_E_DENIED,
+            "its private libraries are not those in its manifest: install "
+            "them again, or ask its publisher to sign them too");
+    }
     if (status == VT_OK) {
         status = check_signer(policy, &m, about, origin, err);
     }
@@ -170,7 +183,7 @@ vt_status vt_file_vouch(const struct vt_registry_policy *policy,
     }
     out->kind = VT_ORIGIN_NOBODY;
     status = check_manifest(policy, file, out, &why);
-    if (status == VT_E_NOTFOUND && is_installed(file->path, file->owner)) {
+    if (status == VT_E_NOTFOUND && is_installed(file)) {
         out->kind = VT_ORIGIN_PACKAGE;
         status = VT_OK;
     }

@@ -126,7 +126,7 @@ quick_options()
     pbft | raft) echo 'window = 4' ;;
     dpos) echo 'slot = 200ms;run = 1' ;;
     pos) echo 'slot = 200ms;active_permille = 500' ;;
-    pow) echo 'interval = 200ms;halflife = 20s;first = 65536;limit = 16384;depth = 8' ;;
+    pow) echo 'interval = 200ms;halflife = 20s;first = 131072;limit = 16384;depth = 8' ;;
     universal) echo 'batch_delay = 10ms' ;;
     esac
 }

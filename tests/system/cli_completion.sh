@@ -61,6 +61,8 @@ offers "bash" vtchain completion ""
 offers "deploy" vtchain contract dep
 offers "--validators" vtchain chain switch main --valida
 offers "raft" vtchain sim --consensus ra
+offers "pbft pos pow" vtchain chain switch main --to p
+offers "memory" vtchain db migrate --to m
 same "$(tab vtchain key address alice bob '')" " " "nothing more fits"
 # other tests may have a network where a node is looked for by default
 VTCHAIN_NODE=127.0.0.1:1

@@ -338,6 +338,7 @@ vt_status vt_chain_start(struct vt_chain *chain, struct vt_err *err)
         return vt_err_set(err, VT_E_STATE, "the chain is not open");
     }
     chain->ctx.is_running = 1;
+    vt_epochs_record_retired(&chain->epochs);
     vt_decisions_show(&chain->duties);
     if (vt_ctx_is_forked(&chain->ctx)) {
         const struct vt_fork_evidence recalled = chain->ctx.conflict;

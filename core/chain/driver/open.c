@@ -135,7 +135,9 @@ static vt_status check_last_seal(struct vt_chain *chain, uint64_t last,
 
     if (last > 0) {
         status = vt_log_read_at(&chain->ctx.args.log, last, &block, &seal, err);
-        if (status == VT_OK) {
+        /* The seal of a retired epoch was checked when it was stored. */
+        if (status == VT_OK &&
+            !vt_epochs_is_retired(&chain->epochs, block->header.epoch)) {
             status = vt_chain_check_seal(chain, &block->header, &block->id,
                                          vt_buf_view(&seal), err);
         }

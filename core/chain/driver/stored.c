@@ -109,10 +109,14 @@ vt_status vt_stored_check_seal(struct vt_chain *chain,
     vt_status status;
 
     (void)pthread_rwlock_rdlock(&chain->epochs.lock);
-    status = vt_seal_is_recovery(seal)
-                 ? check_recovery(&chain->epochs, block, seal, err)
-                 : vt_seal_check(&chain->epochs, 0, &block->header, &block->id,
-                                 seal, err);
+    if (vt_seal_is_recovery(seal)) {
+        status = check_recovery(&chain->epochs, block, seal, err);
+    } else if (vt_epochs_is_retired(&chain->epochs, block->header.epoch)) {
+        status = VT_OK; /* The hash in the block above it proves it. */
+    } else {
+        status = vt_seal_check(&chain->epochs, 0, &block->header, &block->id,
+                               seal, err);
+    }
     (void)pthread_rwlock_unlock(&chain->epochs.lock);
     return status;
 }

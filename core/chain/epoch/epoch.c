@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/chain.h"
+#include "chain/epoch/epochs.h"
 #include "chain/params.h"
 #include "modules/governance/governance.h"
 
@@ -208,6 +209,21 @@ uint64_t vt_epoch_tx_max(const struct vt_epoch *e, const struct vt_tx *tx)
     return most < limit ? most : limit;
 }
 
+/* No block may need a plugin that the chain has left. */
+static vt_status judge(void *ctx, const struct vt_tx_evidence *evidence,
+                       int *is_good, uint32_t *member,
+                       struct vt_address *offender)
+{
+    const struct vt_epoch *e = ctx;
+    const struct vt_judge *of_chain = e->ground->judge;
+
+    return evidence->epoch < e->evidence_from &&
+                   e->cs.rules >= VT_RULES_RETIRED_PLUGINS
+               ? VT_E_NOTFOUND
+               : of_chain->judge(of_chain->ctx, evidence, is_good, member,
+                                 offender);
+}
+
 static vt_status finish(const struct vt_epoch_ground *ground,
                         struct vt_epoch *e, struct vt_epoch **out,
                         struct vt_err *err)
@@ -216,6 +232,9 @@ static vt_status finish(const struct vt_epoch_ground *ground,
 
     if (status == VT_OK) {
         status = check_members(ground, e, err);
+    }
+    if (status == VT_OK) {
+        status = vt_epoch_check_record(e, err);
     }
     if (status != VT_OK) {
         vt_epoch_free(e);
@@ -230,7 +249,8 @@ static vt_status finish(const struct vt_epoch_ground *ground,
     e->electorate.scheme = (uint8_t)ground->schemes->scheme[0]->code;
     e->electorate.epoch = e->cs.epoch;
     e->electorate.start_height = e->cs.start_height;
-    e->electorate.judge = ground->judge;
+    e->judge = (struct vt_judge){.ctx = e, .judge = judge};
+    e->electorate.judge = ground->judge == nullptr ? nullptr : &e->judge;
     e->electorate.quorum = (uint8_t)vt_attestation_quorum(e->parts->consensus);
     e->electorate.verify = vt_txs_verify;
     e->electorate.schemes = e->schemes;
@@ -373,6 +393,11 @@ static vt_status make_parts(const struct vt_epoch *before,
     }
     memcpy(engine, spec->engine.ptr, spec->engine.len);
     status = maker->make(maker->ctx, engine, spec->options, &e->own, err);
+    if (status == VT_OK &&
+        vt_rules_version(e->rules) >= VT_RULES_KEPT_OPTIONS &&
+        strcmp(engine, before->parts->module->stem) == 0) {
+        status = vt_parts_keep_options(e->own, before->parts, err);
+    }
     e->parts = e->own;
     return status;
 }
@@ -405,6 +430,8 @@ vt_status vt_epoch_next(const struct vt_epoch_ground *ground,
     memcpy(e->random, entry->random, 32);
     status = make_parts(before, &spec, e, err);
     if (status == VT_OK) {
+        e->evidence_from =
+            vt_epoch_retires(before, e) ? e->cs.epoch : before->evidence_from;
         status = hash_params(before, e);
     }
     if (status != VT_OK) {
@@ -501,6 +528,9 @@ vt_status vt_epoch_seal(const struct vt_epoch *e, uint64_t end, uint64_t height,
 
     if (vt_seal_is_recovery(proof)) {
         return check_recovery(e, height, id, proof, err);
+    }
+    if (vt_epoch_ends_by_record(e, height, id)) {
+        return VT_OK;
     }
     cs.end_height = cs.end_height == 0 ? end : cs.end_height;
     status = engine->check_proof(e->parts->host, &cs, height, id->b, proof,

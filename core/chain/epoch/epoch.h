@@ -52,6 +52,8 @@ struct vt_epoch {
     const struct vt_parts_maker *maker; /* of the next epoch; may be NULL */
     struct vt_setup *amended; /* owns those, if this epoch changed them */
     struct vt_electorate electorate;
+    struct vt_judge judge;  /* the electorate's */
+    uint64_t evidence_from; /* the epoch after the last retirement, or 0 */
 };
 
 /* The epoch of the configuration. Returns VT_OK, VT_E_NOMEM, VT_E_INVALID. */

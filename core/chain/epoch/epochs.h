@@ -101,6 +101,27 @@ vt_status vt_epochs_enforce_pins(struct vt_epochs *epochs,
                                  const struct vt_epoch *epoch,
                                  struct vt_err *err);
 
+/* ---- retire.c ------------------------------------------------------------ */
+/* Whether a record stands in for the epoch's plugin. */
+bool vt_epochs_is_retired(const struct vt_epochs *epochs, uint64_t epoch);
+/* Whether the chain leaves a vendor's plugin between these two epochs. */
+bool vt_epoch_retires(const struct vt_epoch *epoch,
+                      const struct vt_epoch *next);
+/* Returns VT_E_UNSUPPORTED if such a record does not end this epoch. */
+vt_status vt_epoch_check_record(const struct vt_epoch *epoch,
+                                struct vt_err *err);
+/* Whether such a record ends the epoch with this block. */
+bool vt_epoch_ends_by_record(const struct vt_epoch *epoch, uint64_t height,
+                             const struct vt_hash *id);
+/* Whether blocks above this height need a retired plugin to be verified. */
+bool vt_epochs_need_snapshot(const struct vt_epochs *epochs,
+                             uint64_t decided_height);
+/* Returns VT_E_UNSUPPORTED if new blocks may still need a retired plugin. */
+vt_status vt_epochs_check_judges(const struct vt_epochs *epochs,
+                                 struct vt_err *err);
+/* Saves a record of each loaded plugin that the chain has left. */
+void vt_epochs_record_retired(const struct vt_epochs *epochs);
+
 /* ---- border.c ------------------------------------------------------------ */
 /* Is a block on this parent above the end of its epoch? Such a tail is empty
  * and never final. */

@@ -196,14 +196,31 @@ vt_status vt_handover_load(struct vt_epochs *epochs, struct vt_err *err)
             status = vt_epochs_enforce_pins(epochs, epochs->current, err);
         }
     } while (status == VT_OK);
-    return status == VT_E_NOTFOUND ? VT_OK : status;
+    return status == VT_E_NOTFOUND ? vt_epochs_check_judges(epochs, err)
+                                   : status;
+}
+
+/* A change that keeps the options must pass, however unsafe they are. So must
+ * any in the simulator, which has no registry here and its own hash rate. */
+static uint32_t start_flags(const struct vt_epoch *next)
+{
+    const struct vt_chain_config *config = next->config;
+
+    if (next->own == nullptr || next->amended != nullptr ||
+        next->ground->maker->registry == nullptr) {
+        return 0;
+    }
+    return config->parent[0] != '\0' && config->anchor_every > 0
+               ? VT_START_PROPOSED | VT_START_ANCHORED
+               : VT_START_PROPOSED;
 }
 
 /* Only create() judges weights, the signature scheme and combined options. */
 static vt_status try_engine(const struct vt_epoch *next, struct vt_err *err)
 {
     const struct vt_parts *parts = next->parts;
-    struct vt_cs_start start = {.size = VT_UPTO(struct vt_cs_start, handoff),
+    struct vt_cs_start start = {.size = VT_UPTO(struct vt_cs_start, flags),
+                                .flags = start_flags(next),
                                 .self = next->self,
                                 .epoch = &next->cs,
                                 .slots.stride = sizeof(struct vt_slot),

@@ -292,7 +292,9 @@ int vt_sync_is_cut_off(const struct vt_sync *sync)
     return has_waited_for_blocks(sync) && may_skip_blocks(sync);
 }
 
-static void note_pruned(struct vt_sync *sync, uint64_t now_ns)
+/* The next block is pruned, or else only a retired plugin could verify it. */
+static void note_out_of_reach(struct vt_sync *sync, uint64_t now_ns,
+                              bool is_pruned)
 {
     const uint64_t height = sync->pipe->decided_height + 1;
 
@@ -311,13 +313,24 @@ static void note_pruned(struct vt_sync *sync, uint64_t now_ns)
     for (size_t i = 0; i < sync->peer_count; i++) {
         sync->peers[i].first_height = 0;
     }
-    if (sync->blocked_height != height) {
-        sync->blocked_height = height;
+    if (sync->blocked_height == height) {
+        return;
+    }
+    sync->blocked_height = height;
+    if (is_pruned) {
         VT_CTX_LOG(sync->ctx, VT_LOG_WARN,
                    "its peers have pruned block %" PRIu64
                    ", and this node retains all history: connect it to a node "
                    "that retains all or has an archive, or set [chain] retain "
                    "to let it go on from a snapshot",
+                   height);
+    } else {
+        VT_CTX_LOG(sync->ctx, VT_LOG_WARN,
+                   "the blocks from %" PRIu64
+                   " on need a retired consensus plugin, and this node "
+                   "retains all history: install the plugin, restore another "
+                   "node's backup, or set "
+                   "[chain] retain to let it go on from a snapshot",
                    height);
     }
 }
@@ -326,11 +339,12 @@ static void ask(struct vt_sync *sync, uint64_t now_ns)
 {
     const struct vt_peer_state *source = next_source(sync);
     const uint32_t peer = source == NULL ? VT_PEER_NONE : source->id;
+    const uint64_t decided = sync->pipe->decided_height;
     uint8_t bytes[12];
 
-    if (source != NULL &&
-        source->first_height > sync->pipe->decided_height + 1) {
-        note_pruned(sync, now_ns);
+    if (source != NULL && (source->first_height > decided + 1 ||
+                           vt_epochs_need_snapshot(sync->epochs, decided))) {
+        note_out_of_reach(sync, now_ns, source->first_height > decided + 1);
         return;
     }
     sync->pruned_height = 0;

@@ -11,6 +11,11 @@
 
 /* The first rule version in which decisions are proposals. */
 #define VT_RULES_PROPOSALS 3u
+/* From here on, a switch that keeps the plugin keeps the options that it does
+ * not name. */
+#define VT_RULES_KEPT_OPTIONS 4u
+/* From here on, evidence ends with the last epoch of a vendor's plugin. */
+#define VT_RULES_RETIRED_PLUGINS 4u
 
 /* The validators who agree, and all of them. */
 struct vt_tally {

@@ -43,7 +43,10 @@ enum vt_cli_complete {
     VT_COMPLETE_CHAIN,   /* asks the node */
     VT_COMPLETE_SECTION, /* INI sections and stems */
     VT_COMPLETE_COMMAND,
-    VT_COMPLETE_SHELL
+    VT_COMPLETE_SHELL,
+    VT_COMPLETE_CONSENSUS, /* plugins of one kind */
+    VT_COMPLETE_STORAGE,
+    VT_COMPLETE_ADAPTER
 };
 
 /* key has name, type, default, range and help, as an INI option has; '_' in

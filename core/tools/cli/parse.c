@@ -9,7 +9,9 @@
 #include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/text.h"
+#include "cli/plugins.h"
 #include "config/value.h"
+#include "plugin/search.h"
 #include "wire/tx.h"
 
 #include <assert.h>
@@ -18,6 +20,13 @@
 #include <unistd.h>
 
 #define PATH_WORDS_MAX 4u
+#define PLUGIN_IDS_MAX 4u
+
+/* An option that names a plugin by its id. It waits for --plugins. */
+struct plugin_id {
+    const struct vt_cli_option *option;
+    const char *id;
+};
 
 struct parsing {
     struct vt_cli *cli;
@@ -26,6 +35,8 @@ struct parsing {
     int argc, at;
     char **argv;
     int only_args; /* "--" was seen */
+    struct plugin_id ids[PLUGIN_IDS_MAX];
+    size_t id_count;
 };
 
 static size_t option_count(const struct vt_cli_option *options)
@@ -127,6 +138,11 @@ static int set_option(struct parsing *p, const char *text)
         }
         value = p->argv[p->at++];
     }
+    if (vt_cli_completed_kind(option->complete) != VT_KIND_COUNT &&
+        strchr(value, '.') != nullptr && p->id_count < PLUGIN_IDS_MAX) {
+        p->ids[p->id_count++] = (struct plugin_id){option, value};
+        return 0;
+    }
     if (vt_value_clean(option->key.type, option->key.range, value, clean,
                        &err) != VT_OK) {
         return vt_cli_usage(cli, "%s: %s", name, err.text);
@@ -134,6 +150,34 @@ static int set_option(struct parsing *p, const char *text)
     return vt_options_set(values, option->key.name, clean, name, &err) == VT_OK
                ? 0
                : bad_value(p, name, &err);
+}
+
+/* Commands see only names, although `status` and others print ids. */
+static int set_plugin(struct parsing *p, const struct plugin_id *given)
+{
+    struct vt_registry *registry = nullptr;
+    struct vt_err err = VT_ERR_INIT;
+    char dashed[VT_CLI_WORD_SIZE];
+    char room[VT_PLUGIN_NAME_SIZE];
+    const char *name;
+
+    if (vt_cli_registry(p->cli, &registry) != 0) {
+        return p->cli->exit_code;
+    }
+    name = vt_registry_name(registry, given->id, room);
+    vt_registry_free(registry);
+    (void)vt_cli_dashed(given->option->key.name, dashed);
+    if (name != room) {
+        return vt_cli_bad_input(
+            p->cli,
+            "%s '%.100s': no plugin here has this id; give a plugin name, "
+            "which is that of its file without .so",
+            dashed, name);
+    }
+    return vt_options_set(p->cli->options, given->option->key.name, name,
+                          dashed, &err) == VT_OK
+               ? 0
+               : bad_value(p, dashed, &err);
 }
 
 static int set_short(struct parsing *p, const char *text)
@@ -360,6 +404,9 @@ int vt_cli_parse(struct vt_cli *cli, int argc, char **argv)
     code = new_values(cli, "vtchain", vt_cli_globals, &cli->globals);
     while (p.at < argc && code == 0) {
         code = parse_one(&p);
+    }
+    for (size_t i = 0; i < p.id_count && code == 0; i++) {
+        code = set_plugin(&p, &p.ids[i]);
     }
     if (code != 0) {
         return code;

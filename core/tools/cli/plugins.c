@@ -73,6 +73,22 @@ vt_status vt_cli_load_any(struct vt_registry *registry, const char *stem,
     return status;
 }
 
+enum vt_plugin_kind vt_cli_completed_kind(enum vt_cli_complete complete)
+{
+    static const enum vt_cli_complete of_kind[VT_KIND_COUNT] = {
+        [VT_KIND_CONSENSUS] = VT_COMPLETE_CONSENSUS,
+        [VT_KIND_STORAGE] = VT_COMPLETE_STORAGE,
+        [VT_KIND_SIGNATURE] = VT_COMPLETE_SCHEME,
+        [VT_KIND_SETTLEMENT] = VT_COMPLETE_ADAPTER};
+
+    for (enum vt_plugin_kind kind = 0; kind < VT_KIND_COUNT; kind++) {
+        if (complete != VT_COMPLETE_NONE && of_kind[kind] == complete) {
+            return kind;
+        }
+    }
+    return VT_KIND_COUNT;
+}
+
 const char *vt_cli_default_vm(struct vt_registry *registry)
 {
     const struct vt_module *module = NULL;

@@ -51,4 +51,7 @@ void vt_cli_put_faults(struct vt_json_maker *m, uint32_t faults);
 int vt_cmd_status_plugins(struct vt_cli *cli);
 int vt_cmd_conform(struct vt_cli *cli);
 
+/* The kind of plugin that such a value names, or VT_KIND_COUNT. */
+enum vt_plugin_kind vt_cli_completed_kind(enum vt_cli_complete complete);
+
 #endif

@@ -108,12 +108,53 @@ static const struct cs_gauge gauges[POW_GAUGES] = {
     {"alarms", "", "Chains refused with alarm."},
 };
 
+/* Two miners finalise different blocks if each finds `depth` of them before it
+ * hears of the other. Until the difficulty has adapted, only `first` and
+ * `limit` keep them from doing so within milliseconds. */
+static vt_status check_proposal(const struct vt_cfg *cfg,
+                                const struct vt_cs_start *start,
+                                struct vt_err *err)
+{
+    constexpr uint64_t depth_min = 6;
+    constexpr uint64_t hashes_min = 1'000'000;
+    constexpr uint64_t span_min_ns = 1'000'000'000;
+    const uint64_t depth = cfg->u64(cfg, POW_KEY_DEPTH);
+    const uint64_t first_min = (hashes_min + depth - 1) / depth;
+
+    if (!VT_HAS(struct vt_cs_start, start, flags) ||
+        (start->flags & VT_START_PROPOSED) == 0) {
+        return VT_OK;
+    }
+    if (cfg->u64(cfg, POW_KEY_FINAL) == POW_BY_ANCHOR) {
+        return (start->flags & VT_START_ANCHORED) != 0
+                   ? VT_OK
+                   : cs_fail(err, VT_E_INVALID,
+                             "with final_by = anchor no block would become "
+                             "final, because this chain has no parent or no "
+                             "anchor_every; use final_by = depth");
+    }
+    if (start->epoch->members.count > 1 &&
+        (depth < depth_min ||
+         depth * cfg->u64(cfg, POW_KEY_INTERVAL) < span_min_ns ||
+         (cfg->u64(cfg, POW_KEY_FIRST) < first_min &&
+          cfg->u64(cfg, POW_KEY_LIMIT) < first_min))) {
+        return cs_fail(err, VT_E_INVALID,
+                       "these options let miners fork the chain; depth must be "
+                       "at least 6, depth * first at least 1000000, and depth "
+                       "* interval at least 1s");
+    }
+    return VT_OK;
+}
+
 static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
                       const struct vt_cfg *cfg, const struct vt_cs_start *start,
                       struct vt_err *err)
 {
     vt_status status = cs_check_start(start, POW_MEMBERS_MAX, err);
 
+    if (status == VT_OK) {
+        status = check_proposal(cfg, start, err);
+    }
     if (status != VT_OK) {
         return status;
     }

@@ -48,8 +48,8 @@ const struct vt_cli_command vt_cli_app_commands[] = {
                 "data nodes. With --consensus, it first creates the chain as a "
                 "subchain that all nodes validate.",
      .options = {CHAIN,
-                 STRING("consensus", "PLUGIN",
-                        "create the chain with this protocol, such as raft"),
+                 TEXT("consensus", "", "PLUGIN", VT_COMPLETE_CONSENSUS,
+                      "create the chain with this protocol, such as raft"),
                  STRING("ui", "NAME",
                         "the application that is the new chain's interface"),
                  KEYS, PASSWORD_FILE, TIMEOUT, PLUGINS},

@@ -426,7 +426,8 @@ const struct vt_cli_command vt_cli_custody_setup_commands[] = {
                 "confirmations that make a transaction final, instead of the "
                 "known network's"),
           STRING("like", "NETWORK", "known network to start from"),
-          STRING("adapter", "PLUGIN", "settlement plugin of the operators"),
+          TEXT("adapter", "", "PLUGIN", VT_COMPLETE_ADAPTER,
+               "settlement plugin of the operators"),
           STRING("identity", "ID", "CAIP-2 id, such as eip155:137"),
           OPTION("model", VT_T_ENUM, 0, "accounts", "coins|accounts", "MODEL",
                  VT_COMPLETE_NONE,

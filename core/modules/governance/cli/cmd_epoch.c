@@ -20,31 +20,80 @@
 /* How much earlier than an explicit --at +N an equal proposal may be, besides a
  * tenth of N. It allows for the blocks between two governors' commands. */
 #define JOIN_EARLIER_MAX 200u
+/* The default number of blocks before readiness is counted. A busy chain gets
+ * as many more as it makes in MARGIN_MS. */
+#define MARGIN_MIN 120u
+#define MARGIN_MAX 5000u
+#define MARGIN_MS 5000u
+#define SAMPLE_MS 200u
+
+static int read_head(struct vt_cli *cli, uint64_t *out)
+{
+    SCOPED_JSON status = nullptr;
+    const int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+
+    *out = vt_json_u64_or(status, "head_height", 0);
+    return code;
+}
+
+static int default_height(struct vt_cli *cli, uint64_t *out)
+{
+    SCOPED_JSON params = vt_cli_ask_chain(cli, "chain.params");
+    const struct vt_json *row =
+        vt_json_named(vt_json_at(params, "parameters"), "chain.switch_freeze");
+    uint64_t freeze = 0;
+    uint64_t before;
+    uint64_t margin;
+
+    if (params == nullptr || read_head(cli, &before) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_typed_u64(vt_json_text_or(row, "value", ""), &freeze, nullptr) !=
+        VT_OK) {
+        return vt_cli_bad_input(
+            cli, "this node does not show switch_freeze; give --at");
+    }
+    vt_sleep_ms(SAMPLE_MS);
+    if (read_head(cli, out) != 0) {
+        return cli->exit_code;
+    }
+    margin = MARGIN_MIN +
+             (*out > before ? *out - before : 0) * (MARGIN_MS / SAMPLE_MS);
+    *out += freeze + (margin < MARGIN_MAX ? margin : MARGIN_MAX);
+    return 0;
+}
 
 int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
 {
     const char *at = vt_cli_text(cli, option);
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json *status = NULL;
-    char folded[VT_TYPED_SIZE];
+    char folded[VT_TYPED_SIZE] = "+";
     struct vt_tx_switch first;
-    int code = 0;
+    uint64_t head = 0;
 
-    if (!vt_text_fold(vt_view_str(at), folded, sizeof folded) ||
-        vt_typed_u64(folded, out, &err) != VT_OK || *out > VT_CLI_HEIGHT_MAX) {
+    if (at[0] != '\0' &&
+        (!vt_text_fold(vt_view_str(at), folded, sizeof folded) ||
+         vt_typed_u64(folded, out, &err) != VT_OK ||
+         *out > VT_CLI_HEIGHT_MAX)) {
         return vt_cli_bad_input(
             cli, "--%s '%.40s': give a height, or +N from now on%s", option, at,
             vt_ambiguity(&err));
     }
-    if (folded[0] == '+' &&
-        vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_SWITCH, &first)) {
-        *out = first.at;
-    } else if (folded[0] == '+') {
-        code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-        *out += vt_json_u64_or(status, "head_height", 0);
-        vt_json_free(status);
+    if (folded[0] != '+') {
+        return 0;
     }
-    return code;
+    if (vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_SWITCH, &first)) {
+        *out = first.at;
+        return 0;
+    }
+    if (at[0] == '\0') {
+        return default_height(cli, out);
+    }
+    if (read_head(cli, &head) != 0) {
+        return cli->exit_code;
+    }
+    *out += head;
+    return 0;
 }
 
 static int make_withdrawal(struct vt_cli *cli, struct vt_buf *payload)
@@ -173,15 +222,16 @@ static int is_equal(const struct vt_json *proposal,
 }
 
 /* Takes the height of the oldest equal proposal, since nobody can open an older
- * one to split the votes. It never takes a later height, so that no governor
- * can put a change off by proposing it first. Nor does it take one far before
- * a height that the user has given. */
+ * one to split the votes. No governor can put a change off by proposing it
+ * first: a later height counts only against the default, which varies with the
+ * load. Nor does it take one far before a height that the user has given. */
 static void join_open(struct vt_cli *cli, uint64_t head, struct vt_tx_switch *p)
 {
     const uint64_t asked = p->at;
     const uint64_t lead = asked > head ? asked - head : 0;
     const uint64_t earlier_max =
         vt_cli_given(cli, "at") ? JOIN_EARLIER_MAX + lead / 10 : UINT64_MAX;
+    const uint64_t later_max = vt_cli_given(cli, "at") ? 0 : lead;
     uint64_t before = INT64_MAX;
 
     for (uint32_t i = 0; i < PENDING_PAGES_MAX && before != 0; i++) {
@@ -199,7 +249,8 @@ static void join_open(struct vt_cli *cli, uint64_t head, struct vt_tx_switch *p)
             if (!is_equal(proposal, p)) {
                 continue;
             }
-            if (at <= asked && asked - at <= earlier_max) {
+            if (at <= asked ? asked - at <= earlier_max
+                            : at - asked <= later_max) {
                 p->at = at;
             } else {
                 vt_cli_note(
@@ -245,13 +296,14 @@ static uint64_t find_passed(struct vt_cli *cli, const struct vt_json *status,
  * heights. A repeated request must stay as it was. */
 static int may_join(struct vt_cli *cli, const struct vt_json *status)
 {
+    const char *at = vt_cli_text(cli, "at");
     char folded[VT_TYPED_SIZE];
 
     return vt_json_u64_or(status, "rules", 0) >= VT_RULES_PROPOSALS &&
            !cli->request.has_first &&
-           vt_text_fold(vt_view_str(vt_cli_text(cli, "at")), folded,
-                        sizeof folded) &&
-           folded[0] == '+';
+           (at[0] == '\0' ||
+            (vt_text_fold(vt_view_str(at), folded, sizeof folded) &&
+             folded[0] == '+'));
 }
 
 int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload,
@@ -311,10 +363,9 @@ const struct vt_cli_command vt_cli_switch_commands[] = {
      .args = {CHAIN_ARG("CHAIN")},
      .options =
          {ENVELOPE,
-          TEXT("to", "", "PLUGIN", VT_COMPLETE_STEM,
+          TEXT("to", "", "PLUGIN", VT_COMPLETE_CONSENSUS,
                "consensus plugin; the current one by default"),
-          STRING("at", "HEIGHT",
-                 "last height before the change, or +N blocks from now"),
+          SWITCH_AT,
           STRING("options", "ROWS",
                  "options to change, `a = 1; b = 2`; if the plugin stays, so "
                  "do its other options"),
@@ -324,7 +375,7 @@ const struct vt_cli_command vt_cli_switch_commands[] = {
           FLAG("instead", "replace the approved switch"),
           FLAG("withdraw", "cancel the approved switch")},
      .example = "vtchain chain switch trade --to pbft --options 'window = 8' "
-                "--at +200 --key alice --fee 0.001",
+                "--key alice --fee 0.001",
      .run = vt_cmd_chain_switch,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

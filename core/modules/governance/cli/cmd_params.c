@@ -15,6 +15,7 @@
 #include "config/value.h"
 #include "modules/governance/amendment.h"
 #include "modules/governance/cli/proposals.h"
+#include "modules/governance/cli/protocol.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -377,10 +378,7 @@ static int upgrade(struct vt_cli *cli)
 }
 
 #define PROPOSAL                                                               \
-    ENVELOPE,                                                                  \
-        TEXT("at", "+200", "HEIGHT", VT_COMPLETE_NONE,                         \
-             "last height before the change, or +N from now; an equal "        \
-             "pending change may give the height"),                            \
+    ENVELOPE, SWITCH_AT,                                                       \
         FLAG("instead", "replace a change that is approved already")
 
 const struct vt_cli_command vt_cli_params_commands[] = {

@@ -8,6 +8,7 @@
 #include "cli/commands.h"
 #include "cli/tx.h"
 #include "modules/governance/cli/members.h"
+#include "modules/governance/cli/protocol.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -129,10 +130,6 @@ static int vt_cmd_chain_resume_voting(struct vt_cli *cli)
                                                        : "was not paused");
     return VT_EXIT_OK;
 }
-
-#define SWITCH_AT                                                              \
-    TEXT("at", "+200", "HEIGHT", VT_COMPLETE_NONE,                             \
-         "last height before the change, or +N blocks from now")
 
 const struct vt_cli_command vt_cli_voting_commands[] = {
     {.path = "chain resume-voting",

@@ -1,54 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * protocol.c - see protocol.h. A switch replaces all options, so the proposal
- * lists those that stay, where the other governors also see them.
+ * protocol.c - see protocol.h. Before VT_RULES_KEPT_OPTIONS a switch replaces
+ * all options, so the proposal then lists those that stay.
  */
 #include "modules/governance/cli/protocol.h"
 
 #include "cli/node.h"
-#include "cli/plugins.h"
 #include "config/ini.h"
+#include "modules/governance/governance.h"
 
 #include <string.h>
 #include <strings.h>
-
-struct search {
-    const char *id;
-    struct vt_buf *name;
-};
-
-static int take_if_named(void *ctx, const char *,
-                         const struct vt_module *module, const struct vt_err *)
-{
-    const struct search *search = ctx;
-    const bool is_named =
-        module != nullptr && strcmp(module->desc.id, search->id) == 0;
-
-    if (is_named) {
-        (void)vt_buf_printf(search->name, "%s", module->stem);
-    }
-    return is_named;
-}
-
-/* `chain status` prints a plugin's id, but a switch has its name. */
-static int find_name(struct vt_cli *cli, const char *id, struct vt_buf *name)
-{
-    struct vt_registry *registry = nullptr;
-
-    if (vt_cli_registry(cli, &registry) != 0) {
-        return cli->exit_code;
-    }
-    (void)vt_registry_list(registry, take_if_named, &(struct search){id, name},
-                           nullptr);
-    vt_registry_free(registry);
-    return name->len > 0
-               ? 0
-               : vt_cli_bad_input(cli,
-                                  "--to '%.100s': no plugin here has this id; "
-                                  "give a plugin name, which is that of its "
-                                  "file without .so",
-                                  id);
-}
 
 static vt_status stop_at_key(void *ctx, const char *, const char *key,
                              const char *, const char *, struct vt_err *)
@@ -77,7 +39,9 @@ static void keep_options(struct vt_cli *cli, const struct vt_json *params,
             const char *value = vt_json_text_or(option, "value", "");
 
             vt_cli_note(cli, "the proposal keeps %s = %s", key, value);
-            (void)vt_buf_printf(rows, "%s = %s\n", key, value);
+            if (vt_json_u64_or(params, "rules", 0) < VT_RULES_KEPT_OPTIONS) {
+                (void)vt_buf_printf(rows, "%s = %s\n", key, value);
+            }
         }
     }
 }
@@ -103,11 +67,7 @@ int vt_cli_protocol(struct vt_cli *cli, struct vt_buf *name,
             cli, "this node does not show the protocol in force, so --to is "
                  "needed, and options that are not given get their defaults");
     }
-    if (strchr(to, '.') == nullptr) {
-        (void)vt_buf_printf(name, "%s", to[0] != '\0' ? to : current);
-    } else if (find_name(cli, to, name) != 0) {
-        return cli->exit_code;
-    }
+    (void)vt_buf_printf(name, "%s", to[0] != '\0' ? to : current);
     if (strcmp(vt_buf_text(name), current) == 0) {
         keep_options(cli, params, rows);
     }

@@ -14,6 +14,7 @@
 #include "cli/plugins.h"
 #include "cli/term.h"
 #include "cli/tx.h"
+#include "config/chain_reading.h"
 #include "config/ini.h"
 #include "modules/contracts/machines.h"
 #include "modules/governance/cli/members.h"
@@ -399,6 +400,47 @@ static int check_genesis(struct vt_cli *cli,
     return 0;
 }
 
+/* Says which rows of the file the registration does not follow. */
+static int review_rows(struct vt_cli *cli)
+{
+    const char *path = vt_cli_text(cli, "genesis");
+    SCOPED_BUF local = VT_BUF_INIT(VT_INI_FILE_MAX);
+    struct vt_sections file = {};
+    const struct vt_config_row *parent;
+    int code = 0;
+
+    if (vt_sections_init(&file, vt_chain_config_table, "/", nullptr) == VT_OK) {
+        (void)vt_sections_read(&file, path, vt_view_of(nullptr, 0),
+                               &(struct vt_err)VT_ERR_INIT);
+    }
+    for (const struct vt_config_row *row = file.rows; row != nullptr;
+         row = row->next) {
+        if (vt_chain_is_local_row(row)) {
+            (void)vt_buf_printf(&local, "%s%s.%s", local.len == 0 ? "" : ", ",
+                                row->section, row->key);
+        }
+    }
+    parent = vt_sections_row(&file, "chain", "parent");
+    if (parent != nullptr && parent->value[0] != '\0' &&
+        !vt_cli_given(cli, "chain") &&
+        strcmp(parent->value, vt_cli_chain(cli)) != 0) {
+        code = vt_cli_bad_input(
+            cli,
+            "%s: the parent is '%.40s', but the chain would be registered on "
+            "%s; "
+            "correct the file, or name the parent with --chain",
+            parent->where, parent->value, vt_cli_chain(cli));
+    } else if (local.len > 0) {
+        vt_cli_note(cli,
+                    "%s: these keys are not registered, because each node's "
+                    "[subchains] "
+                    "decides its storage and limits: %s",
+                    path, vt_buf_text(&local));
+    }
+    vt_sections_fini(&file);
+    return code;
+}
+
 static int vt_cmd_chain_create(struct vt_cli *cli)
 {
     SCOPED_BUF ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
@@ -423,6 +465,9 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     }
     if (code == 0) {
         code = check_genesis(cli, setup->config, is_new);
+    }
+    if (code == 0) {
+        code = review_rows(cli);
     }
     if (code == 0) {
         code = register_chain(cli, setup, &ini);

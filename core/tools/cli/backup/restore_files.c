@@ -17,6 +17,8 @@
 #include "cli/progress.h"
 #include "cli/scoped.h"
 #include "net/loop.h"
+#include "plugin/retired.h"
+#include "plugin/search.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -255,14 +257,17 @@ static void plan_stage(struct vt_restore_files *files)
     vt_backup_roots(node->config, NULL, &files->staged);
     for (size_t i = 0; i < files->staged.count; i++) {
         struct vt_file_root *root = &files->staged.at[i];
+        const bool is_absent = access(root->dir, F_OK) != 0;
 
-        if (strcmp(root->name, "recoveries") == 0 &&
-            access(root->dir, F_OK) != 0) {
+        if (strcmp(root->name, "recoveries") == 0 && is_absent) {
             node->recoveries = root->dir;
         }
         root->is_policy = 0;
         (void)snprintf(root->dir, sizeof root->dir, "%.3850s/%s", files->stage,
                        root->name);
+        if (strcmp(root->name, VT_RETIRED) == 0 && is_absent) {
+            vt_registry_set_records(node->registry, root->dir);
+        }
     }
 }
 

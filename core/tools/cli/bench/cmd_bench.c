@@ -469,10 +469,10 @@ const struct vt_cli_command vt_cli_bench_commands[] = {
          {COUNT("nodes", "4", "1..16", "nodes"),
           CHAIN,
           OPTION("consensus", VT_T_STRING, 0, "", NULL, "PLUGIN",
-                 VT_COMPLETE_STEM,
+                 VT_COMPLETE_CONSENSUS,
                  "measure a subchain with this consensus plugin instead"),
           SET,
-          TEXT("scheme", "", "PLUGIN", VT_COMPLETE_STEM,
+          TEXT("scheme", "", "PLUGIN", VT_COMPLETE_SCHEME,
                "sign the transfers with this plugin; needs --consensus"),
           OPTION(
               "workload", VT_T_ENUM, 0, "transfer", "transfer|token|mixed",

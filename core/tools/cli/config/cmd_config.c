@@ -7,6 +7,7 @@
 #include "cli/config/config_file.h"
 #include "cli/plugins.h"
 #include "cli/term.h"
+#include "config/chain_reading.h"
 #include "config/dump.h"
 #include "config/value.h"
 
@@ -132,6 +133,42 @@ static struct vt_config_file *read_chain(struct checking *c,
     return chain;
 }
 
+/* A node may run a subchain without its parent, so only a likely typing error
+ * counts. It is too late to correct one once the chain has data. */
+static void check_parent(struct vt_config_file *file,
+                         const struct vt_node_config *node)
+{
+    const struct vt_config_row *row =
+        file->chain == nullptr || file->problems.count > 0
+            ? nullptr
+            : vt_sections_row(file->sections, "chain", "parent");
+    const char *nearest = nullptr;
+    char data[2 * PATH_MAX];
+
+    for (size_t i = 0;
+         row != nullptr && i < (node == nullptr ? 1 : node->chain_count); i++) {
+        const char *name = node == nullptr ? "main" : node->chains[i].name;
+
+        if (strcmp(name, row->value) == 0) {
+            return;
+        }
+        if (strcmp(name, file->chain->name) != 0 && row->value[0] != '\0' &&
+            vt_value_distance(row->value, name) <= 2) {
+            nearest = name;
+        }
+    }
+    if (nearest == nullptr) {
+        return;
+    }
+    (void)snprintf(data, sizeof data, "%s/%s",
+                   node == nullptr ? "" : node->data_dir, file->chain->name);
+    (node == nullptr || access(data, F_OK) == 0 ? vt_config_warning
+                                                : vt_config_problem)(
+        file,
+        "%s: no chain '%s' is known here to be the parent, did you mean '%s'?",
+        row->where, row->value, nearest);
+}
+
 /* A node's INI brings the chains it names. Returns 0, or -1 without memory. */
 static int check_one(struct checking *c, const char *path)
 {
@@ -150,9 +187,13 @@ static int check_one(struct checking *c, const char *path)
          row != NULL && count < VT_CHAINS_MAX; row = row->next) {
         if (strcmp(row->section, "chains") == 0 &&
             (chains[count] = read_chain(c, file, row)) != NULL) {
+            if (file->problems.count == 0) {
+                check_parent(chains[count], file->node);
+            }
             problems += chains[count++]->problems.count;
         }
     }
+    check_parent(file, nullptr);
     /* The node would repeat the first of the problems. */
     if (problems + file->problems.count == 0 &&
         !vt_cli_flag(c->cli, "ini_only")) {
@@ -206,7 +247,7 @@ static vt_status find_table(struct vt_registry *registry, const char *name,
 {
     const struct vt_module *module = NULL;
     const char *known;
-    const char *dot = strrchr(name, '.');
+    const char *dot = strchr(name, '.');
     vt_status status;
 
     (void)snprintf(section, 80, "%s", name);
@@ -214,6 +255,10 @@ static vt_status find_table(struct vt_registry *registry, const char *name,
         if (strcmp(known, name) == 0) {
             return VT_OK;
         }
+    }
+    if (dot != nullptr && !vt_chain_is_plugin_section(name) &&
+        strchr(dot + 1, '.') != nullptr) {
+        dot = nullptr; /* It is a plugin's id. */
     }
     status =
         vt_cli_load_any(registry, dot == NULL ? name : dot + 1, &module, err);

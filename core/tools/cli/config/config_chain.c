@@ -7,9 +7,12 @@
 #include "cli/config/config_file.h"
 
 #include "base/bytes.h"
+#include "chain/plugin_names.h"
 #include "chain/setup.h"
 #include "cli/common.h"
 #include "cli/plugins.h"
+#include "plugin/retired.h"
+#include "plugin/search.h"
 
 #include <string.h>
 
@@ -44,14 +47,22 @@ static void read_plugin(const struct reading *r, enum vt_plugin_kind kind,
     struct vt_config_file *file = r->file;
     const struct vt_module *module = NULL;
     struct vt_err err = VT_ERR_INIT;
+    char name[VT_PLUGIN_NAME_SIZE];
     char section[64];
+    vt_status status;
 
+    stem = vt_registry_name(r->registry, stem, name);
     (void)snprintf(section, sizeof section, "%s.%s", vt_plugin_kind_name(kind),
                    stem);
     if (is_read(file, section) || file->plugin_count == VT_CONFIG_PLUGINS_MAX) {
         return;
     }
-    if (vt_registry_load(r->registry, stem, kind, &module, &err) != VT_OK ||
+    status = vt_registry_load(r->registry, stem, kind, &module, &err);
+    if (status != VT_OK && kind == VT_KIND_CONSENSUS) {
+        status = vt_retired_load(r->registry, stem, file->chain->name, &module,
+                                 &err);
+    }
+    if (status != VT_OK ||
         vt_chain_config_options(file->chain, section, module->desc.keys,
                                 &file->plugins[file->plugin_count],
                                 &err) != VT_OK) {
@@ -74,7 +85,7 @@ static void read_named(const struct reading *r, const char *section,
     const struct vt_config_row *row = vt_sections_row(s, section, key);
     const char *list =
         vt_options_text(options, (uint32_t)vt_options_index(options, key));
-    char stem[48];
+    char stem[144];
 
     while (vt_item_copy(&list, stem, sizeof stem) > 0) {
         if (kind == VT_KIND_ENGINE) { /* `wasm/2`: the revision is no name */
@@ -98,6 +109,29 @@ static void read_plugins(const struct reading *r)
     }
     read_named(r, "chain", "signatures", VT_KIND_SIGNATURE);
     read_named(r, "chain", "engines", VT_KIND_ENGINE);
+}
+
+/* The ledger compares names with this list, and adapters are never loaded for
+ * it. A chain may name one that this machine lacks. */
+static void check_adapters(const struct reading *r)
+{
+    const struct vt_config_row *row =
+        vt_sections_row(r->file->sections, "chain", "settlements");
+    const char *list = row == nullptr ? "" : row->value;
+    char room[VT_PLUGIN_NAME_SIZE];
+    char typed[144];
+
+    while (vt_item_copy(&list, typed, sizeof typed) > 0) {
+        if (vt_registry_name(r->registry, typed, room) == typed) {
+            vt_registry_suggest(r->registry, typed, room);
+        }
+        if (room[0] != '\0' && strcmp(room, typed) != 0) {
+            vt_config_warning(r->file,
+                              "%s: no settlement adapter here has the name "
+                              "'%s', did you mean '%s'?",
+                              row->where, typed, room);
+        }
+    }
 }
 
 /* This needs no node: it also covers a template, and a dump. */
@@ -124,7 +158,9 @@ void vt_config_chain_plugins(struct vt_config_file *file,
     const struct reading r = {file, registry, file->problems.count == 0};
     struct vt_err err = VT_ERR_INIT;
 
+    vt_chain_name_plugins(file->chain, registry);
     read_plugins(&r);
+    check_adapters(&r);
     (void)vt_chain_config_finish(file->chain, &err); /* It reports each. */
     if (file->problems.count == 0) {
         check_setup(&r);

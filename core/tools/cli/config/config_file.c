@@ -10,6 +10,7 @@
 #include "base/status.h"
 #include "config/ini.h"
 #include "node/node.h"
+#include "node/plugin_search.h"
 
 #include <limits.h>
 #include <pthread.h>
@@ -195,8 +196,11 @@ static void read_plugins(struct vt_config_file *file,
 
         (void)vt_registry_new(&policy, &file->registry, NULL);
     }
-    vt_config_node_plugins(file,
-                           file->registry != NULL ? file->registry : registry);
+    registry = file->registry != NULL ? file->registry : registry;
+    if (file->node->data_dir != nullptr) {
+        vt_node_use_registry(file->node, registry);
+    }
+    vt_config_node_plugins(file, registry);
 }
 
 struct vt_config_file *vt_config_file_read(struct vt_registry *registry,

@@ -74,33 +74,30 @@ static void offer_words(const struct place *at,
     }
 }
 
-static int offer_stem(void *ctx, const char *file,
-                      const struct vt_module *module, const struct vt_err *why)
+struct plugin_offer {
+    const struct place *at;
+    enum vt_plugin_kind kind; /* VT_KIND_COUNT: any */
+};
+
+static int offer_plugin(void *ctx, const char *, const struct vt_module *module,
+                        const struct vt_err *)
 {
-    (void)file;
-    (void)why;
-    if (module != NULL) {
-        offer(ctx, module->stem);
+    const struct plugin_offer *o = ctx;
+
+    if (module != NULL &&
+        (o->kind == VT_KIND_COUNT || vt_module_offers(module, o->kind))) {
+        offer(o->at, module->stem);
     }
     return 0;
 }
 
-static int offer_scheme(void *ctx, const char *file,
-                        const struct vt_module *module,
-                        const struct vt_err *why)
-{
-    return module != NULL && module->signature != NULL
-               ? offer_stem(ctx, file, module, why)
-               : 0;
-}
-
-static void offer_plugins(struct place *at, vt_registry_list_fn offer_one)
+static void offer_plugins(struct place *at, enum vt_plugin_kind kind)
 {
     struct vt_registry *registry = NULL;
-    struct vt_err err = VT_ERR_INIT;
 
     if (vt_cli_registry(at->cli, &registry) == 0) {
-        (void)vt_registry_list(registry, offer_one, at, &err);
+        (void)vt_registry_list(registry, offer_plugin,
+                               &(struct plugin_offer){at, kind}, nullptr);
         vt_registry_free(registry);
     }
 }
@@ -146,7 +143,7 @@ static void offer_sections(struct place *at)
     for (uint32_t i = 0; (name = vt_config_any_table(i, &table)) != NULL; i++) {
         offer(at, name);
     }
-    offer_plugins(at, offer_stem);
+    offer_plugins(at, VT_KIND_COUNT);
 }
 
 static void offer_kind(struct place *at, enum vt_cli_complete kind)
@@ -163,10 +160,11 @@ static void offer_kind(struct place *at, enum vt_cli_complete kind)
         (void)puts(":dir");
         break;
     case VT_COMPLETE_STEM:
-        offer_plugins(at, offer_stem);
-        break;
     case VT_COMPLETE_SCHEME:
-        offer_plugins(at, offer_scheme);
+    case VT_COMPLETE_CONSENSUS:
+    case VT_COMPLETE_STORAGE:
+    case VT_COMPLETE_ADAPTER:
+        offer_plugins(at, vt_cli_completed_kind(kind));
         break;
     case VT_COMPLETE_KEY:
         offer_keys(at);

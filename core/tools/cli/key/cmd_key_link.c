@@ -112,8 +112,8 @@ const struct vt_cli_command vt_cli_key_link_commands[] = {
      .args = {ARG("NAME", "name of the key, or a path with a slash"),
               ARG("URI", "the key in its signer: pkcs11:... or remote://...")},
      .options = {FLAG("pin", "ask for the signer's PIN, now and at each use"),
-                 STRING("scheme", "PLUGIN",
-                        "signature plugin, if it is not named as its scheme"),
+                 TEXT("scheme", "", "PLUGIN", VT_COMPLETE_SCHEME,
+                      "signature plugin, if it is not named as its scheme"),
                  KEYS, PASSWORD_FILE, PLUGINS},
      .example = "vtchain key link treasury 'pkcs11:token=bank;object=treasury' "
                 "--pin",

@@ -489,7 +489,7 @@ const struct vt_cli_command vt_cli_net_commands[] = {
                VT_ARG_OPTIONAL, VT_COMPLETE_FILE}},
      .options =
          {NET_HOSTS, NET_OUT("where to create the folders"),
-          TEXT("consensus", "universal", "PLUGIN", VT_COMPLETE_STEM,
+          TEXT("consensus", "universal", "PLUGIN", VT_COMPLETE_CONSENSUS,
                "consensus plugin"),
           FLAG("listed", "show the chain only to those admitted; the default"),
           FLAG("open", "let clients without a token read the chain"),

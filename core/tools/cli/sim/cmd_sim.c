@@ -226,7 +226,7 @@ const struct vt_cli_command vt_cli_sim_commands[] =
                  "and trace hash. Rates are per mille.",
       .options =
           {OPTION("consensus", VT_T_STRING, 0, "pbft", NULL, "PLUGIN",
-                  VT_COMPLETE_STEM, "consensus plugin"),
+                  VT_COMPLETE_CONSENSUS, "consensus plugin"),
            PLUGIN_OPTIONS,
            COUNT("nodes", "4", "1..256",
                  "number of nodes, including non-validators"),
