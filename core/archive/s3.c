@@ -6,6 +6,7 @@
  */
 #include "archive/bucket.h"
 
+#include "archive/claim.h"
 #include "archive/credentials.h"
 #include "archive/s3_errors.h"
 #include "base/alloc.h"
@@ -34,8 +35,12 @@
 #define PAUSE_MAX_MS 5000u
 #define PAUSE_STEP_MS 50u
 #define RETRY_FOR_NS UINT64_C(60000000000)
+#define CLAIMED_UPLOAD_NS UINT64_C(240000000000)
+#define PROBE_NAME "conditional-write-probe"
 #define COMPARED_BYTES ((size_t)4 << 20)
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+
+enum conditions { CONDITIONS_UNKNOWN, CONDITIONS_WORK, CONDITIONS_MISSING };
 
 struct s3 {
     struct vt_bucket bucket;
@@ -44,6 +49,8 @@ struct s3 {
     /* The retries of a request ran out. Until the server recovers, others get
      * one attempt, so that they neither pile up nor add to its load. */
     _Atomic int is_down;
+    enum conditions conditions; /* whether the server obeys If-None-Match */
+    struct vt_claimant claimant;
     pthread_mutex_t lock; /* of the handles, which keep their connections */
     CURL *idle[IDLE_MAX];
     size_t idle_count;
@@ -52,12 +59,13 @@ struct s3 {
 struct request {
     struct s3 *s3;
     const char *name;
-    struct vt_view body; /* of a PUT */
-    int replaces;        /* the same */
-    struct vt_buf *out;  /* of a GET */
-    uint64_t offset;     /* the same */
-    size_t len;          /* the same */
-    unsigned sent;       /* how often; libcurl also repeats a request itself */
+    struct vt_view body;  /* of a PUT */
+    int replaces;         /* the same */
+    uint64_t deadline_ns; /* the same; 0 for none */
+    struct vt_buf *out;   /* of a GET */
+    uint64_t offset;      /* the same */
+    size_t len;           /* the same */
+    unsigned sent;        /* how often; libcurl also repeats a request itself */
     /* The last attempt */
     size_t room; /* bytes that may still go to `out` */
     CURL *curl;
@@ -163,6 +171,16 @@ static int set_method(struct request *r)
            SET(POSTFIELDS, r->body.ptr);
 }
 
+/* libcurl takes a timeout of 0 for none. */
+static int set_timeout(struct request *r)
+{
+    const int64_t left_ms =
+        (int64_t)(r->deadline_ns - vt_clock_mono_ns()) / 1000000;
+
+    return r->deadline_ns == 0 ||
+           SET(TIMEOUT_MS, left_ms > 0 ? (long)left_ms : 1L);
+}
+
 /* Neither redirects nor the environment's proxy are followed. */
 static int configure(struct request *r, const struct vt_s3_credentials *keys)
 {
@@ -180,7 +198,7 @@ static int configure(struct request *r, const struct vt_s3_credentials *keys)
            SET(PREREQDATA, r) && SET(NOPROGRESS, 0L) &&
            SET(CONNECTTIMEOUT, CONNECT_TIMEOUT_S) &&
            SET(LOW_SPEED_LIMIT, STALL_BYTES_PER_S) &&
-           SET(LOW_SPEED_TIME, STALL_S) &&
+           SET(LOW_SPEED_TIME, STALL_S) && set_timeout(r) &&
            (config->ca[0] == '\0' || SET(CAINFO, config->ca));
 }
 
@@ -327,6 +345,10 @@ static vt_status perform(struct request *r, struct vt_err *err)
     unsigned attempts = 0;
 
     do {
+        if (r->deadline_ns != 0 && vt_clock_mono_ns() >= r->deadline_ns) {
+            vt_s3_judge_transfer(CURLE_OPERATION_TIMEDOUT, &r->failure);
+            break;
+        }
         if (attempt(r, err) != VT_OK) {
             return VT_E_IO;
         }
@@ -388,15 +410,48 @@ static vt_status compare(struct vt_bucket *bucket, const char *name,
     return status;
 }
 
+/* Some servers refuse a conditional write, and others ignore its condition. So
+ * only one that has refused to overwrite is relied on. */
+static vt_status probe(struct s3 *s3, struct vt_err *err)
+{
+    for (int i = 0; i < 2; i++) {
+        struct request r = {
+            .s3 = s3, .name = PROBE_NAME, .body = vt_view_str("1")};
+        const vt_status status = perform(&r, err);
+
+        if (status == VT_E_STATE) {
+            s3->conditions = CONDITIONS_WORK;
+            return VT_OK;
+        }
+        if (r.status == 501 || strcmp(r.failure.code, "NotImplemented") == 0) {
+            break;
+        }
+        if (status != VT_OK) {
+            return status;
+        }
+    }
+    s3->conditions = CONDITIONS_MISSING;
+    return VT_OK;
+}
+
 /* An attempt whose answer was lost may have taken the name itself. */
 static vt_status create_object(struct vt_bucket *bucket, const char *name,
                                struct vt_view bytes, struct vt_err *err)
 {
-    struct request r = {.s3 = (struct s3 *)bucket,
+    struct s3 *s3 = (struct s3 *)bucket;
+    struct request r = {.s3 = s3,
                         .name = name,
                         .body = bytes.len > 0 ? bytes : vt_view_str("")};
-    const vt_status status = perform(&r, err);
+    vt_status status =
+        s3->conditions == CONDITIONS_UNKNOWN ? probe(s3, err) : VT_OK;
 
+    if (status == VT_OK && s3->conditions == CONDITIONS_MISSING) {
+        r.replaces = 1;
+        status = vt_claim(&s3->claimant, name, r.body, &r.deadline_ns, err);
+    }
+    if (status == VT_OK) {
+        status = perform(&r, err);
+    }
     return status == VT_E_STATE && r.sent > 1
                ? compare(bucket, name, r.body, err)
                : status;
@@ -482,6 +537,8 @@ vt_status vt_s3_new(const struct vt_archive_config *config,
                                     replace_object};
     s3->config = config;
     s3->stop = stop;
+    s3->claimant = (struct vt_claimant){
+        .bucket = &s3->bucket, .stop = stop, .upload_ns = CLAIMED_UPLOAD_NS};
     (void)pthread_mutex_init(&s3->lock, NULL);
     *out = &s3->bucket;
     return VT_OK;

@@ -35,8 +35,7 @@ static const struct {
     {" SignatureDoesNotMatch ", "check AWS_SECRET_ACCESS_KEY"},
     {" AccessDenied ", "allow s3:PutObject, s3:GetObject and s3:ListBucket"},
     {" NoSuchBucket ", "create the bucket, or correct the URL"},
-    {" InvalidObjectState ", "restore the object from its cold storage class"},
-    {" NotImplemented ", "use a server that supports conditional writes"}};
+    {" InvalidObjectState ", "restore the object from its cold storage class"}};
 
 /* The list has a space before and after each word. */
 static int is_among(const char *word, const char *list)

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * check_s3.c - the S3 bucket, against a server on the loopback that holds one
- * object, demands its checksum and fails as a script says.
+ * object, demands its checksum and fails as a script says. The objects of the
+ * probe and the claims are outside the script.
  */
 #include "archive/bucket.h"
 
@@ -34,6 +35,11 @@ static int listener;
 static pthread_t thread;
 static char object[64]; /* "" while there is none */
 static _Atomic int requests;
+static _Atomic enum { OBEYS, REFUSES, IGNORES } conditions;
+static struct {
+    char name[64], bytes[sizeof object];
+    size_t len;
+} markers[4];
 /* For each request "STATUS CODE", "reset", "lose" the answer, "cut" it, or
  * "stop" the client. After the last, the server works. */
 static const char *const *_Atomic script;
@@ -84,6 +90,46 @@ static int receive(int fd, char head[2048], char body[sizeof object])
     return len == 0 || recv(fd, body, len, MSG_WAITALL) == (ssize_t)len;
 }
 
+static const char *check_condition(const char *head, bool exists)
+{
+    if (strstr(head, "If-None-Match: *") == NULL || conditions == IGNORES) {
+        return NULL;
+    }
+    return conditions == REFUSES ? "501 NotImplemented"
+           : exists              ? "412 PreconditionFailed"
+                                 : NULL;
+}
+
+static void serve_marker(int fd, const char *head, const char *body)
+{
+    const char *path = strchr(head, '/');
+    const char *refusal;
+    char name[sizeof markers->name];
+    auto m = markers;
+
+    (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(path, " "), path);
+    while (m->len > 0 && strcmp(m->name, name) != 0) {
+        m++;
+    }
+    refusal = head[0] == 'P' ? check_condition(head, m->len > 0)
+              : m->len == 0  ? "404 NoSuchKey"
+                             : NULL;
+    if (refusal != NULL) {
+        refuse(fd, refusal);
+    } else if (head[0] == 'P') {
+        memcpy(m->name, name, sizeof name);
+        memcpy(m->bytes, body, sizeof m->bytes);
+        m->len = (size_t)number_after(head, "Content-Length: ");
+        answer(fd, 200, "", 0);
+    } else {
+        const size_t asked = (size_t)number_after(head, "bytes=0-") + 1;
+        const size_t len = asked < m->len ? asked : m->len;
+
+        (void)dprintf(fd, "HTTP/1.1 206 X\r\nContent-Length: %zu\r\n\r\n", len);
+        (void)send(fd, m->bytes, len, MSG_NOSIGNAL);
+    }
+}
+
 /* Returns the refusal, or NULL. */
 static const char *store(const char *head, const char *body)
 {
@@ -94,8 +140,8 @@ static const char *store(const char *head, const char *body)
         strstr(head, "Content-MD5: ") == NULL) {
         return "400 InvalidRequest";
     }
-    if (object[0] != '\0' && strstr(head, "If-None-Match: *") != NULL) {
-        return "412 PreconditionFailed";
+    if (check_condition(head, object[0] != '\0') != NULL) {
+        return check_condition(head, object[0] != '\0');
     }
     (void)snprintf(object, sizeof object, "%s", body);
     return NULL;
@@ -111,6 +157,10 @@ static int serve_request(int fd)
 
     if (!receive(fd, head, body)) {
         return 0;
+    }
+    if (strstr(head, " /bucket/name ") == NULL) {
+        serve_marker(fd, head, body);
+        return 1;
     }
     requests++;
     if (script != NULL && *script != NULL) {
@@ -133,7 +183,11 @@ static int serve_request(int fd)
     } else if (head[0] == 'P') {
         answer(fd, 200, "", 0);
     } else {
-        answer(fd, 206, object + number_after(head, "bytes="), step[0] == 'c');
+        const long first = number_after(head, "bytes=");
+        const int len = strstr(head, "bytes=0-0\r") != NULL ? 1 : 63;
+
+        (void)snprintf(body, sizeof body, "%.*s", len, object + first);
+        answer(fd, 206, body, step[0] == 'c');
     }
     return step[0] != 'c';
 }
@@ -164,6 +218,8 @@ static void set_up(void)
               listen(listener, 8) == 0 &&
               getsockname(listener, (struct sockaddr *)&address, &len) == 0);
     object[0] = '\0';
+    memset(markers, 0, sizeof markers);
+    conditions = OBEYS;
     stop = 0;
     play(NULL);
     ck_assert_int_eq(pthread_create(&thread, NULL, serve, NULL), 0);
@@ -237,6 +293,22 @@ START_TEST(only_a_replacement_overwrites)
 }
 END_TEST
 
+START_TEST(a_server_without_conditions_loses_no_object)
+{
+    conditions = _i == 0 ? REFUSES : IGNORES;
+    SCRIPT("403 AccessDenied");
+    ck_assert_int_eq(create("abc"), VT_E_IO);
+    SCRIPT("", "403 AccessDenied");
+    ck_assert_int_eq(create("abc"), VT_E_IO);
+    SCRIPT("", "lose");
+    OK(create("abc"));
+    bucket->close(bucket);
+    OK(vt_s3_new(&config, &stop, &bucket, &err));
+    ck_assert_int_eq(create("d"), VT_E_STATE);
+    expect_read(0, ">abc");
+}
+END_TEST
+
 START_TEST(a_transient_failure_is_retried)
 {
     SCRIPT(transient[_i]);
@@ -292,7 +364,7 @@ static const char *const lasting[][2] = {
     {"403 SignatureDoesNotMatch", "AWS_SECRET_ACCESS_KEY"},
     {"403 AccessDenied", "s3:ListBucket"},
     {"404 NoSuchBucket", "create the bucket"},
-    {"501 NotImplemented", "conditional writes"},
+    {"501 NotImplemented", "HTTP 501 NotImplemented"},
     {"400 Unheard", "HTTP 400 Unheard: name"}};
 
 START_TEST(a_lasting_failure_names_its_cure_at_once)
@@ -378,6 +450,8 @@ int main(void)
     tcase_add_loop_test(served, a_transient_failure_is_retried, 0,
                         COUNT(transient));
     tcase_add_test(served, only_a_replacement_overwrites);
+    tcase_add_loop_test(served, a_server_without_conditions_loses_no_object, 0,
+                        2);
     tcase_add_test(served, half_a_response_is_discarded);
     tcase_add_loop_test(served, a_create_recognises_its_own_object, 0, 2);
     tcase_add_loop_test(served, a_create_takes_no_other_object_for_its_own, 0,
