@@ -186,6 +186,7 @@ vt_status login_ensure(struct login *login, CK_FUNCTION_LIST *module,
                           p11_kit_strerror(rv));
     }
     if (state.state == CKS_RO_USER_FUNCTIONS ||
+        state.state == CKS_RW_USER_FUNCTIONS ||
         (token.flags & CKF_LOGIN_REQUIRED) == 0) {
         return VT_OK;
     }

@@ -258,6 +258,13 @@ static vt_status open_session(struct token_key *key, struct vt_err *err)
     }
     rv = key->module->C_OpenSession(found.slot, CKF_SERIAL_SESSION, NULL, NULL,
                                     &key->session);
+    /* Some modules have only read-write sessions, and no error code says so. If
+     * that is not the cause, the first error is the one to report. */
+    if (rv != CKR_OK && key->module->C_OpenSession(
+                            found.slot, CKF_SERIAL_SESSION | CKF_RW_SESSION,
+                            NULL, NULL, &key->session) == CKR_OK) {
+        return VT_OK;
+    }
     return rv == CKR_OK ? VT_OK
                         : token_fail(err, VT_E_IO,
                                      "cannot open a session with the token: %s",

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * check_token.c - what SoftHSM cannot show: a token that locks its PIN, a
- * second module, and the encodings of other tokens.
+ * second module, one without read-only sessions, and other tokens' encodings.
  */
 #include "config.h"
 
@@ -24,18 +24,22 @@
 static unsigned wrong_attempts;
 static CK_RV refusal = CKR_PIN_INCORRECT;
 static int reports_attempts = 1;
+static CK_STATE session_state = CKS_RO_PUBLIC_SESSION;
+static CK_FLAGS only_sessions; /* the flags that the module accepts */
 static sem_t has_entered, may_return;
 
 static CK_RV get_session_info(CK_SESSION_HANDLE session, CK_SESSION_INFO *out)
 {
     (void)session;
-    out->state = CKS_RO_PUBLIC_SESSION;
+    out->state = session_state;
     return CKR_OK;
 }
 
 static CK_RV get_token_info(CK_SLOT_ID slot, CK_TOKEN_INFO *out)
 {
     (void)slot;
+    memset(out->label, ' ', sizeof out->label);
+    out->label[0] = 'a';
     out->flags =
         CKF_LOGIN_REQUIRED | (wrong_attempts > 0 ? CKF_USER_PIN_COUNT_LOW : 0) |
         (wrong_attempts == ATTEMPTS_MAX - 1 ? CKF_USER_PIN_FINAL_TRY : 0);
@@ -121,7 +125,80 @@ START_TEST(an_unexplained_failure_is_repeated_once_and_a_removal_always)
 }
 END_TEST
 
-/* Replaces p11-kit's function. No module loads, and one of them hangs first. */
+static CK_RV get_info(CK_INFO *out)
+{
+    *out = (CK_INFO){};
+    return CKR_OK;
+}
+
+static CK_RV get_slot_list(CK_BBOOL, CK_SLOT_ID *slots, CK_ULONG *count)
+{
+    if (slots != NULL) {
+        slots[0] = 1;
+    }
+    *count = 1;
+    return CKR_OK;
+}
+
+static CK_RV get_slot_info(CK_SLOT_ID, CK_SLOT_INFO *out)
+{
+    *out = (CK_SLOT_INFO){};
+    return CKR_OK;
+}
+
+static CK_RV open_session(CK_SLOT_ID, CK_FLAGS flags, void *, CK_NOTIFY,
+                          CK_SESSION_HANDLE *out)
+{
+    if (flags != only_sessions) {
+        return flags & CKF_RW_SESSION ? CKR_TOKEN_WRITE_PROTECTED
+                                      : CKR_FUNCTION_FAILED;
+    }
+    *out = 1;
+    return CKR_OK;
+}
+
+static CK_RV close_session(CK_SESSION_HANDLE)
+{
+    return CKR_OK;
+}
+
+static CK_RV begin_search(CK_SESSION_HANDLE, CK_ATTRIBUTE *, CK_ULONG)
+{
+    return CKR_DEVICE_MEMORY;
+}
+
+/* It gets as far as the search for a key. */
+static CK_FUNCTION_LIST picky = {.C_GetInfo = get_info,
+                                 .C_GetSlotList = get_slot_list,
+                                 .C_GetSlotInfo = get_slot_info,
+                                 .C_GetTokenInfo = get_token_info,
+                                 .C_OpenSession = open_session,
+                                 .C_CloseSession = close_session,
+                                 .C_GetSessionInfo = get_session_info,
+                                 .C_Login = log_in,
+                                 .C_FindObjectsInit = begin_search};
+
+/* These replace p11-kit's functions. */
+CK_RV p11_kit_module_initialize(CK_FUNCTION_LIST *)
+{
+    return CKR_OK;
+}
+
+CK_RV p11_kit_module_finalize(CK_FUNCTION_LIST *)
+{
+    return CKR_OK;
+}
+
+void p11_kit_module_release(CK_FUNCTION_LIST *)
+{
+}
+
+char *p11_kit_module_get_name(CK_FUNCTION_LIST *)
+{
+    return NULL;
+}
+
+/* Only one module loads, and one of the others hangs first. */
 CK_FUNCTION_LIST *p11_kit_module_load(const char *module_path, int flags)
 {
     (void)flags;
@@ -129,7 +206,7 @@ CK_FUNCTION_LIST *p11_kit_module_load(const char *module_path, int flags)
         (void)sem_post(&has_entered);
         (void)sem_wait(&may_return);
     }
-    return NULL;
+    return strcmp(module_path, "/picky.so") == 0 ? &picky : NULL;
 }
 
 static void *ask_module(void *uri)
@@ -157,6 +234,36 @@ START_TEST(a_module_that_hangs_does_not_block_another)
     (void)ask_module(other);
     ck_assert_int_eq(sem_post(&may_return), 0);
     ck_assert_int_eq(pthread_join(thread, NULL), 0);
+}
+END_TEST
+
+static void expect_to_reach(struct vt_view pin, const char *words)
+{
+    struct vt_err err = {.size = sizeof err};
+    struct token_public public_key;
+    struct token_key *key;
+
+    ck_assert_int_eq(
+        token_key_new("pkcs11:token=a?module-path=/picky.so", pin, &key, &err),
+        VT_OK);
+    ck_assert_int_eq(token_key_public(key, &public_key, &err), VT_E_IO);
+    ck_assert_msg(strstr(err.text, words) != NULL, "%s", err.text);
+    token_key_free(key);
+}
+
+START_TEST(either_kind_of_session_will_do)
+{
+    wrong_attempts = 0;
+    expect_to_reach(VIEW(RIGHT_PIN), p11_kit_strerror(CKR_FUNCTION_FAILED));
+    only_sessions = CKF_SERIAL_SESSION;
+    expect_to_reach(VIEW(RIGHT_PIN), "cannot search");
+    only_sessions |= CKF_RW_SESSION;
+    session_state = CKS_RW_PUBLIC_SESSION;
+    expect_to_reach(VIEW(RIGHT_PIN), "cannot search");
+    /* Another key of the process has logged in. */
+    session_state = CKS_RW_USER_FUNCTIONS;
+    expect_to_reach(VIEW(""), "cannot search");
+    session_state = CKS_RO_PUBLIC_SESSION;
 }
 END_TEST
 
@@ -211,6 +318,7 @@ int main(void)
         the_last_attempt_is_left_to_a_person,
         an_unexplained_failure_is_repeated_once_and_a_removal_always,
         a_module_that_hangs_does_not_block_another,
+        either_kind_of_session_will_do,
         a_point_is_read_bare_or_wrapped_and_at_no_other_length,
         s_is_normalised_exactly_above_half_the_order};
     Suite *suite = suite_create("signer/pkcs11");
