@@ -84,6 +84,15 @@ rm -rf "$net"
 deploy 5 'a b c' '[chain.main]' 'consensus = raft'
 has "$(values)" 'maxUnavailable: 1'
 
+echo "the values list the ports of each host's services"
+rm -rf "$net"
+deploy 5 'a b' '[chain.main]' 'consensus = raft' 'evm = on' 'evm_port = 7301' \
+    '[pages]' 'origin = https://a.example' 'wallet_origin = https://w.example' 'proxy = on' \
+    '[host.b]' 'service.eth.listen = 127.0.0.1:8545'
+has "$(values | grep '"a"')" 'probePort: 7302, otherPorts: [7301],'
+has "$(values | grep '"b"')" 'probePort: 7301, otherPorts: [],'
+has "$(cat "$net/a/node.ini")" 'probes = 0.0.0.0:7302'
+
 echo "a group whose file no Secret can hold"
 rm -rf "$net"
 deploy 4 a '[oidc]' 'issuer = https://127.0.0.1:1' 'audience = x' '[groups]' 'bank/audit = *:read'

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # `vtchain net init` writes the next three into kubernetes/values.yaml.
-# Each node has name, port, apiPort, probePort, validator and pages.
+# Each node has name, port, apiPort, probePort, otherPorts, validator and pages.
 nodes: []
 # How many of the validators may be evicted at a time.
 maxUnavailable: 0

@@ -9,7 +9,9 @@
 #include "cli/net/net_node.h"
 #include "cli/paths.h"
 
+#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 
 #define FOLDER "kubernetes"
@@ -30,14 +32,35 @@ static const char *namespace_of(const struct vt_deployment *d)
     return vt_doc_value(&d->source, "kubernetes", "namespace", "vtchain");
 }
 
-static unsigned probe_port(const struct vt_net_host *host)
+/* Returns 0 unless the address ends in a port. */
+static unsigned port_of(const char *address)
 {
-    unsigned port = PROBE_PORT;
+    const char *colon = strrchr(address, ':');
 
-    while (port == host->port || port == host->api_port) {
-        port++;
+    return colon == NULL ? 0 : (unsigned)strtoul(colon + 1, NULL, 10);
+}
+
+/* Returns 0 unless the row makes the node or a service listen on a port. */
+static unsigned listening_port(const struct vt_doc_row *row)
+{
+    return strcasecmp(row->key, "listen") == 0 ||
+                   strcasecmp(row->key, "wallet_listen") == 0
+               ? port_of(row->value)
+               : 0;
+}
+
+static unsigned probe_port(const struct vt_doc *ini)
+{
+    for (unsigned port = PROBE_PORT;; port++) {
+        bool is_taken = false;
+
+        VT_DOC_FOR (row, ini) {
+            is_taken |= listening_port(row) == port;
+        }
+        if (!is_taken) {
+            return port;
+        }
     }
-    return port;
 }
 
 void vt_deploy_pod_rows(const struct vt_deployment *d, size_t host,
@@ -51,7 +74,7 @@ void vt_deploy_pod_rows(const struct vt_deployment *d, size_t host,
         return;
     }
     vt_doc_set(ini, "node", "probes", "%s:%u", vt_net_listen_address(self),
-               probe_port(self));
+               probe_port(ini));
     /* Only `data` is writable. No chain's folder there has a dot. */
     if (folder != NULL && folder->value[0] != '/') {
         (void)snprintf(path, sizeof path, "data/local.%s", folder->value);
@@ -191,6 +214,43 @@ static const char *truth(uint64_t hosts, size_t host)
     return (hosts & VT_HOST_BIT(host)) != 0 ? "true" : "false";
 }
 
+/* The pages have a Service of their own, because they trust their proxy. */
+static bool is_forwarded(const struct vt_doc_row *row)
+{
+    return listening_port(row) != 0 &&
+           strncmp(row->section, "service.", strlen("service.")) == 0 &&
+           strcmp(row->section, "service.web") != 0 &&
+           strncmp(row->value, "127.", strlen("127.")) != 0 &&
+           strncmp(row->value, "[::1]", strlen("[::1]")) != 0;
+}
+
+/* The ports come from node.ini, so that it does not matter which module or row
+ * of the deployment has added them. The first pass may find no such file. */
+static void put_ports(const struct vt_deploy *run,
+                      const struct vt_net_host *host, struct vt_buf *text)
+{
+    SCOPED_DOC ini = {0};
+    struct vt_err err = VT_ERR_INIT;
+    const char *separator = "";
+    char path[PATH_MAX];
+
+    if (vt_doc_read(&ini, vt_deploy_path(run, path, "%s/node.ini", host->name),
+                    vt_view_of(NULL, 0), &err) != VT_OK &&
+        run->writes) {
+        (void)vt_cli_failed(run->cli, "%s", err.text);
+    }
+    (void)vt_buf_printf(
+        text, "port: %u, apiPort: %u, probePort: %u, otherPorts: [", host->port,
+        host->api_port, port_of(vt_doc_value(&ini, "node", "probes", "")));
+    VT_DOC_FOR (row, &ini) {
+        if (is_forwarded(row)) {
+            (void)vt_buf_printf(text, "%s%u", separator, listening_port(row));
+            separator = ", ";
+        }
+    }
+    (void)vt_buf_printf(text, "]");
+}
+
 static int put_values(struct vt_deploy *run)
 {
     const struct vt_deployment *d = &run->file;
@@ -206,13 +266,14 @@ static int put_values(struct vt_deploy *run)
         const struct vt_net_host *host = &d->inventory.hosts[i];
 
         if (is_pod(d, i)) {
-            (void)vt_buf_printf(&text,
-                                "  - {name: \"%s\", port: %u, apiPort: %u, "
-                                "probePort: %u, validator: %s, pages: %s}\n",
-                                host->name, host->port, host->api_port,
-                                probe_port(host), truth(validators, i),
-                                truth(d->pages.hosts, i));
+            (void)vt_buf_printf(&text, "  - {name: \"%s\", ", host->name);
+            put_ports(run, host, &text);
+            (void)vt_buf_printf(&text, ", validator: %s, pages: %s}\n",
+                                truth(validators, i), truth(d->pages.hosts, i));
         }
+    }
+    if (run->cli->exit_code != 0) {
+        return run->cli->exit_code;
     }
     if ((d->pages.hosts & d->kubernetes_hosts) != 0) {
         (void)vt_buf_printf(

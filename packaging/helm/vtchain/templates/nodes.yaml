@@ -67,6 +67,9 @@ spec:
             - {name: peers, containerPort: {{ .port }}}
             - {name: api, containerPort: {{ .apiPort }}}
             - {name: probes, containerPort: {{ .probePort }}}
+            {{- range .otherPorts | default list | uniq }}
+            - {name: port-{{ . }}, containerPort: {{ . }}}
+            {{- end }}
             {{- if .pages }}
             - {name: pages, containerPort: {{ $.Values.pages.port }}}
             {{- end }}
@@ -129,4 +132,7 @@ spec:
   ports:
     - {name: peers, port: {{ .port }}, targetPort: peers}
     - {name: api, port: {{ .apiPort }}, targetPort: api}
+    {{- range .otherPorts | default list | uniq }}
+    - {name: port-{{ . }}, port: {{ . }}, targetPort: port-{{ . }}}
+    {{- end }}
 {{- end }}
