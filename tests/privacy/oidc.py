@@ -157,4 +157,5 @@ def main():
     assert ask(old) != ["read"]
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -72,6 +72,16 @@ ask /rpc -H 'Origin: https://elsewhere.example' \
     -H 'Content-Type: application/json' -d '{}'
 same "$(tail -n 1 out.txt)" 403 "a page of another site"
 
+# A token as large as one with 200 groups gets as far as the node's own refusal.
+for version in --http1.1 --http2; do
+    for name in 127.0.0.1 vtchain.example; do
+        run curl -sSk --noproxy '*' -w '\n%{http_code}' "$version" -d '{}' \
+            -H "Authorization: Bearer $(head -c 10000 /dev/urandom | base64 -w 0)" \
+            --connect-to "::$site" "https://$name/rpc"
+        same "$(tail -n 1 out.txt)" 401 "a large token for $name with $version"
+    done
+done
+
 # an event comes when it happens, not when a buffer is full
 curl -skN "https://$site/events?chain=main&types=final" >events &
 sleep 0.5

@@ -207,6 +207,7 @@ static void on_head(struct vt_gate_conn *conn, struct evbuffer *in)
     if (have >= 5 && memcmp(bytes, "HEAD ", 5) == 0) {
         conn->head.method = VT_HTTP_HEAD;
     }
+    conn->scan.takes_long_line = conn->http->args.rules.takes_long_line;
     status =
         vt_head_scan(&conn->scan, vt_view_of(bytes, have), &head_len, &fault);
     if (status == VT_E_STATE) {

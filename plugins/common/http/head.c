@@ -102,7 +102,7 @@ static vt_status check_byte(const struct vt_head_scan *scan,
     if (i >= VT_HEAD_MAX) {
         return refuse(fault, 431, "the head is longer than 16 KiB");
     }
-    if (scan->lines == 0 && i >= VT_HEAD_LINE_MAX) {
+    if (scan->lines == 0 && i >= VT_HEAD_LINE_MAX && !scan->takes_long_line) {
         return refuse(fault, 414, "the request line is longer than 2 KiB");
     }
     return VT_OK;

@@ -29,6 +29,7 @@ struct vt_head_scan {
     size_t done; /* bytes looked at */
     size_t line; /* start of the current line */
     uint32_t lines;
+    int takes_long_line; /* see struct vt_head_rules */
 };
 
 /* bytes is all that came so far. Returns VT_OK and the head's length with its
@@ -59,6 +60,7 @@ struct vt_head_rules {
     const char *hosts, *origins; /* see vt_allowlist_has */
     int is_tls;
     int admits_extensions; /* of browsers, as if `origins` listed them */
+    int takes_long_line;   /* the request line may fill the head */
     /* The server shows pages to a browser. It also takes PUT, DELETE, a POST
      * without a length and the characters that browsers leave unencoded in a
      * target, and it streams to HTTP/1.0 clients. Its handler must check Host

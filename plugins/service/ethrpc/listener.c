@@ -280,6 +280,7 @@ static vt_status configure(const struct vt_cfg *cfg, struct eth_listener **out,
                   .origins = l->origins,
                   .is_tls = l->certificate != NULL,
                   .admits_extensions = 1, /* wallets */
+                  .takes_long_line = 1,   /* the path may be a token */
                   .site_refusal = "this port does not serve that Host or "
                                   "Origin; see the service's options hosts "
                                   "and origins"},

@@ -384,7 +384,7 @@ struct web_fetch *eth_caller_send(
     void (*on_end)(void *ctx, const struct web_answer *answer), void *ctx)
 {
     const struct vt_view token = token_in_path(caller->call);
-    char line[VT_HEAD_LINE_MAX + 32];
+    char line[VT_HEAD_MAX + 32];
     const char *const lines[] = {token.len > 0 ? line : NULL, NULL};
     const struct web_fetch_args args = {.browser = caller->call,
                                         .target = caller->target,
