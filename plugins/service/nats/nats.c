@@ -33,7 +33,8 @@ enum {
     CERTIFICATE,
     KEY,
     QUEUE,
-    TIMEOUT
+    TIMEOUT,
+    REPLICAS
 };
 static const struct vt_key nats_keys[] = {
     {"url", VT_T_STRING, 0, "nats://127.0.0.1:4222", "1..500",
@@ -55,6 +56,9 @@ static const struct vt_key nats_keys[] = {
      "0.1"},
     {"timeout", VT_T_DURATION_NS, 0, "5s", "100ms..1m",
      "Wait for the server's answer.", "0.1"},
+    {"replicas", VT_T_UINT, 0, "3", "1..5",
+     "Servers of a cluster that should store the stream; it is never lowered.",
+     "0.4"},
 };
 
 /* ---- the thread ---------------------------------------------------------- */
@@ -181,6 +185,7 @@ static void read_where(const struct vt_cfg *cfg, struct nats_where *where)
     text_of(cfg, CA, where->ca, sizeof where->ca);
     text_of(cfg, CERTIFICATE, where->certificate, sizeof where->certificate);
     text_of(cfg, KEY, where->key, sizeof where->key);
+    where->replicas = (uint32_t)cfg->u64(cfg, REPLICAS);
     where->wait_ms = cfg->u64(cfg, TIMEOUT) / 1000000;
 }
 
@@ -197,6 +202,11 @@ static vt_status nats_create(const struct vt_host *host,
         free(sv);
         return sv_error(err, VT_E_INVALID,
                         "subject: words with dots between, without * and >");
+    }
+    if (strpbrk(where.stream, " .*>\t") != NULL) {
+        free(sv);
+        return sv_error(err, VT_E_INVALID,
+                        "stream: give a name without spaces, dots, * and >");
     }
     if (sv != NULL) {
         sv->sender = nats_sender_new(&where);

@@ -4,7 +4,7 @@
  */
 #include "sender.h"
 
-#include <nats/nats.h>
+#include "stream.h"
 
 #include <inttypes.h>
 #include <pthread.h>
@@ -19,6 +19,7 @@ struct nats_sender {
     struct nats_where where;
     natsConnection *conn;
     jsCtx *js;
+    struct nats_stream stream;
     char why[NATS_TEXT_MAX];
     pthread_mutex_t lock; /* of the two below, which a library thread writes */
     natsStatus stream_status; /* of a message of the batch under way */
@@ -42,6 +43,7 @@ static void disconnect(struct nats_sender *sender)
     natsConnection_Destroy(sender->conn);
     sender->js = NULL;
     sender->conn = NULL;
+    sender->stream = (struct nats_stream){};
 }
 
 void nats_sender_free(struct nats_sender *sender)
@@ -116,39 +118,17 @@ static void on_refused(jsCtx *js, jsPubAckErr *why, void *ctx)
     (void)pthread_mutex_unlock(&sender->lock);
 }
 
-static natsStatus open_stream(struct nats_sender *sender)
+static natsStatus open_context(struct nats_sender *sender)
 {
-    const struct nats_where *where = &sender->where;
-    char subjects[sizeof where->subject + 3];
-    const char *list[1] = {subjects};
-    jsStreamInfo *info = NULL;
-    jsErrCode code = 0;
     jsOptions opts;
-    jsStreamConfig config;
-    natsStatus s = jsOptions_Init(&opts);
+    const natsStatus s = jsOptions_Init(&opts);
 
-    opts.Wait = (int64_t)where->wait_ms;
+    opts.Wait = (int64_t)sender->where.wait_ms;
     opts.PublishAsync.ErrHandler = on_refused;
     opts.PublishAsync.ErrHandlerClosure = sender;
-    if (s == NATS_OK) {
-        s = natsConnection_JetStream(&sender->js, sender->conn, &opts);
-    }
-    if (s == NATS_OK) {
-        s = js_GetStreamInfo(&info, sender->js, where->stream, NULL, &code);
-    }
-    if (s == NATS_NOT_FOUND) {
-        (void)snprintf(subjects, sizeof subjects, "%s.>", where->subject);
-        s = jsStreamConfig_Init(&config);
-        config.Name = where->stream;
-        config.Subjects = list;
-        config.SubjectsLen = 1;
-        config.Storage = js_FileStorage;
-        if (s == NATS_OK) {
-            s = js_AddStream(&info, sender->js, &config, NULL, &code);
-        }
-    }
-    jsStreamInfo_Destroy(info);
-    return s;
+    return s == NATS_OK
+               ? natsConnection_JetStream(&sender->js, sender->conn, &opts)
+               : s;
 }
 
 static natsStatus connect_to(struct nats_sender *sender)
@@ -164,7 +144,7 @@ static natsStatus connect_to(struct nats_sender *sender)
         s = natsConnection_Connect(&sender->conn, opts);
     }
     natsOptions_Destroy(opts);
-    return s == NATS_OK ? open_stream(sender) : s;
+    return s == NATS_OK ? open_context(sender) : s;
 }
 
 /* ---- a batch ------------------------------------------------------------- */
@@ -238,6 +218,8 @@ static const char *cure_for(natsStatus s)
         return "check the options ca, certificate and certificate_key";
     case NATS_NO_RESPONDERS:
         return "enable JetStream and give the stream these subjects";
+    case NATS_TOO_FEW_SERVERS:
+        return "start a second server with JetStream and room for the stream";
     default:
         return "check the service's options, the stream and the server's log";
     }
@@ -278,6 +260,8 @@ static enum nats_outcome judge(struct nats_sender *sender, natsStatus s)
     } else if (sender->stream_status != NATS_OK) {
         s = sender->stream_status;
         cause = sender->stream_error;
+    } else if (sender->stream.refusal[0] != '\0') {
+        cause = sender->stream.refusal;
     } else if (s != NATS_OK) {
         cause = is_outage(s) ? natsStatus_GetText(s) : last_library_error(s);
     }
@@ -301,6 +285,10 @@ enum nats_outcome nats_sender_send(struct nats_sender *sender,
     natsStatus s = sender->conn == NULL ? connect_to(sender) : NATS_OK;
     enum nats_outcome outcome;
 
+    /* A server that was away when the stream was set up may have returned. */
+    if (s == NATS_OK && !sender->stream.is_complete) {
+        s = nats_stream_ensure(sender->conn, &sender->where, &sender->stream);
+    }
     for (const struct sv_event *m = first; m != end && s == NATS_OK;
          m = m->next) {
         s = publish(sender, m);

@@ -18,7 +18,8 @@ struct nats_where {
     char stream[64];         /* of JetStream; made when it is not there */
     char credentials[NATS_TEXT_MAX];
     char ca[NATS_TEXT_MAX], certificate[NATS_TEXT_MAX], key[NATS_TEXT_MAX];
-    uint64_t wait_ms; /* for an answer */
+    uint32_t replicas; /* of the stream, in a cluster */
+    uint64_t wait_ms;  /* for an answer */
 };
 
 enum nats_outcome {
