@@ -101,27 +101,33 @@ static int is_short(const char *text)
            strlen(text) >= 2 && eth_read_data(text, word, strlen(text) / 2 - 1);
 }
 
-vt_status eth_ask_words(struct vt_ad *ad, const uint8_t *from,
-                        const uint8_t to[ETH_ADDRESS],
-                        const struct eth_bytes *call, uint8_t *words,
+static json_t *address_or_null(const uint8_t *address)
+{
+    return address == NULL ? NULL : eth_json_data(address, ETH_ADDRESS);
+}
+
+vt_status eth_ask_words(struct vt_ad *ad, struct eth_call call, uint8_t *words,
                         size_t count, struct vt_err *err)
 {
     json_t *result = NULL;
     vt_status status = outside_call(
         &ad->rpc, "eth_call",
-        json_pack("[{s:o*, s:o, s:o}, s]", "from",
-                  from == NULL ? NULL : eth_json_data(from, ETH_ADDRESS), "to",
-                  eth_json_data(to, ETH_ADDRESS), "data",
-                  eth_json_data(call->at, call->len), "latest"),
+        json_pack("[{s:o*, s:o*, s:o*, s:o}, s]", "from",
+                  address_or_null(call.from), "to", address_or_null(call.to),
+                  "gas", call.gas == 0 ? NULL : eth_json_quantity(call.gas),
+                  "data", eth_json_data(call.data->at, call.data->len),
+                  "latest"),
         &result, err);
     const char *text = json_string_value(result);
 
     if (status == VT_E_DENIED
             ? eth_read_refusal(err->text) == ETH_REFUSED_REVERT
             : is_short(text)) {
-        char address[ETH_ADDRESS_TEXT];
+        char address[ETH_ADDRESS_TEXT] = "";
 
-        eth_to_text(to, ETH_ADDRESS, address);
+        if (call.to != NULL) {
+            eth_to_text(call.to, ETH_ADDRESS, address);
+        }
         status = outside_fail(err, VT_E_INVALID,
                               "the outside node knows no fitting contract at "
                               "%s; check the address",
@@ -131,12 +137,12 @@ vt_status eth_ask_words(struct vt_ad *ad, const uint8_t *from,
                   err);
 }
 
-vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t *from,
-                           const uint8_t to[ETH_ADDRESS],
-                           const struct eth_bytes *call, uint8_t word[32],
+vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t to[ETH_ADDRESS],
+                           const struct eth_bytes *data, uint8_t word[32],
                            struct vt_err *err)
 {
-    return eth_ask_words(ad, from, to, call, word, 1, err);
+    return eth_ask_words(ad, (struct eth_call){.to = to, .data = data}, word, 1,
+                         err);
 }
 
 vt_status eth_ask_logs(struct vt_ad *ad, uint64_t height, uint64_t until,

@@ -77,18 +77,25 @@ vt_status eth_ask_quantity(struct vt_ad *ad, const char *method, json_t *params,
                            uint8_t out_be[32], struct vt_err *err);
 /* The parameters that ask about an account in the newest block. */
 json_t *eth_about(const uint8_t account[ETH_ADDRESS]);
-/* Calls a function that returns one word, in the newest block. `from` is an
- * address or NULL. Returns VT_E_INVALID if there is no contract, or it reverts.
- */
-vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t *from,
-                           const uint8_t to[ETH_ADDRESS],
-                           const struct eth_bytes *call, uint8_t word[32],
-                           struct vt_err *err);
-/* The same for a function that returns `count` words. */
-vt_status eth_ask_words(struct vt_ad *ad, const uint8_t *from,
-                        const uint8_t to[ETH_ADDRESS],
-                        const struct eth_bytes *call, uint8_t *words,
+
+struct eth_call {
+    const uint8_t *from; /* an address, or NULL */
+    const uint8_t *to;   /* NULL to run `data` as code */
+    const struct eth_bytes *data;
+    /* 0 leaves the limit to the node. Under EIP-8037, gas above 2^24 pays for
+     * new state in spite of any limit that a contract sets for its calls. So
+     * only a call with a lower limit shows what a transaction would do. */
+    uint32_t gas;
+};
+
+/* Calls a function that returns `count` words, in the newest block. Returns
+ * VT_E_INVALID if there is no contract, or it reverts. */
+vt_status eth_ask_words(struct vt_ad *ad, struct eth_call call, uint8_t *words,
                         size_t count, struct vt_err *err);
+/* The same for one word. */
+vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t to[ETH_ADDRESS],
+                           const struct eth_bytes *data, uint8_t word[32],
+                           struct vt_err *err);
 /* Gives an array of the logs after `height`, up to and including `until`, which
  * the caller releases. It takes over `filter`. */
 vt_status eth_ask_logs(struct vt_ad *ad, uint64_t height, uint64_t until,

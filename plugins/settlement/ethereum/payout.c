@@ -6,6 +6,7 @@
 #include "payout.h"
 
 #include "answer.h"
+#include "gas.h"
 #include "submit.h"
 #include "vault.h"
 
@@ -14,14 +15,9 @@
 #include <string.h>
 #include <strings.h>
 
-/* What a recipient or a token may use. It is signed, so all operators of a
- * vault must have the same value. */
-#define TRANSFER_GAS 400000u
-/* What `pay` needs besides, and for each signature, with some to spare. */
-#define PAY_GAS 130000u
-#define SIGNATURE_GAS 10000u
 #define PRICE_MAX (1000000 * ETH_GWEI)
 #define PAYOUT_WORDS 6u
+#define TRANSACTION_GAS 21000u
 
 static const char domain_type[] =
     "EIP712Domain(string name,uint256 chainId,address verifyingContract)";
@@ -79,7 +75,7 @@ static void put_fields(struct eth_bytes *out, const struct vt_ad_payout *payout,
     eth_put_word(out, order->to, ETH_ADDRESS);
     eth_put(out, amount_be, ETH_WORD);
     eth_put_number(out, payout->to_vault != NULL);
-    eth_put_number(out, TRANSFER_GAS);
+    eth_put_number(out, eth_transfer_gas(payout->rate));
 }
 
 static void set_digest(struct order *order, uint64_t chain_id,
@@ -145,15 +141,6 @@ int eth_payout_digest(const struct vt_ad *ad, const struct vt_ad_payout *payout,
     set_digest(&order, ad->chain_id, payout->vault->locator.ptr);
     memcpy(digest, order.digest, sizeof order.digest);
     return 1;
-}
-
-uint32_t eth_payout_gas(const struct vt_ad_payout *payout)
-{
-    const uint32_t threshold = payout->vault->threshold;
-
-    return TRANSFER_GAS + PAY_GAS +
-           SIGNATURE_GAS *
-               (threshold < VT_AD_KEYS_MAX ? threshold : VT_AD_KEYS_MAX);
 }
 
 static int has_fee_in_wei(const struct vt_ad_payout *payout)
@@ -222,10 +209,13 @@ static vt_status check_recipient(struct vt_ad *ad,
 /* Operators repeat a failed sweep, so a token that is paused would use up their
  * ETH. A sweep gets its amount when it starts; this tries the whole balance. */
 static vt_status try_sweep(struct vt_ad *ad, const struct vt_ad_payout *payout,
-                           const struct order *order, struct vt_err *err)
+                           const struct order *order, uint64_t rate,
+                           struct vt_err *err)
 {
     const uint8_t *vault = payout->vault->locator.ptr;
     struct eth_bytes call = {0};
+    const struct eth_call trial = {vault, vault, &call,
+                                   TRANSACTION_GAS + eth_transfer_gas(rate)};
     uint8_t word[32] = {0};
     vt_status status = eth_ask_balance(ad, vault, order->token, word, err);
 
@@ -233,7 +223,7 @@ static vt_status try_sweep(struct vt_ad *ad, const struct vt_ad_payout *payout,
     if (status == VT_OK && !eth_fits(word, 0)) {
         eth_put_selector(&call, move_function);
         put_fields(&call, payout, order, word);
-        status = eth_ask_contract(ad, vault, vault, &call, word, err);
+        status = eth_ask_words(ad, trial, word, 1, err);
     }
     return status != VT_E_INVALID
                ? status
@@ -244,21 +234,23 @@ static vt_status try_sweep(struct vt_ad *ad, const struct vt_ad_payout *payout,
                      payout->token);
 }
 
-/* The sender chooses the gas price, so operators have no rate to agree on. */
 vt_status eth_quote(struct vt_ad *ad, const struct vt_ad_payout *payout,
                     uint64_t *rate, struct vt_err *err)
 {
     struct order order = {0};
-    const vt_status status = make_order(ad, payout, &order, err);
+    vt_status status = make_order(ad, payout, &order, err);
 
-    *rate = payout->rate == 0 ? 1 : payout->rate;
+    *rate = payout->rate;
+    if (status == VT_OK && payout->rate == 0) {
+        status = eth_ask_rate(ad, rate, err);
+    }
     if (status != VT_OK || payout->rate != 0) {
         return status;
     }
     if (payout->to_vault == NULL) {
         return check_recipient(ad, payout, &order, err);
     }
-    return payout->token[0] != '\0' ? try_sweep(ad, payout, &order, err)
+    return payout->token[0] != '\0' ? try_sweep(ad, payout, &order, *rate, err)
                                     : VT_OK;
 }
 
@@ -317,8 +309,7 @@ vt_status eth_ask_done(struct vt_ad *ad, const struct vt_ad_payout *payout,
 
     eth_put_selector(&call, "isDone(uint64)");
     eth_put_number(&call, payout->number);
-    status = eth_ask_contract(ad, NULL, payout->vault->locator.ptr, &call, word,
-                              err);
+    status = eth_ask_contract(ad, payout->vault->locator.ptr, &call, word, err);
     *is_done = status == VT_OK && word[31] == 1;
     /* The vault is verified, so a node that lacks it errs or lags. */
     return status == VT_E_INVALID ? VT_E_IO : status;

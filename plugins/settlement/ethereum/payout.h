@@ -21,9 +21,7 @@ vt_status eth_ask_done(struct vt_ad *ad, const struct vt_ad_payout *payout,
  * node. Returns 0 if the payout is malformed. */
 int eth_payout_digest(const struct vt_ad *ad, const struct vt_ad_payout *payout,
                       uint8_t digest[32]);
-/* The most gas that the payout's transaction can use. */
-uint32_t eth_payout_gas(const struct vt_ad_payout *payout);
-/* The most that the operator pays for a unit of it, in wei. */
+/* The most that the operator pays for a unit of its gas, in wei. */
 uint64_t eth_payout_cap(const struct vt_ad *ad,
                         const struct vt_ad_payout *payout);
 /* The fee limit that would outbid both `price` and the present cap by a

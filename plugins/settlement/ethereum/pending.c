@@ -5,6 +5,7 @@
  */
 #include "pending.h"
 
+#include "gas.h"
 #include "payout.h"
 #include "submit.h"
 #include "watch.h"

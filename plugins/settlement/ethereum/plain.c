@@ -14,6 +14,11 @@
 /* Slots in one transaction. If each used all the gas that the vault gives it,
  * they would still fit into the 2^24 that a transaction may have. */
 #define COLLECT_MAX 20u
+#define SLOT_GAS                                                               \
+    700000u /* the vault's 600,000, and what it needs around them */
+/* The most for a slot that needs more, and is collected by itself. That covers
+ * any token whose transfer fits a payout. */
+#define ALONE_GAS 1500000u
 
 static const char collect_function[] = "collect(uint32[],address)";
 
@@ -56,7 +61,7 @@ static void put_call(struct eth_bytes *call, const char *function,
 }
 
 /* Calls a function that returns a word for each slot. */
-static vt_status ask_each(struct vt_ad *ad, const char *function,
+static vt_status ask_each(struct vt_ad *ad, const char *function, uint32_t gas,
                           struct eth_balances *each, struct vt_err *err)
 {
     struct eth_bytes call = {0};
@@ -64,8 +69,9 @@ static vt_status ask_each(struct vt_ad *ad, const char *function,
     vt_status status;
 
     put_call(&call, function, each->slots, each->count, each->token);
-    status = eth_ask_words(ad, NULL, each->vault, &call, (uint8_t *)words,
-                           2 + (size_t)each->count, err);
+    status = eth_ask_words(
+        ad, (struct eth_call){.to = each->vault, .data = &call, .gas = gas},
+        (uint8_t *)words, 2 + (size_t)each->count, err);
     if (status == VT_OK) {
         memcpy(each->amounts_be, words + 2, (size_t)each->count * ETH_WORD);
     }
@@ -77,7 +83,7 @@ vt_status eth_ask_uncollected(struct vt_ad *ad, struct eth_balances *balances,
                               struct vt_err *err)
 {
     const vt_status status =
-        ask_each(ad, "uncollected(uint32[],address)", balances, err);
+        ask_each(ad, "uncollected(uint32[],address)", 0, balances, err);
 
     for (uint32_t i = 0; i < balances->count && status == VT_OK; i++) {
         eth_limit_amount(balances->amounts_be[i]);
@@ -90,7 +96,29 @@ struct choice {
     uint32_t slots[COLLECT_MAX];
     uint32_t count;
     uint32_t refused_count, refused; /* the last slot that cannot be moved */
+    struct eth_bytes alone; /* the call for a slot that moves only by itself */
 };
+
+/* The vault's limit for a slot is fixed, but the price of new state is not. */
+static vt_status try_alone(struct vt_ad *ad, struct choice *c, uint32_t slot,
+                           struct vt_err *err)
+{
+    const struct eth_call trial = {
+        .to = c->held.vault, .data = &c->alone, .gas = ALONE_GAS};
+    uint8_t has_moved[ETH_WORD];
+    vt_status status;
+
+    eth_put_selector(&c->alone, "collectSlot(uint32,address)");
+    eth_put_number(&c->alone, slot);
+    eth_put_word(&c->alone, c->held.token, ETH_ADDRESS);
+    status = eth_ask_words(ad, trial, has_moved, 1, err);
+    if (status != VT_OK || eth_fits(has_moved, 0)) {
+        c->alone.len = 0;
+        c->refused = slot;
+        c->refused_count++;
+    }
+    return status == VT_E_DENIED || status == VT_E_INVALID ? VT_OK : status;
+}
 
 /* A trial finds the slots that a token has blocked, which would otherwise cost
  * gas in every round. */
@@ -109,14 +137,14 @@ static vt_status choose_movable(struct vt_ad *ad, struct choice *c,
             }
         }
         if (c->trial.count > 0) {
-            status = ask_each(ad, collect_function, &c->trial, err);
+            status = ask_each(ad, collect_function, c->trial.count * SLOT_GAS,
+                              &c->trial, err);
         }
         for (uint32_t i = 0; i < c->trial.count && status == VT_OK; i++) {
-            if (eth_fits(c->trial.amounts_be[i], 0)) {
-                c->refused = c->trial.slots[i];
-                c->refused_count++;
-            } else {
+            if (!eth_fits(c->trial.amounts_be[i], 0)) {
                 c->slots[c->count++] = c->trial.slots[i];
+            } else if (c->alone.len == 0) {
+                status = try_alone(ad, c, c->trial.slots[i], err);
             }
         }
     }
@@ -153,7 +181,7 @@ static vt_status submit(struct vt_ad *ad, const struct choice *c,
 {
     struct eth_bytes call = {0};
     struct eth_errand errand = {.to = {c->held.vault, ETH_ADDRESS},
-                                .data = &call};
+                                .data = c->count > 0 ? &call : &c->alone};
     uint8_t subject[2 * ETH_ADDRESS];
     uint64_t nonce = 0;
 
@@ -184,11 +212,14 @@ vt_status eth_collect(struct vt_ad *ad,
     }
     memcpy(c.held.vault, collection->vault->locator.ptr, ETH_ADDRESS);
     status = choose(ad, collection->slots, &c, err);
-    if (status != VT_OK || c.count + c.refused_count == 0) {
+    if (status != VT_OK) {
         return status;
     }
-    return c.count > 0
-               ? submit(ad, &c, err)
+    if (c.count > 0 || c.alone.len > 0) {
+        return submit(ad, &c, err);
+    }
+    return c.refused_count == 0
+               ? VT_OK
                : outside_fail(err, VT_E_DENIED,
                               "the token %.64s refuses to leave the address of "
                               "slot %" PRIu32 "; the deposit waits until its "

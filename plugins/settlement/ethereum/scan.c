@@ -243,7 +243,8 @@ static vt_status check_count(struct vt_ad *ad, const struct reading *reading,
     eth_put_selector(&call, "eventCount(uint256,uint256)");
     eth_put_number(&call, reading->scan->height);
     eth_put_number(&call, reading->end);
-    status = eth_ask_words(ad, NULL, vault, &call, (uint8_t *)words, 2, err);
+    status = eth_ask_words(ad, (struct eth_call){.to = vault, .data = &call},
+                           (uint8_t *)words, 2, err);
     if (status != VT_OK) {
         return status == VT_E_INVALID ? VT_E_IO : status;
     }

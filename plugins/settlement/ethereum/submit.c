@@ -67,10 +67,15 @@ const struct eth_sent *eth_find_sent(const struct vt_ad *ad,
     return NULL;
 }
 
-/* The state may change before it is mined, and unused gas costs nothing. */
+/* The state may change before it is mined, and unused gas costs nothing. The
+ * margin alone must not exceed the cap of EIP-7825, which a vault's creation
+ * nearly reaches under EIP-8037. */
 static uint64_t gas_limit(uint64_t estimate)
 {
-    return least(estimate, UINT32_MAX / 2) / 4 * 5;
+    const uint64_t cap = UINT64_C(1) << 24;
+    const uint64_t limit = least(estimate, UINT32_MAX / 2) / 4 * 5;
+
+    return estimate <= cap ? least(limit, cap) : limit;
 }
 
 /* Twice the price outlasts five full blocks; only the real one is paid. */

@@ -340,7 +340,7 @@ static vt_status check_decimals(struct vt_ad *ad,
 
     if (audit->token[0] != '\0') {
         eth_put_selector(&call, "decimals()");
-        status = eth_ask_contract(ad, NULL, token, &call, found, err);
+        status = eth_ask_contract(ad, token, &call, found, err);
     }
     if (status == VT_E_INVALID || (status == VT_OK && !eth_fits(found, 1))) {
         return no_token(audit, "decimals", err);
@@ -366,7 +366,7 @@ vt_status eth_ask_balance(struct vt_ad *ad, const uint8_t vault[ETH_ADDRESS],
     status = memcmp(token, no_address, ETH_ADDRESS) == 0
                  ? eth_ask_quantity(ad, "eth_getBalance", eth_about(vault),
                                     found_be, err)
-                 : eth_ask_contract(ad, NULL, token, &call, found_be, err);
+                 : eth_ask_contract(ad, token, &call, found_be, err);
     if (status == VT_OK) {
         eth_limit_amount(found_be);
     }

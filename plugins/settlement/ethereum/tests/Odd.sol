@@ -15,7 +15,8 @@ contract Token {
         Plain,
         ReturnsNothing,
         TakesFee, // one percent
-        ReturnsFalse // `transfer` moves the funds all the same
+        ReturnsFalse, // `transfer` moves the funds all the same
+        KeepsHistory // in three new storage slots for each transfer
     }
 
     uint8 public constant decimals = 6; // solhint-disable-line const-name-snakecase
@@ -26,6 +27,7 @@ contract Token {
     address private hook;
     bytes private hookCall;
     bool public gotIn;
+    uint256[3][] private history;
 
     event Transfer(address indexed from, address indexed to, uint256 amount);
 
@@ -72,6 +74,9 @@ contract Token {
         balanceOf[from] -= amount;
         balanceOf[to] += kind == Kind.TakesFee ? amount - amount / 100 : amount;
         emit Transfer(from, to, amount);
+        if (kind == Kind.KeepsHistory) {
+            history.push([uint256(uint160(from)), uint256(uint160(to)), amount]);
+        }
         if (hook != address(0)) {
             address target = hook;
             hook = address(0);

@@ -234,6 +234,55 @@ START_TEST(a_collection_is_sent_once_and_only_for_funds_that_move)
 }
 END_TEST
 
+START_TEST(a_slot_that_needs_more_gas_is_collected_by_itself)
+{
+    static const uint32_t slots[] = {11, 12, 13};
+    const struct vt_ad_collection collection = {
+        .token = TOKEN, .vault = &vault, .slots = {slots, 3, sizeof *slots}};
+    char arguments[3 * 64];
+
+    node.holdings[11][1] = node.holdings[12][1] = 1;
+    node.blocked_slot = 11;
+    node.heavy_slot = 12;
+    ck_assert_int_eq(adapter->collect(ad, &collection, &err), VT_OK);
+    (void)snprintf(arguments, sizeof arguments, "%064x%024d%sc0", 12u, 0,
+                   &TOKEN[2]);
+    ck_assert_ptr_nonnull(strstr(node.offer, arguments));
+}
+END_TEST
+
+START_TEST(the_signed_gas_and_the_fee_follow_the_price_of_new_state)
+{
+    static const struct {
+        uint64_t slot_gas, rate;
+        unsigned signed_gas, covered_gas;
+    } cases[] = {{0, 1, 400000, 540000},
+                 {22108, 1, 400000, 540000},
+                 {110028, 2, 800000, 1240000}};
+    struct eth_bytes fee = {0};
+    char word[65];
+
+    node.slot_gas = cases[_i].slot_gas;
+    payout.rate = 0;
+    node.throttled = "eth_call";
+    ck_assert_int_eq(adapter->quote(ad, &payout, &(uint64_t){}, &err), VT_E_IO);
+    node.throttled = NULL;
+    node.time_s += 64;
+    ck_assert_int_eq(adapter->quote(ad, &payout, &payout.rate, &err), VT_OK);
+    ck_assert_uint_eq(payout.rate, cases[_i].rate);
+
+    node.slot_gas = 110028; /* A payout that has started keeps its figures. */
+    ck_assert_int_eq(adapter->quote(ad, &payout, &payout.rate, &err), VT_OK);
+    node.price = 120 * ETH_GWEI;
+    eth_put_number(&fee, 150 * ETH_GWEI * cases[_i].covered_gas);
+    memcpy(payout.fee_max_be, fee.at, ETH_WORD);
+    ck_assert_int_eq(send_number(5), VT_OK);
+    ck_assert_uint_eq(node.pool[1].price_max, 150 * ETH_GWEI);
+    (void)snprintf(word, sizeof word, "%064x", cases[_i].signed_gas);
+    ck_assert_ptr_nonnull(strstr(node.offer, word));
+}
+END_TEST
+
 static void expect_wait(uint32_t wait)
 {
     expect_pending(1);
@@ -282,5 +331,8 @@ void add_plain_tests(TCase *tcase)
     tcase_add_test(tcase, new_and_hinted_slots_come_first_and_all_get_a_turn);
     tcase_add_test(tcase,
                    a_collection_is_sent_once_and_only_for_funds_that_move);
+    tcase_add_test(tcase, a_slot_that_needs_more_gas_is_collected_by_itself);
+    tcase_add_loop_test(
+        tcase, the_signed_gas_and_the_fee_follow_the_price_of_new_state, 0, 3);
     tcase_add_test(tcase, a_payout_says_why_it_waits_and_a_raise_lifts_the_cap);
 }

@@ -135,7 +135,16 @@ static int is_call_of(const char *data, const char *function)
     return strncmp(data, text, strlen(text)) == 0;
 }
 
-static void put_holdings(const char *data, int is_trial,
+/* Gas above 2^24 pays for new state whatever the vault's limit is (EIP-8037).
+ */
+static bool is_movable(uint64_t slot, const json_t *gas)
+{
+    return slot != node.blocked_slot &&
+           (slot != node.heavy_slot || gas == NULL ||
+            number_of(gas) > 1u << 24);
+}
+
+static void put_holdings(const char *data, int is_trial, const json_t *gas,
                          struct eth_bytes *words)
 {
     static struct eth_bytes call;
@@ -152,20 +161,36 @@ static void put_holdings(const char *data, int is_trial,
         ck_assert_uint_lt(slot, SIMULATED_SLOTS);
         held = node.holdings[slot][!eth_fits(token, 0)];
         eth_put_number(words,
-                       is_trial ? held > 0 && slot != node.blocked_slot : held);
+                       is_trial ? held > 0 && is_movable(slot, gas) : held);
     }
 }
 
-static json_t *call_vault(const char *data)
+static json_t *call_vault(const json_t *call)
 {
+    const char *data = json_string_value(json_object_get(call, "data"));
     const int is_trial = is_call_of(data, "collect(uint32[],address)");
     struct eth_bytes words = {0};
 
     if (node.returned != NULL) {
         return result(json_string(node.returned));
     }
-    if (is_trial || is_call_of(data, "uncollected(uint32[],address)")) {
-        put_holdings(data, is_trial, &words);
+    if (json_object_get(call, "to") == NULL) {
+        if (node.slot_gas == 0) {
+            return refuse(-32602, "the call has no recipient");
+        }
+        eth_put_number(&words, node.slot_gas);
+    } else if (is_call_of(data, "collectSlot(uint32,address)")) {
+        uint64_t slot = 0;
+
+        for (size_t i = 2 + 8 + 56; i < 2 + 8 + 64; i++) {
+            slot = slot << 4 | strtoul((char[]){data[i], 0}, NULL, 16);
+        }
+        if (slot == node.blocked_slot) {
+            return refuse(-32000, "out of gas");
+        }
+        eth_put_number(&words, 1);
+    } else if (is_trial || is_call_of(data, "uncollected(uint32[],address)")) {
+        put_holdings(data, is_trial, json_object_get(call, "gas"), &words);
     } else if (is_call_of(data, "eventCount(uint256,uint256)")) {
         eth_put_number(&words, json_array_size(node.logs) + node.omitted);
         eth_put_number(&words, node.height - (uint64_t)node.state_lag);
@@ -235,7 +260,7 @@ static json_t *answer_to(const char *method, const json_t *params)
         return result(eth_json_data(node.creator, ETH_ADDRESS));
     }
     if (strcmp(method, "eth_call") == 0) {
-        return call_vault(json_string_value(json_object_get(first, "data")));
+        return call_vault(first);
     }
     if (strcmp(method, "eth_getCode") == 0) {
         return result(json_string("0x"));

@@ -38,6 +38,8 @@ struct simulated {
     /* At each plain address: its ETH, and its balance of every token. */
     uint8_t holdings[SIMULATED_SLOTS][2];
     uint32_t blocked_slot; /* cannot be collected */
+    uint32_t heavy_slot;   /* needs more gas than `collect` gives it */
+    uint64_t slot_gas;     /* of a new storage slot; 0 refuses calls of code */
     uint64_t balance;      /* of every account */
     unsigned requests, log_requests, offers;
     char offer[4096]; /* the start of the last transaction */
