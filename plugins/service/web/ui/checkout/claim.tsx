@@ -2,9 +2,10 @@
 import { fromHex, Key, parseAddress, RejectedError, toHex } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import {
-  Button, Card, client, ErrorNotice, Field, Form, Notice, receiptLabel, useTask,
+  Button, Card, client, ErrorNotice, Field, Form, language, Notice, receiptLabel, recipientIn,
+  useTask,
 } from '../common/index.js';
-import { addressIn, type Answer, type Checkout } from './request.js';
+import type { Answer, Checkout } from './request.js';
 import { t } from './strings.js';
 
 type Refund = Answer['refunds'][number];
@@ -46,9 +47,10 @@ interface ClaimProps {
 export function Claim({ chain, checkout, refund, signer, onSent }: ClaimProps) {
   const [text, setText] = useState('');
   const { merchant, reference = '' } = checkout;
-  const { network } = checkout.assets.find(({ asset }) => asset === refund.asset)!;
+  const { network, identity } = checkout.assets.find(({ asset }) => asset === refund.asset)!;
   const task = useTask(async () => {
-    const payload = { merchant, reference, refund: refund.name, destination: addressIn(text) };
+    const destination = recipientIn(text.trim(), identity, language.value);
+    const payload = { merchant, reference, refund: refund.name, destination };
     await client(chain).send(signer, { kind: 'checkout_claim', payload }, { fee: '0' });
     onSent();
   });

@@ -11,7 +11,8 @@ import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { encode } from 'uqr';
-import { addressIn, paymentRequest, type Asset } from '../checkout/request.js';
+import { paymentRequest, type Asset } from '../checkout/request.js';
+import { recipientIn } from '../common/payment-links.js';
 import {
   checkAccessibility, CONNECTION_ERRORS, screenshots, test, until, type Network, type Session,
 } from './support/index.js';
@@ -188,6 +189,9 @@ async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> 
   await field.fill(own);
   await field.press('Enter');
   await page.getByText('This is the address that you paid to.').waitFor();
+  await field.fill(`bitcoin:${home}`);
+  await field.press('Enter');
+  await page.getByText('This link is for another network.').waitFor();
   await field.fill(`litecoin:${home}?label=me`);
   await field.press('Enter');
   await sees(page, 'Sent', 'excess-refunded');
@@ -275,8 +279,39 @@ test('checkout: the payment request of a token', async () => {
   const asset = { identity: 'eip155:1', token: '0xT', address: '0xA', to_pay: '12.5', decimals: 6 };
   const request = paymentRequest(asset as Asset)!;
   assert.equal(request, 'ethereum:0xT@1/transfer?address=0xA&uint256=12500000');
-  assert.equal(addressIn(request), '0xA');
+  assert.equal(recipientIn(request, asset.identity, 'en'), '0xA');
   assert.equal(paymentRequest({ ...asset, identity: 'bip122:00' } as Asset), undefined);
+});
+
+test('checkout: the request on each network of coins has the amount', async () => {
+  const source = `${process.env.VT_TEST_SRC_DIR}/plugins/settlement/bitcoin/network.c`;
+  const rows = [...readFileSync(source, 'utf8').matchAll(/"(bip122:\w+)", "([a-z]+)/g)];
+  assert.ok(rows.length >= 8);
+  for (const [, identity, scheme] of rows) {
+    const request = paymentRequest({ identity, address: 'a1', to_pay: '0.5' } as Asset)!;
+    assert.equal(request, `${scheme}:a1?amount=0.5`);
+    assert.equal(recipientIn(request.toUpperCase(), identity!, 'en'), 'A1');
+  }
+});
+
+test('checkout: a link gives its recipient only on its own network', async () => {
+  const read = (path: string) => recipientIn(`ethereum:${path}`, 'eip155:10', 'en');
+  for (const path of ['0xA', 'pay-0xA', '0xA@10', '0xA@0xa', 'pay-0xA@10?value=1e18',
+    'pay-0xT@10/transfer?uint256=1&address=0xA', '0xA?address=0xB']) {
+    assert.equal(read(path), '0xA', path);
+  }
+  for (const path of ['0xA@1', 'pay-0xA@100', '0xA@0x10', '0xT@1/transfer?address=0xA']) {
+    assert.throws(() => read(path), /another network/, path);
+  }
+  for (const path of ['', '0xA@', '0xA@main', '0xT/transfer', '0xT/approve?address=0xA',
+    '0xT/transfer?address=0xA&address=0xB']) {
+    assert.throws(() => read(path), /not a plain payment/, path);
+  }
+  const litecoinId = 'bip122:12a765e31ffd4059bada1e25190f6e98';
+  for (const link of ['bitcoin:3Abc', 'ethereum:0xA']) {
+    assert.throws(() => recipientIn(link, litecoinId, 'en'), /another network/);
+  }
+  assert.equal(recipientIn('3Abc', litecoinId, 'en'), '3Abc');
 });
 
 if (process.env.VT_SETTLEMENT) {

@@ -44,7 +44,8 @@ function ReturnForm(props: Props & { paying: Outside; isListed: boolean; onClose
   const form = ({ limit }: { limit: bigint }) => {
     const canDeduct = isListed && whole > limit;
     const units = canDeduct && !wantsWhole ? whole - limit : whole;
-    const review = () => ask!(claimOf(props, readDestination(destination), units, limit), onClose);
+    const review = () =>
+      ask!(claimOf(props, readDestination(destination, paying), units, limit), onClose);
     const back = <Button onClick={onClose}>{t('back')}</Button>;
     return (
       <TaskForm submit={t('review')} onSubmit={review} others={back}>

@@ -6,10 +6,12 @@ import {
   Field,
   formatNumber,
   href,
+  language,
   Loaded,
   navigate,
   Notice,
   receiptLabel,
+  recipientIn,
   useRoute,
 } from '../../common/index.js';
 import type { Chain } from '../chains.js';
@@ -83,8 +85,8 @@ export function DestinationField(props: Omit<AmountFieldProps, 'label'> & { netw
 }
 
 /** Takes the address out of a payment link, such as `litecoin:ltc1...?amount=1`. */
-export function readDestination(text: string): string {
-  const address = fold(text).replace(/^(bitcoin|litecoin):([^?]*).*$/i, '$2');
+export function readDestination(text: string, { network }: Outside): string {
+  const address = recipientIn(fold(text), network.ledger.identity ?? '', language.value);
   if (!/^[!-~]{1,127}$/.test(address)) throw new InputError(receiptLabel('bad_destination'));
   return address;
 }

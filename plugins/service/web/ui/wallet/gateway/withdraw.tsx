@@ -55,7 +55,7 @@ function WithdrawForm({ chain, account, ask, outside }: PageProps & { outside: O
   const typed = typedUnits(values.amount, decimals);
   const quote = useLive(() => price(typed), [asset, typed?.toString(), balances && balance]).data;
   const review = async () => {
-    const destination = readDestination(values.destination);
+    const destination = readDestination(values.destination, outside);
     const amount = readAmount(values.amount, decimals);
     if (amount < parseAmount(terms.amount_min, decimals)) {
       throw new InputError(t('belowMinimum', { amount: terms.amount_min, symbol }));
