@@ -206,7 +206,8 @@ queries:
 
 api:
   own:
-    hosting.nodes hosting.node hosting.reader_key: public
+    hosting.nodes hosting.node hosting.period hosting.reader_key: public
+    hosting.files: check:files trim:files
     hosting.file: check:file
     hosting.grant hosting.grants: check:grants
   methods:
