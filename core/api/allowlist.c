@@ -9,7 +9,6 @@
 #include "config/node_config.h"
 
 #include <arpa/inet.h>
-#include <netdb.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -98,35 +97,17 @@ vt_status vt_allowlists_check(const struct vt_node_config *config,
     return VT_OK;
 }
 
-static struct in6_addr peer_of(int fd)
+struct in6_addr vt_allowlist_client_address(const char *proxies,
+                                            struct in6_addr peer,
+                                            const char *forwarded_for)
 {
-    struct sockaddr_storage peer = {0};
-    socklen_t len = sizeof peer;
-    char text[NI_MAXHOST] = "127.0.0.1";
-    struct in6_addr address;
-
-    if (getpeername(fd, (struct sockaddr *)&peer, &len) != 0 ||
-        (peer.ss_family != AF_UNIX &&
-         getnameinfo((struct sockaddr *)&peer, len, text, sizeof text, NULL, 0,
-                     NI_NUMERICHOST) != 0) ||
-        !parse_address(text, &address)) {
-        return in6addr_any;
-    }
-    return address;
-}
-
-void vt_allowlist_client_address(const char *proxies, int fd,
-                                 const char *forwarded_for,
-                                 char out[VT_ADDRESS_TEXT])
-{
-    struct in6_addr client = peer_of(fd);
+    struct in6_addr client = peer;
     struct in6_addr proxy;
     struct in6_addr forwarded;
     char entry[ENTRY_SIZE];
 
-    while (next_entry(&proxies, entry)) {
-        if (parse_address(entry, &proxy) &&
-            IN6_ARE_ADDR_EQUAL(&proxy, &client) &&
+    while (forwarded_for[0] != '\0' && next_entry(&proxies, entry)) {
+        if (parse_address(entry, &proxy) && IN6_ARE_ADDR_EQUAL(&proxy, &peer) &&
             parse_address(forwarded_for, &forwarded)) {
             client = forwarded;
             break;
@@ -135,5 +116,5 @@ void vt_allowlist_client_address(const char *proxies, int fd,
     if (!IN6_IS_ADDR_V4MAPPED(&client)) {
         memset(&client.s6_addr[8], 0, 8);
     }
-    (void)inet_ntop(AF_INET6, &client, out, VT_ADDRESS_TEXT);
+    return client;
 }

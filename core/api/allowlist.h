@@ -8,16 +8,18 @@
 
 #include "../../plugins/common/http/head.h"
 
+#include <netinet/in.h>
+
 struct vt_node_config;
 
 /* Returns VT_OK, or VT_E_INVALID for an entry that could never match. */
 vt_status vt_allowlists_check(const struct vt_node_config *config,
                               struct vt_err *err);
-/* The address that a client's calls are counted under: that of the socket's
- * peer, or forwarded_for if the peer is one of proxies. A unix socket's peer
- * counts as 127.0.0.1, and an IPv6 client as its /64 network. */
-void vt_allowlist_client_address(const char *proxies, int fd,
-                                 const char *forwarded_for,
-                                 char out[VT_ADDRESS_TEXT]);
+/* The address that a client's calls are counted under: that of the peer, or
+ * forwarded_for if the peer is one of proxies. An IPv6 client counts as its /64
+ * network. */
+struct in6_addr vt_allowlist_client_address(const char *proxies,
+                                            struct in6_addr peer,
+                                            const char *forwarded_for);
 
 #endif

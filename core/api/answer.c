@@ -4,6 +4,8 @@
  */
 #include "api/answer.h"
 
+#include "api/archived.h"
+
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -154,7 +156,7 @@ static void answer_on_chain(struct vt_call *call, struct vt_args *args,
     *args = (struct vt_args){.method = args->method}; /* The job owns them. */
     vt_call_begin(call, &job.answer.json);
     if (query->place == VT_ON_BLOCKS) {
-        job.hop.turns = &job.args.chain->block_reads;
+        job.hop.turns = vt_api_block_turns(job.args.chain);
     }
     vt_call_send(call, job.args.chain, &job.hop, sizeof job);
 }

@@ -82,6 +82,13 @@ static void serve_other(struct vt_api *api, const struct vt_caller *caller,
     }
 }
 
+/* These are answered at once, also when every connection is taken. */
+static bool is_probe(struct vt_view path)
+{
+    return vt_view_eq(path, vt_view_str(paths[HEALTH])) ||
+           vt_view_eq(path, vt_view_str(paths[READY]));
+}
+
 static void on_call(void *ctx, struct vt_http_call *http)
 {
     struct vt_api *api = ctx;
@@ -95,7 +102,9 @@ static void on_call(void *ctx, struct vt_http_call *http)
         vt_http_answer(http, 204, "", &nothing);
         return;
     }
-    if (!vt_auth_admit(&api->auth, http, &caller)) {
+    if (!vt_auth_admit(&api->auth, http, &caller) ||
+        (!is_probe(path) &&
+         !vt_http_admit(http, vt_caller_claimant(&caller)))) {
         return;
     }
     for (size_t i = 0; vt_module_services[i] != NULL; i++) {
@@ -262,8 +271,9 @@ void vt_api_remove_chain(struct vt_api *api, const struct vt_chain *chain)
     }
     /* its thread has ended: every question is on its way back, or waits for a
      * block that will not come */
-    vt_calls_cancel(&c->block_reads);
-    vt_calls_cancel(&c->queries);
+    for (size_t i = 0; i < VT_QUEUE_COUNT; i++) {
+        vt_calls_cancel(&c->queues[i]);
+    }
     vt_api_waiters_on_event(c, &over);
     vt_hops_drain(&api->node.hops);
     vt_events_remove_chain(api->events, c);
@@ -368,6 +378,7 @@ vt_status vt_api_start(struct vt_api *api, struct vt_err *err)
                                 .body_max_bytes = config->api_body_max_bytes,
                                 .head_deadline_ns = config->api_deadline_ns,
                                 .clients_max = config->api_clients_max,
+                                .is_shared = true,
                                 .on_call = on_call,
                                 .ctx = api};
     struct timeval every = {VT_API_REFRESH_MS / 1000, 0};

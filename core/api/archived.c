@@ -15,6 +15,12 @@ int vt_api_has_archived(const struct vt_api_chain *chain)
     return chain->archive != NULL && retention.complete_from > 1;
 }
 
+struct vt_turns *vt_api_block_turns(struct vt_api_chain *chain)
+{
+    return &chain->queues[vt_api_has_archived(chain) ? VT_QUEUE_ARCHIVED_BLOCKS
+                                                     : VT_QUEUE_BLOCKS];
+}
+
 int vt_api_is_tx_archived(const struct vt_api_chain *chain, vt_status status,
                           const struct vt_tx_status *where)
 {

@@ -20,6 +20,9 @@ struct vt_archive_job {
 
 /* Whether the archive may have what the chain lacks. Thread: any. */
 int vt_api_has_archived(const struct vt_api_chain *chain);
+/* Where a read of a block waits. If it may go on to the archive, which can be
+ * far away, a caller may have several under way. */
+struct vt_turns *vt_api_block_turns(struct vt_api_chain *chain);
 /* The same after a look-up of a transaction that ended in this way. */
 int vt_api_is_tx_archived(const struct vt_api_chain *chain, vt_status status,
                           const struct vt_tx_status *where);

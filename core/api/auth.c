@@ -346,17 +346,42 @@ vt_status vt_auth_identify(struct vt_auth *auth,
 
 /* ---- admission ----------------------------------------------------------- */
 
-uint64_t vt_caller_key(const struct vt_caller *caller)
+static struct vt_view name_of(const struct vt_caller *caller)
 {
-    const struct vt_view name =
-        caller->is_signed_in
-            ? vt_view_of(&caller->sign_in.signer, sizeof caller->sign_in.signer)
-            : vt_view_str(caller->principal[0] != '\0' ? caller->principal
-                                                       : caller->address);
+    if (caller->is_signed_in) {
+        return vt_view_of(&caller->sign_in.signer,
+                          sizeof caller->sign_in.signer);
+    }
+    if (caller->principal[0] != '\0') {
+        return vt_view_str(caller->principal);
+    }
+    /* A local client has no principal. The admin token's name is empty. */
+    return caller->has_grant || caller->has_admin_token
+               ? vt_view_str(caller->grant.name)
+               : vt_view_of(&caller->address, sizeof caller->address);
+}
+
+static enum vt_rank rank_of(const struct vt_caller *caller)
+{
+    uint32_t rights = 0;
+
+    (void)vt_rights_on(caller->grant.rights, nullptr, &rights, nullptr);
+    if (caller->has_admin_token || (rights & VT_RIGHT_ADMINISTER) != 0) {
+        return VT_RANK_OPERATOR;
+    }
+    return caller->principal[0] != '\0' || caller->has_grant ||
+                   caller->is_trusted
+               ? VT_RANK_MEMBER
+               : VT_RANK_GUEST;
+}
+
+struct vt_claimant vt_caller_claimant(const struct vt_caller *caller)
+{
+    const struct vt_view name = name_of(caller);
     struct vt_hash hash;
 
     vt_hash_plain(name.ptr, name.len, &hash);
-    return vt_get_u64(hash.b);
+    return (struct vt_claimant){vt_get_u64(hash.b), rank_of(caller)};
 }
 
 int vt_auth_charge(const struct vt_caller *caller)
@@ -368,9 +393,12 @@ int vt_auth_charge(const struct vt_caller *caller)
     const uint64_t now_ns = vt_clock_mono_ns();
     const int is_allowed =
         caller->principal[0] != '\0'
-            ? vt_rate_allow(&auth->by_credential, caller->principal, limit,
-                            now_ns)
-            : vt_rate_allow(&auth->by_address, caller->address, limit, now_ns);
+            ? vt_rate_allow(&auth->by_credential,
+                            vt_view_str(caller->principal), limit, now_ns)
+            : vt_rate_allow(
+                  &auth->by_address,
+                  vt_view_of(&caller->address, sizeof caller->address), limit,
+                  now_ns);
 
     if (!is_allowed) {
         vt_metric_add(auth->metric_limited, 1);
@@ -386,8 +414,8 @@ int vt_auth_admit(struct vt_auth *auth, struct vt_http_call *http,
     struct vt_err err = VT_ERR_INIT;
     const vt_status status = vt_auth_identify(auth, http, out, &err);
 
-    vt_allowlist_client_address(config->api_proxies, client->fd,
-                                client->forwarded_for, out->address);
+    out->address = vt_allowlist_client_address(
+        config->api_proxies, client->peer, client->forwarded_for);
     if (!vt_auth_charge(out)) {
         vt_http_answer_later(
             http, 429, "the rate limit is exceeded; try again in a second");

@@ -58,13 +58,13 @@ struct vt_caller {
     uint32_t group_count;
     /* "token NAME", "certificate NAME", "user SUBJECT" or "" */
     char principal[80];
-    char address[VT_ADDRESS_TEXT]; /* empty for a service's call */
+    struct in6_addr address; /* zero for a service's call */
 };
 
 /* ---- auth.c -------------------------------------------------------------- */
 
 /* Tells callers apart by their credential, or else by their address. */
-uint64_t vt_caller_key(const struct vt_caller *caller);
+struct vt_claimant vt_caller_claimant(const struct vt_caller *caller);
 /* Whether any option says that more than local programs call the API. */
 int vt_auth_is_exposed(const struct vt_node_config *config);
 /* Checks the access options and loads the TLS files into a zeroed auth. Returns

@@ -18,10 +18,17 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define BLOCK_READS_MAX 8u
-/* One runs at a time. The others keep it fed, but delay each other caller. */
-#define QUERIES_MAX 3u
 #define KNOWN_ASSETS_MAX (UINT32_MAX / 4) /* the most that a map holds */
+
+/* The calls that are under way at a time. Most kinds have one worker, so the
+ * others only keep it fed, and delay each other caller. Ethereum's queries
+ * alternate step by step, so a long one holds up nobody. */
+static const struct {
+    uint32_t all, of_one_caller;
+} running_max[VT_QUEUE_COUNT] = {
+    [VT_QUEUE_BLOCKS] = {8, 1},    [VT_QUEUE_ARCHIVED_BLOCKS] = {8, 4},
+    [VT_QUEUE_CONTRACTS] = {3, 2}, [VT_QUEUE_ETHEREUM] = {64, 2},
+    [VT_QUEUE_TRACES] = {4, 1},    [VT_QUEUE_PAST_STATES] = {4, 1}};
 
 /* ---- adding -------------------------------------------------------------- */
 
@@ -52,8 +59,10 @@ static struct vt_api_chain *chain_new(struct vt_api_node *node,
     }
     chain->node = node;
     chain->route.hops = &node->hops;
-    vt_turns_init(&chain->block_reads, BLOCK_READS_MAX);
-    vt_turns_init(&chain->queries, QUERIES_MAX);
+    for (size_t i = 0; i < VT_QUEUE_COUNT; i++) {
+        vt_turns_init(&chain->queues[i], running_max[i].all,
+                      running_max[i].of_one_caller);
+    }
     (void)pthread_mutex_init(&chain->lock, NULL);
     (void)snprintf(chain->name, sizeof chain->name, "%s", name);
     if (vt_random(seed, sizeof seed) == VT_OK) {

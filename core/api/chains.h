@@ -25,6 +25,17 @@
 
 #define VT_API_MARKS 1024U
 
+/* The kinds of calls for which callers take turns. */
+enum vt_api_queue {
+    VT_QUEUE_BLOCKS,
+    VT_QUEUE_ARCHIVED_BLOCKS,
+    VT_QUEUE_CONTRACTS,
+    VT_QUEUE_ETHEREUM,
+    VT_QUEUE_TRACES,
+    VT_QUEUE_PAST_STATES,
+    VT_QUEUE_COUNT
+};
+
 /* What was last seen of a chain. */
 struct vt_snap {
     struct vt_chain_status status;
@@ -51,7 +62,7 @@ struct vt_api_chain {
     const struct vt_rules *genesis_rules;
     const struct vt_chain_config *config;
     struct vt_hash id;
-    struct vt_turns block_reads, queries; /* of calls */
+    struct vt_turns queues[VT_QUEUE_COUNT];
     uint32_t replays;
     uint32_t is_refreshing; /* a look is under way */
     uint64_t look_turn;     /* see vt_runner_is_look_due */

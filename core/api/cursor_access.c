@@ -28,6 +28,12 @@ static struct vt_hash scope_of(const struct vt_api_chain *chain,
     return scope;
 }
 
+static struct vt_hash own_scope(const struct vt_api_chain *chain,
+                                const struct vt_caller *caller)
+{
+    return caller->is_trusted ? chain->id : scope_of(chain, caller->principal);
+}
+
 struct vt_cursor_access vt_cursor_access_of(struct vt_cursors *cursors,
                                             const struct vt_api_chain *chain,
                                             const struct vt_caller *caller)
@@ -37,9 +43,8 @@ struct vt_cursor_access vt_cursor_access_of(struct vt_cursors *cursors,
     return (struct vt_cursor_access){
         .cursors = cursors,
         .chain = chain,
-        .scopes = {caller->is_trusted ? chain->id
-                                      : scope_of(chain, caller->principal),
-                   chain->id, scope_of(chain, "")},
+        .scopes = {own_scope(chain, caller), chain->id, scope_of(chain, "")},
+        .caller = caller,
         .is_administrator = (rights & VT_RIGHT_ADMINISTER) != 0};
 }
 
@@ -231,6 +236,22 @@ vt_status vt_cursor_forget(const struct vt_cursor_access *access,
     return VT_OK;
 }
 
+/* The table is the node's, so a caller's cursors on all chains count. */
+static bool has_share(const struct vt_cursor_access *access)
+{
+    const struct vt_api_node *node = access->chain->node;
+    size_t held = 0;
+
+    for (uint32_t i = 0; i < node->chain_count; i++) {
+        const struct vt_hash scope = own_scope(node->chains[i], access->caller);
+
+        held += vt_cursors_count(access->cursors, &scope);
+    }
+    return vt_has_share(vt_caller_claimant(access->caller).rank, held,
+                        vt_cursors_count(access->cursors, nullptr),
+                        VT_CURSORS_MAX);
+}
+
 vt_status vt_cursor_claim(const struct vt_cursor_access *access,
                           const char *name, struct vt_hash *scope)
 {
@@ -244,7 +265,13 @@ vt_status vt_cursor_claim(const struct vt_cursor_access *access,
     *scope = is_operators && access->is_administrator
                  ? *chain_id
                  : access->scopes[VT_SCOPE_OWN];
-    if (seen == NULL || vt_hash_eq(&seen->chain, scope)) {
+    if (seen != NULL && vt_hash_eq(&seen->chain, scope)) {
+        return VT_OK;
+    }
+    if (!has_share(access)) {
+        return VT_E_LIMIT;
+    }
+    if (seen == NULL) {
         return VT_OK;
     }
     status = vt_cursors_add(access->cursors, scope, name, &seen->at, &copy);

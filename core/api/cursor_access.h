@@ -22,6 +22,7 @@ struct vt_cursor_access {
     const struct vt_api_chain *chain;
     struct vt_cursors *cursors;
     struct vt_hash scopes[VT_SCOPE_COUNT]; /* the first may equal another */
+    const struct vt_caller *caller;
     int is_administrator;
 };
 
@@ -59,8 +60,9 @@ void vt_cursor_warn_of_originals(struct vt_cursors *cursors,
                                  const struct vt_api_chain *chain);
 /* Gives the scope in which the caller may create or advance a name that it may
  * use. Another owner's visible cursor is first copied there, so that a client
- * misses no event when it gets a token or its node is exposed. Returns VT_OK,
- * or the failure of vt_cursors_add. */
+ * misses no event when it gets a token or its node is exposed. Returns VT_OK;
+ * VT_E_LIMIT if the cursor would be new and the caller has its share of the
+ * table; VT_E_IO. */
 vt_status vt_cursor_claim(const struct vt_cursor_access *access,
                           const char *name, struct vt_hash *scope);
 

@@ -244,6 +244,19 @@ struct vt_cursor *vt_cursors_find(struct vt_cursors *cursors,
     return cursor;
 }
 
+size_t vt_cursors_count(const struct vt_cursors *cursors,
+                        const struct vt_hash *scope)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < VT_CURSORS_MAX; i++) {
+        count +=
+            cursors->list[i].name[0] != '\0' &&
+            (scope == nullptr || vt_hash_eq(&cursors->list[i].chain, scope));
+    }
+    return count;
+}
+
 vt_status vt_cursors_add(struct vt_cursors *cursors,
                          const struct vt_hash *chain, const char *name,
                          const struct vt_place *at, struct vt_cursor **out)

@@ -94,6 +94,9 @@ struct vt_cursor *vt_cursors_find(struct vt_cursors *cursors,
 struct vt_cursor *vt_cursors_next(struct vt_cursors *cursors,
                                   const struct vt_hash *chain,
                                   const struct vt_cursor *last);
+/* The number of cursors in a scope, or with NULL in all. */
+size_t vt_cursors_count(const struct vt_cursors *cursors,
+                        const struct vt_hash *scope);
 /* A new one. Returns VT_OK, VT_E_LIMIT when there are too many, VT_E_IO. */
 vt_status vt_cursors_add(struct vt_cursors *cursors,
                          const struct vt_hash *chain, const char *name,

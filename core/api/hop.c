@@ -28,6 +28,7 @@ static void release(struct vt_hop *hop)
 static void hop_free(struct vt_hop *hop)
 {
     hop->route.hops->count--;
+    hop->route.hops->count_with_turns -= hop->turns != nullptr;
     if (hop->counter != NULL) {
         (*hop->counter)--;
     }
@@ -68,19 +69,21 @@ static vt_status post(struct vt_hop *hop)
     return vt_runner_queue(route->runner, on_chain, hop);
 }
 
-/* If the chain's own queue is full, the next job that comes or goes tries
- * again. */
-static void give_turns(struct vt_turns *turns)
+/* Returns false if the chain's own queue is full. The next job that comes or
+ * goes then tries again. */
+static bool give_turns(struct vt_turns *turns)
 {
-    while (turns->room > 0 && vt_turns_next(turns) != NULL) {
-        struct vt_hop *hop =
-            VT_CONTAINER(vt_turns_next(turns), struct vt_hop, turn);
+    struct vt_turn *turn;
+
+    while ((turn = vt_turns_next(turns)) != nullptr) {
+        struct vt_hop *hop = VT_CONTAINER(turn, struct vt_hop, turn);
 
         if (hop->route.hops->is_stopping || post(hop) != VT_OK) {
-            return;
+            return false;
         }
-        vt_turns_start(turns, &hop->turn);
+        vt_turns_start(turns, turn);
     }
+    return true;
 }
 
 /* Jobs that wait leave half of the API's places to those that need not. */
@@ -88,13 +91,13 @@ static bool line_up(struct vt_hop *hop)
 {
     struct vt_turns *turns = hop->turns;
 
-    if ((turns->room == 0 && hop->route.hops->count > VT_API_HOPS_MAX / 2) ||
-        !vt_turns_join(turns, &hop->turn)) {
+    if (!vt_turns_join(turns, &hop->turn)) {
         return false;
     }
-    give_turns(turns);
-    if (turns->room > 0 && vt_turn_waits(&hop->turn)) {
-        vt_turns_leave(turns, &hop->turn); /* the chain has refused it */
+    if ((!give_turns(turns) ||
+         hop->route.hops->count_with_turns > VT_API_HOPS_MAX / 2) &&
+        hop->turn.is_waiting) {
+        vt_turns_leave(turns, &hop->turn);
         return false;
     }
     return true;
@@ -104,7 +107,7 @@ static void end(struct vt_hop *hop)
 {
     if (hop->turns != NULL) {
         vt_turns_leave(hop->turns, &hop->turn);
-        give_turns(hop->turns);
+        (void)give_turns(hop->turns);
     }
     hop_free(hop);
 }
@@ -113,7 +116,8 @@ vt_status vt_hop_send(const struct vt_hop_route *route, struct vt_hop *job,
                       size_t size)
 {
     struct vt_hops *hops = route->hops;
-    const int is_full = hops->is_stopping || hops->count == VT_API_HOPS_MAX;
+    const int is_full =
+        hops->is_stopping || job->is_excess || hops->count == VT_API_HOPS_MAX;
     struct vt_hop *hop = is_full ? NULL : vt_memdup(job, size);
 
     if (hop == NULL) {
@@ -123,6 +127,7 @@ vt_status vt_hop_send(const struct vt_hop_route *route, struct vt_hop *job,
     hop->route = *route;
     vt_list_init(&hop->list);
     hops->count++;
+    hops->count_with_turns += hop->turns != nullptr;
     if (hop->counter != NULL) {
         (*hop->counter)++;
     }
@@ -195,7 +200,7 @@ void vt_hops_drain(struct vt_hops *hops)
 void vt_hop_forget(struct vt_hop *hop)
 {
     hop->holder = NULL;
-    if (hop->turns != NULL && vt_turn_waits(&hop->turn)) {
+    if (hop->turns != NULL && hop->turn.is_waiting) {
         vt_turns_leave(hop->turns, &hop->turn);
         hop_free(hop);
     } else if (hop->take_back != NULL && hop->take_back(hop)) {

@@ -18,6 +18,7 @@
 struct vt_hops {
     struct vt_loop *loop;
     uint32_t count; /* under way */
+    uint32_t count_with_turns;
     int is_stopping;
     int is_in_burst;
     struct vt_runner *unwoken; /* It has jobs of that burst; may be NULL. */
@@ -50,9 +51,10 @@ struct vt_hop {
      * *counter is one higher. */
     struct vt_hop **holder;
     uint32_t *counter;
-    /* May be NULL. The job then waits there for the turn of turn.caller. */
+    /* May be NULL. The job then waits there for the turn of turn.claimant. */
     struct vt_turns *turns;
     struct vt_turn turn;
+    bool is_excess; /* Its caller has had its share, so it is refused. */
     /* For the callbacks; hop.c does not look at them. */
     struct vt_api_chain *chain;
     struct vt_call *call;

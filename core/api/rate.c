@@ -26,13 +26,13 @@ static void start_window(struct vt_rate *rate, uint64_t now_ns)
     }
 }
 
-static uint32_t *counter_of(struct vt_rate *rate, const char *client)
+static uint32_t *counter_of(struct vt_rate *rate, struct vt_view client)
 {
     const size_t used = vt_map_count(rate->clients);
     struct vt_hash key;
     uint32_t *calls;
 
-    vt_hash_plain(client, strlen(client), &key);
+    vt_hash_plain(client.ptr, client.len, &key);
     calls = vt_map_get(rate->clients, &key);
     if (calls == NULL && used < VT_RATE_CLIENTS_MAX &&
         vt_map_put(rate->clients, &key, &rate->calls[used], NULL) == VT_OK) {
@@ -42,7 +42,7 @@ static uint32_t *counter_of(struct vt_rate *rate, const char *client)
     return calls;
 }
 
-int vt_rate_allow(struct vt_rate *rate, const char *client, uint32_t limit,
+int vt_rate_allow(struct vt_rate *rate, struct vt_view client, uint32_t limit,
                   uint64_t now_ns)
 {
     uint32_t *calls;

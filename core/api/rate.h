@@ -19,7 +19,7 @@ struct vt_rate {
 
 /* Counts a call. Returns 1 if it is within limit (0 is unlimited), and 0 if it
  * is not or there is no room to count another client. */
-int vt_rate_allow(struct vt_rate *rate, const char *client, uint32_t limit,
+int vt_rate_allow(struct vt_rate *rate, struct vt_view client, uint32_t limit,
                   uint64_t now_ns);
 void vt_rate_fini(struct vt_rate *rate);
 

@@ -58,14 +58,24 @@ static void batch_append(struct vt_batch *batch, struct vt_view answer)
 /* May an answer of that size be kept until its request is complete? */
 static int has_room(const struct vt_batch *batch, size_t len)
 {
-    const struct vt_rpc *rpc = batch->rpc;
+    struct vt_rpc *rpc = batch->rpc;
+    size_t held = len;
 
     if (batch->out.len + len + 8 > VT_API_ANSWER_MAX) {
         return 0;
     }
-    return len <= SHORT_ANSWER_MAX ||
-           rpc->held_bytes + vt_http_backlogs(rpc->http) + len <=
-               VT_HTTP_BACKLOGS_MAX;
+    if (len <= SHORT_ANSWER_MAX ||
+        vt_http_has_room(batch->http, rpc->held_bytes + len,
+                         rpc->held_bytes + len)) {
+        return 1;
+    }
+    VT_LIST_FOR (item, &rpc->batches) {
+        const struct vt_batch *other =
+            VT_CONTAINER(item, struct vt_batch, list);
+
+        held += other->claimant.key == batch->claimant.key ? other->out.len : 0;
+    }
+    return vt_http_has_room(batch->http, held, rpc->held_bytes + len);
 }
 
 /* ---- calls --------------------------------------------------------------- */
@@ -73,6 +83,7 @@ static int has_room(const struct vt_batch *batch, size_t len)
 static void call_free(struct vt_call *call)
 {
     vt_list_remove(&call->list);
+    call->batch->calls_open--;
     vt_heap_remove(&call->batch->rpc->deadlines, &call->deadline);
     if (call->hop != NULL) {
         call->hop->tell = NULL;
@@ -333,6 +344,24 @@ static void set_clock(struct vt_rpc *rpc)
     }
 }
 
+/* A call that stays open mostly waits for a chain. */
+static bool has_share(struct vt_rpc *rpc, struct vt_claimant claimant)
+{
+    const size_t used = rpc->node->hops.count;
+    size_t held = 0;
+
+    if (vt_has_share(claimant.rank, used, used, VT_API_HOPS_MAX)) {
+        return true;
+    }
+    VT_LIST_FOR (item, &rpc->batches) {
+        const struct vt_batch *batch =
+            VT_CONTAINER(item, struct vt_batch, list);
+
+        held += batch->claimant.key == claimant.key ? batch->calls_open : 0;
+    }
+    return vt_has_share(claimant.rank, held, used, VT_API_HOPS_MAX);
+}
+
 void vt_call_send(struct vt_call *call, struct vt_api_chain *chain,
                   struct vt_hop *job, size_t size)
 {
@@ -342,10 +371,8 @@ void vt_call_send(struct vt_call *call, struct vt_api_chain *chain,
     job->chain = chain;
     job->call = call;
     job->holder = &call->hop;
-    if (job->turns != NULL) {
-        job->turn.caller = vt_caller_key(&call->batch->caller);
-        job->turn.is_member = call->batch->caller.principal[0] != '\0';
-    }
+    job->turn.claimant = call->batch->claimant;
+    job->is_excess = !has_share(rpc, call->batch->claimant);
     if (vt_hop_send(&chain->route, job, size) != VT_OK ||
         vt_heap_put(&rpc->deadlines, &call->deadline, at) != VT_OK) {
         vt_call_fail(
@@ -359,9 +386,9 @@ void vt_call_send(struct vt_call *call, struct vt_api_chain *chain,
 
 void vt_calls_cancel(struct vt_turns *turns)
 {
-    while (vt_turns_next(turns) != NULL) {
+    while (!vt_list_empty(&turns->waiting)) {
         vt_call_fail(
-            VT_CONTAINER(vt_turns_next(turns), struct vt_hop, turn)->call,
+            VT_CONTAINER(turns->waiting.next, struct vt_hop, turn.list)->call,
             VT_RPC_BUSY, "this node left the chain");
     }
 }

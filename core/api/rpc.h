@@ -43,8 +43,9 @@ struct vt_batch {
     void *receiver_ctx;
     const struct vt_mount *mount; /* the service that its URL names, or NULL */
     struct vt_caller caller;
+    struct vt_claimant claimant;
     struct vt_list calls; /* open ones */
-    uint32_t calls_begun;
+    uint32_t calls_begun, calls_open;
     int is_array;
     int is_reading; /* more calls may come */
     struct vt_buf out;

@@ -53,6 +53,7 @@ static struct vt_call *call_new(struct vt_batch *batch,
         call->timeout_ms = VT_API_CALL_MS;
         call->id = vt_json_hold(id);
         vt_list_append(&batch->calls, &call->list);
+        batch->calls_open++;
     }
     return call;
 }
@@ -450,6 +451,7 @@ static struct vt_batch *batch_new(struct vt_rpc *rpc,
     if (batch != NULL) {
         batch->rpc = rpc;
         batch->caller = *caller;
+        batch->claimant = vt_caller_claimant(caller);
         batch->is_reading = 1;
         vt_list_init(&batch->calls);
         vt_buf_init(&batch->out, VT_API_ANSWER_MAX);

@@ -73,6 +73,7 @@ static int start(struct vt_http *http)
         .https = args->https,
         .head_deadline_ns = args->head_deadline_ns,
         .clients_max = args->clients_max,
+        .is_shared = args->is_shared,
         .stall_ms = args->stall_ms,
         .answer_ms = args->answer_ms,
         .resize = vt_realloc,
@@ -128,11 +129,6 @@ void vt_http_free(struct vt_http *http)
 const char *vt_http_endpoint(const struct vt_http *http)
 {
     return http->listen.endpoint;
-}
-
-size_t vt_http_backlogs(const struct vt_http *http)
-{
-    return vt_gate_backlogs(http->gate);
 }
 
 void vt_http_answer(struct vt_http_call *call, int status, const char *type,

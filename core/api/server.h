@@ -23,6 +23,7 @@ struct vt_http_args {
     const char *hosts, *origins; /* borrowed; see allowlist.h */
     uint64_t body_max_bytes, head_deadline_ns;
     uint32_t clients_max;
+    bool is_shared;     /* see struct vt_gate_args */
     uint32_t stall_ms;  /* a client takes nothing, 0: VT_GATE_STALL_MS */
     uint32_t answer_ms; /* a call stays open, 0: VT_GATE_ANSWER_MS */
     int is_for_pages;   /* see struct vt_head_rules */
@@ -38,7 +39,6 @@ vt_status vt_http_new(const struct vt_http_args *args, struct vt_http **out,
 /* Closes all connections; calls that are open are gone. NULL is fine. */
 void vt_http_free(struct vt_http *http);
 const char *vt_http_endpoint(const struct vt_http *http);
-size_t vt_http_backlogs(const struct vt_http *http);
 
 /* As vt_http_send; body is emptied. If it has failed, the status is 503. */
 void vt_http_answer(struct vt_http_call *call, int status, const char *type,

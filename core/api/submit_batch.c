@@ -188,7 +188,8 @@ static void send_job(struct vt_api_node *node, const struct vt_caller *caller,
     while (job->allowed < job->count && vt_auth_charge(caller)) {
         job->allowed++;
     }
-    if (node->submit_batches < VT_SUBMIT_BATCHES_MAX) {
+    if (vt_http_has_share(job->http, node->submit_batches,
+                          VT_SUBMIT_BATCHES_MAX)) {
         job->body = vt_memdup(body.ptr, body.len);
         job->body_len = body.len;
         job->verdicts = vt_alloc_array(job->count, sizeof *job->verdicts);

@@ -9,36 +9,37 @@
 #ifndef VT_API_TURNS_H
 #define VT_API_TURNS_H
 
+#include "../../plugins/common/http/share.h"
 #include "base/list.h"
 
-#include <stdint.h>
-
-#define VT_TURNS_WAITING_MAX 1024u /* half of it is kept for members */
-#define VT_TURNS_SHARE_MAX 128u    /* jobs of one caller that wait */
+#define VT_TURNS_WAITING_MAX 1024u
 
 struct vt_turns {
     struct vt_list waiting; /* struct vt_turn, by round */
-    uint64_t round;         /* of the job that started last */
-    uint32_t room;          /* for more jobs to run */
+    struct vt_list running;
+    uint64_t round; /* the highest of a job that has started */
+    uint32_t room;  /* for more jobs to run */
+    uint32_t each_max;
 };
 
 /* A member of a job. */
 struct vt_turn {
-    struct vt_list list; /* empty unless it waits */
-    uint64_t caller, round;
-    bool is_member; /* it has a credential, which not everybody can make */
+    struct vt_list list;
+    struct vt_claimant claimant;
+    uint64_t round;
+    bool is_waiting;
 };
 
-void vt_turns_init(struct vt_turns *turns, uint32_t running_max);
-/* Lets the job wait. Returns false if its caller's share, or the queue, is
- * full. */
+/* So many jobs run at a time: in all, and of one caller. */
+void vt_turns_init(struct vt_turns *turns, uint32_t running_max,
+                   uint32_t each_max);
+/* Lets the job wait. Returns false if its caller has its share of the queue. */
 bool vt_turns_join(struct vt_turns *turns, struct vt_turn *turn);
-/* Returns the job that waits and is next, or NULL. */
-struct vt_turn *vt_turns_next(const struct vt_turns *turns);
-/* Notes that the next job runs. There must be room. */
+/* Returns the job that may start now, or NULL. */
+struct vt_turn *vt_turns_next(struct vt_turns *turns);
+/* Notes that this job runs. */
 void vt_turns_start(struct vt_turns *turns, struct vt_turn *turn);
 /* Ends a job that runs or waits. */
 void vt_turns_leave(struct vt_turns *turns, struct vt_turn *turn);
-bool vt_turn_waits(const struct vt_turn *turn);
 
 #endif

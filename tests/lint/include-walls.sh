@@ -109,7 +109,7 @@ function in_core(name, line,    part, room)
         report("core/" part[2] " is no room that include-walls.sh knows: give it a floor")
         return
     }
-    if (part[2] == "api" && name ~ /^\.\.\/\.\.\/plugins\/common\/http\/(head|http)\.h$/) {
+    if (part[2] == "api" && name ~ /^\.\.\/\.\.\/plugins\/common\/http\/(head|http|share)\.h$/) {
         return
     }
     if (FILENAME == "core/net/https.h" && name == "../../plugins/common/http/tls_session.h") {

@@ -153,7 +153,7 @@ wait "$client"
 same "$(jq -r .result held)" released "a response from another thread"
 
 # The node stops with a route, a transaction that waits for an earlier nonce,
-# and the greatest possible number of calls in flight.
+# and as many calls in flight as one caller may have.
 route reader two-main/hold >/dev/null 2>&1 &
 route shop two-main/client/tx.submit -d "$(signed 5)" >/dev/null 2>&1 &
 eventually 60 logged_times 3 holding:
@@ -164,7 +164,7 @@ expect 0 logged 1 'calls at the limit: 1024'
 stop_node TERM 1
 same "$node_code" 0 "exit code of the node"
 wait
-expect 0 logged_times 1026 cancelled:
+expect 0 logged_times 723 cancelled:
 expect 0 logged_times 2 'calls left open: 0'
 expect 0 logged_times 2 'status of a late call: -5'
 finish

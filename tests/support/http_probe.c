@@ -32,6 +32,8 @@
 #define LATER_MS 100
 
 struct probe_server {
+    bool is_shared;
+    _Atomic bool is_released;
     struct event_base *base;
     struct event *wake;
     int wake_fd;
@@ -111,6 +113,9 @@ static void on_call(void *ctx, struct vt_http_call *call)
     struct vt_view path = vt_http_path(call);
 
     server->calls++;
+    if (server->is_shared && !vt_http_admit(call, vt_http_claimant(call))) {
+        return;
+    }
     if (vt_view_eq(path, vt_view_str("/echo"))) {
         struct vt_view body = vt_http_body(call);
 
@@ -124,6 +129,16 @@ static void on_call(void *ctx, struct vt_http_call *call)
                               &tv);
     } else if (vt_view_eq(path, vt_view_str("/stream"))) {
         start_stream(server, call);
+    } else if (vt_view_eq(path, vt_view_str("/number"))) {
+        char text[16];
+
+        (void)snprintf(text, sizeof text, "%u", (unsigned)server->calls);
+        vt_http_answer_text(call, 200, text);
+    } else if (vt_view_eq(path, vt_view_str("/hold"))) {
+        while (!server->is_released) {
+            (void)usleep(1000);
+        }
+        vt_http_answer_text(call, 200, "released");
     } else {
         vt_http_answer_text(call, 404, "not here");
     }
@@ -160,12 +175,14 @@ struct probe_server *probe_start(const struct probe_args *args)
             UINT64_C(1000000) *
             (args->head_deadline_ms == 0 ? 300 : args->head_deadline_ms),
         .clients_max = args->clients_max == 0 ? 64 : args->clients_max,
+        .is_shared = args->is_shared,
         .stall_ms = args->stall_ms,
         .on_call = on_call,
         .ctx = server};
 
     (void)signal(SIGPIPE, SIG_IGN);
     (void)evthread_use_pthreads();
+    server->is_shared = args->is_shared;
     server->base = event_base_new();
     server->wake_fd = eventfd(0, EFD_CLOEXEC);
     server->wake =
@@ -190,6 +207,11 @@ void probe_stop(struct probe_server *server)
     event_base_free(server->base);
     (void)close(server->wake_fd);
     vt_free(server);
+}
+
+void probe_release(struct probe_server *server)
+{
+    server->is_released = true;
 }
 
 const char *probe_endpoint(const struct probe_server *server)

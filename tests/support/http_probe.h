@@ -10,11 +10,13 @@
 
 /* Paths of the server: /echo answers the body (or "empty"), /big?n=N answers N
  * bytes, /later answers after 100 ms, /stream streams `n` lines at once and
- * stays open, all others are 404. */
+ * stays open, /number answers how many calls have come, /hold stops the
+ * server's thread until probe_release, all others are 404. */
 struct probe_server;
 struct probe_args {
     const char *listen; /* NULL: 127.0.0.1:0 */
     int may_expose;
+    bool is_shared;
     uint32_t clients_max, head_deadline_ms; /* 0: 64, 300 */
     uint32_t stall_ms;
     uint64_t body_max_bytes; /* 0: 65536 */
@@ -25,6 +27,7 @@ void probe_stop(struct probe_server *server);
 const char *probe_endpoint(const struct probe_server *server);
 /* Calls that got through to the server so far. */
 unsigned probe_calls(const struct probe_server *server);
+void probe_release(struct probe_server *server);
 /* Streams whose client went away. */
 unsigned probe_gone(const struct probe_server *server);
 

@@ -10,8 +10,8 @@
 #include "net/problems.h"
 #include "support/rpc_probe.h"
 
+#include <arpa/inet.h>
 #include <stdio.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 #define ZERO_ID                                                                \
@@ -352,15 +352,15 @@ START_TEST(rates_are_per_client_and_second)
     uint32_t admitted = 0;
     char name[16];
 
-    ck_assert(vt_rate_allow(&rate, "a", 2, 0));
-    ck_assert(vt_rate_allow(&rate, "a", 2, 1));
+    ck_assert(vt_rate_allow(&rate, vt_view_str("a"), 2, 0));
+    ck_assert(vt_rate_allow(&rate, vt_view_str("a"), 2, 1));
     for (uint32_t i = 0; i < VT_RATE_CLIENTS_MAX; i++) {
         (void)snprintf(name, sizeof name, "%u", i);
-        admitted += (uint32_t)vt_rate_allow(&rate, name, 2, 2);
+        admitted += (uint32_t)vt_rate_allow(&rate, vt_view_str(name), 2, 2);
     }
     ck_assert_uint_eq(admitted, VT_RATE_CLIENTS_MAX - 1);
-    ck_assert(!vt_rate_allow(&rate, "a", 2, 999999999));
-    ck_assert(vt_rate_allow(&rate, "a", 2, 1000000000));
+    ck_assert(!vt_rate_allow(&rate, vt_view_str("a"), 2, 999999999));
+    ck_assert(vt_rate_allow(&rate, vt_view_str("a"), 2, 1000000000));
     vt_rate_fini(&rate);
 }
 END_TEST
@@ -374,15 +374,16 @@ START_TEST(only_listed_proxies_name_the_client)
         {"127.0.0.1", "unknown", "::ffff:127.0.0.1"},
         {"127.0.0.1", "2001:db8:0:1::9", "2001:db8:0:1::"}};
     char address[VT_ADDRESS_TEXT];
-    int pair[2];
+    struct in6_addr peer;
 
-    ck_assert_int_eq(socketpair(AF_UNIX, SOCK_STREAM, 0, pair), 0);
+    ck_assert_int_eq(inet_pton(AF_INET6, "::ffff:127.0.0.1", &peer), 1);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        vt_allowlist_client_address(cases[i][0], pair[0], cases[i][1], address);
-        ck_assert_str_eq(address, cases[i][2]);
+        const struct in6_addr client =
+            vt_allowlist_client_address(cases[i][0], peer, cases[i][1]);
+
+        ck_assert_str_eq(inet_ntop(AF_INET6, &client, address, sizeof address),
+                         cases[i][2]);
     }
-    (void)close(pair[0]);
-    (void)close(pair[1]);
 }
 END_TEST
 

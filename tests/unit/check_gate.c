@@ -14,6 +14,7 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -135,6 +136,12 @@ END_TEST
 
 /* ---- room ---------------------------------------------------------------- */
 
+static void start_stream(int fd)
+{
+    probe_send_text(fd, "GET /stream?n=0 HTTP/1.1\r\nHost: localhost\r\n\r\n");
+    ck_assert_int_gt(recv(fd, out, sizeof out, 0), 0);
+}
+
 START_TEST(one_client_too_many_is_told_so)
 {
     struct probe_args args = {.clients_max = 2, .head_deadline_ms = 600000};
@@ -143,6 +150,8 @@ START_TEST(one_client_too_many_is_told_so)
     int two = probe_connect(probe_endpoint(small));
     int three;
 
+    start_stream(one);
+    start_stream(two);
     three = probe_connect(probe_endpoint(small));
     ck_assert_int_eq(probe_answer(three, out, sizeof out, 2000), 503);
     ck_assert_ptr_nonnull(strstr(out, "Retry-After: 1\r\n"));
@@ -158,8 +167,8 @@ START_TEST(one_client_too_many_is_told_so)
     ck_assert_str_eq(strstr(out, "\r\n\r\n") + 4,
                      ": 503 too many clients at a time\nretry: 1000\n");
     ck_assert(probe_closed(three, 3000));
-    ck_assert_uint_eq(probe_calls(small), 0);
-    ck_assert_int_eq(ask(one, ECHO), 200);
+    ck_assert_uint_eq(probe_calls(small), 2);
+    ck_assert_uint_eq(probe_gone(small), 0);
     (void)close(two);
     (void)close(three);
     for (int i = 0; i < 50; i++) {
@@ -196,6 +205,95 @@ START_TEST(the_longest_idle_connection_gives_way)
     (void)close(two);
     (void)close(three);
     probe_stop(small);
+}
+END_TEST
+
+START_TEST(connections_without_a_request_give_way)
+{
+    struct probe_args args = {.clients_max = 2, .head_deadline_ms = 600000};
+    struct probe_server *small = probe_start(&args);
+    const int silent = probe_connect(probe_endpoint(small));
+    const int busy = probe_connect(probe_endpoint(small));
+
+    start_stream(busy);
+    (void)usleep(VT_GATE_GIVE_WAY_MS * 1000);
+    ck_assert_int_eq(probe_once(probe_endpoint(small), ECHO, strlen(ECHO)),
+                     200);
+    ck_assert(probe_closed(silent, 3000));
+    ck_assert_uint_eq(probe_gone(small), 0);
+    (void)close(silent);
+    (void)close(busy);
+    probe_stop(small);
+}
+END_TEST
+
+#define NUMBER_FOR(token)                                                      \
+    "GET /number HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " token  \
+    "\r\n\r\n"
+
+START_TEST(a_caller_waits_for_one_request_of_another)
+{
+    struct probe_args args = {.is_shared = true};
+    struct probe_server *shared = probe_start(&args);
+    constexpr unsigned count = 22;
+    int fds[count];
+
+    for (unsigned i = 0; i < count; i++) {
+        fds[i] = probe_connect(probe_endpoint(shared));
+        ck_assert_int_eq(ask(fds[i], ECHO), 200);
+    }
+    probe_send_text(fds[0], "GET /hold HTTP/1.1\r\nHost: localhost\r\n\r\n");
+    while (probe_calls(shared) == count) {
+        (void)usleep(1000);
+    }
+    /* In the middle, it is not first in whichever order the sockets are read.
+     */
+    for (unsigned i = 1; i < count; i++) {
+        probe_send_text(fds[i], i == count / 2 ? NUMBER_FOR("modest")
+                                               : NUMBER_FOR("eager"));
+    }
+    probe_release(shared);
+    for (unsigned i = 0; i < count; i++) {
+        ck_assert_int_eq(probe_answer(fds[i], out, sizeof out, 30000), 200);
+        if (i == count / 2) {
+            ck_assert_uint_le(strtoul(strstr(out, "\r\n\r\n"), nullptr, 10),
+                              count + 4);
+        }
+        (void)close(fds[i]);
+    }
+    probe_stop(shared);
+}
+END_TEST
+
+/* Reads no more than the status. */
+static bool gets_long_answer(int fd, const char *token)
+{
+    (void)snprintf(out, sizeof out,
+                   "GET /big?n=8000000 HTTP/1.1\r\nHost: "
+                   "localhost\r\nAuthorization: Bearer %s\r\n\r\n",
+                   token);
+    probe_send_text(fd, out);
+    ck_assert_int_eq(recv(fd, out, 12, MSG_WAITALL), 12);
+    return memcmp(out, "HTTP/1.1 200", 12) == 0;
+}
+
+START_TEST(unread_answers_leave_room_for_another_caller)
+{
+    struct probe_args args = {.is_shared = true, .stall_ms = 600000};
+    struct probe_server *shared = probe_start(&args);
+    int fds[40];
+    size_t count = 0;
+
+    do {
+        ck_assert_uint_lt(count, 39);
+        fds[count] = probe_connect(probe_endpoint(shared));
+    } while (gets_long_answer(fds[count++], "deaf"));
+    fds[count] = probe_connect(probe_endpoint(shared));
+    ck_assert(gets_long_answer(fds[count++], "other"));
+    while (count > 0) {
+        (void)close(fds[--count]);
+    }
+    probe_stop(shared);
 }
 END_TEST
 
@@ -648,6 +746,9 @@ int main(void)
     const TTest *const room[] = {
         one_client_too_many_is_told_so,
         the_longest_idle_connection_gives_way,
+        connections_without_a_request_give_way,
+        a_caller_waits_for_one_request_of_another,
+        unread_answers_leave_room_for_another_caller,
         a_crowd_comes_and_goes,
         bodies_under_way_have_a_common_limit,
         chunked_bodies_count_towards_the_common_limit,

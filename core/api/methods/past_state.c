@@ -89,6 +89,7 @@ static void send_to_archive(struct vt_call *call, const struct vt_args *args,
         .json = vt_json_hold(args->json),
         .answer = answer};
 
+    job.hop.turns = &args->chain->queues[VT_QUEUE_PAST_STATES];
     call->timeout_ms = PAST_STATE_MS;
     call->on_timeout = on_timeout;
     vt_call_send(call, args->chain, &job.hop, sizeof job);

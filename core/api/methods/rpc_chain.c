@@ -480,6 +480,6 @@ void vt_rpc_block_get(struct vt_call *call, struct vt_args *args)
                            "'height' and 'id' are both given: give one");
         return;
     }
-    job.hop.turns = &args->chain->block_reads;
+    job.hop.turns = vt_api_block_turns(args->chain);
     vt_call_send(call, args->chain, &job.hop, sizeof job);
 }

@@ -143,20 +143,21 @@ static void free_ask(struct vt_hop *hop)
 
 /* The input goes along, and perhaps what code it is. With a `kind`, it is the
  * payload of a transaction to simulate. */
-static void send(struct vt_call *call, const struct vt_args *args,
-                 struct vt_view input, uint64_t gas, uint16_t kind)
+static void send_question(struct vt_call *call, const struct vt_args *args,
+                          struct vt_view input, uint64_t gas, uint16_t kind)
 {
-    struct ask_hop job = {.hop = {.ask = ask,
-                                  .tell = tell,
-                                  .release = free_ask,
-                                  .turns = &args->chain->queries},
-                          .question = {.contract = args->address,
-                                       .caller = args->caller,
-                                       .kind = kind,
-                                       .gas = gas},
-                          .input = vt_memdup(input.ptr, input.len),
-                          .result = VT_BUF_INIT(2 * (size_t)VT_RUN_RESULT_MAX +
-                                                VT_TRIAL_POSTINGS_BYTES)};
+    struct ask_hop job = {
+        .hop = {.ask = ask,
+                .tell = tell,
+                .release = free_ask,
+                .turns = &args->chain->queues[VT_QUEUE_CONTRACTS]},
+        .question = {.contract = args->address,
+                     .caller = args->caller,
+                     .kind = kind,
+                     .gas = gas},
+        .input = vt_memdup(input.ptr, input.len),
+        .result = VT_BUF_INIT(2 * (size_t)VT_RUN_RESULT_MAX +
+                              VT_TRIAL_POSTINGS_BYTES)};
 
     if (job.input == NULL) {
         vt_call_fail(call, VT_RPC_BUSY, "no memory for a request");
@@ -170,7 +171,7 @@ static void send(struct vt_call *call, const struct vt_args *args,
 
 void vt_rpc_contract_check(struct vt_call *call, struct vt_args *args)
 {
-    send(call, args, vt_buf_view(&args->code), 0, 0);
+    send_question(call, args, vt_buf_view(&args->code), 0, 0);
 }
 
 /* ---- parameters. Each function returns 0 after it has failed the call. ----
@@ -278,7 +279,7 @@ void vt_rpc_contract_ask(struct vt_call *call, struct vt_args *args)
     uint64_t gas;
 
     if (choose_gas(call, args, &gas) && make_input(call, args)) {
-        send(call, args, vt_buf_view(&args->input), gas, 0);
+        send_question(call, args, vt_buf_view(&args->input), gas, 0);
     }
 }
 
@@ -316,7 +317,7 @@ void vt_rpc_contract_simulate(struct vt_call *call, struct vt_args *args)
                read_payment(call, args, &invoke)) {
         invoke.input = vt_buf_view(&args->input);
         if (vt_tx_invoke_encode(&invoke, &payload) == VT_OK) {
-            send(call, args, vt_buf_view(&payload), gas, VT_TX_INVOKE);
+            send_question(call, args, vt_buf_view(&payload), gas, VT_TX_INVOKE);
         } else {
             vt_call_fail_param(call, "input", "at most one transaction",
                                "the input does not fit into a transaction");
@@ -339,8 +340,8 @@ void vt_rpc_tx_simulate(struct vt_call *call, struct vt_args *args)
     if (args->has_kind &&
         vt_tx_has_flag(&(struct vt_tx){.kind = (uint16_t)args->kind},
                        VT_KIND_METERED)) {
-        send(call, args, vt_buf_view(&args->payload), gas,
-             (uint16_t)args->kind);
+        send_question(call, args, vt_buf_view(&args->payload), gas,
+                      (uint16_t)args->kind);
         return;
     }
     if (args->has_kind || vt_tx_compound_decode(vt_buf_view(&args->payload),
@@ -352,7 +353,7 @@ void vt_rpc_tx_simulate(struct vt_call *call, struct vt_args *args)
     }
     compound.sponsor = vt_address_black_hole;
     if (vt_tx_compound_encode(&compound, &payload) == VT_OK) {
-        send(call, args, vt_buf_view(&payload), gas, VT_TX_COMPOUND);
+        send_question(call, args, vt_buf_view(&payload), gas, VT_TX_COMPOUND);
     } else {
         vt_call_fail(call, VT_RPC_BUSY, "no memory for a request");
     }

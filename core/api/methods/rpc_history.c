@@ -5,6 +5,7 @@
  */
 #include "api/methods.h"
 
+#include "api/archived.h"
 #include "api/pruned.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -229,7 +230,7 @@ void vt_rpc_tx_list(struct vt_call *call, struct vt_args *args)
 
     if (read_concerns(call, args, &job)) {
         /* a page can be as large as a block */
-        job.hop.turns = &args->chain->block_reads;
+        job.hop.turns = vt_api_block_turns(args->chain);
         vt_call_send(call, args->chain, &job.hop, sizeof job);
     }
 }

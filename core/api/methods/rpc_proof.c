@@ -266,6 +266,6 @@ void vt_rpc_tx_proof(struct vt_call *call, struct vt_args *args)
         .in.seal = VT_BUF_INIT(VT_SEAL_MAX),
         .above.seal = VT_BUF_INIT(VT_SEAL_MAX)};
 
-    job.hop.turns = &args->chain->block_reads;
+    job.hop.turns = vt_api_block_turns(args->chain);
     vt_call_send(call, args->chain, &job.hop, sizeof job);
 }

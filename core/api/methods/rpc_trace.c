@@ -154,6 +154,7 @@ void vt_rpc_tx_trace(struct vt_call *call, struct vt_args *args)
         .id = args->id,
         .run = VT_BUF_INIT(VT_RUN_RESULT_MAX)};
 
+    job.hop.turns = &args->chain->queues[VT_QUEUE_TRACES];
     call->timeout_ms = REPLAY_MS;
     vt_call_send(call, args->chain, &job.hop, sizeof job);
 }

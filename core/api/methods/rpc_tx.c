@@ -120,7 +120,7 @@ void vt_rpc_tx_get(struct vt_call *call, struct vt_args *args)
         .id = args->id,
         .run = VT_BUF_INIT(VT_RUN_RESULT_MAX)};
 
-    job.hop.turns = &args->chain->block_reads;
+    job.hop.turns = vt_api_block_turns(args->chain);
     vt_call_send(call, args->chain, &job.hop, sizeof job);
 }
 

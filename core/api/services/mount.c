@@ -26,6 +26,7 @@ struct request {
     struct vt_mount *mount;
     const struct vt_sv_endpoint *endpoint;
     struct vt_caller caller;
+    struct vt_claimant claimant;
     struct vt_call *call;      /* of a method */
     struct vt_http_call *http; /* of a route */
     uint64_t id, deadline_ns;
@@ -179,6 +180,21 @@ static int has_rights(const struct vt_mount *mount,
     return (vt_caller_rights(caller, mount->chain) & VT_RIGHTS_ALL) != 0;
 }
 
+static bool has_share(struct vt_mount *mount, struct vt_claimant claimant)
+{
+    const size_t used = mount->request_count;
+    size_t held = 0;
+
+    if (vt_has_share(claimant.rank, used, used, VT_SV_OPEN_MAX)) {
+        return true;
+    }
+    VT_LIST_FOR (item, &mount->requests) {
+        held += VT_CONTAINER(item, struct request, list)->claimant.key ==
+                claimant.key;
+    }
+    return vt_has_share(claimant.rank, held, used, VT_SV_OPEN_MAX);
+}
+
 /* Every request to a service passes here. */
 static void begin(struct request *incoming, struct vt_sv_request *input)
 {
@@ -186,6 +202,7 @@ static void begin(struct request *incoming, struct vt_sv_request *input)
     struct request *request = NULL;
     vt_status status;
 
+    incoming->claimant = vt_caller_claimant(&incoming->caller);
     incoming->endpoint = endpoint_at(mount, input->endpoint);
     if (!has_rights(mount, &incoming->caller)) {
         fail(incoming, VT_RPC_BUSY, "the chain " VT_CHAIN_OUTAGE_TEXT);
@@ -194,7 +211,7 @@ static void begin(struct request *incoming, struct vt_sv_request *input)
     if (!authorize(incoming)) {
         return;
     }
-    if (mount->request_count < VT_SV_OPEN_MAX) {
+    if (has_share(mount, incoming->claimant)) {
         request = vt_memdup(incoming, sizeof *incoming);
     }
     if (request == NULL) {

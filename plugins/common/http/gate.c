@@ -17,6 +17,8 @@
 
 #define RETRY_S 1
 
+static void accept_if_room(struct vt_gate *http);
+
 static void *new_zeroed(const struct vt_gate_args *args, size_t size)
 {
     void *block = args->resize(NULL, size);
@@ -45,6 +47,7 @@ void vt_gate_timer_ms(struct vt_gate_conn *conn, uint32_t ms)
 
 static void forget_request(struct vt_gate_conn *conn)
 {
+    vt_gate_leave_line(conn);
     conn->http->body_bytes -= conn->body_len;
     conn->body_len = 0;
     vt_chunked_fini(&conn->chunks);
@@ -91,6 +94,7 @@ static void start_linger(struct vt_gate_conn *conn)
      * unread input would reset the connection */
     (void)shutdown(bufferevent_getfd(conn->socket), SHUT_WR);
     vt_gate_timer_ms(conn, VT_GATE_LINGER_MS);
+    accept_if_room(conn->http); /* It can give way now. */
 }
 
 static void on_flushed(struct vt_gate_conn *conn)
@@ -103,6 +107,7 @@ static void on_flushed(struct vt_gate_conn *conn)
             start_linger(conn);
         } else {
             conn->state = VT_CONN_IDLE;
+            conn->is_admitted = false;
             conn->idle_since_ns = vt_gate_now_ns();
             vt_gate_timer_ms(conn, VT_GATE_IDLE_MS);
         }
@@ -194,13 +199,43 @@ static void pause_accepting(const struct vt_gate *http)
     (void)event_add(http->retry, &pause);
 }
 
+static bool waits_for_client(const struct vt_gate_conn *conn)
+{
+    return conn->state == VT_CONN_IDLE || conn->state == VT_CONN_HEAD ||
+           conn->state == VT_CONN_BODY;
+}
+
+/* Returns a connection that is over, or else the one that has waited longest
+ * for its client, who connects again as after a timeout. Clients that are at
+ * work keep their places, so that a flood cannot displace them. */
+static struct vt_gate_conn *find_dispensable(const struct vt_gate *http)
+{
+    uint64_t since_ns =
+        vt_gate_now_ns() - VT_GATE_GIVE_WAY_MS * UINT64_C(1000000);
+    struct vt_gate_conn *oldest = nullptr;
+    struct vt_gate_conn *over = nullptr;
+
+    for (struct vt_gate_conn *conn = LIST_FIRST(&http->conns); conn != nullptr;
+         conn = LIST_NEXT(conn, entry)) {
+        if (conn->state == VT_CONN_LINGER &&
+            evbuffer_get_length(bufferevent_get_output(conn->socket)) == 0) {
+            over = conn;
+        } else if (waits_for_client(conn) && conn->idle_since_ns <= since_ns) {
+            since_ns = conn->idle_since_ns;
+            oldest = conn;
+        }
+    }
+    return over != nullptr ? over : oldest;
+}
+
 static void accept_if_room(struct vt_gate *http)
 {
     if (http->spare == NULL) {
         http->spare = new_zeroed(&http->args, sizeof *http->spare);
     }
     if (http->spare != NULL &&
-        http->clients < http->args.clients_max + VT_GATE_TURNED_AWAY_MAX) {
+        (http->clients < http->args.clients_max + VT_GATE_SURPLUS_MAX ||
+         find_dispensable(http) != nullptr)) {
         (void)evconnlistener_enable(http->listener);
     } else {
         pause_accepting(http);
@@ -244,26 +279,28 @@ static void on_end(struct bufferevent *socket, short what, void *ctx)
     conn_free(ctx);
 }
 
-/* Closes the connection that has been idle for the longest time. Its client
- * connects again when it has a request, as after the timeout. Clients that
- * are at work keep their places, so that a flood cannot displace them. */
-static bool make_room(struct vt_gate *http)
+static void make_room(struct vt_gate *http)
 {
-    uint64_t since_ns =
-        vt_gate_now_ns() - VT_GATE_GIVE_WAY_MS * UINT64_C(1000000);
-    struct vt_gate_conn *oldest = NULL;
+    struct vt_gate_conn *conn;
 
-    for (struct vt_gate_conn *conn = LIST_FIRST(&http->conns); conn != NULL;
-         conn = LIST_NEXT(conn, entry)) {
-        if (conn->state == VT_CONN_IDLE && conn->idle_since_ns <= since_ns) {
-            since_ns = conn->idle_since_ns;
-            oldest = conn;
-        }
+    while (http->clients >= http->args.clients_max &&
+           (conn = find_dispensable(http)) != nullptr) {
+        conn_free(conn);
     }
-    if (oldest != NULL) {
-        vt_gate_cut(oldest);
+}
+
+static struct in6_addr peer_of(const struct sockaddr *address)
+{
+    const uint8_t *bytes = (const uint8_t *)address;
+    struct in6_addr peer = {.s6_addr = {[10] = 0xff, 0xff, 127, 0, 0, 1}};
+
+    if (address->sa_family == AF_INET6) {
+        memcpy(&peer, bytes + offsetof(struct sockaddr_in6, sin6_addr), 16);
+    } else if (address->sa_family == AF_INET) {
+        memcpy(&peer.s6_addr[12],
+               bytes + offsetof(struct sockaddr_in, sin_addr), 4);
     }
-    return oldest != NULL;
+    return peer;
 }
 
 /* Returns 0 if out of memory. */
@@ -280,9 +317,11 @@ static int conn_start(struct vt_gate_conn *conn)
                         conn) == NULL) {
         return 0;
     }
-    if (conn->http->clients > args->clients_max && !make_room(conn->http)) {
+    conn->idle_since_ns = vt_gate_now_ns();
+    conn->is_surplus = conn->http->clients > args->clients_max;
+    if (conn->is_surplus) {
         conn->state = VT_CONN_FULL;
-        /* The form of the refusal depends on the request, if one comes. */
+        /* The answer depends on the request, if one comes. */
         vt_gate_timer_ms(conn, VT_GATE_LINGER_MS);
     } else {
         vt_gate_timer(conn, args->head_deadline_ns);
@@ -300,8 +339,9 @@ static void on_accept(struct evconnlistener *listener, evutil_socket_t fd,
     struct vt_gate_conn *conn = http->spare;
 
     (void)listener;
-    (void)address;
     (void)address_len;
+    make_room(http);
+    conn->client.peer = peer_of(address);
     conn->socket =
         bufferevent_socket_new(http->args.base, fd, BEV_OPT_CLOSE_ON_FREE);
     if (conn->socket == NULL) {
@@ -345,9 +385,12 @@ static int start(struct vt_gate *http)
         args->answer_ms == 0 ? VT_GATE_ANSWER_MS : args->answer_ms;
     http->spare = new_zeroed(&http->args, sizeof *http->spare);
     http->retry = evtimer_new(args->base, on_retry, http);
+    http->round = evtimer_new(args->base, vt_gate_on_round, http);
+    TAILQ_INIT(&http->waiting);
     http->listener = evconnlistener_new(args->base, on_accept, http,
                                         LEV_OPT_CLOSE_ON_EXEC, 0, args->socket);
-    if (http->spare == NULL || http->retry == NULL || http->listener == NULL) {
+    if (http->spare == NULL || http->retry == NULL || http->round == NULL ||
+        http->listener == NULL) {
         return 0;
     }
     evconnlistener_set_error_cb(http->listener, on_accept_error);
@@ -383,11 +426,9 @@ void vt_gate_free(struct vt_gate *http)
     if (http->retry != NULL) {
         event_free(http->retry);
     }
+    if (http->round != NULL) {
+        event_free(http->round);
+    }
     free(http->spare);
     free(http);
-}
-
-size_t vt_gate_backlogs(const struct vt_gate *http)
-{
-    return http->backlogs;
 }

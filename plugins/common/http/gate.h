@@ -11,6 +11,9 @@
 
 #include "buf.h"
 #include "head.h"
+#include "share.h"
+
+#include <netinet/in.h>
 
 struct evbuffer;
 struct event_base;
@@ -25,12 +28,13 @@ struct vt_https_session;
     1000u /* the same if another client needs its place */
 #define VT_GATE_BODY_RATE 65536u /* bytes a second a body must come with */
 #define VT_GATE_BODIES 8u /* largest bodies that may be under way together */
-#define VT_GATE_ANSWER_MS 90000u    /* from a whole request to its answer */
-#define VT_GATE_FLUSH_MS 30000u     /* for the client to take an answer */
-#define VT_GATE_STALL_MS 10000u     /* for it to take anything at all */
-#define VT_GATE_LINGER_MS 1000u     /* to read our last words before we close */
-#define VT_GATE_LINGER_MAX 262144u  /* bytes thrown away meanwhile */
-#define VT_GATE_TURNED_AWAY_MAX 32u /* clients being told that it is full */
+#define VT_GATE_ANSWER_MS 90000u   /* from a whole request to its answer */
+#define VT_GATE_FLUSH_MS 30000u    /* for the client to take an answer */
+#define VT_GATE_STALL_MS 10000u    /* for it to take anything at all */
+#define VT_GATE_LINGER_MS 1000u    /* to read our last words before we close */
+#define VT_GATE_LINGER_MAX 262144u /* bytes thrown away meanwhile */
+#define VT_GATE_SURPLUS_MAX                                                    \
+    32u /* connections beyond the limit, for one answer */
 #define VT_GATE_FULL_TEXT "too many clients at a time"
 #define VT_GATE_TOKEN_SIZE 136U
 
@@ -38,10 +42,11 @@ struct vt_https_session;
  * does not fit is left empty. */
 struct vt_gate_client {
     int fd;
+    /* IPv4 is mapped into IPv6, and a unix socket's peer is 127.0.0.1. */
+    struct in6_addr peer;
     struct vt_https_session *tls; /* NULL without TLS */
     int is_forwarded;             /* it seems to come through a proxy */
     int wants_events;             /* see struct vt_head */
-    int is_over_limit; /* one client too many: its request must be refused */
     int has_token;
     char token[VT_GATE_TOKEN_SIZE];
     char cors_origin[VT_ORIGIN_MAX + 1];
@@ -76,6 +81,9 @@ struct vt_gate_args {
     struct vt_https *https;
     uint64_t head_deadline_ns;
     uint32_t clients_max;
+    /* Callers take turns on the loop, and on_call decides with vt_http_admit
+     * who is one too many. Otherwise that is whoever connects last. */
+    bool is_shared;
     uint32_t stall_ms;  /* a client takes nothing, 0: VT_GATE_STALL_MS */
     uint32_t answer_ms; /* a call stays open, 0: VT_GATE_ANSWER_MS */
     vt_http_realloc *resize;
@@ -89,7 +97,5 @@ struct vt_gate_args {
 struct vt_gate *vt_gate_new(const struct vt_gate_args *args);
 /* Closes all connections; calls that are open are gone. NULL is fine. */
 void vt_gate_free(struct vt_gate *http);
-/* The bytes of all answers that wait for their clients. */
-size_t vt_gate_backlogs(const struct vt_gate *http);
 
 #endif

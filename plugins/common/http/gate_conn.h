@@ -16,6 +16,7 @@
 #include <sys/queue.h>
 
 #define VT_GATE_FIELDS_SIZE 4096u /* a redirect repeats the target */
+#define VT_GATE_ROUND_CALLERS 32u /* further ones do not wait for a turn */
 
 enum vt_gate_state {
     VT_CONN_HEAD,
@@ -23,7 +24,7 @@ enum vt_gate_state {
     VT_CONN_BUSY,
     VT_CONN_FLUSH,
     VT_CONN_IDLE,
-    VT_CONN_FULL, /* accepted only to be turned away */
+    VT_CONN_FULL, /* as VT_CONN_HEAD, but beyond the limit */
     VT_CONN_LINGER
 };
 
@@ -33,10 +34,16 @@ struct vt_gate_conn {
     struct bufferevent *socket;
     struct event *timer;
     enum vt_gate_state state;
+    bool is_admitted;            /* until its answer has been sent */
+    bool is_waiting;             /* for its turn */
+    struct vt_claimant claimant; /* of the request that was judged last */
+    uint64_t turn_key;           /* of vt_gate_claimant */
+    TAILQ_ENTRY(vt_gate_conn) in_line;
     struct vt_gate_client client;
     size_t thrown_away;
     int must_close;
-    uint64_t idle_since_ns;
+    bool is_surplus;
+    uint64_t idle_since_ns; /* since it has waited for its client */
     /* the current request */
     struct vt_head_scan scan;
     struct vt_http_buf head_bytes;
@@ -59,6 +66,12 @@ struct vt_gate {
     uint32_t clients;
     uint64_t body_bytes;
     size_t backlogs;
+    /* A round serves one request of each caller, and then the loop looks at
+     * its sockets again. */
+    struct event *round;
+    uint64_t served[VT_GATE_ROUND_CALLERS];
+    size_t served_count;
+    TAILQ_HEAD(, vt_gate_conn) waiting;
 };
 
 /* It may outlive both its connection and the server. */
@@ -86,6 +99,16 @@ vt_status vt_gate_send(struct vt_gate_conn *conn, struct vt_view bytes);
 /* The same, but `owned` is as for vt_http_send, also after an error. */
 vt_status vt_gate_send_owned(struct vt_gate_conn *conn, struct vt_view bytes,
                              void *owned);
+
+/* gate_share.c. The caller by what the request's head says. */
+struct vt_claimant vt_gate_claimant(const struct vt_gate_conn *conn);
+/* Whether that caller may have another long body under way. */
+bool vt_gate_may_upload(const struct vt_gate_conn *conn);
+/* Returns false if the complete request may be dispatched now. */
+bool vt_gate_wait_for_turn(struct vt_gate_conn *conn);
+void vt_gate_leave_line(struct vt_gate_conn *conn);
+/* The callback of the event `round`; ctx is the server. */
+void vt_gate_on_round(evutil_socket_t fd, short what, void *ctx);
 
 /* http.c: hands the complete request to the server's owner. */
 void vt_gate_dispatch(struct vt_gate_conn *conn);

@@ -58,7 +58,6 @@ static void keep_client(struct vt_gate_conn *conn, const struct vt_head *head)
     /* By default nginx adds no field, but it speaks HTTP/1.0. */
     client->is_forwarded = head->is_forwarded || head->is_http10;
     client->wants_events = head->wants_events && head->method == VT_HTTP_GET;
-    client->is_over_limit = conn->state == VT_CONN_FULL;
     client->has_token = head->token.ptr != NULL;
     keep_field(head->token, client->token, sizeof client->token);
     keep_field(head->cors_origin, client->cors_origin,
@@ -91,13 +90,12 @@ static void hand_over(struct vt_gate_conn *conn, struct evbuffer *in)
     conn->state = VT_CONN_BUSY;
     vt_gate_timer_ms(conn, conn->http->args.answer_ms);
     /* A client may close its half and still wait for the answer, so the end of
-     * its input must not be seen yet. A page's client thus also keeps its place
-     * until the work that it has started is over. */
-    if (conn->head.method == VT_HTTP_POST ||
-        conn->http->args.rules.is_for_pages) {
-        (void)bufferevent_disable(conn->socket, EV_READ);
+     * its input must not be seen yet. It thus also keeps its place until the
+     * work that it has started is over. */
+    (void)bufferevent_disable(conn->socket, EV_READ);
+    if (!conn->http->args.is_shared || !vt_gate_wait_for_turn(conn)) {
+        vt_gate_dispatch(conn);
     }
-    vt_gate_dispatch(conn);
 }
 
 /* Grants memory and time for a body that is now known to have at least `len`
@@ -113,7 +111,7 @@ static int reserve_body(struct vt_gate_conn *conn, uint64_t len)
         http->args.head_deadline_ns + len * 1000000000u / VT_GATE_BODY_RATE;
 
     if (len > largest / SHORT_BODY_DIVISOR &&
-        total > largest * VT_GATE_BODIES) {
+        (total > largest * VT_GATE_BODIES || !vt_gate_may_upload(conn))) {
         return 0;
     }
     http->body_bytes = total;
@@ -149,6 +147,7 @@ static void on_chunks(struct vt_gate_conn *conn, struct evbuffer *in)
 
 static void on_body(struct vt_gate_conn *conn, struct evbuffer *in)
 {
+    conn->idle_since_ns = vt_gate_now_ns();
     if (conn->head.is_chunked) {
         on_chunks(conn, in);
     } else if (evbuffer_get_length(in) >= conn->body_len) {
@@ -168,8 +167,10 @@ static void on_whole_head(struct vt_gate_conn *conn, struct evbuffer *in)
         return;
     }
     keep_client(conn, head);
+    conn->turn_key = vt_gate_claimant(conn).key;
     /* An EventSource needs another form of refusal, which http.c gives. */
-    if (conn->client.is_over_limit && !conn->client.wants_events) {
+    if (conn->is_surplus && !conn->http->args.is_shared &&
+        !conn->client.wants_events) {
         vt_gate_refuse(conn, 503, VT_GATE_FULL_TEXT);
         return;
     }
@@ -180,7 +181,7 @@ static void on_whole_head(struct vt_gate_conn *conn, struct evbuffer *in)
     }
     vt_chunked_init(&conn->chunks, (size_t)rules->body_max_bytes,
                     conn->http->args.resize);
-    conn->must_close = head->wants_close || conn->client.is_over_limit;
+    conn->must_close = head->wants_close || conn->is_surplus;
     conn->state = VT_CONN_BODY;
     on_body(conn, in);
     if (conn->state == VT_CONN_BODY && head->wants_continue) {
@@ -233,6 +234,7 @@ void vt_gate_on_input(struct bufferevent *socket, void *ctx)
     switch (conn->state) {
     case VT_CONN_IDLE:
         conn->state = VT_CONN_HEAD;
+        conn->idle_since_ns = vt_gate_now_ns();
         vt_gate_timer(conn, conn->http->args.head_deadline_ns);
         on_head(conn, in);
         break;

@@ -33,7 +33,12 @@ void vt_gate_dispatch(struct vt_gate_conn *conn)
     call->fields[0] = '\0';
     call->fields_len = 0;
     conn->call = call;
-    if (conn->client.is_over_limit) {
+    /* Nobody need work for a reader of the API that has left. */
+    if (conn->head.method != VT_HTTP_POST &&
+        !conn->http->args.rules.is_for_pages) {
+        (void)bufferevent_enable(conn->socket, EV_READ);
+    }
+    if (conn->is_surplus && !conn->http->args.is_shared) {
         vt_http_answer_later(call, 503, VT_GATE_FULL_TEXT);
     } else {
         conn->http->args.on_call(conn->http->args.ctx, call);
@@ -344,8 +349,7 @@ static int begin_answer(struct vt_http_call *call, int status, const char *type,
     const int has_body = status != 204 && status != 304;
     char length[LINE_SIZE];
 
-    if (len > VT_HTTP_SHORT_MAX &&
-        call->conn->http->backlogs + len > VT_HTTP_BACKLOGS_MAX) {
+    if (len > VT_HTTP_SHORT_MAX && !vt_http_has_room(call, len, len)) {
         status = 503;
         len = 0;
     }

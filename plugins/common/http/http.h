@@ -37,6 +37,23 @@ vt_status vt_http_query(const struct vt_http_call *call, size_t index,
                         char *key, char *value, size_t size);
 struct vt_view vt_http_body(struct vt_http_call *call);
 
+/* Counts a new call against its caller's share of the connections. Returns
+ * false if it has answered with 503. Only a call that is answered at once may
+ * do without. */
+bool vt_http_admit(struct vt_http_call *call, struct vt_claimant claimant);
+/* For an owner that checks no credentials: the caller of a new call by its
+ * token or else its address, or by another name. */
+struct vt_claimant vt_http_claimant(const struct vt_http_call *call);
+struct vt_claimant vt_http_claimant_named(struct vt_view name);
+/* Whether an admitted call may have one more of `limit` places, of which each
+ * open request holds at most one. */
+bool vt_http_has_share(const struct vt_http_call *call, size_t used,
+                       size_t limit);
+/* Whether its caller's share of VT_HTTP_BACKLOGS_MAX has room for `held` bytes
+ * that the server does not have yet. All callers have `used` such bytes. */
+bool vt_http_has_room(const struct vt_http_call *call, size_t held,
+                      size_t used);
+
 /* fn when the client goes away before the answer, which must still be given.
  */
 void vt_http_on_gone(struct vt_http_call *call, void (*fn)(void *ctx),

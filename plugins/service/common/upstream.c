@@ -8,7 +8,7 @@
 
 #include <curl/curl.h>
 
-#include <netdb.h>
+#include <arpa/inet.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -136,17 +136,16 @@ static int pass_header(struct web_fetch *f, const char *name)
 static int add_address(struct web_fetch *f)
 {
     const struct vt_gate_client *client = vt_http_client(f->args.browser);
-    struct sockaddr_storage peer;
-    socklen_t len = sizeof peer;
-    char text[NI_MAXHOST];
+    const bool is_v4 = IN6_IS_ADDR_V4MAPPED(&client->peer);
+    char text[INET6_ADDRSTRLEN];
 
     if (client->tls == NULL && client->forwarded_for[0] != '\0') {
         return add_line(f, "X-Forwarded-For", client->forwarded_for);
     }
-    return getpeername(client->fd, (struct sockaddr *)&peer, &len) == 0 &&
-           getnameinfo((struct sockaddr *)&peer, len, text, sizeof text, NULL,
-                       0, NI_NUMERICHOST) == 0 &&
-           add_line(f, "X-Forwarded-For", text);
+    return add_line(f, "X-Forwarded-For",
+                    inet_ntop(is_v4 ? AF_INET : AF_INET6,
+                              &client->peer.s6_addr[is_v4 ? 12 : 0], text,
+                              sizeof text));
 }
 
 static int add_own_headers(struct web_fetch *f)
@@ -239,7 +238,9 @@ struct web_fetch *web_fetch_start(struct web_upstream *upstream,
             ? args->body_len + 1
             : 0;
     struct web_fetch *f =
-        args->on_data == NULL && upstream->call_count >= CALLS_MAX
+        args->on_data == NULL &&
+                !vt_http_has_share(args->browser, upstream->call_count,
+                                   CALLS_MAX)
             ? NULL
             : calloc(1, sizeof *f + target_size + call_size);
 

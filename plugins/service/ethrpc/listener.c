@@ -151,6 +151,9 @@ static void on_call(void *listener, struct vt_http_call *call)
     const struct eth_caller caller = {l->upstream, l->target, call};
     const char *flaw = eth_caller_flaw(call);
 
+    if (!vt_http_admit(call, eth_caller_claimant(call))) {
+        return;
+    }
     if (flaw != NULL) {
         vt_http_answer_text(call, WEB_BAD_REQUEST, flaw);
     } else if (vt_http_method(call) == VT_HTTP_POST) {
@@ -158,7 +161,7 @@ static void on_call(void *listener, struct vt_http_call *call)
     } else if (vt_http_method(call) == VT_HTTP_OPTIONS) {
         vt_http_send(call, NO_CONTENT, WEB_JSON, (struct vt_view){0}, NULL);
     } else if (eth_websocket_is_wanted(call)) {
-        eth_websocket_start(l->args.base, l->gate, &caller);
+        eth_websocket_start(l->args.base, &caller);
     } else {
         vt_http_answer_text(call, WEB_BAD_METHOD,
                             "this is Ethereum's JSON-RPC; POST a request, or "
@@ -287,6 +290,7 @@ static vt_status configure(const struct vt_cfg *cfg, struct eth_listener **out,
         .https = (void *)l->certificate,
         .head_deadline_ns = DEADLINE_NS,
         .clients_max = (uint32_t)cfg->u64(cfg, ETH_KEY_CLIENTS),
+        .is_shared = true,
         .resize = realloc,
         .on_call = on_call,
         .on_notice = on_notice,

@@ -379,6 +379,14 @@ const char *eth_caller_flaw(const struct vt_http_call *call)
                : NULL;
 }
 
+struct vt_claimant eth_caller_claimant(const struct vt_http_call *call)
+{
+    const struct vt_view token = token_in_path(call);
+
+    return token.len > 0 ? vt_http_claimant_named(token)
+                         : vt_http_claimant(call);
+}
+
 struct web_fetch *eth_caller_send(
     const struct eth_caller *caller, struct vt_view text,
     void (*on_end)(void *ctx, const struct web_answer *answer), void *ctx)

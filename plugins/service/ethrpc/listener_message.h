@@ -70,6 +70,8 @@ int eth_message_complete(const struct eth_message *message,
 
 /* Returns NULL, or why the URL's path cannot be used as a token. */
 const char *eth_caller_flaw(const struct vt_http_call *call);
+/* As vt_http_claimant, but the token may also be the path. */
+struct vt_claimant eth_caller_claimant(const struct vt_http_call *call);
 /* These send a question in the caller's name, and work as web_fetch_start. */
 struct web_fetch *eth_caller_send(
     const struct eth_caller *caller, struct vt_view text,

@@ -32,7 +32,6 @@
 
 struct connection {
     struct eth_caller caller;
-    const struct vt_gate *gate;
     wslay_event_context_ptr frames;
     struct event *work, *poll, *ping;
     struct evbuffer *received; /* borrowed during on_input */
@@ -99,8 +98,8 @@ static ssize_t write_frames(wslay_event_context_ptr frames, const uint8_t *data,
     return (ssize_t)len;
 }
 
-/* Returns 0 if the connection is broken, or if all clients together have left
- * too much unread. */
+/* Returns 0 if the connection is broken, or if its caller has left too much
+ * unread. */
 static int flush(struct connection *c)
 {
     const int is_framed = wslay_event_send(c->frames) == 0;
@@ -111,7 +110,7 @@ static int flush(struct connection *c)
         (bytes.len == 0 ||
          (bytes.ptr != NULL &&
           (bytes.len <= VT_HTTP_SHORT_MAX ||
-           vt_gate_backlogs(c->gate) + bytes.len <= VT_HTTP_BACKLOGS_MAX) &&
+           vt_http_has_room(c->caller.call, bytes.len, bytes.len)) &&
           vt_http_put(c->caller.call, bytes) == VT_OK));
 
     (void)evbuffer_drain(c->outbox, bytes.len);
@@ -452,7 +451,7 @@ static int add_acceptance(struct vt_http_call *call, struct vt_view key)
     return 1;
 }
 
-void eth_websocket_start(struct event_base *base, const struct vt_gate *gate,
+void eth_websocket_start(struct event_base *base,
                          const struct eth_caller *caller)
 {
     struct vt_http_call *call = caller->call;
@@ -474,7 +473,6 @@ void eth_websocket_start(struct event_base *base, const struct vt_gate *gate,
         return;
     }
     c->caller = *caller;
-    c->gate = gate;
     vt_http_on_gone(call, end, c);
     vt_http_upgrade(call, "websocket", on_input, wake, c);
 }

@@ -10,7 +10,7 @@
 int eth_websocket_is_wanted(const struct vt_http_call *call);
 /* Takes the caller's request over. The connection frees itself when it ends, at
  * the latest with the gate, which the upstream must outlive. */
-void eth_websocket_start(struct event_base *base, const struct vt_gate *gate,
+void eth_websocket_start(struct event_base *base,
                          const struct eth_caller *caller);
 
 #endif

@@ -178,23 +178,6 @@ static int read_forwarded(const char *text, uint64_t *out)
     return inet_pton(AF_INET, text, out) == 1;
 }
 
-static void read_peer(int fd, uint64_t *out)
-{
-    union {
-        struct sockaddr any;
-        struct sockaddr_in v4;
-        struct sockaddr_in6 v6;
-    } peer = {.v6 = {0}};
-    socklen_t len = sizeof peer;
-
-    (void)getpeername(fd, &peer.any, &len);
-    if (peer.any.sa_family == AF_INET6) {
-        *out = network_of(&peer.v6.sin6_addr);
-    } else {
-        memcpy(out, &peer.v4.sin_addr, sizeof peer.v4.sin_addr);
-    }
-}
-
 uint32_t web_source_of(const struct vt_http_call *request, uint64_t seed)
 {
     const struct vt_gate_client *client = vt_http_client(request);
@@ -203,7 +186,7 @@ uint32_t web_source_of(const struct vt_http_call *request, uint64_t seed)
     /* Browsers reach a port without TLS through a proxy. On one with TLS, the
      * client itself has written the header. */
     if (client->tls != NULL || !read_forwarded(client->forwarded_for, &x)) {
-        read_peer(client->fd, &x);
+        x = network_of(&client->peer);
     }
     for (int round = 0; round < 3; round++) {
         x = (x ^ seed) * UINT64_C(0x9e3779b97f4a7c15);

@@ -177,8 +177,9 @@ static int ask_node(struct job *job)
 void web_index_serve(struct web_index *index, struct vt_http_call *request,
                      const char *query)
 {
-    struct job *job =
-        index->job_count < WEB_JOBS_MAX ? calloc(1, sizeof *job) : NULL;
+    struct job *job = vt_http_has_share(request, index->job_count, WEB_JOBS_MAX)
+                          ? calloc(1, sizeof *job)
+                          : NULL;
     const char *flaw;
 
     if (job == NULL) {

@@ -31,7 +31,9 @@ static void on_call(void *listener, struct vt_http_call *request)
                               ? web_is_for(&s->routes, WEB_WALLET, request)
                               : l == &s->listeners[WEB_WALLET];
 
-    web_route(&s->routes, is_wallet ? WEB_WALLET : WEB_MAIN, request);
+    if (vt_http_admit(request, vt_http_claimant(request))) {
+        web_route(&s->routes, is_wallet ? WEB_WALLET : WEB_MAIN, request);
+    }
 }
 
 static void on_notice(void *listener, enum vt_gate_notice what, int value)
@@ -57,6 +59,7 @@ static int take_port(struct web_listener *l)
         .https = (void *)l->server->certificate,
         .head_deadline_ns = DEADLINE_NS,
         .clients_max = l->server->clients_max,
+        .is_shared = true,
         .answer_ms = ANSWER_MS,
         .resize = realloc,
         .on_call = on_call,

@@ -11,7 +11,6 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#define QUEUE_MAX 512u
 /* Clients give up after ten seconds, and should hear why before. */
 #define WORK_NS UINT64_C(8000000000)
 #define TIMEOUT_MS 9000u
@@ -138,19 +137,13 @@ void vt_evm_resume(struct vt_evm_follower *follower)
     }
 }
 
-static int enqueue(struct vt_evm_job *job)
+static void enqueue(struct vt_evm_job *job)
 {
     struct vt_evm_follower *follower = job->follower;
 
-    if (follower->queue_length == QUEUE_MAX) {
-        vt_evm_fail(job, VT_RPC_BUSY,
-                    "too many Ethereum queries are waiting; try again");
-        return 0;
-    }
     follower->queue_length++;
     vt_list_append(&follower->queue, &job->list);
     vt_evm_resume(follower);
-    return 1;
 }
 
 static int ask(struct vt_hop *hop)
@@ -179,7 +172,8 @@ static int ask(struct vt_hop *hop)
                                   run_on_archive);
     }
     if (!job->is_short) {
-        return !enqueue(job);
+        enqueue(job);
+        return 0;
     }
     take_all_steps(job);
     vt_evm_cache_blocks(job);
@@ -258,6 +252,7 @@ void vt_evm_start(struct vt_call *call, const struct vt_args *args,
         release(&job->hop);
         return;
     }
+    job->hop.turns = &args->chain->queues[VT_QUEUE_ETHEREUM];
     call->timeout_ms = TIMEOUT_MS;
     call->on_timeout = on_timeout;
     vt_call_send(call, args->chain, &job->hop, size);

@@ -197,7 +197,8 @@ static int admit(struct vt_api_node *node, const struct vt_caller *caller,
     }
     /* This stays the answer if the job never reaches a worker. */
     (void)refuse(f, 503, "too many requests for files at a time");
-    if (f->service->requests == VT_FILE_REQUESTS_MAX) {
+    if (!vt_http_has_share(f->http, f->service->requests,
+                           VT_FILE_REQUESTS_MAX)) {
         return 0;
     }
     if (request->body.len > 0) {

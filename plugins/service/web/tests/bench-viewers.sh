@@ -48,7 +48,7 @@ $(web_section web "$port" "http://${2:-$api_1}" | grep -v ^wallet_listen)
 wallet_listen = 127.0.0.1:$port
 origin = $site
 wallet_origin = $1://wallet.example
-clients = $((viewers + 100))
+clients = $((2 * viewers + 100))
 END
     [ "$1" = http ] ||
         printf 'certificate = %s\ncertificate_key = %s\n' "$work/server/api.crt" \

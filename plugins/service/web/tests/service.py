@@ -159,11 +159,14 @@ class Limits(Case):
                 f"Content-Length: {BODY_MAX}\r\n\r\n")
         refused = []
         for port in self.PORTS:
-            for _ in range(8):
-                kept = self.send(port, head)
-                self.assertEqual(kept.recv(100), b"HTTP/1.1 100 Continue\r\n\r\n")
-            refused.append(self.send(port, head))
-            self.assertTrue(select.select(refused[-1:], [], [], 60)[0])
+            # The first caller leaves the last place to another.
+            for address, count in ("192.0.2.1", 7), ("192.0.2.2", 1):
+                named = head.replace("HOST", f"HOST\r\nX-Forwarded-For: {address}")
+                for _ in range(count):
+                    kept = self.send(port, named)
+                    self.assertEqual(kept.recv(100), b"HTTP/1.1 100 Continue\r\n\r\n")
+                refused.append(self.send(port, named))
+                self.assertTrue(select.select(refused[-1:], [], [], 60)[0])
         self.assert_refused(refused, 503)
         short = "POST /rpc HTTP/1.1\r\nHOST\r\nContent-Length: 2\r\n\r\n{}"
         for port in self.PORTS:
@@ -171,13 +174,20 @@ class Limits(Case):
         kept.sendall(bytes(BODY_MAX))
         self.assertEqual(kept.recv(12), b"HTTP/1.1 405")
 
-    def test_one_connection_too_many_is_refused(self) -> None:
+    def test_leaked_connections_refuse_nobody(self) -> None:
         request = "HEAD /config.json HTTP/1.1\r\nHOST\r\n\r\n"
-        for _ in range(CONNECTIONS_MAX):
-            kept = self.send(PORT + 2, request)
-            self.assertEqual(kept.recv(12), b"HTTP/1.1 200")
-        self.assert_refused([self.send(PORT + 2, request)], 503)
-        self.assertEqual(self.site(PORT + 3).ask("/config.json").status, 200)
+        for _ in range(CONNECTIONS_MAX + 50):
+            self.assertEqual(self.send(PORT + 2, request).recv(12), b"HTTP/1.1 200")
+
+    def test_one_browser_leaves_connections_to_others(self) -> None:
+        def subscribe(address: str) -> bytes:
+            return self.send(PORT + 3, "GET /events?chain=main HTTP/1.1\r\nHOST\r\n"
+                             f"X-Forwarded-For: {address}\r\n\r\n").recv(12)
+
+        for _ in range(CONNECTIONS_MAX * 3 // 4 + 1):
+            self.assertEqual(subscribe("192.0.2.1"), b"HTTP/1.1 200")
+        self.assertEqual(subscribe("192.0.2.1"), b"HTTP/1.1 503")
+        self.assertEqual(subscribe("192.0.2.2"), b"HTTP/1.1 200")
 
     def test_a_client_that_closes_its_half_gets_its_answer(self) -> None:
         path = f"/files/main/{'0' * 64}/0"
