@@ -88,11 +88,18 @@ echo "a start on a full disk, and a light node"
 make_fast_chain raft 1 3
 make_light 3 1
 set_option "$net/node3/node.ini" plugins cache off
+# Node 2 serves pages, whose store of enrolments is on the same disk.
+if [ -f "$VT_TEST_PLUGIN_DIR/web.so" ]; then
+    printf '%s\n' '[services]' 'web = web' '[service.web]' 'listen = 127.0.0.1:8080' \
+        'wallet_listen = 127.0.0.1:8081' "nodes = http://$(api_of 2)" \
+        "enrolment = $work/disk2/data/enrolment.db" >>"$net/node2/node.ini"
+fi
 use_small_disks
 start_all
 ready 1 2 3
 require pay_bob 2 1
 stop_node TERM 2
+rm -f disk2/data/enrolment.db*
 fill 2
 fill 3
 expect 0 doctor_finds disk_full "$net/node2/node.ini"

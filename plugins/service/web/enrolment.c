@@ -9,6 +9,7 @@
 #include "queue.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <libgen.h>
 #include <limits.h>
@@ -25,6 +26,7 @@
 #define RPC_DENIED (-32005)
 #define HOUR_MS UINT64_C(3600000)
 #define BUCKETS 65536u
+#define ROOM_BYTES (1 << 20) /* as the node's own test of its disk */
 
 /* The ids of the calls in the batch for the node. */
 enum { CALL_ACCESS = 1, CALL_STATUS, CALL_SUBJECT };
@@ -304,7 +306,9 @@ void web_enrolment_serve(struct web_enrolment *enrolment,
                                  : "set the web service's option enrolment");
         return;
     }
-    job = enrolment->job_count < WEB_JOBS_MAX ? calloc(1, sizeof *job) : NULL;
+    job = vt_http_has_share(request, enrolment->job_count, WEB_JOBS_MAX)
+              ? calloc(1, sizeof *job)
+              : NULL;
     if (job == NULL) {
         web_refuse(request, WEB_UNAVAILABLE,
                    "too many requests wait; try again");
@@ -350,6 +354,27 @@ vt_status web_enrolment_check(const char *path, struct vt_err *err)
                               path);
 }
 
+/* Asks the nearest folder that exists. A write also meets a quota. */
+static bool is_disk_full(const char *path)
+{
+    char copy[PATH_MAX];
+    char *folder = copy;
+    int error = ENOENT;
+
+    (void)snprintf(copy, sizeof copy, "%s", path);
+    for (int level = 0; level < 2 && error == ENOENT; level++) {
+        int fd;
+
+        folder = dirname(folder);
+        fd = open(folder, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
+        error = fd < 0 ? errno : posix_fallocate(fd, 0, ROOM_BYTES);
+        if (fd >= 0) {
+            (void)close(fd);
+        }
+    }
+    return error == ENOSPC || error == EDQUOT;
+}
+
 vt_status web_enrolment_new(const struct web_enrolment_args *args,
                             struct web_enrolment **out, struct vt_err *err)
 {
@@ -370,7 +395,8 @@ vt_status web_enrolment_new(const struct web_enrolment_args *args,
     e->queue = web_queue_new(&queue);
     if (e->store.db.location == NULL || e->queue == NULL) {
         status = sv_error(err, VT_E_NOMEM, "out of memory or descriptors");
-    } else if (!web_store_open(&e->store)) {
+    } else if (!web_store_open(&e->store) && !is_disk_full(args->path)) {
+        /* On a full disk the node waits, and each request tries again. */
         status = sv_error(err, VT_E_IO,
                           "enrolment: %.180s; give a file that the node may "
                           "write",
