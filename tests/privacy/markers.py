@@ -260,6 +260,54 @@ def check_what_she_sees():
     command("contract", "call", DESK, "write", "again", "--key", "eve", token=EVES)
 
 
+def check_idle_streams_miss_nothing() -> None:
+    """A stream with the type `final` never sleeps, so it shows what is due."""
+    first = result(STAFF, "chain.status")["executed_height"] + 1
+    queries = [f"types={kinds}" for kinds in (
+        "transaction", "posting", "contract", "timer", "transaction,contract,timer")]
+    queries += [f"contracts={DESK}&types=contract", "shared=true&types=contract"]
+    streams = [request(EVES, f"/events?chain=main&from={first}&{query}")
+               for query in queries]
+    command("tx", "send", BOB, "1", "--memo", "MARKER", "--key", "alice")
+    command("tx", "send", EVE, "1", "--key", "alice")
+    command("contract", "call", DESK, "write", "MARKER", "--key", "victim")
+    command("contract", "call", DESK, "payOut", BOB, EVE, "1", "--value", "1",
+            "--key", "alice")
+    command("contract", "call", DESK, "write", "the last note", "--key", "eve")
+    while "the last note" not in str(events(EVES, "types=timer")):
+        time.sleep(0.2)
+    for query, stream in zip(queries, streams):
+        due = [data for name, data in events(EVES, query)
+               if name != "final" and data["height"] >= first]
+        lines = (json.loads(line[6:]) for line in stream if line.startswith(b"data: "))
+        assert due and list(itertools.islice(lines, len(due))) == due, query
+        assert not markers_in(due), query
+        stream.close()
+
+
+def check_traces_wait_for_their_turn() -> None:
+    asked = [{"id": DONE["note"]["id"], "chain": "main"}] * 64
+    assert all("result" in reply for _, reply in ask_all(STAFF, "tx.trace", asked))
+
+
+def check_her_files() -> None:
+    command("file", "reader-key", "publish", "--key", "eve", token=EVES)
+    Path("hers").write_text("about eve")
+    hers = command("file", "put", "hers", "--subject", EVE, "--key", "alice")["id"]
+    assert [file["id"] for file in command("file", "list", token=EVES)] == [hers]
+    assert command("file", "show", hers, token=EVES)["held"] == 1
+    command("file", "get", hers, "copy", "--key", "eve", token=EVES)
+    assert Path("copy").read_text() == "about eve"
+    others = [DONE[name]["id"] for name in ("file", "private-file", "photograph")]
+    pages = [result(EVES, "hosting.files", count=1)]
+    while pages[-1]["next"]:
+        pages.append(result(EVES, "hosting.files", count=1, after=pages[-1]["next"]))
+    assert [item["id"] for page in pages for item in page["items"]] == [hers]
+    assert not any(id in str(pages) for id in others), pages
+    for made_up in hers, "00" * 64:
+        assert is_denied(EVES, "hosting.files", after=made_up)
+
+
 def check_ways_around():
     assert is_denied(EVES, "tx.submit", raw=PEEK, wait="final")
     deployment = unsent("eve", "contract", "deploy", "desk", "--gas", "500000000")
@@ -413,6 +461,9 @@ def main():
     search_events(document)
     search_routes()
     check_what_she_sees()
+    check_idle_streams_miss_nothing()
+    check_traces_wait_for_their_turn()
+    check_her_files()
     check_ways_around()
     check_tokens()
     check_transfer_proofs()

@@ -31,10 +31,32 @@ int vt_tx_is_wanted(uint32_t wants, const struct vt_tx *tx)
     return (wants & (VT_WANT_TRANSACTION | topic_of(tx))) != 0;
 }
 
+struct vt_address vt_tx_payee(const struct vt_tx *tx)
+{
+    struct vt_tx_transfer transfer;
+
+    return tx->kind == VT_TX_TRANSFER &&
+                   vt_tx_transfer_decode(tx->payload, &transfer) == VT_OK
+               ? transfer.to
+               : tx->sender;
+}
+
+bool vt_tx_is_for(uint32_t wants, const struct vt_viewer *viewer,
+                  const struct vt_tx *tx)
+{
+    struct vt_address payee;
+
+    if (!viewer->is_customer || vt_viewer_may_be(viewer, &tx->sender)) {
+        return vt_tx_is_wanted(wants, tx);
+    }
+    payee = vt_tx_payee(tx);
+    return vt_viewer_may_be(viewer, &payee) && vt_tx_is_wanted(wants, tx);
+}
+
 int vt_tx_may_emit(uint32_t wants, const struct vt_tx *tx)
 {
     return (wants & VT_WANT_CONTRACT) != 0 &&
-           vt_tx_has_flag(tx, VT_KIND_METERED);
+           vt_tx_has_flag(tx, VT_KIND_METERED) && !vt_tx_is_wanted(wants, tx);
 }
 
 int vt_told_ends_block(const struct vt_told *told)
@@ -56,8 +78,9 @@ static void put_proof(struct vt_json_maker *m, const struct vt_told *told,
     vt_json_close(m);
 }
 
-static struct vt_view run_of(const struct vt_told *told, uint32_t at)
+struct vt_view vt_told_run(const struct vt_told *told, uint32_t index)
 {
+    const uint32_t at = index - told->first;
     uint32_t first = at == 0 ? 0 : told->run_end[at - 1];
 
     return told->runs.len == 0
@@ -124,7 +147,7 @@ static void show_tx(struct vt_sub *sub, uint32_t index, struct vt_buf *out)
                      topic_of(tx) == VT_WANT_PARTICIPANT ? "participant"
                                                          : "transaction");
     vt_json_put_text(m, "code", vt_tx_code_name(receipt->code));
-    vt_show_run(m, "run", sub->chain->rules, run_of(told, index - told->first));
+    vt_show_run(m, "run", sub->chain->rules, vt_told_run(told, index));
     vt_show_tx(m, "tx", sub->chain->rules, snap.state, tx);
     put_subjects(m, sub->chain->rules, tx);
     put_effects(m, sub, snap.state,
@@ -167,8 +190,8 @@ static int send_tx(struct vt_sub *sub, uint32_t index)
     return is_there;
 }
 
-static int is_chosen(const struct vt_sub *sub,
-                     const struct vt_address *contract)
+bool vt_sub_has_chosen(const struct vt_sub *sub,
+                       const struct vt_address *contract)
 {
     return sub->contracts.count == 0 ||
            vt_address_find(sub->contracts.items, sub->contracts.count,
@@ -180,7 +203,7 @@ static int take_chosen(const struct vt_sub *sub, struct vt_view *events,
                        struct vt_run_event *out)
 {
     while (vt_run_event_take(events, out)) {
-        if (is_chosen(sub, &out->contract)) {
+        if (vt_sub_has_chosen(sub, &out->contract)) {
             return 1;
         }
     }
@@ -203,7 +226,8 @@ static int send_emitted(struct vt_sub *sub, uint32_t index,
         return 1;
     }
     has_event = take_chosen(sub, &run.events, &event);
-    if (!has_event && !(sub->wants_calls && is_chosen(sub, &run.contract))) {
+    if (!has_event &&
+        !(sub->wants_calls && vt_sub_has_chosen(sub, &run.contract))) {
         return 1;
     }
     vt_json_begin(&m);
@@ -272,6 +296,11 @@ static int send_posting(struct vt_sub *sub)
         return 1; /* The subscriber has resumed after this one. */
     }
     sub->next = behind;
+    if (sub->viewer.is_customer &&
+        !vt_viewer_may_be(&sub->viewer, &sub->unsent.posting.from.address) &&
+        !vt_viewer_may_be(&sub->viewer, &sub->unsent.posting.to.address)) {
+        return 1;
+    }
     (void)vt_buf_reserve(&data, POSTING_EVENT_BYTES);
     vt_show_posting_event(sub->chain, sub->told->block, &sub->unsent, &data);
     is_there = send_event(sub, "posting", &data, &behind);
@@ -323,6 +352,20 @@ static void take_postings(struct vt_sub *sub, struct vt_buf *list)
         (struct vt_posting_reader){.rest = vt_buf_view(&sub->postings)};
 }
 
+static void leave_window(struct vt_sub *sub)
+{
+    struct vt_told *told = sub->told;
+
+    if ((sub->wants & VT_WANT_TXS) == 0 || vt_told_ends_block(told)) {
+        sub->next.height++;
+        sub->next.txs = 0;
+        take_postings(sub, &told->postings); /* It is empty by now. */
+    }
+    sub->told = told->later;
+    told->later = NULL;
+    vt_told_free(told);
+}
+
 int vt_sub_send_next(struct vt_sub *sub)
 {
     struct vt_told *told = sub->told;
@@ -333,18 +376,26 @@ int vt_sub_send_next(struct vt_sub *sub)
     if (!vt_sub_enter(sub, told->block)) {
         return 0;
     }
+    if (sub->taker->sift != nullptr) {
+        sub->taker->sift(sub->ctx, told);
+    }
     if (told->postings.len > 0) {
         take_postings(sub, &told->postings);
+    }
+    if (sub->taker->sift != nullptr) {
+        sub->next.txs = told->end;
+        leave_window(sub);
+        return 1;
     }
     if (has_txs && index < told->end) {
         const struct vt_tx *tx = &told->block->txs[index];
 
         sub->next.txs++;
-        return vt_tx_is_wanted(sub->wants, tx)
+        return vt_tx_is_for(sub->wants, &sub->viewer, tx)
                    ? send_tx(sub, index)
                    : !vt_tx_may_emit(sub->wants, tx) ||
                          send_emitted(sub, index, &tx->id,
-                                      run_of(told, index - told->first));
+                                      vt_told_run(told, index));
     }
     if (vt_timer_result_take(&told->timers_unsent, &timer)) {
         return send_timer(sub, &timer);
@@ -360,13 +411,6 @@ int vt_sub_send_next(struct vt_sub *sub)
         (!has_txs || vt_told_ends_block(told)) && !send_block(sub)) {
         return 0;
     }
-    if (!has_txs || vt_told_ends_block(told)) {
-        sub->next.height++;
-        sub->next.txs = 0;
-        take_postings(sub, &told->postings); /* It is empty by now. */
-    }
-    sub->told = told->later;
-    told->later = NULL;
-    vt_told_free(told);
+    leave_window(sub);
     return 1;
 }

@@ -12,6 +12,7 @@
 
 #include "api/events/past.h"
 #include "api/events/seen.h"
+#include "api/events/watch.h"
 #include "api/show.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -22,8 +23,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define FEED_MAX 1024u      /* events on their way to the loop */
-#define HEARTBEAT_TICKS 15u /* of the refresh clock */
+#define FEED_MAX 1024u        /* events on their way to the loop */
+#define HEARTBEAT_TICKS 15u   /* of the refresh clock */
+#define RECHECKS_PER_TICK 32u /* on average, of subscribers with a watch */
 
 /* An event on its way from the chain's thread. */
 struct news {
@@ -33,19 +35,35 @@ struct news {
     char text[256];
 };
 
-/* Few may read the past at once: who was asked first is last the next time, so
- * that all get their turn. */
+/* Few may read at once, and time is short, so those who have waited go first.
+ */
 static void advance_all(struct vt_events *events)
 {
-    struct vt_list *first;
+    struct vt_list served;
 
+    vt_list_init(&served);
+    VT_LIST_FOR_SAFE (item, next, &events->subs) {
+        struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);
+
+        if (sub->was_served) {
+            sub->was_served = false;
+            vt_list_remove(item);
+            vt_list_append(&served, item);
+        }
+    }
+    vt_list_splice(&events->subs, &served);
     VT_LIST_FOR_SAFE (item, next, &events->subs) {
         vt_sub_advance(VT_CONTAINER(item, struct vt_sub, list));
     }
-    if (!vt_list_empty(&events->subs)) {
-        first = events->subs.next;
-        vt_list_remove(first);
-        vt_list_append(&events->subs, first);
+}
+
+static void on_slice_over(evutil_socket_t, short, void *ctx)
+{
+    struct vt_events *events = ctx;
+
+    if (events->slice.was_too_short) {
+        events->slice.was_too_short = false;
+        advance_all(events);
     }
 }
 
@@ -125,6 +143,7 @@ static void tell_news(struct vt_events *events, const struct news *news)
         vt_show_final(news->chain, news->block, &data);
     } else {
         vt_show_halted(news->chain, height, news->text, &data);
+        vt_watch_wake_all(events);
     }
     (void)snprintf(id, sizeof id, "%" PRIu64, height);
     event.data = vt_buf_view(&data);
@@ -230,6 +249,7 @@ void vt_events_remove_chain(struct vt_events *events,
                             const struct vt_api_chain *chain)
 {
     drain(events, !events->node->hops.is_stopping);
+    vt_watch_wake_all(events);
     VT_LIST_FOR_SAFE (item, next, &events->subs) {
         struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);
 
@@ -269,25 +289,31 @@ static void beat(struct vt_sub *sub)
     }
 }
 
+/* The right is also checked before each event, so this only frees a place. */
+static bool is_recheck_due(const struct vt_sub *sub)
+{
+    return sub->watch == nullptr ||
+           sub->ticks % (1 + sub->events->count / RECHECKS_PER_TICK) == 0;
+}
+
 void vt_events_on_clock(struct vt_events *events)
 {
+    drain(events, 1);
+    vt_watch_sweep(events);
+    vt_watch_wake_all(events);
+    events->ticks++;
     VT_LIST_FOR_SAFE (item, next, &events->subs) {
         struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);
 
         sub->ticks++;
-        (void)vt_sub_keep_if_allowed(sub);
+        if (!is_recheck_due(sub) || vt_sub_keep_if_allowed(sub)) {
+            beat(sub);
+            vt_sub_send_findings(sub);
+        }
     }
-    VT_LIST_FOR_SAFE (item, next, &events->subs) {
-        vt_sub_send_findings(VT_CONTAINER(item, struct vt_sub, list));
-    }
-    drain(events, 1);
     advance_all(events);
     move_idle(events);
     watch_chains(events);
-    events->ticks++;
-    VT_LIST_FOR (item, &events->subs) {
-        beat(VT_CONTAINER(item, struct vt_sub, list));
-    }
 }
 
 /* ---- all of them --------------------------------------------------------- */
@@ -301,16 +327,21 @@ vt_status vt_events_new(struct vt_api_node *node, struct vt_events **out)
     }
     events->node = node;
     vt_list_init(&events->subs);
+    vt_list_init(&events->asleep);
     vt_list_init(&events->feed);
     (void)pthread_mutex_init(&events->lock, NULL);
     events->kick =
         event_new(vt_loop_base(node->args.loop), -1, 0, on_kick, events);
+    events->slice.over =
+        evtimer_new(vt_loop_base(node->args.loop), on_slice_over, events);
     events->metric_count =
         vt_metric_gauge("api_subscribers", NULL, "Subscribers of events.");
     events->metric_evicted = vt_metric_counter(
         "api_evicted_total", NULL,
         "Subscribers disconnected because they were too slow.");
-    if (events->kick == NULL) {
+    events->metric_reads = vt_metric_counter(
+        "api_event_reads_total", NULL, "Reads of blocks for subscribers.");
+    if (events->kick == NULL || events->slice.over == NULL) {
         vt_events_free(events);
         return VT_E_NOMEM;
     }
@@ -320,6 +351,7 @@ vt_status vt_events_new(struct vt_api_node *node, struct vt_events **out)
 
 void vt_events_stop(struct vt_events *events)
 {
+    vt_watch_wake_all(events);
     VT_LIST_FOR_SAFE (item, next, &events->subs) {
         struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);
 
@@ -327,6 +359,7 @@ void vt_events_stop(struct vt_events *events)
         vt_sub_free(sub);
     }
     (void)event_del(events->kick);
+    (void)event_del(events->slice.over);
 }
 
 void vt_events_free(struct vt_events *events)
@@ -337,6 +370,9 @@ void vt_events_free(struct vt_events *events)
     drain(events, 0);
     if (events->kick != NULL) {
         event_free(events->kick);
+    }
+    if (events->slice.over != NULL) {
+        event_free(events->slice.over);
     }
     vt_cursors_close(events->cursors);
     (void)pthread_mutex_destroy(&events->lock);

@@ -8,6 +8,7 @@
 
 #include "api/events/block_events.h"
 #include "api/events/seen.h"
+#include "api/events/watch.h"
 #include "archive/history.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -25,7 +26,9 @@
 
 #define VT_API_REPLAYS_MAX 4u /* blocks being read, per chain */
 #define RUNS_MAX 2097152u     /* bytes of what contracts came to, the same */
-/* An index reads ahead until it has this many windows, or bytes in them. */
+#define FOLLOWS_WITHIN 16u    /* blocks of the newest */
+/* An index or a watch reads ahead until it has this many windows, or bytes in
+ * them. */
 #define AHEAD_WINDOWS 16u
 #define AHEAD_BYTES 1048576u
 #define POLL_US 50000 /* while the history fetches a block */
@@ -38,6 +41,8 @@ struct vt_past {
     struct vt_events *events;
     struct vt_sub *sub; /* gone if the hop has no holder */
     uint32_t wants;
+    struct vt_viewer viewer;
+    bool reads_ahead;
     int wants_proof;
     uint32_t effects; /* without which a block is no use */
     struct vt_place at;
@@ -99,7 +104,8 @@ static vt_status read_codes(const struct vt_past *p, uint32_t first,
            told->runs.len < RUNS_MAX - VT_RUN_RESULT_MAX) {
         const struct vt_tx *tx = &told->block->txs[told->end];
 
-        if (vt_tx_is_wanted(p->wants, tx) || vt_tx_may_emit(p->wants, tx)) {
+        if (vt_tx_is_for(p->wants, &p->viewer, tx) ||
+            vt_tx_may_emit(p->wants, tx)) {
             status = read_receipt(p, told->end, told);
         }
         told->run_end[told->end - told->first] = (uint32_t)told->runs.len;
@@ -109,10 +115,12 @@ static vt_status read_codes(const struct vt_past *p, uint32_t first,
 }
 
 /* The events of transactions and timers show their postings, too. */
-static int shows_postings(uint32_t wants, const struct vt_told *told)
+static int shows_postings(const struct vt_past *p, const struct vt_told *told)
 {
+    const uint32_t wants = p->wants;
+
     for (uint32_t i = told->first; i < told->end; i++) {
-        if (vt_tx_is_wanted(wants, &told->block->txs[i])) {
+        if (vt_tx_is_for(wants, &p->viewer, &told->block->txs[i])) {
             return 1;
         }
     }
@@ -181,8 +189,7 @@ static vt_status read_window(const struct vt_past *p, struct vt_place at,
                      : vt_chain_timers(chain, at.height, &told->timers);
         told->timers_unsent = vt_buf_view(&told->timers);
     }
-    if (status == VT_OK && !told->has_postings &&
-        shows_postings(p->wants, told)) {
+    if (status == VT_OK && !told->has_postings && shows_postings(p, told)) {
         status = read_postings(p, told);
     }
     if (status == VT_OK && (p->wants & VT_WANT_INDEX) != 0 &&
@@ -246,7 +253,7 @@ static int read_past(struct vt_hop *hop)
     struct vt_past *p = VT_CONTAINER(hop, struct vt_past, hop);
 
     p->status = read_window(p, p->at, p->told);
-    if (p->status == VT_OK && (p->wants & VT_WANT_INDEX) != 0) {
+    if (p->status == VT_OK && p->reads_ahead) {
         read_ahead(p);
     }
     return 1;
@@ -338,6 +345,10 @@ static struct vt_past past_of(struct vt_sub *sub)
                               .events = sub->events,
                               .sub = sub,
                               .wants = sub->wants,
+                              .viewer = sub->viewer,
+                              .reads_ahead =
+                                  (sub->wants & VT_WANT_INDEX) != 0 ||
+                                  sub->taker->sift != nullptr,
                               .wants_proof = sub->wants_proof,
                               .effects = effects_for(sub),
                               .at = sub->next,
@@ -354,6 +365,8 @@ static void read_next(struct vt_sub *sub)
     struct vt_past p = past_of(sub);
 
     if (p.told != NULL) {
+        vt_metric_add(sub->events->metric_reads, 1);
+        sub->was_served = true;
         (void)vt_hop_send(&sub->chain->route, &p.hop, sizeof p);
     }
 }
@@ -509,11 +522,22 @@ static int send_told(struct vt_sub *sub)
         if (sub->told == NULL) {
             return 1;
         }
-        if (!vt_sub_send_next(sub)) {
+        if (!vt_sub_has_time(sub) || !vt_sub_send_next(sub)) {
             return 0;
         }
     }
     return 0;
+}
+
+/* Those who replay the past leave room for those who follow the chain, and a
+ * watch reads for many. */
+static bool may_read(const struct vt_sub *sub)
+{
+    const bool follows =
+        sub->next.height + FOLLOWS_WITHIN > vt_events_newest(sub->chain);
+
+    return sub->taker->sift != nullptr ||
+           sub->chain->replays < VT_API_REPLAYS_MAX * (follows ? 2 : 1);
 }
 
 void vt_sub_advance(struct vt_sub *sub)
@@ -525,7 +549,8 @@ void vt_sub_advance(struct vt_sub *sub)
         vt_seen_check(sub->events, sub->chain);
         return;
     }
-    if (!is_behind(sub) || sub->reading != NULL || !may_leave_genesis(sub)) {
+    if (vt_watch_rest(sub) || !is_behind(sub) || sub->reading != NULL ||
+        !may_leave_genesis(sub)) {
         return;
     }
     if (sub->is_in_gap &&
@@ -538,7 +563,7 @@ void vt_sub_advance(struct vt_sub *sub)
         return;
     }
     sub->is_in_gap = 0;
-    if (sub->chain->replays < VT_API_REPLAYS_MAX) {
+    if (may_read(sub)) {
         read_next(sub);
     }
 }

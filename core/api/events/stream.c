@@ -7,6 +7,7 @@
 #include "api/cursor_access.h"
 #include "api/events/past.h"
 #include "api/events/seen.h"
+#include "api/events/watch.h"
 #include "api/forked.h"
 #include "api/own/own.h"
 #include "api/pruned.h"
@@ -34,6 +35,7 @@ struct stream {
     int is_shared; /* see struct vt_wish */
     struct vt_sub *sub;
     struct vt_caller caller;
+    uint64_t caller_key;
     uint64_t recheck_at_ns;
 };
 
@@ -244,41 +246,62 @@ static const struct vt_taker over_http = {.backlog = backlog,
                                           .end = end,
                                           .is_allowed = is_allowed,
                                           .heartbeat = heartbeat,
-                                          .begin = begin};
+                                          .begin = begin,
+                                          .is_paced = true};
 
 static int has_only_own(const struct vt_caller *caller, const char *chain)
 {
     return (vt_caller_rights(caller, chain) & VT_RIGHT_SUBSCRIBE) == 0;
 }
 
-static int has_room(const struct vt_events *events,
-                    const struct vt_caller *caller, int is_own)
+struct tally {
+    uint32_t alike; /* with or without only the right own */
+    uint32_t held;  /* those of them that have the same account, or caller */
+};
+
+static void count(struct vt_list *subs, const struct vt_caller *caller,
+                  bool is_own, struct tally *tally)
+{
+    const uint64_t key = vt_caller_claimant(caller).key;
+
+    VT_LIST_FOR (item, subs) {
+        const struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);
+        const struct stream *s = sub->taker == &over_http ? sub->ctx : nullptr;
+
+        if (sub->taker->sift == nullptr &&
+            (s != nullptr && s->is_own) == is_own) {
+            const bool is_same = is_own
+                                     ? vt_address_eq(&s->caller.sign_in.account,
+                                                     &caller->sign_in.account)
+                                     : s != nullptr && s->caller_key == key;
+
+            tally->alike++;
+            tally->held += is_same;
+        }
+    }
+}
+
+static bool has_room(struct vt_events *events, const struct vt_caller *caller,
+                     bool is_own)
 {
     const uint32_t clients = events->node->args.config->api_clients_max;
     const uint32_t most = is_own ? OWN_SUBS_MAX : SUBS_MAX;
-    const uint32_t share = is_own ? clients / 4 : clients / 2;
-    uint32_t of_account = 0;
-    uint32_t alike = 0;
+    const uint32_t part = is_own ? clients / 4 : clients / 2;
+    const uint32_t limit = part < most ? part : most;
+    struct tally tally = {};
 
-    for (struct vt_list *at = events->subs.next; at != &events->subs;
-         at = at->next) {
-        const struct vt_sub *sub = VT_CONTAINER(at, struct vt_sub, list);
-        const struct stream *s = sub->taker == &over_http ? sub->ctx : NULL;
-        const int is_other_own = s != NULL && s->is_own;
-
-        alike += is_other_own == is_own;
-        of_account +=
-            is_own && is_other_own &&
-            vt_address_eq(&s->caller.sign_in.account, &caller->sign_in.account);
-    }
-    return alike < most && (alike == 0 || alike < share) &&
-           of_account < OWN_SUBS_PER_ACCOUNT;
+    count(&events->subs, caller, is_own, &tally);
+    count(&events->asleep, caller, is_own, &tally);
+    return tally.alike == 0 ||
+           (is_own ? tally.alike < limit && tally.held < OWN_SUBS_PER_ACCOUNT
+                   : vt_has_share(vt_caller_claimant(caller).rank, tally.held,
+                                  tally.alike, limit));
 }
 
 static struct vt_sub *stream_new(struct vt_events *events,
                                  const struct vt_caller *caller,
                                  struct vt_api_chain *chain,
-                                 const struct vt_wish *wish,
+                                 struct vt_wish *wish,
                                  struct vt_http_call *http)
 {
     struct stream *s = vt_alloc(sizeof *s);
@@ -289,6 +312,11 @@ static struct vt_sub *stream_new(struct vt_events *events,
         s->wants_block_ids = wish->wants_block_ids;
         s->is_own = has_only_own(caller, chain->name);
         s->is_shared = wish->is_shared;
+        s->caller_key = vt_caller_claimant(caller).key;
+        wish->viewer.is_customer = s->is_own || s->is_shared;
+        if (s->is_own && !s->is_shared) {
+            wish->viewer.account = caller->sign_in.account;
+        }
         s->sub = vt_sub_new(events, chain, wish, &over_http, s);
     }
     if (s == NULL || s->sub == NULL) {
@@ -300,6 +328,7 @@ static struct vt_sub *stream_new(struct vt_events *events,
         return NULL;
     }
     vt_http_on_gone(http, on_gone, s);
+    vt_watch_join(s->sub, caller->auth->interfaces);
     return s->sub;
 }
 
@@ -396,9 +425,11 @@ void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
         vt_http_answer_stream_head(http, VT_HTTP_EVENTS_TYPE);
         return;
     }
-    if (vt_cursor_claim(&access, wish.cursor, &wish.cursor_scope) != VT_OK) {
+    if (wish.cursor[0] != '\0' &&
+        vt_cursor_claim(&access, wish.cursor, &wish.cursor_scope) != VT_OK) {
         vt_http_answer_later(http, 503,
-                             "no room for another cursor; delete unused "
+                             "no room for another cursor of this caller; keep "
+                             "one name for each subscriber, and delete unused "
                              "cursors with events.forget");
         return;
     }

@@ -17,6 +17,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#define SLICE_MIN_NS 50'000u
+#define SLICE_MAX_NS 2'000'000u
+
 /* ---- one subscriber ------------------------------------------------------ */
 
 void vt_told_free(struct vt_told *told)
@@ -45,8 +48,10 @@ void vt_sub_free(struct vt_sub *sub)
     vt_told_free(sub->told);
     vt_buf_fini(&sub->postings);
     vt_list_remove(&sub->list);
+    vt_list_remove(&sub->in_watch);
     atomic_fetch_sub(&sub->chain->subscribers, 1);
-    vt_metric_set(events->metric_count, --events->count);
+    events->count -= sub->taker->sift == nullptr;
+    vt_metric_set(events->metric_count, events->count);
     vt_free(sub);
 }
 
@@ -74,7 +79,7 @@ void vt_sub_evict(struct vt_sub *sub, const char *why)
     }
     vt_show_line(&m, &data);
     event.data = vt_buf_view(&data);
-    vt_metric_add(sub->events->metric_evicted, 1);
+    vt_metric_add(sub->events->metric_evicted, sub->taker->sift == nullptr);
     (void)sub->taker->put(sub->ctx, &event);
     sub->taker->end(sub->ctx);
     vt_buf_fini(&data);
@@ -124,6 +129,39 @@ int vt_sub_keep_if_allowed(struct vt_sub *sub)
     }
     vt_sub_evict(sub, "the right to subscribe has ended");
     return 0;
+}
+
+/* All streams together get as long as the loop's other work has just taken. So
+ * they keep up with a busy chain, and a replay barely delays a call or a vote.
+ */
+bool vt_sub_has_time(struct vt_sub *sub)
+{
+    static const struct timeval after_next_poll = {};
+    typeof(sub->events->slice) *slice = &sub->events->slice;
+    uint64_t now_ns;
+
+    if (!sub->taker->is_paced) {
+        return true;
+    }
+    now_ns = vt_clock_mono_ns();
+    if (!evtimer_pending(slice->over, nullptr)) {
+        const uint64_t away_ns = now_ns - slice->used_at_ns;
+
+        (void)evtimer_add(slice->over, &after_next_poll);
+        slice->end_ns = now_ns + (away_ns < SLICE_MIN_NS   ? SLICE_MIN_NS
+                                  : away_ns > SLICE_MAX_NS ? SLICE_MAX_NS
+                                                           : away_ns);
+    }
+    if (now_ns >= slice->end_ns) {
+        if (!slice->was_too_short) {
+            slice->used_at_ns = now_ns;
+        }
+        slice->was_too_short = true;
+        return false;
+    }
+    slice->used_at_ns = now_ns;
+    sub->was_served = true;
+    return true;
 }
 
 int vt_sub_send(struct vt_sub *sub, const struct vt_event_text *event,
@@ -353,6 +391,8 @@ struct vt_sub *vt_sub_new(struct vt_events *events, struct vt_api_chain *chain,
     sub->filters_accounts = wish->filters_accounts;
     sub->contracts = wish->contracts;
     sub->wants_calls = wish->wants_calls;
+    sub->viewer = wish->viewer;
+    vt_list_init(&sub->in_watch);
     sub->claim = wish->seen;
     sub->has_begun = taker->begin == NULL;
     /* counted first, looked then: a block between is either seen by the look
@@ -372,6 +412,7 @@ struct vt_sub *vt_sub_new(struct vt_events *events, struct vt_api_chain *chain,
     }
     sub->sent = sub->next;
     vt_list_append(&events->subs, &sub->list);
-    vt_metric_set(events->metric_count, ++events->count);
+    events->count += taker->sift == nullptr;
+    vt_metric_set(events->metric_count, events->count);
     return sub;
 }

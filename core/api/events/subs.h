@@ -21,11 +21,16 @@
 
 struct vt_events {
     struct vt_api_node *node;
-    struct vt_cursors *cursors; /* NULL until the API starts */
-    struct vt_list subs;
+    struct vt_cursors *cursors;  /* NULL until the API starts */
+    struct vt_list subs, asleep; /* see watch.h */
     uint32_t count, ticks;
     struct event *kick; /* somebody has taken all it was sent */
-    uint32_t metric_count, metric_evicted;
+    struct {
+        struct event *over; /* pending until the loop has polled again */
+        uint64_t end_ns, used_at_ns;
+        bool was_too_short;
+    } slice; /* of the loop's time; see vt_sub_has_time */
+    uint32_t metric_count, metric_evicted, metric_reads;
 
     pthread_mutex_t lock; /* of the three below */
     struct vt_list feed;
@@ -67,6 +72,9 @@ struct vt_taker {
     /* May be NULL. The position is good, or will take long to check. Returns 1
      * if the subscriber is still there. */
     int (*begin)(void *ctx);
+    bool is_paced; /* It may take events as fast as the loop can make them. */
+    /* May be NULL. It then gets what was read, instead of events. */
+    void (*sift)(void *ctx, const struct vt_told *told);
 };
 
 struct vt_sub {
@@ -104,6 +112,12 @@ struct vt_sub {
     size_t missed;    /* bytes of live events since it took one of the past */
     uint64_t finding; /* the number of the last one that it got */
     struct vt_cursor *cursor; /* NULL: it remembers by itself */
+    struct vt_viewer viewer;
+    struct vt_watch *watch; /* NULL: it reads every block */
+    struct vt_list in_watch;
+    uint64_t quiet_from; /* The watch has found nothing for it from there on. */
+    bool is_asleep;
+    bool was_served; /* so it goes behind the others */
 };
 
 /* Counts and starts the subscriber, whose events, chain, taker, ctx and wish
@@ -124,6 +138,9 @@ struct vt_seen vt_sub_block_of(const struct vt_sub *sub, const char *id);
  * can get, or VT_HOLD_NONE. */
 uint64_t vt_events_needed(struct vt_events *events,
                           const struct vt_api_chain *chain);
+/* Whether it may be sent another event before the loop looks at its sockets.
+ * Otherwise it is advanced after that. */
+bool vt_sub_has_time(struct vt_sub *sub);
 /* Returns 1 when the subscriber is still there. */
 int vt_sub_send(struct vt_sub *sub, const struct vt_event_text *event,
                 const struct vt_place *behind);

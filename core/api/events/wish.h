@@ -10,6 +10,8 @@
 #include "api/server.h"
 #include "wire/tx.h"
 
+#include <string.h>
+
 /* The events of VT_SV_INDEX; not over HTTP. */
 #define VT_WANT_INDEX VT_WANT_UNUSED
 /* These are read from a block's contents. */
@@ -30,6 +32,21 @@ struct vt_contract_filter {
     uint32_t count;
 };
 
+/* A customer gets only her part of the events. */
+struct vt_viewer {
+    bool is_customer;
+    struct vt_address account; /* zero for what every customer may see */
+};
+
+/* Whether the address has her 20 bytes. own/own.h has the exact test. */
+static inline bool vt_viewer_may_be(const struct vt_viewer *viewer,
+                                    const struct vt_address *address)
+{
+    return viewer->account.b[0] != 0 &&
+           memcmp(viewer->account.b + 1, address->b + 1, VT_ADDRESS_LEN - 1) ==
+               0;
+}
+
 struct vt_wish {
     char chain[64];
     char cursor[VT_CURSOR_NAME_MAX + 1]; /* "": none */
@@ -45,6 +62,7 @@ struct vt_wish {
     struct vt_contract_filter contracts;
     int wants_calls; /* of those contracts, also if they emit nothing */
     int is_shared;   /* only what every customer may see */
+    struct vt_viewer viewer;
 };
 
 /* "final,transaction" to bits; 0: it is none of them. */

@@ -17,14 +17,20 @@ int vt_own_is(const struct vt_own *own, const struct vt_address *address)
            vt_address_may_be_same(own->account, address);
 }
 
+bool vt_own_address_at(const struct vt_json *json, const char *path,
+                       struct vt_address *out)
+{
+    const char *text = vt_json_text_or(json, path, "");
+
+    return text[0] == 'v' && vt_address_parse(text, out, NULL) == VT_OK;
+}
+
 int vt_own_is_at(const struct vt_own *own, const struct vt_json *json,
                  const char *path)
 {
-    const char *text = vt_json_text_or(json, path, "");
     struct vt_address address;
 
-    return text[0] == 'v' && vt_address_parse(text, &address, NULL) == VT_OK &&
-           vt_own_is(own, &address);
+    return vt_own_address_at(json, path, &address) && vt_own_is(own, &address);
 }
 
 int vt_own_is_key(const struct vt_own *own, const struct vt_address *key)

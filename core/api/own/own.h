@@ -32,6 +32,9 @@ struct vt_own {
 int vt_own_is(const struct vt_own *own, const struct vt_address *address);
 int vt_own_is_at(const struct vt_own *own, const struct vt_json *json,
                  const char *path);
+/* Reads the address that the previous function compares. */
+bool vt_own_address_at(const struct vt_json *json, const char *path,
+                       struct vt_address *out);
 int vt_own_is_key(const struct vt_own *own, const struct vt_address *key);
 
 /* ---- calls.c ------------------------------------------------------------- */
@@ -52,7 +55,8 @@ void vt_own_put_except(struct vt_json_maker *m, const struct vt_json *object,
 void vt_own_put_items(const struct vt_own *own, struct vt_json_maker *m,
                       const char *key, const struct vt_json *items,
                       const char *one, const char *other);
-/* Appends her part of an event's data, or nothing if she has none. Returns
+/* Appends her part of an event's data, or nothing if she has none;
+ * events/watch.c must wake her for all that this can append. Returns
  * VT_OK, or another status if it cannot be built. */
 vt_status vt_own_trim_event(const struct vt_own *own, const char *name,
                             struct vt_view data, struct vt_buf *out);
