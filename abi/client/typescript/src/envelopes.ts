@@ -116,11 +116,11 @@ async function checkExpiry(node: Connection, expiryMs: number, isKeyed: boolean)
 }
 
 /** Signatures take time to collect, so a proposal lasts as long as the chain allows. */
-export async function proposalExpiry(node: Connection): Promise<number> {
+export async function proposalExpiry(node: Pick<Connection, 'call'>): Promise<number> {
   return Math.min(await requestMemoryMs(node), PROPOSAL_MS_MAX) - CLOCK_MARGIN_MS;
 }
 
-async function requestMemoryMs(node: Connection): Promise<number> {
+async function requestMemoryMs(node: Pick<Connection, 'call'>): Promise<number> {
   const found = await node.call('chain.params', {}).catch((error) => {
     // A light node may not know the limit.
     if (!(error instanceof RpcError)) throw error;

@@ -4,7 +4,7 @@
 import { randomBytes } from '@noble/hashes/utils.js';
 import { Reader } from './bytes.js';
 import { kinds } from './generated/records.js';
-import type { DecodedTransaction, Envelope } from './transaction.js';
+import type { DecodedTransaction } from './transaction.js';
 
 const SALT_MIN = 1n << 52n;
 const GAS_RANGE = 1 << 14;
@@ -24,12 +24,6 @@ export function expires(validUntil: bigint): boolean {
 /** Whether the transaction uses gas. The `gasLimit` of any other has no effect. */
 export function isMetered({ action }: Pick<DecodedTransaction, 'action'>): boolean {
   return typeof action.kind !== 'number' && kinds[action.kind].flags.includes('metered');
-}
-
-export function salted(envelope: Envelope, action: DecodedTransaction['action']): Envelope {
-  const salt = SALT_MIN + BigInt(randomSalt());
-  if (envelope.validUntil === 0n) return { ...envelope, validUntil: salt };
-  return isMetered({ action }) ? envelope : { ...envelope, gasLimit: salt };
 }
 
 /** Unused gas is refunded, and a kind that is not metered ignores the limit. */

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the wallet says about a payment whose outcome it does not learn at once.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import {
-  decodeTransaction, encodePayload, Key, kinds, MultisigAccount, Proposal, rpcCodes, toHex, TOKEN,
-  type SignedTransaction,
+  compound, decodeTransaction, encodePayload, Key, kinds, MultisigAccount, Proposal, rpcCodes,
+  toHex, TOKEN, type SignedTransaction,
 } from '@vtchain/client';
+import { randomSalt } from '@vtchain/client/salt';
 import type { BrowserContext, Page } from 'playwright-core';
 import { CONNECTION_ERRORS, test, until, type Session } from './support/index.js';
 import {
@@ -89,7 +90,7 @@ async function review(page: Page, to: string, amount: string): Promise<void> {
   await page.getByRole('dialog').getByText('simulation succeeded').waitFor();
 }
 
-/** Opens the wallet with an account that uses nonces. The result pays from another device. */
+/** Opens the wallet with a multi-signature account, whose requests from files may have nonces. */
 async function openMultisig(session: Session, name: string) {
   const { network, page } = session;
   await fundedKey(network, name, '1');
@@ -103,24 +104,33 @@ async function openMultisig(session: Session, name: string) {
     await dialog.getByLabel('Signatures needed').fill('1');
   });
   const node = network.client();
-  return async (amount: string) => {
-    const action = await node.payment({ to: network.address('bob'), amount });
+  const propose = async (to: string, amount: string, noncesAhead = 0) => {
+    const action = await node.payment({ to, amount });
     const { nonce } = await node.call('account.get', { address: account.address });
     const { chain_id: chainId } = await node.call('chain.status', {});
     const fee = BigInt((await node.call('tx.fee', { kind: kinds.transfer.code, signatures: 2,
       payload: toHex(encodePayload(action)) })).units);
-    const proposal = Proposal.create(account, action,
-      { chainId, nonce: BigInt(nonce), validUntil: 0n, gasLimit: 0n, fee });
-    await proposal.sign(key);
-    await node.wait(proposal.signed());
+    return Proposal.create(account, action, { chainId, fee, validUntil: 0n,
+      nonce: BigInt(nonce) + BigInt(noncesAhead), gasLimit: BigInt(randomSalt()) });
+  };
+  return {
+    async openRequest(to: string, amount: string, noncesAhead = 0) {
+      writeFileSync('request.tx', (await propose(to, amount, noncesAhead)).export());
+      await go(page, 'Multi-signature');
+      await page.getByLabel('Open files').setInputFiles('request.tx');
+      await page.getByText('Signatures: 0 of 1').waitFor();
+    },
+    async payElsewhere(amount: string) {
+      const proposal = await propose(network.address('bob'), amount);
+      await proposal.sign(key);
+      await node.wait(proposal.signed());
+    },
   };
 }
 
 async function signAndSend(page: Page): Promise<void> {
-  if (await page.getByRole('button', { name: 'Collect signatures' }).count() === 0) {
-    return press(page, 'Sign and send');
-  }
-  for (const step of ['Collect signatures', 'Sign', 'Send']) await press(page, step);
+  const isRequest = await page.getByRole('button', { name: 'Save the request' }).count() > 0;
+  for (const step of isRequest ? ['Sign', 'Send'] : ['Sign and send']) await press(page, step);
 }
 
 /** Signs the open review, and leaves the payment pending with no attempt under way. */
@@ -259,12 +269,12 @@ test('wallet: a request id is called expired only when that is certain', async (
 test('wallet: the outcome of a nonce is reported only when it is certain', async (session) => {
   const { network, page } = session;
   const payee = Key.generate().address;
-  const elsewhere = await openMultisig(session, 'payer');
+  const { openRequest, payElsewhere } = await openMultisig(session, 'payer');
   const wire = await Wire.of(session);
 
   // The payment is made, but every answer about it is lost.
   wire.unanswered = /^tx\.(submit|get)$/;
-  await review(page, payee, '1');
+  await openRequest(payee, '1');
   await signAndReload(page, wire);
   await until('it is made', async () => (await network.client().balance(payee)) === '0.99999');
   await wire.checked();
@@ -274,12 +284,12 @@ test('wallet: the outcome of a nonce is reported only when it is certain', async
 
   // Another device takes the nonce. A node without the old blocks cannot know that.
   wire.dropped = /^tx\.submit$/;
-  await review(page, payee, '2');
+  await openRequest(payee, '2');
   await signAndReload(page, wire);
-  await review(page, payee, '2');
-  await page.getByRole('dialog').getByText('Only one of the two').waitFor();
-  await press(page, 'Cancel');
-  await elsewhere('1');
+  await openRequest(payee, '2');
+  await page.getByText('Only one of the two').waitFor();
+  await press(page, 'Close');
+  await payElsewhere('1');
   wire.edits['chain.status'] = (status) => (status.first_height = 1_000_000);
   wire.dropped = /^$/;
   await listed(page, '2', 'Pending').getByText('this is a replay').waitFor();
@@ -292,18 +302,17 @@ test('wallet: the outcome of a nonce is reported only when it is certain', async
   await listed(page, '2', 'Replaced').waitFor();
 
   // These two follow a payment of another device that takes their funds.
-  wire.edits['account.get'] = (account) => (account.next_nonce = Number(account.nonce) + 1);
-  await review(page, payee, '60');
+  await openRequest(payee, '60', 1);
   await signAndSend(page);
   await until('the node has it', async () => {
     const { id } = decodeTransaction(wire.submitted.at(-1)!);
     return (await network.client().call('tx.get', { id })).where === 'waiting';
   });
   await go(page, 'Overview');
-  await elsewhere('50');
+  await payElsewhere('50');
   await listed(page, '60', 'Failed').getByText('has paid its fee').waitFor();
-  await review(page, payee, '40');
-  await elsewhere('20');
+  await openRequest(payee, '40', 1);
+  await payElsewhere('20');
   await signAndSend(page);
   await page.locator('.notice', { hasText: 'Rejected' }).getByText('not enough funds').waitFor();
   await reload(page);
@@ -316,11 +325,12 @@ test('wallet: nothing is sent unstored, or unasked after an hour', async (sessio
   const { network, page } = session;
   const payee = Key.generate().address;
   await page.clock.install();
-  await openMultisig(session, 'sleeper');
+  const { openRequest } = await openMultisig(session, 'sleeper');
   const wire = await Wire.of(session);
-  await review(page, payee, '4');
+  await openRequest(payee, '4');
   // The review does not pass the salt off as a gas limit.
-  assert.doesNotMatch((await page.getByRole('dialog').textContent())!, /Gas limit/);
+  await page.getByText('Pay 4 BVC').waitFor();
+  assert.doesNotMatch((await page.getByRole('main').textContent())!, /Gas limit/);
   await page.evaluate(() => {
     const { put } = IDBObjectStore.prototype;
     IDBObjectStore.prototype.put = () => {
@@ -374,9 +384,12 @@ test('wallet: what another page got is pending, but only that page sends it', as
   await page.getByText('Your latest transactions').waitFor({ state: 'detached' });
   assert.equal(wire.submitted.length, 0);
 
-  // A list has nonces. The wallet is told of a height that leaves it one block.
+  // A list has nonces, and expires also if it uses gas. The wallet is told of a height that
+  // leaves it one block.
+  const metered = encodePayload(compound([{ kind: 'transfer', payload }]));
+  const pair = [...transactions, { kind: kinds.compound.code, payload: toHex(metered) }];
   wire.edits['account.get'] = (account) => (account.height = Number(account.height) - 9999);
-  const list = ask(shop, origin, { ...request, transactions: [...transactions, ...transactions] });
+  const list = ask(shop, origin, { ...request, transactions: pair });
   assert.match(await approve(context), /Pay 6 BVC/);
   await list;
   wire.edits = {};

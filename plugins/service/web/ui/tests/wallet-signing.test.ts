@@ -2,7 +2,9 @@
 // The wallet together with other signers, other governors and other pages.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { encodePayload, kinds, toHex, TOKEN, type SignedTransaction } from '@vtchain/client';
+import {
+  decodeTransaction, encodePayload, kinds, toHex, TOKEN, type SignedTransaction,
+} from '@vtchain/client';
 import type { Page } from 'playwright-core';
 import { test, until } from './support/index.js';
 import {
@@ -57,6 +59,9 @@ test('wallet: multi-signature files go to the CLI and back', async (session) => 
   await save(page, 'Save', 'alice.signature');
   await cli('tx', 'sign', 'board.tx', '--key', 'carol', '--out', 'carol.signature');
   const combined = await cli('tx', 'combine', 'board.tx', 'alice.signature', 'carol.signature');
+  const { requestId } = decodeTransaction(combined.raw as string);
+  const hoursLeft = (Number(requestId?.expiresMs) - (await network.client().time())) / 3_600_000;
+  assert.ok(hoursLeft > 12 && hoursLeft < 24, `it expires in ${hoursLeft} hours`);
 
   // The wallet refuses a damaged signature, and combines the good one to the same transaction.
   const good = JSON.parse(readFileSync('carol.signature', 'utf8')) as { signature: string };

@@ -4,14 +4,18 @@ import {
   decodeTransaction,
   fromHex,
   InputError,
+  keyedRequest,
   randomRequest,
   senderFor,
   type DecodedTransaction,
   type Envelope,
   type RequestEnvelope,
+  type RequestId,
   type SignedTransaction,
 } from '@vtchain/client';
-import { isMetered, salted } from '@vtchain/client/salt';
+import { proposalExpiry } from '@vtchain/client/envelopes';
+import { randomKey } from '@vtchain/client/requests';
+import { isMetered, saltedGas } from '@vtchain/client/salt';
 import { encodeUnsigned, withSignature } from '@vtchain/client/transaction';
 import { client, decodeAction, type AnyAction } from '../common/index.js';
 import type { LinkTransaction } from '../common/wallet-link.js';
@@ -63,10 +67,18 @@ async function isFreeSend(chain: Chain, { action, sender }: DecodedTransaction):
   return Number(sends?.value?.count ?? 0) > 0;
 }
 
+/** Several signers need more than the ten minutes of a random id, so theirs is given as a key. */
+async function newRequestId(chain: Chain, account: Spender): Promise<RequestId> {
+  const node = client(chain.name);
+  const nowMs = await node.time();
+  return signsAlone(account)
+    ? randomRequest(nowMs + LIFETIME_MS)
+    : keyedRequest(randomKey(), nowMs + (await proposalExpiry(node)));
+}
+
 /**
  * Gives each transaction its gas limit and the chain's minimum fee. A single one gets a random
- * request id. A list must run in order, so it gets nonces, and expires by height unless it uses
- * gas: its salt then needs that field. Several signers may take days, so theirs never expires.
+ * request id. A list must run in order, so it gets nonces, and expires by height.
  */
 export async function prepare(
   chain: Chain,
@@ -80,8 +92,7 @@ export async function prepare(
     throw new InputError(t('passkeyChain', { chain: chain.name }));
   }
   const sender = senderFor(account.address, keysOf(account));
-  const isAlone = signsAlone(account);
-  const expiresMs = isAlone && list.length === 1 && (await node.time()) + LIFETIME_MS;
+  const requestId = list.length === 1 && (await newRequestId(chain, account));
   const height = Number(state.height);
   const drafts: Draft[] = [];
   for (const { kind, payload, gasLimit } of list) {
@@ -89,17 +100,17 @@ export async function prepare(
     const build = (envelope: Envelope | RequestEnvelope) =>
       draftOf(encodeUnsigned(sender, kind, fromHex(payload), envelope), chain);
     const { decoded } = build({ chainId: chain.id, nonce, validUntil: 0n, gasLimit: 0n, fee: 0n });
-    const gas = gasLimit ?? (await estimateGas(chain, decoded));
+    const needed = gasLimit ?? (await estimateGas(chain, decoded));
+    const gas = requestId ? needed : saltedGas(decoded.action, Number(needed), true);
     const priced = { kind, payload, gas: gas || undefined, signatures: sender.signatures };
     // An earlier transaction of the list may use up the free send.
     const isWaived =
       isFree(decoded.action) || (drafts.length === 0 && (await isFreeSend(chain, decoded)));
     const fee = isWaived ? 0 : (await node.call('tx.fee', priced)).units;
     const common = { chainId: chain.id, gasLimit: BigInt(gas), fee: BigInt(fee) };
-    const validUntil = isAlone && !isMetered(decoded) ? BigInt(height + VALID_BLOCKS) : 0n;
-    const envelope = expiresMs
-      ? { ...common, requestId: randomRequest(expiresMs) }
-      : salted({ ...common, nonce, validUntil }, decoded.action);
+    const envelope = requestId
+      ? { ...common, requestId }
+      : { ...common, nonce, validUntil: BigInt(height + VALID_BLOCKS) };
     drafts.push({ ...build(envelope), height });
   }
   return drafts;
