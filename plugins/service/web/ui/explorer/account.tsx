@@ -42,13 +42,12 @@ export function Account({ chain, id }: ViewProps) {
   );
 }
 
-/** An export of transactions omits what contracts pay, so it only stands in for a statement. */
 export function AccountHistory({ chain, address }: AccountProps) {
   return (
     <Statement chain={chain} address={address} refresh={useHeight(chain)}
       party={(other, full) => <Address value={other} full={full} />}
       link={(id, label) => <a href={href([chain, 'tx', id])}>{label}</a>}>
-      {(isUnavailable) => <History chain={chain} subject={{ address }} canExport={isUnavailable} />}
+      {() => <History chain={chain} subject={{ address }} />}
     </Statement>
   );
 }

@@ -91,7 +91,7 @@ export function Asset({ chain, id, tab }: ViewProps) {
           <Sections path={[chain, 'asset', id]} tab={tab} views={{
             holders: () => <Holders chain={chain} asset={answer} />,
             ...(!isNative && {
-              history: () => <History chain={chain} subject={{ asset: id }} canExport />,
+              history: () => <History chain={chain} subject={{ asset: id }} />,
             }),
           }} />
         </>

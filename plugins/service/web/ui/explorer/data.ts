@@ -19,8 +19,6 @@ export interface TransactionRow {
   time_ms: number;
   /** The receipt's code, where the source has one. */
   code?: string;
-  fee?: string;
-  burned?: string;
   tx: ApiTransaction;
   run?: ApiRun | null;
 }
@@ -124,7 +122,7 @@ export async function history(
   const { txs, next } = await client(chain).call('tx.list', params, { signal });
   const items = txs.map(({ height, index, time_ms, receipt, tx }) => ({
     height: Number(height), index: Number(index), time_ms: Number(time_ms), tx,
-    code: receipt?.code, fee: receipt?.fee, burned: receipt?.burned,
+    code: receipt?.code,
   }));
   return { items, next };
 }

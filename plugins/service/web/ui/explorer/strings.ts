@@ -140,12 +140,6 @@ export const t = catalogue({
   moreSteps: ['Show more ({count} left)', '显示更多（还有 {count} 步）'],
   traceCut: ['The trace is too long, so its end is missing.', '跟踪记录过长，末尾部分已省略。'],
   history: ['History', '交易记录'],
-  exportCsv: ['Export CSV', '导出 CSV'],
-  exporting: ['Exporting… {count}', '正在导出… {count}'],
-  exportCut: [
-    'The file has only the newest {count} transactions. “vtchain tx export” writes all.',
-    '文件仅包含最新的 {count} 笔交易。使用“vtchain tx export”可导出全部。',
-  ],
 
   // Accounts and assets
   balances: ['Balances', '余额'],

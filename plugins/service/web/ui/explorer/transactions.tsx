@@ -1,20 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 import { GAS, TOKEN, type ApiTransaction } from '@vtchain/client';
 import { kinds } from '@vtchain/client/generated/records';
-import { useEffect, useRef, useState } from 'preact/hooks';
 import {
-  Address, Amount, Button, Card, ErrorNotice, formatNumber, Heading, href, kindLabel, kindTitle,
-  labelOf, navigate, Notice, saveFile, Table, Time, useRoute, UserText, useTask, type Column,
+  Address, Amount, Card, Heading, href, kindLabel, kindTitle, labelOf, navigate, Table, Time,
+  useRoute, UserText, type Column,
 } from '../common/index.js';
-import { historyCsv } from './csv.js';
 import { history, useIndex, usePage, type TransactionRow } from './data.js';
 import {
   BlockLink, Indexed, Pager, ResultBadge, TransactionLink, useFrom, type ChainProps,
 } from './parts.js';
 import { t } from './strings.js';
 
-const EXPORT_PAGE = 200;
-const EXPORT_MAX = 100_000;
 const NOTE_SHOWN = 40;
 
 /** The fields that many kinds share. A kind that has none of them shows just its title. */
@@ -98,45 +94,16 @@ export function TransactionTable(
 
 type HistoryProps = ChainProps & { subject: { address: string } | { asset: string } };
 
-export function History({ chain, subject, canExport }: HistoryProps & { canExport: boolean }) {
+/** Transactions do not show what contracts pay, so only a statement can be downloaded. */
+export function History({ chain, subject }: HistoryProps) {
   const from = useFrom();
   const query =
     usePage(chain, (signal) => history(chain, subject, { from }, signal), [subject, from]);
-  const { button, outcome } = useExport({ chain, subject });
   return (
-    <Card title={t('history')} actions={canExport && button} flush>
-      {outcome}
+    <Card title={t('history')} flush>
       <Indexed query={query}>{({ items, next }) => (
         <><TransactionTable chain={chain} rows={items} /><Pager next={next} /></>
       )}</Indexed>
     </Card>
   );
-}
-
-/** Leaving the view cancels an export. */
-function useExport({ chain, subject }: HistoryProps) {
-  const [count, setCount] = useState(0);
-  const controller = useRef(new AbortController()).current;
-  useEffect(() => () => controller.abort(), []);
-  const task = useTask(async () => {
-    const rows: TransactionRow[] = [];
-    let from: string | undefined;
-    do {
-      setCount(rows.length);
-      const page = await history(chain, subject, { from, count: EXPORT_PAGE }, controller.signal);
-      rows.push(...page.items);
-      from = page.next ?? undefined;
-    } while (from !== undefined && rows.length < EXPORT_MAX);
-    saveFile(`${chain}-${Object.values(subject)[0]}.csv`, historyCsv(rows.reverse()), 'text/csv');
-    return { isCut: from !== undefined };
-  });
-  const button = (
-    <Button icon="download" isBusy={task.isBusy} onClick={() => task.run()}>
-      {task.isBusy ? t('exporting', { count: formatNumber(count) }) : t('exportCsv')}
-    </Button>
-  );
-  const outcome = task.outcome?.value.isCut
-    ? <Notice tone="warning" title={t('exportCut', { count: formatNumber(EXPORT_MAX) })} />
-    : <ErrorNotice error={task.error} />;
-  return { button, outcome };
 }

@@ -46,20 +46,15 @@ test('explorer: a payment is found, proven and exported by keyboard', async ({ p
   await shows(card(page, 'Balances'), '1,234.487655 BVC');
   await shows(card(page, 'History'), 'Succeeded');
 
-  const saved = async (button: string) => {
-    const [download] = await Promise.all([page.waitForEvent('download'), tabTo(page, button)]);
-    const text = readFileSync(await download.path(), 'utf8');
-    assert.ok(text.includes(`"'=SUM(1;'+2) ""rent"""`));
-    return text;
-  };
-  await saved('Download CSV');
+  const [download] =
+    await Promise.all([page.waitForEvent('download'), tabTo(page, 'Download CSV')]);
+  assert.ok(readFileSync(await download.path(), 'utf8').includes(`"'=SUM(1;'+2) ""rent"""`));
 
-  // Without statements, the transactions can be exported.
+  // Without statements, a file would lack what contracts pay.
   await refuse(page, /^account\.(assets|statement)$/, rpcCodes.denied);
   await page.reload();
   await shows(page, 'role “coordinator”', 'Succeeded');
-  await network.cli('tx', 'export', payee, '--out', 'payee.csv');
-  assert.equal(await saved('Export CSV'), readFileSync('payee.csv', 'utf8'));
+  assert.equal(await page.getByRole('button', { name: 'CSV' }).count(), 0);
 });
 
 test('explorer: a late proof appears without a new block', async ({ page, network }) => {
