@@ -64,7 +64,7 @@ static vt_status find_log(const struct vt_node_config *config,
         return err->code;
     }
     vt_chain_get_status(chain, &status);
-    height = vt_vote_file_height(config->key_file, &status);
+    height = vt_vote_file_height(config->key_file, data_dir, &status);
     if (height == 0 || vt_stores_have_log(ini, dir)) {
         return VT_OK;
     }

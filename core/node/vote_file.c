@@ -26,6 +26,9 @@
 #define MAGIC "VTVOTES1"
 #define SAME_BOOT_MS 2000U /* no machine restarts faster */
 
+/* The folders that may hold a record, from the safest to the least safe. */
+enum place { BESIDE_KEY, BESIDE_DATA, IN_DATA, PLACES };
+
 struct header {
     uint8_t magic[8];
     uint8_t identity[16]; /* inode and time of birth in nanoseconds */
@@ -35,8 +38,9 @@ struct header {
 
 struct vt_vote_file {
     struct vt_vote_store store;
-    char path[PATH_MAX]; /* "" when nothing is kept */
-    int fd;              /* -1 until the first save */
+    char path[PATH_MAX];       /* "" when nothing is kept */
+    char moved_from[PATH_MAX]; /* deleted after the first save; or "" */
+    int fd;                    /* -1 until the first save */
     uint8_t bytes[VT_VOTE_RECORD_MAX];
 };
 
@@ -128,6 +132,10 @@ static vt_status save(void *ctx, struct vt_view record, struct vt_err *err)
     if (file->path[0] == '\0' ||
         (file->fd < 0 ? replace(file, record, 0)
                       : write_at(file->fd, record, sizeof(struct header)))) {
+        if (file->moved_from[0] != '\0') {
+            (void)unlink(file->moved_from);
+            file->moved_from[0] = '\0';
+        }
         return VT_OK;
     }
     return failure(file, err);
@@ -139,26 +147,56 @@ static int is_writable_folder(const char *path)
            access(path, W_OK | X_OK) == 0;
 }
 
-static void set_path(struct vt_vote_file *file, const char *folder,
-                     const char *chain, const struct vt_hash *params)
+static void folder_of(enum place place, const char *key_path,
+                      const char *data_dir, char out[PATH_MAX])
+{
+    const char *base = place == BESIDE_KEY ? key_path : data_dir;
+    size_t len = strlen(base);
+
+    while (len > 1 && base[len - 1] == '/') {
+        len--;
+    }
+    (void)snprintf(out, PATH_MAX, "%.*s%s.votes", (int)len, base,
+                   place == IN_DATA ? "/" : "");
+}
+
+static void path_of(const char *folder, const char *chain,
+                    const struct vt_hash *params, char out[PATH_MAX])
 {
     char hex[17];
 
     vt_hex_encode(params->b, sizeof hex / 2, hex);
-    (void)snprintf(file->path, sizeof file->path, "%.4000s/%.40s-%s", folder,
-                   chain, hex);
+    (void)snprintf(out, PATH_MAX, "%.4000s/%.40s-%s", folder, chain, hex);
 }
 
-uint64_t vt_vote_file_height(const char *key_path,
+/* Opens the record in the first place that has one, and gives its path. Returns
+ * -1 and an empty path if there is none. */
+static int open_anywhere(const char *key_path, const char *data_dir,
+                         const char *chain, const struct vt_hash *params,
+                         char path[PATH_MAX])
+{
+    for (enum place place = BESIDE_KEY; place < PLACES; place++) {
+        char folder[PATH_MAX];
+        int fd;
+
+        folder_of(place, key_path, data_dir, folder);
+        path_of(folder, chain, params, path);
+        fd = open(path, O_RDONLY | O_CLOEXEC);
+        if (fd >= 0) {
+            return fd;
+        }
+    }
+    path[0] = '\0';
+    return -1;
+}
+
+uint64_t vt_vote_file_height(const char *key_path, const char *data_dir,
                              const struct vt_chain_status *chain)
 {
     struct vt_vote_file file = {0};
-    char folder[PATH_MAX];
-    int fd;
+    const int fd = open_anywhere(key_path, data_dir, chain->name,
+                                 &chain->params, file.path);
 
-    (void)snprintf(folder, sizeof folder, "%s.votes", key_path);
-    set_path(&file, folder, chain->name, &chain->params);
-    fd = open(file.path, O_RDONLY | O_CLOEXEC);
     if (fd >= 0) {
         load(&file, fd);
         (void)close(fd);
@@ -166,19 +204,16 @@ uint64_t vt_vote_file_height(const char *key_path,
     return vt_vote_store_height(&file.store);
 }
 
-static void choose_path(struct vt_vote_file *file, const char *key_path,
-                        const char *data_dir, const struct vt_chain_args *chain)
+/* If no folder can be written, the first save reports it. */
+static void choose_folder(const char *key_path, const char *data_dir,
+                          char out[PATH_MAX])
 {
-    char folder[PATH_MAX];
-    struct vt_hash params;
-
-    (void)snprintf(folder, sizeof folder, "%s.votes", key_path);
-    if (!is_writable_folder(folder)) {
-        (void)snprintf(folder, sizeof folder, "%s/.votes", data_dir);
-        (void)is_writable_folder(folder); /* the first save reports it */
+    for (enum place place = BESIDE_KEY; place < PLACES; place++) {
+        folder_of(place, key_path, data_dir, out);
+        if (is_writable_folder(out)) {
+            return;
+        }
     }
-    vt_params_hash(chain->canonical, &params);
-    set_path(file, folder, chain->config->name, &params);
 }
 
 vt_status vt_vote_file_open(const char *key_path, const char *data_dir,
@@ -186,6 +221,8 @@ vt_status vt_vote_file_open(const char *key_path, const char *data_dir,
                             struct vt_vote_file **out, struct vt_err *err)
 {
     struct vt_vote_file *file = vt_alloc(sizeof *file);
+    char folder[PATH_MAX];
+    struct vt_hash params;
     int fd;
 
     *out = file;
@@ -198,13 +235,22 @@ vt_status vt_vote_file_open(const char *key_path, const char *data_dir,
     if (key_path == NULL || (chain->log.table->flags & VT_SF_VOLATILE) != 0) {
         return VT_OK;
     }
-    choose_path(file, key_path, data_dir, chain);
+    vt_params_hash(chain->canonical, &params);
+    choose_folder(key_path, data_dir, folder);
+    path_of(folder, chain->config->name, &params, file->path);
     fd = open(file->path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0) {
-        return errno == ENOENT ? VT_OK : failure(file, err);
+    if (fd < 0 && errno != ENOENT) {
+        return failure(file, err);
     }
-    load(file, fd);
-    (void)close(fd);
+    /* Another folder was the first writable one when the node last ran. */
+    if (fd < 0) {
+        fd = open_anywhere(key_path, data_dir, chain->config->name, &params,
+                           file->moved_from);
+    }
+    if (fd >= 0) {
+        load(file, fd);
+        (void)close(fd);
+    }
     return VT_OK;
 }
 

@@ -37,4 +37,26 @@ for engine in universal pbft dpos pos; do
         expect 0 chain_is "$n" '.evidence_count == 0'
     done
 done
+
+echo "== the record moves out of the data folder, and then outlasts it"
+make_chain pbft 1
+# A file in the place of a folder cannot be written to, even by root.
+rm -rf "$net/node1/node.key.votes"
+touch "$net/node1/node.key.votes" "$net/node1/data.votes"
+start_node 1
+ready 1
+require pay_bob 1 1
+stop_node TERM 1
+expect 0 test -s "$net"/node1/data/.votes/main-*
+rm "$net/node1/data.votes"
+start_node 1
+ready 1
+stop_node TERM 1
+expect 1 logged 1 'was copied or restored'
+same "$(ls "$net/node1/data/.votes")" "" "the records in the data folder"
+rm -r "$net/node1/data"
+expect 1 vtchain node "$net/node1/node.ini" --check
+has "$out$err" 'had finalised block'
+start_node 1
+eventually 60 chain_is 1 '.voting_paused | test("has lost final block")'
 finish

@@ -149,7 +149,7 @@ def upgrade(kubelet: Kubelet, payer: Payer) -> None:
         assert kubelet.start(pod).pod["metadata"]["annotations"]["step"] == "second"
         kubelet.await_ready(pod)
     payer.pay("a")
-    assert len(get("pvc")["items"]) == len(PODS)
+    assert len(get("pvc")["items"]) == 2 * len(PODS)
     assert net_init(DEPLOYMENT + "[nodes]\napi.clients = 99\n")["changes"] == []
     passed("it upgrades, one eviction at a time, and pays meanwhile")
 

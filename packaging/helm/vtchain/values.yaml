@@ -20,6 +20,8 @@ updateStrategy: OnDelete
 
 storage:
   size: 20Gi
+  # A second volume keeps the vote records, which take a few KiB for each chain.
+  votesSize: 1Gi
   # Empty is the cluster's default class.
   className: ""
 

@@ -7,6 +7,23 @@ Secrets, and no pod may see another validator's key. */}}
 {{- end }}
 {{- range .Values.nodes }}
 ---
+# The vote records must outlast the data's volume. This is no claim template,
+# because an upgrade cannot add one.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: votes-{{ .name }}
+  labels: {{- include "vtchain.labels" $ | nindent 4 }}
+  annotations: {helm.sh/resource-policy: keep}
+spec:
+  accessModes: [ReadWriteOnce]
+  {{- with $.Values.storage.className }}
+  storageClassName: {{ quote . }}
+  {{- end }}
+  resources:
+    requests:
+      storage: {{ $.Values.storage.votesSize }}
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -84,6 +101,7 @@ spec:
             - {name: grants, mountPath: /node/grants, readOnly: true}
             - {name: recoveries, mountPath: /node/recoveries, readOnly: true}
             - {name: data, mountPath: /node/data}
+            - {name: votes, mountPath: /node/data.votes}
             - {name: tmp, mountPath: /tmp}
             {{- range $.Values.extraVolumeMounts }}
             - {{ toJson . }}
@@ -96,6 +114,8 @@ spec:
           secret: {secretName: {{ .name }}.grants, defaultMode: 288}
         - name: recoveries
           secret: {secretName: {{ .name }}.recoveries, defaultMode: 288}
+        - name: votes
+          persistentVolumeClaim: {claimName: votes-{{ .name }}}
         - name: tmp
           emptyDir: {}
         {{- range $.Values.extraVolumes }}
