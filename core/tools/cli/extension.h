@@ -13,6 +13,7 @@
 #define VT_CLI_EXTENSIONS_MAX 16u
 #define VT_CLI_EXTENSION_OPTIONS_MAX 12u
 
+struct vt_address;
 struct vt_deploy;
 struct vt_devnet;
 struct vt_devnet_child;
@@ -69,6 +70,14 @@ struct vt_cli_extension {
 
     /* For `backup restore`: returns 1 if the chain holds outside funds. */
     int (*has_custody)(const struct vt_state *state);
+
+    /* For `account rotate`, on each chain that it affects. Returns NULL, or a
+     * constant clause that says what would be lost with the old key. */
+    const char *(*needs_old_key)(struct vt_cli *cli,
+                                 const struct vt_address *account,
+                                 bool has_both_keys);
+    /* Afterwards, if both keys are here: moves what --key opens to --to. */
+    int (*carry_over)(struct vt_cli *cli, const struct vt_address *account);
 
     /* For `contract call`: if the option is given and the contract demands a
      * fee, an action of this kind pays it first. */

@@ -6,6 +6,7 @@
 
 #include "cli/acting.h"
 #include "cli/commands.h"
+#include "cli/extension.h"
 #include "cli/multisig/multisig.h"
 #include "cli/node.h"
 #include "cli/send.h"
@@ -70,6 +71,61 @@ static int say_owned(struct vt_cli *cli, const struct vt_address *account,
         "{key} is already the key of {account} on {chain}\n");
 }
 
+typedef int extension_step(struct vt_cli *cli,
+                           const struct vt_cli_extension *extension,
+                           const struct vt_address *account);
+
+static int run_on_chain(struct vt_cli *cli, const char *chain,
+                        extension_step *step, const struct vt_address *account)
+{
+    struct vt_cli_each *const outer = cli->each;
+    struct vt_cli_each each = {.chain = chain};
+    int code = 0;
+
+    cli->each = &each;
+    for (size_t i = 0; vt_cli_extensions[i] != NULL && code == 0; i++) {
+        code = step(cli, vt_cli_extensions[i], account);
+    }
+    cli->each = outer;
+    return code;
+}
+
+/* A new key rules on the command's chain and on its subchains. */
+static int run_on_affected_chains(struct vt_cli *cli, extension_step *step,
+                                  const struct vt_address *account)
+{
+    SCOPED_JSON chains = NULL;
+    int code = vt_cli_unless_withheld(
+        cli, vt_cli_call(cli, "chain.list", NULL, 0, &chains));
+
+    if (code == 0) {
+        code = run_on_chain(cli, vt_cli_chain(cli), step, account);
+    }
+    VT_JSON_FOR (chain, chains) {
+        if (code == 0 && vt_json_text_is(chain, "parent", vt_cli_chain(cli))) {
+            code = run_on_chain(cli, vt_json_text_or(chain, "name", ""), step,
+                                account);
+        }
+    }
+    return code;
+}
+
+/* The rotation has happened, so a failure only leaves the command pending. */
+static int carry_over(struct vt_cli *cli,
+                      const struct vt_cli_extension *extension,
+                      const struct vt_address *account)
+{
+    if (extension->carry_over != NULL &&
+        extension->carry_over(cli, account) != 0) {
+        vt_cli_note(cli, "on %s: %s", vt_cli_chain(cli), cli->message);
+        vt_cli_forget_error(cli);
+        vt_cli_pending(cli, "the key is replaced, but some private files open "
+                            "only with the old one; keep it, and repeat this "
+                            "command");
+    }
+    return 0;
+}
+
 /* `opened` is NULL if --key is the new key. */
 static int accept_as(struct vt_cli *cli, const char *name,
                      const struct vt_address *key, struct vt_cli_key *opened,
@@ -107,7 +163,7 @@ static int offer_and_accept(struct vt_cli *cli,
         code = accept_as(cli, name, key, &fresh, account);
     }
     vt_cli_key_free(&fresh);
-    return code;
+    return code != 0 ? code : run_on_affected_chains(cli, carry_over, account);
 }
 
 static int offer(struct vt_cli *cli, const struct vt_address *account,
@@ -142,6 +198,23 @@ static int can_sign_both(struct vt_cli *cli)
                                               to) &&
            !vt_cli_account_exists(cli, to) &&
            !vt_cli_account_exists(cli, vt_cli_text(cli, "key"));
+}
+
+static int check_old_key(struct vt_cli *cli,
+                         const struct vt_cli_extension *extension,
+                         const struct vt_address *account)
+{
+    const char *need =
+        extension->needs_old_key == NULL
+            ? NULL
+            : extension->needs_old_key(cli, account, can_sign_both(cli));
+
+    return need == NULL
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "old_key_needed",
+                             "nothing was sent, because on %s %s. Keep the old "
+                             "key, and add --keep-old-key",
+                             vt_cli_chain(cli), need);
 }
 
 static int lacks_scheme(struct vt_cli *cli, const char *chain,
@@ -266,9 +339,14 @@ static int vt_cmd_account_rotate(struct vt_cli *cli)
         return cli->exit_code;
     }
     if (vt_address_eq(&current, &key)) {
-        return say_owned(cli, &account, &key);
+        code = can_sign_both(cli)
+                   ? run_on_affected_chains(cli, carry_over, &account)
+                   : 0;
+        return code != 0 ? code : say_owned(cli, &account, &key);
     }
-    if (check_scheme(cli, &account, &current, key) != 0) {
+    if (check_scheme(cli, &account, &current, key) != 0 ||
+        (!vt_cli_flag(cli, "keep_old_key") &&
+         run_on_affected_chains(cli, check_old_key, &account) != 0)) {
         return cli->exit_code;
     }
     code = can_sign_both(cli) ? offer_and_accept(cli, &account, &key)
@@ -321,13 +399,16 @@ const struct vt_cli_command vt_cli_rotate_commands[] = {
      .summary = "replace the key of an account, which keeps its address",
      .details =
          "The account offers itself to the new key, which then accepts. If "
-         "both keys are here, this command does both. Otherwise, and for a "
+         "both keys are here, this command does both, and moves the account's "
+         "private files to the new key. Otherwise, and for a "
          "multisig list, the new key runs `account accept`. The new key "
          "then rules on every subchain too, and limited keys end.",
      .options = {TX_OPTIONS, ALL_CHAINS,
                  OPTION("to", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL, "KEY",
                         VT_COMPLETE_KEY,
-                        "name or address of the new key or multisig list")},
+                        "name or address of the new key or multisig list"),
+                 FLAG("keep_old_key", "rotate although private files or a "
+                                      "vault still need the old key")},
      .example = "vtchain account rotate --to spare --key carol",
      .run = vt_cmd_account_rotate,
      .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},

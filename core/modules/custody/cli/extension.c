@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * extension.c - `vtchain dev --settlement`, what `backup restore` asks, and
- * what the schema's commands say afterwards.
+ * extension.c - `vtchain dev --settlement`, what `backup restore` and
+ * `account rotate` ask, and what the schema's commands say afterwards.
  */
 #include "cli/commands.h"
 #include "cli/dev/devnet_child.h"
@@ -73,6 +73,56 @@ static int has_custody(const struct vt_state *state)
            counts.networks > 0;
 }
 
+static bool operates(const struct vt_json *vault,
+                     const struct vt_address *account)
+{
+    VT_JSON_FOR (entry, vt_json_at(vault, "terms.operators")) {
+        struct vt_address address;
+
+        if (vt_address_parse(vt_json_text_or(entry, "account", ""), &address,
+                             NULL) == VT_OK &&
+            vt_address_eq(&address, account)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool operates_network(struct vt_cli *cli, uint64_t network,
+                             const struct vt_address *account)
+{
+    SCOPED_JSON proposal = NULL;
+    SCOPED_JSON vaults = NULL;
+    bool is_found;
+
+    (void)vt_cli_vault_proposal(cli, network, &proposal);
+    is_found = operates(proposal, account);
+    (void)vt_cli_scan(cli, "custody.vaults", &vaults,
+                      AS_NUMBER("network", network));
+    VT_JSON_FOR (vault, vaults) {
+        is_found |= operates(vault, account);
+    }
+    vt_cli_forget_error(cli);
+    return is_found;
+}
+
+/* The chain cannot tell whether the outside key comes from a key file. */
+static const char *needs_old_key(struct vt_cli *cli,
+                                 const struct vt_address *account, bool)
+{
+    SCOPED_JSON networks = vt_cli_peek(cli, "custody.networks", NO_MEMBERS);
+
+    VT_JSON_FOR (network, vt_json_at(networks, "items")) {
+        if (operates_network(cli, vt_json_u64_or(network, "number", 0),
+                             account)) {
+            return "the account operates a vault, whose outside key may come "
+                   "from the old key file; `vtchain settlement operate` then "
+                   "needs it as --payout-key";
+        }
+    }
+    return NULL;
+}
+
 /* A receipt alone does not say what a sweep or a cover has done. */
 static int send_and_tell(struct vt_cli *cli, uint16_t kind, const void *record,
                          int *is_sent)
@@ -110,4 +160,5 @@ const struct vt_cli_extension vt_cli_custody_extension = {
     .dev_describe = describe,
     .dev_print = print,
     .send = send_and_tell,
-    .has_custody = has_custody};
+    .has_custody = has_custody,
+    .needs_old_key = needs_old_key};

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * extension.c - data nodes in `vtchain dev` and `vtchain net`.
+ * extension.c - data nodes in `vtchain dev` and `vtchain net`, and private
+ * files in `account rotate`.
  */
 #include "cli/extension.h"
 #include "modules/hosting/cli/data_nodes.h"
+#include "modules/hosting/cli/private.h"
 
 /* The certificates can be recorded only once the chain runs. */
 static void explain_hosting(const char *dir, struct vt_buf *next)
@@ -15,4 +17,7 @@ static void explain_hosting(const char *dir, struct vt_buf *next)
 }
 
 const struct vt_cli_extension vt_cli_hosting_extension = {
-    .dev_poll = vt_devnet_host_files, .net_explain = explain_hosting};
+    .dev_poll = vt_devnet_host_files,
+    .net_explain = explain_hosting,
+    .needs_old_key = vt_cli_files_need_old_key,
+    .carry_over = vt_cli_files_carry_over};

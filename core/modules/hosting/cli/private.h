@@ -70,6 +70,15 @@ int vt_cli_grants_end(struct vt_cli *cli, struct vt_cli_key *owner,
                       const struct vt_hash *file);
 void vt_cli_private_put_free(struct vt_cli_private_put *p); /* NULL is fine */
 
+/* ---- rotating (private_rotate.c) ----------------------------------------- */
+
+/* The hooks `needs_old_key` and `carry_over` of extension.h. */
+const char *vt_cli_files_need_old_key(struct vt_cli *cli,
+                                      const struct vt_address *account,
+                                      bool has_both_keys);
+int vt_cli_files_carry_over(struct vt_cli *cli,
+                            const struct vt_address *account);
+
 /* ---- reading (private_get.c) --------------------------------------------- */
 
 /* Decrypts a file with --key to a path of mode 0600, or to stdout for "-". A

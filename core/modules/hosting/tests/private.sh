@@ -281,7 +281,11 @@ refused 1 no_grant file get "$about" denied --key stranger
 
 # The subject's new key renews the grants that it wants, and takes over its own.
 expect 0 vtchain file grant "$about" stranger --key bob
-expect 0 vtchain account rotate --to successor --key bob
+heir=$(vtchain key show successor --json | jq -r .address)
+refused 1 old_key_needed account rotate --to "$heir" --key bob
+has "$out" --old-key --keep-old-key
+expect 5 vtchain account rotate --to "$heir" --key bob --keep-old-key
+expect 0 vtchain account accept --account "$bob" --key successor
 refused 1 no_grant file get "$about" denied --key stranger
 expect 0 vtchain file readers "$about" --json
 same "$(json '[.[] | select(.ended | not) | .owner] | tostring')" "[true]" "the valid grants"
@@ -293,8 +297,16 @@ expect 0 vtchain file grant "$about" "$bob" --key successor --old-key bob
 for reader in alice successor stranger; do
     expect 0 sh -c "vtchain file get $about - --key $reader | cmp - next"
 done
-expect 0 vtchain file erase "$about" --key successor
+
+# With both keys at hand, the files of an owner and of a subject come along.
+expect 0 vtchain file put record --private --key successor --json
+own=$(json .id)
 expect 0 vtchain account rotate --to bob --key successor
+expect 0 sh -c "vtchain file get $about - --key bob | cmp - next"
+expect 0 sh -c "vtchain file get $own - --key bob | cmp - record"
+for file in "$about" "$own"; do
+    expect 0 vtchain file erase "$file" --key bob
+done
 expect 0 vtchain file reader-key publish --key bob
 refused 1 erased_for_good file put next --subject bob --key alice
 
@@ -313,4 +325,30 @@ refused 1 erased file grant "$id" bob --key alice
 expect 0 vtchain file show "$id" --json
 same "$(json '"\(.root) \(.rent.state)"')" "$root erased" "what stays"
 same "$(on_disk "$secret")" 0 "files with plaintext after erasing"
+
+# ---- a rotation reaches the files of a subchain --------------------------------
+printf '%s\n' '[chain]' 'name = gold' 'parent = main' 'consensus = pbft' \
+    "genesis_time = $(($(date +%s) - 60))000" '[economy]' 'token = GLD' \
+    'token_supply = 1000' '[registrars]' "alice = $alice" '[governors]' "alice = $alice" \
+    '[genesis]' "$alice = 500 GLD" "$bob = 500 GLD" >gold.ini
+expect 0 vtchain chain create gold --genesis gold.ini --validators 'node1; node2' --key alice
+await vtchain account show "$alice" --chain gold
+expect 0 vtchain data-node add "$net"/node*/node.crt --chain gold --key alice
+eventually 'length == 2' data-node list --chain gold
+expect 0 vtchain file put next --private --chain gold --key bob --json
+id=$(json .id)
+expect 0 vtchain account rotate --to successor --key bob
+expect 0 sh -c "vtchain file get $id - --chain gold --key successor | cmp - next"
+
+# A file that cannot be moved leaves the command pending, until it is repeated.
+expect 0 vtchain key new keeper --password-file password
+keeper=$(vtchain key address keeper)
+refused 1 old_key_needed account rotate --to "$keeper" --key successor
+has "$out" 'on gold'
+expect 5 vtchain account rotate --to "$keeper" --key successor --keep-old-key
+expect 0 vtchain account accept --account "$bob" --key keeper --password-file password
+expect 5 vtchain account rotate --to keeper --key successor
+has "$err" 'open only with the old one'
+expect 0 vtchain account rotate --to keeper --key successor --password-file password
+expect 0 sh -c "vtchain file get $id - --chain gold --key keeper --password-file password | cmp - next"
 finish

@@ -47,7 +47,9 @@ class TokenNetwork(Network):
         self.chain.account(new)
         self.chain.run("tx", "send", self.chain.account(old), 9, "--wait=executed",
                        key="alice")
-        self.chain.run("account", "rotate", "--to", new, "--wait=executed", key=old)
+        rotate = ("account", "rotate", "--to", new, "--wait=executed")
+        self.chain.refused("--payout-key", *rotate, key=old)
+        self.chain.run(*rotate, "--keep-old-key", key=old)
         self.payout_keys[new] = old
         assert self.identity(new) == identity
         self.start(new)
