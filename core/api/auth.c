@@ -226,6 +226,21 @@ vt_status vt_auth_unreadable_grant(struct vt_auth *auth,
         "the node cannot read this client's grant; its log says why");
 }
 
+/* The grant keeps the certificate's name, which owns its cursors and rate. */
+static vt_status load_certificate_grant(const char *dir, struct vt_grant *grant,
+                                        struct vt_err *err)
+{
+    struct vt_grant others = {.kind = grant->kind, .name = VT_GRANT_OTHERS};
+    vt_status status = vt_grant_load(dir, grant, err);
+
+    if (status == VT_E_NOTFOUND &&
+        (status = vt_grant_load(dir, &others, err)) == VT_OK) {
+        memcpy(others.name, grant->name, sizeof others.name);
+        *grant = others;
+    }
+    return status;
+}
+
 static vt_status find_grant(struct vt_auth *auth,
                             const struct vt_gate_client *client,
                             struct vt_caller *caller, struct vt_err *err)
@@ -246,7 +261,7 @@ static vt_status find_grant(struct vt_auth *auth,
         grant->kind = VT_GRANT_CERTIFICATE;
         (void)snprintf(grant->name, sizeof grant->name, "%.63s",
                        caller->certificate.subject);
-        status = vt_grant_load(dir, grant, &cause);
+        status = load_certificate_grant(dir, grant, &cause);
     }
     if (status != VT_OK && status != VT_E_NOTFOUND) {
         return vt_auth_unreadable_grant(auth, &cause, err);

@@ -219,6 +219,10 @@ bool vt_grant_set_name(struct vt_grant *grant, const char *name)
 /* An identity provider chooses the form of its groups' names. */
 static bool has_good_name(const struct vt_grant *grant)
 {
+    if (grant->kind == VT_GRANT_CERTIFICATE &&
+        strcmp(grant->name, VT_GRANT_OTHERS) == 0) {
+        return true;
+    }
     return grant->kind == VT_GRANT_GROUP
                ? grant->name[0] != '\0' &&
                      vt_utf8_is_plain(vt_view_str(grant->name))

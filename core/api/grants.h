@@ -14,6 +14,8 @@
 #include "base/hash.h"
 
 #define VT_GRANT_NAME_MAX 63U
+/* The name of the grant of all certificates that have none of their own. */
+#define VT_GRANT_OTHERS "*"
 #define VT_GRANT_RIGHTS_MAX 180U /* bytes; it must fit an INI line */
 #define VT_GRANT_FILE_MAX 4096U
 #define VT_TOKEN_SIZE 136U /* "vtc_NAME_", 64 hexadecimal digits and a NUL */

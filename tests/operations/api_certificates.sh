@@ -99,4 +99,21 @@ require vtchain access revoke auditor --certificate --config "$ini"
 expect 1 as_client auditor chain status main
 require vtchain access certificate auditor --config "$ini" --rights main:read
 expect 0 as_client auditor chain status main
+
+# Nor does a restore that knows nothing of the revocation.
+issue porter courier --organisation bank --roles application
+require with_token admin backup create backups
+require vtchain access revoke porter --certificate --config "$ini"
+stop_node TERM 1
+rm -r "$net/node1/data" "$net/node1/grants" "$net"/node1/*.votes
+require vtchain backup restore backups "$ini"
+require vtchain access enable auditor --certificate --config "$ini"
+start_node 1
+eventually 60 as_client auditor chain status main
+expect 1 as_client porter chain status main
+has "$err" 'vtchain access enable'
+require vtchain access revoke porter --certificate --config "$ini"
+require vtchain access enable '*' --certificate --config "$ini"
+expect 0 as_client courier chain status main
+expect 1 as_client porter chain status main
 finish

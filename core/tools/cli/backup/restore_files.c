@@ -384,10 +384,22 @@ static void disable_grant(void *ctx, const char *file)
     }
 }
 
+/* A certificate that was revoked after the backup may have no grant in it. */
+static vt_status add_grant_of_others(const char *dir, struct vt_err *err)
+{
+    const struct vt_grant others = {.kind = VT_GRANT_CERTIFICATE,
+                                    .name = VT_GRANT_OTHERS,
+                                    .rights = "*:read+submit+subscribe"};
+    const vt_status status = vt_grant_save(dir, &others, err);
+
+    return status == VT_E_STATE ? VT_OK : status;
+}
+
 /* The backup cannot tell what was revoked or erased after it was made. */
 static vt_status hold_back(struct vt_restore_files *files, struct vt_err *err)
 {
     const struct vt_cli *cli = files->node->cli;
+    const struct vt_node_config *config = files->node->config;
     char path[PATH_MAX];
     struct disabling d = {.dir = path, .err = err};
 
@@ -400,13 +412,19 @@ static vt_status hold_back(struct vt_restore_files *files, struct vt_err *err)
                          "--enrolment restores them");
     }
     (void)snprintf(path, sizeof path, "%.3850s/grants", files->stage);
-    if (access(files->node->config->api_grants_dir, F_OK) != 0) {
+    if (access(config->api_grants_dir, F_OK) != 0) {
+        if (config->api_client_certs != VT_CLIENT_CERTS_OFF &&
+            config->api_grants_dir[0] != '\0') {
+            d.status = add_grant_of_others(path, err);
+        }
         (void)vt_dir_each(path, "", disable_grant, &d);
     }
     if (d.count > 0) {
         vt_cli_note(cli, "the restored grants are disabled; run `vtchain "
-                         "access enable NAME` for each one that you have not "
-                         "revoked since the backup");
+                         "access enable NAME` for each one in `vtchain access "
+                         "list` that you have not "
+                         "revoked since the backup; the certificate '*' stands "
+                         "for all that have no grant");
     }
     files->disabled_grants = d.count;
     return d.status;
