@@ -804,7 +804,7 @@ methods:
 own:
   chain.status chain.epochs chain.params chain.genesis chain.borders tx.fee asset.get: public
   account.get account.holds balance.get tx.waiting: address
-  ledger.request: sender
+  ledger.request ledger.first_request: sender
   block.get: check:block trim:block
   tx.submit: check:submit trim:outcome proofs:never
   tx.get: trim:transaction

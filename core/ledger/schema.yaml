@@ -195,6 +195,7 @@ state:
 
 queries:
   request: {entry: request_entry, help: Look up the transaction that ran under a sender's request id.}
+  first_request: {entry: first_request, help: Look up whether an account has used a request id before any nonce.}
 
 errors:
   done: {code: 0, text: done}

@@ -693,3 +693,52 @@ void vt_light_look_up(struct vt_light *light, const struct vt_query *query,
         (void)vt_sources_ask(light, look_up, &l, out);
     }
 }
+
+/* ---- whether an account has signed --------------------------------------- */
+
+static vt_status has_first_request(struct vt_ask *ask, const char *address_text,
+                                   bool *out)
+{
+    struct lookup l = {.query = vt_query_find("ledger.first_request")};
+    struct vt_json *const outer_result = ask->result;
+    struct vt_json *params = NULL;
+    struct vt_json_maker m;
+    vt_status status;
+
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "sender", address_text);
+    status = vt_json_end(&m, &params);
+    l.params = params;
+    if (status == VT_OK) {
+        status = vt_query_key(l.query, params, &l.key, &ask->err);
+    }
+    ask->result = NULL;
+    if (status == VT_OK) {
+        status = look_up(ask, &l);
+    }
+    *out =
+        status == VT_OK && !vt_json_is_null(vt_json_at(ask->result, "value"));
+    vt_json_free(ask->result);
+    ask->result = outer_result;
+    vt_json_free(params);
+    return status;
+}
+
+vt_status vt_light_has_signed(struct vt_ask *ask,
+                              const struct vt_address *address, bool *out)
+{
+    char text[91];
+    struct entry e = {.method = "account.get", .address = text};
+    struct vt_account account = {0};
+    vt_status status;
+
+    (void)vt_address_format("vt", address, text);
+    status = ask_account(ask, &e, address, &account);
+    vt_json_free(e.answer);
+    *out = status == VT_OK && (account.nonce > 0 || account.is_rotated);
+    if (status == VT_OK && !*out) {
+        status = has_first_request(ask, text, out);
+    }
+    ask->is_stale = false; /* An old answer only checks less of a list. */
+    return status;
+}

@@ -19,9 +19,12 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #define PAGE_MAX UINT64_C(50) /* each costs a question */
 #define WHY_BYTES 96u
+
+enum signing { SIGNING_UNKNOWN, SIGNING_NEVER, SIGNING_PROVEN };
 
 struct list {
     const struct vt_json *params;
@@ -36,6 +39,8 @@ struct list {
     int has_own;          /* next_own is known */
     uint32_t count;       /* of the rows that were taken */
     struct vt_address forms[PAGE_MAX]; /* that each of them names */
+    /* What the second node has proven of the form of each scheme. */
+    enum signing signing[UINT8_MAX + 1];
     struct vt_source *by; /* who gave the result */
     uint64_t
         newest; /* block it had shown before: its list reaches up to there */
@@ -284,15 +289,13 @@ static bool lacks(const struct vt_json *other, uint64_t newest,
 /* Whether every honest node lists the transactions of this form. Which other
  * forms it lists depends on its state, and anybody can pay a made-up one, so
  * the native form must be proven to have signed. */
-static vt_status is_owed(struct vt_ask *ask, const struct list *l,
+static vt_status is_owed(struct vt_ask *ask, struct list *l,
                          const struct vt_address *form, bool *out)
 {
     const struct vt_address *native =
         form->b[0] == VT_SCHEME_SECP256K1 ? &l->address : form;
-    char text[91];
-    uint64_t sent = 0;
+    enum signing *known = &l->signing[native->b[0]];
     uint32_t version;
-    vt_status status;
 
     (void)pthread_mutex_lock(&ask->light->follow_lock);
     version = vt_follow_rules(ask->light->follow)->version;
@@ -303,10 +306,16 @@ static vt_status is_owed(struct vt_ask *ask, const struct list *l,
         form->b[0] > VT_SCHEME_SECP256K1) {
         return VT_OK;
     }
-    (void)vt_address_format("vt", native, text);
-    status = vt_light_nonce(ask, text, native, &sent);
-    *out = status == VT_OK && sent > 0;
-    return status;
+    if (*known == SIGNING_UNKNOWN) {
+        const vt_status status = vt_light_has_signed(ask, native, out);
+
+        if (status != VT_OK) {
+            return status;
+        }
+        *known = *out ? SIGNING_PROVEN : SIGNING_NEVER;
+    }
+    *out = *known == SIGNING_PROVEN;
+    return VT_OK;
 }
 
 static void tell_missing(const struct vt_json *row, char out[WHY_BYTES])
@@ -318,7 +327,7 @@ static void tell_missing(const struct vt_json *row, char out[WHY_BYTES])
 }
 
 /* Does this node's answer lack a transaction of the result? */
-static vt_status check_answer(struct vt_ask *ask, const struct list *l,
+static vt_status check_answer(struct vt_ask *ask, struct list *l,
                               const struct vt_json *answer, uint64_t newest)
 {
     vt_status status = VT_OK;
@@ -372,6 +381,7 @@ static vt_status compare(struct vt_ask *ask, void *what)
     if (status != VT_OK) {
         return status;
     }
+    memset(l->signing, 0, sizeof l->signing);
     rows = vt_json_at(answer, "txs");
     status = check_answer(ask, l, answer, newest);
     for (size_t i = 0; i < vt_json_count(rows) && i < PAGE_MAX &&

@@ -240,6 +240,9 @@ vt_status vt_light_prove_tx(struct vt_ask *ask, const struct vt_json *row,
 /* ask_account.c: how many transactions an account has sent, proven. */
 vt_status vt_light_nonce(struct vt_ask *ask, const char *address_text,
                          const struct vt_address *address, uint64_t *out);
+/* ask_account.c: vt_address_has_signed, proven. It needs VT_RULES_ADDRESSES. */
+vt_status vt_light_has_signed(struct vt_ask *ask,
+                              const struct vt_address *address, bool *out);
 /* Is a node whose newest block has this height behind the others? Returns
  * VT_OK, VT_E_STATE. */
 vt_status vt_light_not_behind(struct vt_ask *ask, uint64_t height);

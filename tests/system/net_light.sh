@@ -59,6 +59,9 @@ for n in 1 2; do
     sed -i 's/^roles .*/roles = consensus, data, coordinator/' \
         "$net/node$n/node.ini"
 done
+# Only a chain with this scheme takes payments to 0x addresses.
+sed -i 's/^signatures .*/&, secp256k1/' "$net/chains/main.ini"
+rm -rf "$net"/node*/data "$net"/node*/*.votes
 start_all
 ready 1 2 3 4
 python3 "$VT_TEST_SRC_DIR/tests/system/relay.py" "$(api_of 1)" relay &
@@ -145,6 +148,21 @@ same "$(vtchain tx list "$carol" --json | jq -c '[.txs[].tx.id]')" "$of_carol" \
 has "$(cat light.log)" "leaves out a transaction of block"
 same "$(vtchain tx list --asset "$(vtchain asset show "$alice/GOLD" --json |
     jq -r .id)" --json | jq '.txs | length')" 2 "transactions about GOLD"
+stop_light
+
+# ---- a payment to the 0x form of an account that uses only request ids --------
+bob=$(vtchain key address bob --keys "$net/keys")
+from_node2()
+{
+    vtchain "$@" --keys "$net/keys" --json --node "$(api_of 2)"
+}
+expect 0 from_node2 tx send "$(from_node2 evm address "$bob" | jq -r .ethereum_address)" 1 --key alice
+expect 0 from_node2 tx send "$alice" 1 --key bob
+in_step main
+start_light "$relay,$(api_of 2)"
+same "$(vtchain tx list "$bob" --json | jq -c '[.txs[].tx.id]')" \
+    "$(vtchain tx list "$bob" --json --node "$(api_of 2)" | jq -c '[.txs[].tx.id]')" "the payments to both forms"
+has "$(cat light.log)" "leaves out a transaction of block"
 stop_light
 
 # ---- a transaction that comes while a list is on its way ----------------------

@@ -2,8 +2,8 @@
  *
  * check_light_list.c - the forms of an address in tx.list on a light node.
  *
- * The linker replaces a light node's questions and proofs. Block 1 has the only
- * transaction, a transfer, which each of two data nodes lists or leaves out.
+ * The linker replaces a light node's questions and proofs. Block 1 has two
+ * equal transfers, which each of two data nodes lists or leaves out.
  */
 #include <vt/signature.h>
 
@@ -25,6 +25,7 @@ static struct vt_ledger_box box;
 static struct vt_light light;
 static struct vt_address paid;
 static int listing, blamed; /* sets of data nodes */
+static int signing_proofs;
 
 static struct vt_address form(uint8_t scheme)
 {
@@ -75,7 +76,8 @@ vt_status give_page(struct vt_ask *ask, const char *,
 {
     const struct vt_view page =
         vt_view_str((listing & bit_of(ask->source)) != 0
-                        ? "{\"txs\":[{\"height\":1,\"index\":0}]}"
+                        ? "{\"txs\":[{\"height\":1,\"index\":1},"
+                          "{\"height\":1,\"index\":0}]}"
                         : "{\"txs\":[]}");
 
     ck_assert_int_eq(vt_json_end(params, out), VT_OK);
@@ -84,13 +86,15 @@ vt_status give_page(struct vt_ask *ask, const char *,
 }
 
 typeof(vt_light_prove_tx) prove __asm__("__wrap_vt_light_prove_tx");
-vt_status prove(struct vt_ask *, const struct vt_json *,
+vt_status prove(struct vt_ask *, const struct vt_json *row,
                 struct vt_tx_proven *out)
 {
     const struct vt_tx_transfer p = {.to = paid, .amount = {1, 0}};
     vt_status status;
 
-    *out = (struct vt_tx_proven){.raw = VT_BUF_INIT(VT_TX_MAX), .height = 1};
+    *out = (struct vt_tx_proven){.raw = VT_BUF_INIT(VT_TX_MAX),
+                                 .height = 1,
+                                 .index = vt_json_u64_or(row, "index", 0)};
     status = vt_tx_transfer_encode(&p, &out->raw);
     out->tx = (struct vt_tx){.version = VT_TX_VERSION,
                              .scheme = VT_SCHEME_SCHNORR,
@@ -100,10 +104,11 @@ vt_status prove(struct vt_ask *, const struct vt_json *,
     return status;
 }
 
-typeof(vt_light_nonce) give_nonce __asm__("__wrap_vt_light_nonce");
-vt_status give_nonce(struct vt_ask *, const char *,
-                     const struct vt_address *address, uint64_t *out)
+typeof(vt_light_has_signed) has_signed __asm__("__wrap_vt_light_has_signed");
+vt_status has_signed(struct vt_ask *, const struct vt_address *address,
+                     bool *out)
 {
+    signing_proofs++;
     *out = address->b[0] == NATIVE;
     return VT_OK;
 }
@@ -144,7 +149,7 @@ static int list(uint8_t asked, uint8_t recipient, int listed_by)
 
     paid = form(recipient);
     listing = listed_by;
-    blamed = 0;
+    blamed = signing_proofs = 0;
     (void)vt_address_format("vt", &address, text);
     vt_json_begin(&m);
     vt_json_put_text(&m, "address", text);
@@ -176,6 +181,7 @@ END_TEST
 START_TEST(no_node_is_blamed_for_a_form_that_it_need_not_list)
 {
     ck_assert_int_eq(list(ALIAS, MADE_UP, _i), 0);
+    ck_assert_int_eq(signing_proofs, 1);
     ck_assert_int_eq(list(MADE_UP, ALIAS, _i), 0);
     box.rules->version = 3;
     ck_assert_int_eq(list(NATIVE, ALIAS, _i), 0);
