@@ -140,6 +140,7 @@ export const t = catalogue({
   moreSteps: ['Show more ({count} left)', '显示更多（还有 {count} 步）'],
   traceCut: ['The trace is too long, so its end is missing.', '跟踪记录过长，末尾部分已省略。'],
   history: ['History', '交易记录'],
+  exportCsv: ['Export CSV', '导出 CSV'],
 
   // Accounts and assets
   balances: ['Balances', '余额'],
