@@ -388,7 +388,8 @@ def check_a_new_key_ends_the_sign_in():
 def check_an_offered_key_only_takes_over(document):
     """Bob's own markers must stay hidden from the key that he has only offered."""
     heir = command("key", "address", "heir")["address"]
-    command("account", "rotate", "--to", heir, "--key", "victim", status=5)
+    command("account", "rotate", "--to", heir, "--key", "victim", "--keep-old-key",
+            status=5)
     token = sign_in("heir", "--account", BOB)
     access = result(token, "access.get")
     assert (access["rights"], access["account"]) == ([], None), access
