@@ -5,8 +5,9 @@ Assignments and deletions go to the node at once, so it always knows which keys 
 A change inside an object is found by comparing the object with a snapshot.
 """
 from dataclasses import dataclass
+from functools import partial
 from gc import get_referents
-from operator import call, is_, length_hint, ne
+from operator import call, is_, length_hint
 from sys import getrefcount
 from types import NoneType
 from typing import Any, Callable, Iterable
@@ -19,10 +20,6 @@ EVICTION_INTERVAL = 32
 
 # The caches that this call has filled, in the order of their first use.
 active: dict["Cache", None] = {}
-# By id, the objects that a call back has taken out of their rows: each with its
-# contents at that time, the name of the row, and the place of the call.
-detached: dict[int, tuple[Any, list[Any], str, str]] = {}
-guarded: set[type] = set()
 
 
 @dataclass
@@ -202,19 +199,10 @@ class Cache:
                     del self.entries[entry.key]
         self.limit = 2 * len(self.entries) + EVICTION_INTERVAL
 
-    def reload(self, entry: Entry) -> bool:
-        """Reads the entry's state again, and returns whether that is new."""
-        stored = self.storage._read(entry.key)
-        if stored is None:
-            del self.entries[entry.key]
-        elif not is_equal(stored, entry.saved):
-            entry.saved = stored
-            return True
-        return False
 
-
-def shared_parts(entries: list[Entry]) -> set[int]:
-    """Returns the ids of the objects that occur in more than one place."""
+def shared_parts() -> set[int]:
+    """Returns the ids of the held objects that occur in more than one place."""
+    entries = [entry for cache in active for entry in cache.entries.values()]
     nodes = {id(node): node for entry in entries for node in entry.nodes}
     seen: set[int] = set()
     shared: set[int] = set()
@@ -224,118 +212,78 @@ def shared_parts(entries: list[Entry]) -> set[int]:
     return shared
 
 
-def merge(held: Any, fresh: Any, shared: set[int]) -> Any:
-    """Returns `held` after giving it the contents of `fresh`, or else `fresh`. A shared
-    object stays as it is, since changing it would also change another row.
+def merge(held: Any, fresh: Any, shared: set[int], refuse: Callable[[], None]) -> Any:
+    """Returns `held` with the contents of `fresh`, or `fresh` in place of a value that
+    cannot change. Storage keeps no identities, so this refuses an object whose place is
+    not certain, and a shared one, whose change would also reach another row.
     """
-    if _plain(held) == _plain(fresh):
+    old, new = _plain(held), _plain(fresh)
+    if old == new:
         return held
-    if id(held) in shared:
+    if type(held) not in containers or type(held) is bytearray:
         return fresh
-    if type(held) is type(fresh) is list:
-        held[:] = merge_items(held, fresh, shared)
+    if fresh is None or id(held) in shared:
+        refuse()
+    if type(fresh) is list:
+        if old != new[:len(old)] and not containers.isdisjoint(map(type, held)):
+            refuse()
+        fresh[:len(held)] = [merge(a, b, shared, refuse) for a, b in zip(held, fresh)]
+        if type(held) is tuple:
+            return fresh
+        held[:] = fresh
         return held
-    if type(held) is not type(fresh) or type(held) not in vtchain._records:
-        return fresh
-    for name, _, _ in held._keys:
-        value = merge(getattr(held, name), getattr(fresh, name), shared)
-        if value is not getattr(held, name):
-            try:
+    values = {
+        name: merge(getattr(held, name), getattr(fresh, name), shared, refuse)
+        for name, _, _ in held._keys
+    }
+    try:
+        for name, value in values.items():
+            if value is not getattr(held, name):
                 setattr(held, name, value)
-            except AttributeError:  # The record is frozen, so it was replaced.
-                return fresh
+    except AttributeError:  # The record is frozen, so it was replaced.
+        if isinstance(fresh, tuple):
+            return tuple.__new__(type(fresh), values.values())
+        for name, value in values.items():
+            object.__setattr__(fresh, name, value)
+        return fresh
     return held
 
 
-def merge_items(held: list[Any], fresh: list[Any], shared: set[int]) -> list[Any]:
-    """An item keeps its object if that is certain. An only change is one in place.
-    Otherwise an item is known by its contents, and equal items only while all are in
-    their places.
-    """
-    old, new = ([_host.dumps(_plain(item)) for item in each] for each in (held, fresh))
-    if len(old) == len(new) and sum(map(ne, old, new)) < 2:
-        return [merge(one, other, shared) for one, other in zip(held, fresh)]
-    places: dict[str, tuple[list[int], list[int]]] = {}
-    for side, texts in enumerate((old, new)):
-        for i, text in enumerate(texts):
-            places.setdefault(text, ([], []))[side].append(i)
-    items = fresh[:]
-    for before, after in places.values():
-        if before == after or len(before) == len(after) == 1:
-            for source, target in zip(before, after):
-                items[target] = held[source]
-    return items
-
-
-def contents_of(node: Any) -> list[Any]:
-    if type(node) in vtchain._records:
-        return [getattr(node, name, None) for name, _, _ in node._keys]
-    return list(node)
-
-
-def refuse_change(node: Any, where: str | None = None) -> None:
-    """Ends the call, since no handler expects the error here."""
-    _, _, row, place = detached[id(node)]
-    cause = f"a call back has changed {row}, and this object is no longer part of it"
-    message = f"{cause}. Read the row again after the call."
-    _request(vtchain._FAIL, "UnstoredChange", message, where or place)
-
-
-def detach(node: Any, row: str) -> None:
-    """A change to the object would be lost. flush() compares its contents, but only a
-    guard notices the assignment of an old value. The guard ends with the call.
-    """
-    cls: Any = type(node)
-    detached.setdefault(id(node), (node, contents_of(node), row, _host.here() or ""))
-    if cls in vtchain._records and cls not in guarded:
-        guarded.add(cls)
-        assign = cls.__setattr__
-
-        def guard(self: Any, name: str, value: object) -> None:
-            if id(self) in detached and name[0] != "_":
-                refuse_change(self, _host.here())
-            assign(self, name, value)
-
-        cls.__setattr__ = guard
-
-
 def flush(evict: bool = False) -> None:
-    for node, contents, _, _ in detached.values() if detached else ():
-        if contents_of(node) != contents:
-            refuse_change(node)
     for cache in active:
         if evict:
             cache.evict()
         cache.write_back(cache.entries.values())
 
 
-def held_entries() -> list[tuple[Cache, Entry]]:
-    return [(cache, entry) for cache in active for entry in cache.entries.values()]
+def refuse_stale(row: str) -> None:
+    """Ends the call, since a handler would go on with the old objects."""
+    message = (
+        f"a call back has deleted, moved or changed an object of {row}, which this "
+        "call still holds. Read the row only after the call, or store a list's items "
+        "under their own keys."
+    )
+    _request(vtchain._FAIL, "StaleRow", message, _host.here() or "")
 
 
-def refresh() -> None:
-    """Takes over what a call back into this contract has stored."""
-    vtchain._Storage._refreshes += 1
-    changed = {id(entry) for cache, entry in held_entries() if cache.reload(entry)}
-    if not changed:
-        return
-    # A row keeps its object even inside another row, which therefore comes later. Of
-    # the keys that have one object, the first that was changed keeps it.
-    held = held_entries()
-    held.sort(key=lambda pair: (len(pair[1].nodes), id(pair[1]) not in changed))
-    shared = shared_parts([entry for _, entry in held])
-    taken: set[int] = set()
-    left: dict[int, tuple[Any, str]] = {}
-    for cache, entry in held:
-        own = {id(entry.value)} - taken
-        taken |= own
-        if id(entry) in changed or not is_equal(_plain(entry.value), entry.saved):
-            fresh = cache.storage._decode(entry.saved)
+def refresh(is_after_call: bool) -> None:
+    """Gives the held objects the stored states. Before a call, that is just the node's
+    spelling of what was written, which would otherwise look like a call back's work.
+    """
+    vtchain._Storage._refreshes += is_after_call
+    shared = None
+    for cache in active:
+        for entry in cache.entries.values():
+            if not is_after_call and not entry.is_written:
+                continue
+            stored = cache.storage._read(entry.key)
+            if is_equal(stored, entry.saved):
+                continue
             row = cache.name_of(entry)
-            left.update({id(node): (node, row) for node in entry.nodes})
-            entry.value = merge(entry.value, fresh, shared - own | detached.keys())
-            entry.save(entry.saved, cache.indexed)
-    kept = {id(node) for _, entry in held for node in entry.nodes}
-    for node, row in left.values():
-        if id(node) not in kept and type(node) is not dict:
-            detach(node, row)
+            refuse = partial(refuse_stale, row) if is_after_call else lambda: None
+            if stored is None:
+                refuse()
+            shared = shared_parts() if shared is None else shared
+            fresh = cache.storage._decode(stored)
+            entry.value = merge(entry.value, fresh, shared, refuse)
+            entry.save(stored, cache.indexed)

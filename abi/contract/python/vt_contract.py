@@ -101,9 +101,12 @@ def remote_method(name: str, function: Any) -> Callable[..., Any]:
             raise TypeError(f"{name} got an unexpected {min(kwargs)}")
         if reentrant:
             vt_cache.flush(evict=True)
+        may_change = vtchain._may_write and any(each.may_write for each in reentrant)
+        if may_change:
+            vt_cache.refresh(is_after_call=False)
         answer = _request(vtchain._CALL, self._address, values, *self._options)
-        if vtchain._may_write and any(each.may_write for each in reentrant):
-            vt_cache.refresh()
+        if may_change:
+            vt_cache.refresh(is_after_call=True)
         return _decode_stored(result[1], answer) if result else None
 
     return call

@@ -81,7 +81,7 @@ enum vt_use { VT_USE_ARGUMENT, VT_USE_STORED, VT_USE_KEY };
     enum { T##_use = use };                                                    \
     VT_FUNCTION T T##_zero(void) { return __VA_ARGS__; }
 
-#define VT_DEFINE_OPTIONAL(T, O)                                               \
+#define VT_DEFINE_OPTIONAL(T, O, has_parts)                                    \
     typedef struct { bool present; T value; } O;                               \
     VT_DEFINE_TYPE(O, &T##_type, "?", VT_USE_ARGUMENT, (O){false, T##_zero()}) \
     VT_FUNCTION O O##_read(void)                                               \
@@ -97,11 +97,12 @@ enum vt_use { VT_USE_ARGUMENT, VT_USE_STORED, VT_USE_KEY };
         if (vt_old->present && vt_it.present) {                                \
             vt_update_##T(&vt_old->value, vt_it.value, vt_may_write);          \
         } else {                                                               \
+            vt_is_uncertain |= (has_parts) && vt_old->present;                 \
             *vt_old = vt_it;                                                   \
         }                                                                      \
     }
 
-#define VT_DEFINE_LIST(T, L)                                                   \
+#define VT_DEFINE_LIST(T, L, has_parts)                                        \
     typedef struct { T *items; size_t count, capacity; } L;                    \
     VT_DEFINE_TYPE(L, &T##_type, "[]", VT_USE_STORED, (L){NULL, 0, 0})         \
     VT_FUNCTION L L##_read(void)                                               \
@@ -122,19 +123,30 @@ enum vt_use { VT_USE_ARGUMENT, VT_USE_STORED, VT_USE_KEY };
         }                                                                      \
         vt_write_close(']');                                                   \
     }                                                                          \
+    VT_FUNCTION bool vt_starts_with_##L(L vt_it, L vt_start)                   \
+    {                                                                          \
+        if (vt_it.count < vt_start.count) { return false; }                    \
+        vt_it.count = vt_start.count;                                          \
+        vt_write_start();                                                      \
+        L##_write(vt_start);                                                   \
+        size_t vt_middle = vt_written().length;                                \
+        L##_write(vt_it);                                                      \
+        return vt_wrote_twice(vt_middle);                                      \
+    }                                                                          \
     VT_FUNCTION void vt_update_##L(L *vt_old, L vt_it, vt_guard vt_may_write)  \
     {                                                                          \
         size_t vt_room = vt_old->count > vt_old->capacity ? vt_old->count      \
                                                           : vt_old->capacity;  \
         if (!vt_may_write((vt_bytes){(const uint8_t *)vt_old->items,           \
                                      vt_room * sizeof(T)})) {                  \
-            vt_write_start();                                                  \
-            L##_write(*vt_old);                                                \
-            size_t vt_middle = vt_written().length;                            \
-            L##_write(vt_it);                                                  \
-            if (!vt_wrote_twice(vt_middle)) { *vt_old = vt_it; }               \
+            if (vt_old->count != vt_it.count ||                                \
+                !vt_starts_with_##L(vt_it, *vt_old)) {                         \
+                vt_is_uncertain = true;                                        \
+                *vt_old = vt_it;                                               \
+            }                                                                  \
             return;                                                            \
         }                                                                      \
+        vt_is_uncertain |= (has_parts) && !vt_starts_with_##L(vt_it, *vt_old); \
         for (size_t vt_i = 0; vt_i < vt_it.count; vt_i++) {                    \
             if (vt_i < vt_old->count) {                                        \
                 vt_update_##T(&vt_old->items[vt_i], vt_it.items[vt_i],         \
@@ -148,8 +160,9 @@ enum vt_use { VT_USE_ARGUMENT, VT_USE_STORED, VT_USE_KEY };
         vt_old->count = vt_it.count;                                           \
     }
 
-#define VT_DEFINE_CONTAINERS(T)                                                \
-    VT_DEFINE_OPTIONAL(T, T##_optional) VT_DEFINE_LIST(T, T##_list)
+#define VT_DEFINE_CONTAINERS(T, has_parts)                                     \
+    VT_DEFINE_OPTIONAL(T, T##_optional, has_parts)                             \
+    VT_DEFINE_LIST(T, T##_list, has_parts)
 
 #define VT_DEFINE_BASIC(T, text, use, ...)                                     \
     VT_DEFINE_TYPE(T, NULL, text, use, __VA_ARGS__)                            \
@@ -158,7 +171,7 @@ enum vt_use { VT_USE_ARGUMENT, VT_USE_STORED, VT_USE_KEY };
         (void)vt_may_write;                                                    \
         *vt_old = vt_it;                                                       \
     }                                                                          \
-    VT_DEFINE_CONTAINERS(T)
+    VT_DEFINE_CONTAINERS(T, false)
 
 VT_DEFINE_BASIC(vt_bool, "bool", VT_USE_KEY, false)
 VT_DEFINE_BASIC(vt_int32, "int32", VT_USE_KEY, 0)
@@ -205,7 +218,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
     }                                                                          \
     VT_DEFINE_TYPE(T, NULL, #T, VT_USE_STORED,                                 \
                    (T){VT_PAIRS(VT_ZERO_FIELD, __VA_ARGS__)})                  \
-    VT_DEFINE_CONTAINERS(T)                                                    \
+    VT_DEFINE_CONTAINERS(T, true)                                              \
     VT_MEMBERS(type_##T, __VA_ARGS__)                                          \
     VT_REGISTER(type_##T, .kind = VT_KIND_RECORD, .name = #T,                  \
                 .members = vt_members_type_##T)                                \

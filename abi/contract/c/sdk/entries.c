@@ -29,6 +29,8 @@ static struct entry *first, **last = &first, **buckets;
 static size_t longest_key;
 static bool has_new; /* storage may lack an entry */
 
+bool vt_is_uncertain;
+
 static bool equal(vt_bytes a, vt_bytes b)
 {
     return a.length == b.length && memcmp(a.data, b.data, a.length) == 0;
@@ -217,13 +219,24 @@ static void find_buffers(void)
     }
 }
 
-/* Reads the entries again, in place, because a callee may have changed them. */
-static void refresh(void)
+static void refuse_stale(const struct entry *entry)
+{
+    vt_fail_at(
+        entry->where, "StaleRow",
+        "a call back has deleted this entry, or moved or changed an item "
+        "of it; take the entry only after the call, or store a list's "
+        "items under their own keys");
+}
+
+/* Reads the entries again, in place. Before a call, that gives just the node's
+ * spelling of them, which would otherwise look like the work of a call back. */
+static void refresh(bool is_after_call)
 {
     const char *where = vt_where;
     char *answer = vt_input;
     bool has_buffers = false;
 
+    buffers.count = 0; /* A new spelling may be written to a shared list too. */
     for (struct entry *e = first; e != NULL; e = e->next) {
         if (e->value == NULL) {
             continue;
@@ -231,18 +244,21 @@ static void refresh(void)
         vt_write_again(e->key);
         vt_send(VT_OP_GET, NULL);
         if (vt_read_null()) {
-            e->value = NULL;
-            continue;
+            refuse_stale(e);
         }
         e->codec->read(e->written);
         vt_bytes text = encode(e, e->written);
         if (!equal(text, e->stored)) {
             e->stored = duplicate(text);
-            if (!has_buffers) {
+            if (is_after_call && !has_buffers) {
                 find_buffers();
                 has_buffers = true;
             }
+            vt_is_uncertain = false;
             e->codec->update(e->value, e->written, is_unshared);
+            if (is_after_call && vt_is_uncertain) {
+                refuse_stale(e);
+            }
         }
         note_written(e);
     }
@@ -308,11 +324,14 @@ static bool request(enum vt_operation operation, struct vt_error *error)
         vt_bytes text = duplicate(vt_written());
 
         flush(NULL, VT_FLUSH_ALL);
+        if (may_reenter) {
+            refresh(false);
+        }
         vt_write_again(text);
     }
     const bool has_succeeded = vt_send(operation, error);
     if (has_succeeded && may_reenter) {
-        refresh();
+        refresh(true);
     }
     return has_succeeded;
 }

@@ -145,6 +145,10 @@ bool vt_finish_call(const struct vt_call *call);
  * that differs is replaced. */
 typedef bool (*vt_guard)(vt_bytes buffer);
 
+/* Storage keeps no identities, so an update sets this if a pointer into the old
+ * value may no longer lead to the same item. */
+extern bool vt_is_uncertain;
+
 struct vt_codec {
     const char *map;
     size_t size;

@@ -19,7 +19,7 @@
 /* The constants are NAME_VALUE, such as State_open. */
 #define VT_ENUM(name, ...) VT_DEFINE_ENUM(name, __VA_ARGS__)
 /* Every type T has T_optional and T_list. This gives them to such a type. */
-#define VT_NESTED(type) VT_DEFINE_CONTAINERS(type) VT_NEEDS_SEMICOLON
+#define VT_NESTED(type) VT_DEFINE_CONTAINERS(type, true) VT_NEEDS_SEMICOLON
 
 #define VT_CELL(type, name) VT_DEFINE_STORAGE(type, name, ) VT_NEEDS_SEMICOLON
 #define VT_MAP(type, name, ...)                                                \

@@ -16,9 +16,6 @@ namespace VTChain.Runtime
         // A hash table of the objects in all rows, with an entry for each occurrence. Only a refresh needs it.
         static Part[] occurrences;
 
-        // The objects that no row has any more since a call back, so a change to one would be lost.
-        static Former detached;
-
         readonly HeldRow[] byKey = new HeldRow[Buckets];
         readonly HeldRows next;
         readonly Table table;
@@ -42,46 +39,25 @@ namespace VTChain.Runtime
                 rows.WriteBack();
         }
 
-        public static void RefreshAll()
+        /// <summary>
+        /// Gives the variables the stored values. Before a call, that is just the node's spelling of what was written,
+        /// which would otherwise look like the work of a call back.
+        /// </summary>
+        public static void RefreshAll(bool isAfterCall)
         {
-            Former changed = null;
             for (HeldRows rows = first; rows != null; rows = rows.next)
-                rows.Refresh(ref changed);
+                rows.Refresh(isAfterCall);
             occurrences = null;
-            for (; changed != null; changed = changed.Next)
-            {
-                for (Part part = changed.Part; part != null; part = part.Next)
-                {
-                    if (CountOccurrences(part.Value) > 0)
-                        continue;
-                    part.Image = Part.CopyBytes(part.Value);
-                    detached = new Former { Part = part, Row = changed.Row, Line = changed.Line, Next = detached };
-                }
-            }
-            occurrences = null;
-        }
-
-        public static void CheckDetached()
-        {
-            for (Former former = detached; former != null; former = former.Next)
-            {
-                if (Part.HaveSameBytes(former.Part.Value, former.Part.Image))
-                    continue;
-                string text = "A part of " + former.Row.Describe() + " was changed, but a call back had removed it " +
-                              "or left its place unknown. Read the row again after the call.";
-                throw Faults.At(former.Line, new ContractException("UnstoredChange", text));
-            }
         }
 
         /// <summary>Whether an object occurred more than once in the held rows when the refresh began.</summary>
-        public static bool IsShared(object value) => CountOccurrences(value) > 1;
-
-        public static uint Hash(JsonWriter text)
+        public static bool IsShared(object value)
         {
-            uint hash = 0;
-            for (byte* at = text.Start, end = at + text.Length; at < end; at++)
-                hash = hash * 31 + *at;
-            return hash;
+            occurrences = occurrences ?? FindOccurrences();
+            int count = 0;
+            for (Part part = occurrences[BucketOfObject(value)]; part != null && count < 2; part = part.Next)
+                count += part.Value == value ? 1 : 0;
+            return count > 1;
         }
 
         /// <summary>Runs inside a collection, so it must not allocate.</summary>
@@ -174,24 +150,28 @@ namespace VTChain.Runtime
             WriteDisplaced();
         }
 
-        // Brings the variables up to date after another call of this contract may have run.
-        protected virtual void Refresh(ref Former changed)
+        protected virtual void Refresh(bool isAfterCall)
         {
             for (HeldRow row = oldest; row != null; row = row.Next)
             {
                 Slot slot = row.Slot;
-                JsonReader json = slot != null && slot.IsWatched
-                    ? Host.Ask(Operation.Get, new JsonWriter().Values(row.Key)) : null;
-                if (json != null && !json.SkipNull())
-                {
-                    if (slot.Refresh(row.Key, json) is Part parts)
-                        changed = new Former { Part = parts, Row = row, Line = row.Line, Next = changed };
-                    row.Exists = true;
-                }
-                else if (row.Exists)
+                if (slot == null || !(isAfterCall || (row.IsWritten && slot.IsWatched)))
+                    continue;
+                if (!slot.IsWatched)
                 {
                     row.Hold(null, false);
+                    continue;
                 }
+                JsonReader json = Host.Ask(Operation.Get, new JsonWriter().Values(row.Key));
+                bool exists = !json.SkipNull();
+                if ((exists ? !slot.Refresh(row.Key, json) : row.Exists) && isAfterCall)
+                {
+                    string text = "A call back has deleted, moved or changed an object of " + row.Describe() +
+                                  ", which this call has used. Read the row only after the call, or store a list's " +
+                                  "items under their own keys.";
+                    Runtime.Entry.Fail(Faults.At(row.Line, new ContractException("StaleRow", text)));
+                }
+                row.Exists = exists;
             }
         }
 
@@ -202,17 +182,14 @@ namespace VTChain.Runtime
                 row.Survive();
         }
 
-        // Stops counting at two.
-        static int CountOccurrences(object value)
+        static int Bucket(JsonWriter key)
         {
-            occurrences = occurrences ?? FindOccurrences();
-            int count = 0;
-            for (Part part = occurrences[BucketOfObject(value)]; part != null && count < 2; part = part.Next)
-                count += part.Value == value ? 1 : 0;
-            return count;
+            uint hash = 0;
+            for (byte* at = key.Start, end = at + key.Length; at < end; at++)
+                hash = hash * 31 + *at;
+            return (int)(hash % Buckets);
         }
 
-        static int Bucket(JsonWriter key) => (int)(Hash(key) % Buckets);
         static int BucketOfObject(object value) => (int)((uint)Raw.Address(value) * 0x9e3779b1 >> 16) % Buckets;
 
         static Part[] FindOccurrences()
@@ -350,14 +327,5 @@ namespace VTChain.Runtime
         }
 
         [C("(refusal = refusal ? refusal : $0)")] static extern Exception MakeFatal(Exception error);
-
-        // The parts that a row had before a call back, or one of them.
-        internal sealed class Former
-        {
-            public Part Part;
-            public HeldRow Row;
-            public string Line;
-            public Former Next;
-        }
     }
 }

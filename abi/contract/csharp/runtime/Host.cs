@@ -30,12 +30,12 @@ namespace VTChain.Runtime
         {
             if (Raw.ReentryReads())
                 HeldRows.WriteBackAll();
+            if (!Raw.ReentryWrites() || !TransientField.IsWatching())
+                return Ask(Operation.Call, request);
+            HeldRows.RefreshAll(false);
             JsonReader answer = Ask(Operation.Call, request);
-            if (Raw.ReentryWrites() && TransientField.IsWatching())
-            {
-                Table.Calls++;
-                HeldRows.RefreshAll();
-            }
+            Table.Calls++;
+            HeldRows.RefreshAll(true);
             return answer;
         }
 
@@ -70,11 +70,16 @@ namespace VTChain.Runtime
             }
             catch (Exception caught)
             {
-                Exception error = Refusal() ?? caught;
-                string message = (error is ContractException ? Faults.GivenMessage(error) : error.Message) ?? "";
-                Host.Ask(Operation.Fail, new JsonWriter().Text(NameOf(error)).Text(Printable(message))
-                                                         .Text(Faults.Location(error) ?? ""));
+                Fail(Refusal() ?? caught);
             }
+        }
+
+        /// <summary>Ends the call, so it does not return.</summary>
+        public static void Fail(Exception error)
+        {
+            string message = (error is ContractException ? Faults.GivenMessage(error) : error.Message) ?? "";
+            Host.Ask(Operation.Fail, new JsonWriter().Text(NameOf(error)).Text(Printable(message))
+                                                     .Text(Faults.Location(error) ?? ""));
         }
 
         /// <summary>Ends a method that has returned: stores its changes, or throws if one would be lost.</summary>
@@ -84,8 +89,6 @@ namespace VTChain.Runtime
             if (Refusal() != null)
                 throw Refusal();
             TransientField.Check();
-            if (Raw.ReentryWrites())
-                HeldRows.CheckDetached();
             HeldRows.WriteBackAll();
         }
 

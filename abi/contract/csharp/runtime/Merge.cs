@@ -6,17 +6,20 @@ namespace VTChain.Runtime
     /// <summary>Gives a value the contents of a newer one, and keeps its objects wherever they can change.</summary>
     static unsafe class Merge
     {
+        /// <summary>
+        /// Storage keeps no identities, so a merge sets this for an object whose place is not certain, and for a
+        /// shared one, whose change also reaches a place that nobody has written.
+        /// </summary>
+        public static bool IsUncertain;
+
         public static T Of<T>(T old, T fresh)
         {
-            if (!Raw.CanChange<T>())
+            if (!Raw.CanChange<T>() || old == null)
                 return fresh;
-            if (old == null || fresh == null)
-                return fresh;
-
-            // A change to a shared object would also reach a place that nobody has written.
-            if (!typeof(T).IsValueType && HeldRows.IsShared(old))
-                return AreEqual(old, fresh) ? old : fresh;
-            return Update(old, fresh);
+            if (AreEqual(old, fresh))
+                return old;
+            IsUncertain |= fresh == null || (!typeof(T).IsValueType && HeldRows.IsShared(old));
+            return fresh == null ? fresh : Update(old, fresh);
         }
 
         // The translator (Schema.Bind) redirects this to the method for the type.
@@ -26,7 +29,7 @@ namespace VTChain.Runtime
 
         static T[] UpdateArray<T>(T[] old, T[] fresh)
         {
-            Elements(old, fresh);
+            Elements(old, fresh, old.Length != fresh.Length);
             return Overwrite(old, fresh);
         }
 
@@ -41,10 +44,16 @@ namespace VTChain.Runtime
 
         static IEnumerable<T> UpdateList<T>(IEnumerable<T> old, IEnumerable<T> fresh)
         {
-            if (!(old is List<T> list))
-                return AreEqual(old, fresh) ? old : fresh;
             T[] items = ((List<T>)fresh).ToArray();
-            if (Elements(list.ToArray(), items) || list.Count != items.Length)
+            if (!(old is List<T> list))
+            {
+                // The new collection takes over the items. Those of a lazy sequence are not known.
+                if (old is ICollection<T> || old is IReadOnlyCollection<T>)
+                    Elements(new List<T>(old).ToArray(), items, old is T[] array && array.Length != items.Length);
+                return old is T[] same && same.Length == items.Length ? Overwrite(same, items) : new List<T>(items);
+            }
+            Elements(list.ToArray(), items, false);
+            if (list.Count != items.Length)
             {
                 list.Clear();
                 foreach (T item in items)
@@ -75,60 +84,16 @@ namespace VTChain.Runtime
             return isKept || AreEqual(old, fresh) ? old : fresh;
         }
 
-        // Puts the old elements where they are known to be now, and tells whether one has moved. If only one element
-        // differs, it has changed in its place.
-        static bool Elements<T>(T[] old, T[] fresh)
+        // Puts the old elements into their places. Plain values may change in any way, unless that leaves their array
+        // behind. Otherwise the old elements must be the start of the new ones.
+        static void Elements<T>(T[] old, T[] fresh, bool leavesArray)
         {
-            if (!Raw.CanChange<T>())
-                return false;
-            var texts = new JsonWriter[old.Length + fresh.Length];
-            for (int i = 0; i < texts.Length; i++)
-                texts[i] = Encode(i < old.Length ? old[i] : fresh[i - old.Length]);
-            int[] kinds = Classify(texts);
-            int differing = old.Length == fresh.Length ? 0 : int.MaxValue;
-            for (int i = 0; i < fresh.Length && differing < 2; i++)
-                differing += kinds[i] == kinds[old.Length + i] ? 0 : 1;
-            bool hasMoved = false;
-            for (int i = 0; i < fresh.Length; i++)
+            for (int i = 0; (Raw.CanChange<T>() || leavesArray) && i < old.Length; i++)
             {
-                int from = differing < 2 ? i : Source(kinds, old.Length, i);
-                if (from >= 0)
-                    fresh[i] = kinds[from] == kinds[old.Length + i] ? old[from] : Of(old[from], fresh[i]);
-                hasMoved |= from >= 0 && from != i;
+                IsUncertain |= i >= fresh.Length || !AreEqual(old[i], fresh[i]);
+                if (i < fresh.Length)
+                    fresh[i] = Of(old[i], fresh[i]);
             }
-            return hasMoved;
-        }
-
-        // Gives each text the index of the first that is equal to it.
-        static int[] Classify(JsonWriter[] texts)
-        {
-            var hashes = new uint[texts.Length];
-            var kinds = new int[texts.Length];
-            for (int i = 0; i < texts.Length; i++)
-            {
-                hashes[i] = HeldRows.Hash(texts[i]);
-                int first = 0;
-                while (hashes[first] != hashes[i] || !JsonWriter.AreEqual(texts[first], texts[i]))
-                    first++;
-                kinds[i] = first;
-            }
-            return kinds;
-        }
-
-        // The former index of an element, or -1. It is known by its contents, and equal ones only while they all
-        // have their places. The kinds of the new elements follow those of the old ones.
-        static int Source(int[] kinds, int oldCount, int index)
-        {
-            int kind = kinds[oldCount + index], count = 0;
-            bool havePlaces = true;
-            for (int i = 0; i < oldCount || oldCount + i < kinds.Length; i++)
-            {
-                bool wasHere = i < oldCount && kinds[i] == kind;
-                bool isHere = oldCount + i < kinds.Length && kinds[oldCount + i] == kind;
-                havePlaces &= wasHere == isHere;
-                count += (wasHere ? 1 : 0) + (isHere ? 1 : 0);
-            }
-            return havePlaces ? index : kind < oldCount && count == 2 ? kind : -1;
         }
 
         static JsonWriter Encode<T>(T value) => new JsonWriter { IsComparing = true }.With(value);

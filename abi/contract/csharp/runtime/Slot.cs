@@ -18,8 +18,8 @@ namespace VTChain.Runtime
         /// <summary>Appends the value to a request.</summary>
         public abstract JsonWriter Write(JsonWriter request);
 
-        /// <summary>Takes over the stored value, if that is not the known one, and returns the former parts.</summary>
-        public abstract Part Refresh(JsonWriter key, JsonReader stored);
+        /// <summary>Takes over the stored value, and tells whether its objects have certain places in that.</summary>
+        public abstract bool Refresh(JsonWriter key, JsonReader stored);
 
         public JsonWriter Encode(JsonWriter key)
         {
@@ -85,15 +85,15 @@ namespace VTChain.Runtime
         public override JsonWriter Write(JsonWriter request) => request.With(Value);
         public override bool IsInUse() => base.IsInUse() || (!typeof(T).IsValueType && IsReachable(Value));
 
-        public override Part Refresh(JsonWriter key, JsonReader stored)
+        public override bool Refresh(JsonWriter key, JsonReader stored)
         {
             var fresh = new Slot<T> { Value = Codec.Read<T>(stored) };
             if (JsonWriter.AreEqual(Known, fresh.Encode(key)))
-                return null;
-            Part former = Encode(key)?.Parts;
+                return true;
+            Merge.IsUncertain = false;
             Value = Merge.Of(Value, fresh.Value);
             Known = Encode(key);
-            return former;
+            return !Merge.IsUncertain;
         }
     }
 

@@ -19,7 +19,7 @@ first_build
 } >"$tmp/differential/random.test"
 vtchain contract test "$tmp/differential"
 
-for mark in nil view detached; do
+for mark in nil view stale; do
     sed -i "s,@$mark@,$(line_of "fails: $mark" "$tmp/rows")," "$tmp/rows/rows.test"
 done
 {

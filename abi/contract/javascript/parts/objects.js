@@ -37,7 +37,7 @@ export function graft(copy, { ref, parts, offset }) {
 
 // Returns the values and the objects inside them, once for each place. A recursive
 // closure would be a cycle of references, which keeps all of them alive.
-export function allParts(values) {
+function allParts(values) {
   const queue = [...values];
   for (const value of queue) for (const [, part] of partsOf(value)) queue.push(part);
   return queue;
@@ -57,41 +57,23 @@ export function isEqual(mine, stored) {
     Object.keys(stored).every((key) => isEqual(mine[key], stored[key]));
 }
 
-// Equal values give one text.
-function textOf(value) {
-  if (!isContainer(value)) return value == null ? '' : JSON.stringify(`${value.toJSON?.() ?? value}`);
-  if (Array.isArray(value)) return `[${value.map((item) => `${textOf(item)};`)}]`;
-  return `{${Object.keys(value).filter((key) => value[key] != null).sort().map((key) => key + textOf(value[key]))}}`;
+// Storage keeps no identities, so a held object has a certain place only in these cases. Changing a
+// shared object would also change a row that nobody has written.
+function canFollow(mine, stored, shared) {
+  if (stored == null || (shared.has(mine) && !Object.isFrozen(mine))) return false;
+  return !Array.isArray(mine) || !mine.some(isObject) || mine.every((item, i) => isEqual(item, stored[i]));
 }
 
-// Gives each stored item the object that it is for certain, if any. An only change is one in place.
-// Otherwise an item is known by its contents, and equal items only while all are in their places.
-function matchItems(mine, stored) {
-  if (!stored.some(isObject)) return mine;
-  if (mine.length === stored.length && stored.filter((item, i) => !isEqual(mine[i], item)).length < 2) return mine;
-  const [before, after] = [mine, stored].map((list) => Map.groupBy(list.keys(), (i) => textOf(list[i])));
-  const items = [];
-  for (const [text, to] of after) {
-    const from = before.get(text) ?? [];
-    if (from.length !== to.length || (to.length > 1 && `${from}` !== `${to}`)) continue;
-    to.forEach((place, i) => { items[place] = mine[from[i]]; });
-  }
-  return items;
-}
-
-// Returns `mine` with the contents of `stored`, or else `stored`. A shared object
-// stays as it is, because changing it would also change a row that nobody has written.
-export function merge(mine, stored, shared) {
+// Returns `mine` with the contents of `stored`, or `stored` in place of a value that cannot change.
+// Calls `refuse` for an object whose place is not certain.
+export function merge(mine, stored, shared, refuse) {
   if (isEqual(mine, stored)) return mine;
-  if (!isObject(mine) || !isObject(stored) || shared.has(mine)) return stored;
-  if (mine instanceof Uint8Array) {
-    if (mine.length !== stored.length) return stored;
-    mine.set(stored);
-  } else {
-    if (Object.isFrozen(mine)) return stored;
-    const parts = Array.isArray(mine) ? matchItems(mine, stored) : mine;
-    for (const key of Object.keys(stored)) mine[key] = merge(parts[key], stored[key], shared);
-    if (Array.isArray(mine)) mine.length = stored.length;
-  }
-  return mine;
+  const isBytes = mine instanceof Uint8Array && mine.length === stored?.length;
+  if (!isBytes && !isContainer(mine)) return stored;
+  if (!canFollow(mine, stored, shared)) refuse();
+  const target = Object.isFrozen(mine) ? stored : mine;
+  if (isBytes) mine.set(stored);
+  else for (const key of Object.keys(stored)) target[key] = merge(mine[key], stored[key], shared, refuse);
+  if (Array.isArray(target)) target.length = stored.length;
+  return target === mine || isEqual(mine, stored) ? mine : stored;
 }

@@ -6,7 +6,7 @@
 // set() and delete() reach the node at once. Other changes are written when something
 // could notice them: the end of the call, an index, or a call that may come back.
 import { chain, loader, received } from 'vtchain';
-import { allParts, graft, isAlive, isEqual, isObject, merge, sharedParts, weaken } from './objects.js';
+import { graft, isAlive, isEqual, isObject, merge, sharedParts, weaken } from './objects.js';
 import { shapeOf } from './snapshots.js';
 
 /**
@@ -16,6 +16,7 @@ import { shapeOf } from './snapshots.js';
  * @property {unknown[]} key
  * @property {any} value The object that the contract has.
  * @property {any} snapshot Of the value as it is stored.
+ * @property {boolean} isWritten The node may spell its decimals, assets or addresses in another way.
  * @property {boolean} isWatched The value is a proxy, which reports its changes.
  */
 
@@ -28,8 +29,6 @@ const RELEASE_SUSPECTS = 8;
 
 /** @type {Map<string, Row>} In the order of their first use, which is also that of writing. */
 const held = new Map();
-// The objects that a call back has taken out of their rows.
-const detached = new Set();
 let releaseAt = RELEASE_BYTES;
 let isMigrating = false;
 let hasEnding = false;
@@ -101,7 +100,9 @@ function save(row, mayWait) {
   try {
     // In a migration, the stored value may have another type.
     write(row.table, row.key, row.value, isMigrating ? undefined : row.snapshot);
-    if (!isEnding) row.snapshot = row.table.shape.take(row.value);
+    if (isEnding) return true;
+    row.snapshot = row.table.shape.take(row.value);
+    row.isWritten = true;
   } catch (error) {
     if (mayWait && error.name === 'Duplicate') return false;
     refuse(row, error);
@@ -141,10 +142,10 @@ function forget(id) {
 }
 
 // A row of a map with indexes is a suspect while its indexed fields may differ from the stored ones.
-function hold(table, id, key, value, snapshot) {
+function hold(table, id, key, value, snapshot, isWritten) {
   if (!hasEnding) loader.atEnd(saveAtEnd);
   hasEnding = true;
-  const row = { id, table, key, value, snapshot, isWatched: false };
+  const row = { id, table, key, value, snapshot, isWritten, isWatched: false };
   held.set(id, row);
   table.suspects?.add(row);
   return row;
@@ -178,7 +179,7 @@ function holdRead(table, id, key, value) {
     releaseAt = received + RELEASE_BYTES;
     release(held);
   }
-  const row = hold(table, id, key, value, table.shape.take(value, isMigrating));
+  const row = hold(table, id, key, value, table.shape.take(value, isMigrating), false);
   if (!table.canWatch) return value;
   table.suspects.delete(row);
   row.isWatched = true;
@@ -230,48 +231,25 @@ function updateIndexes(table) {
   table.releaseAt = RELEASE_SUSPECTS + 2 * suspects.size;
 }
 
-const contentsOf = (object) => (object.toJSON ? [object.toJSON()] : Object.entries(object).flat());
-
-// A change to the object would be lost, so it ends the call. The setters also notice the assignment
-// of an old value. Other changes show at the end, and are reported at `call`.
-function detach(object, row, call) {
-  const fail = (declaredAt) => {
-    const message = `a call back has changed ${nameOf(row)}, and this object is no longer part of it. ` +
-      'Read the row again after the call.';
-    loader.fail(Object.assign(new Error(message), { name: 'UnstoredChange', declaredAt }));
-  };
-  const before = contentsOf(object);
-  if (!object.toJSON && !Array.isArray(object)) {
-    for (const [key, value] of Object.entries(object)) {
-      Reflect.defineProperty(object, key, { get: () => value, set() { fail(); } });
-    }
-  }
-  detached.add(object);
-  loader.atEnd(() => {
-    const now = contentsOf(object);
-    if (now.length !== before.length || now.some((part, i) => part !== before[i])) fail(loader.origin(call));
-  });
+function refuseStale(row) {
+  const message = `a call back has deleted, moved or changed an object of ${nameOf(row)}, which this call still ` +
+    "holds. Read the row only after the call, or store a list's items under their own keys.";
+  loader.fail(Object.assign(new Error(message), { name: 'StaleRow' }));
 }
 
-// After a call that may have come back and written.
-function refresh() {
-  const values = () => Array.from(held.values(), ({ value }) => value);
-  const owners = new Map();
+// Gives the held rows the stored values. Before a call, that is just the node's spelling of what
+// was written, which would otherwise look like the work of a call back.
+function refresh(isAfterCall) {
   let shared;
-  for (const row of [...held.values()]) {
+  for (const row of held.values()) {
+    if (!isAfterCall && !row.isWritten) continue;
+    row.isWritten = false;
     const stored = read(row.table, row.key);
-    if (stored === undefined) {
-      forget(row.id);
-    } else if (!isEqual(row.value, stored)) {
-      shared ??= sharedParts(values()).union(detached);
-      for (const part of allParts([row.value])) owners.set(part, row);
-      replaceValue(row, merge(row.value, stored, shared));
-    }
+    if (isEqual(row.value, stored)) continue;
+    if (stored === undefined) refuseStale(row);
+    shared ??= sharedParts(Array.from(held.values(), ({ value }) => value));
+    replaceValue(row, merge(row.value, stored, shared, () => isAfterCall && refuseStale(row)));
   }
-  if (!shared) return;
-  for (const part of allParts(values())) owners.delete(part);
-  const call = new Error();
-  for (const [part, { table, key }] of owners) if (!detached.has(part)) detach(part, { table, key }, call);
 }
 
 // ---- The methods of a storage ----
@@ -328,9 +306,10 @@ function holdWrites(storage, table) {
     const row = held.get(id);
     if (row?.value === value && row.table === table) {
       row.snapshot = snapshot;
+      row.isWritten = true;
     } else {
       if (row) forget(id);
-      hold(table, id, key, value, snapshot);
+      hold(table, id, key, value, snapshot, true);
     }
   });
   storage.delete = (...key) => {
@@ -365,8 +344,9 @@ loader.wrappers.push((invoke, { name, reentrant, view }) => {
       loader.beforeCall = () => {
         saveAll();
         release(held);
+        refresh(false);
       };
-      loader.afterCall = refresh;
+      loader.afterCall = () => refresh(true);
     }
   }
   return name !== 'migrate' ? invoke : (...input) => {

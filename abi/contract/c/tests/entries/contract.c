@@ -9,7 +9,7 @@ VT_RECORD(Seat, (vt_int32, number));
 VT_MAP(Seat, seats, (vt_int32, id));
 VT_UNIQUE_INDEX(seats, by_number, (vt_int32, number));
 VT_MAP(vt_int, totals, (vt_asset, asset));
-VT_RECORD(Line, (vt_int, due), (vt_int_list, marks));
+VT_RECORD(Line, (vt_int, due), (vt_int_list, marks), (vt_asset, asset));
 VT_RECORD(Order, (vt_int, visits), (Line_list, lines));
 VT_MAP(Order, orders, (vt_int32, id));
 VT_ERROR(Refused);
@@ -73,7 +73,7 @@ VT_METHOD(vt_bool_list, spell)
 /* Gives an order one line, and returns that. */
 static Line *reset_order(vt_int32 id)
 {
-    Order *order = vt_entry(orders, id);
+    Order *order = vt_entry(orders, id); /* fails: stale */
 
     *order = Order_zero();
     vt_append(&order->lines, (Line){.due = 100});
@@ -81,6 +81,7 @@ static Line *reset_order(vt_int32 id)
     return order->lines.items;
 }
 
+/* A negative `added` replaces the line, or with -2 deletes the order. */
 VT_METHOD_WITH(VT_REENTRANT, void, visit, (vt_int, due), (vt_int32, added))
 {
     Order *order = vt_entry(orders, 1);
@@ -89,6 +90,12 @@ VT_METHOD_WITH(VT_REENTRANT, void, visit, (vt_int, due), (vt_int32, added))
     order->lines.items[0].due += due;
     for (vt_int32 i = 0; i < added; i++) {
         vt_append(&order->lines, (Line){0});
+    }
+    if (added == -1) {
+        order->lines.count--;
+        vt_append(&order->lines, (Line){.due = 7});
+    } else if (added == -2) {
+        vt_delete(orders, 1);
     }
 }
 
@@ -101,6 +108,9 @@ VT_METHOD(vt_int_list, pay, (vt_int, due), (vt_int32, added))
     vt_call(visit, vt_context().self, due, added);
     line->due -= 100;
     *mark = 2;
+    if (added < 0) {
+        return seen;
+    }
     const Order order = vt_get(orders, 1);
     vt_append(&seen, order.lines.items[0].due);
     vt_append(&seen, order.lines.items[0].marks.items[0]);
@@ -113,7 +123,7 @@ VT_METHOD(void, pay_shared)
     Line *line = reset_order(2);
 
     vt_entry(orders, 1)->lines = vt_entry(orders, 2)->lines;
-    vt_call(visit, vt_context().self, 5, 0);
+    vt_call(visit, vt_context().self, 0, 1);
     line->due -= 100;
 }
 

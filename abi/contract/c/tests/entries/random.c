@@ -12,7 +12,7 @@ VT_RECORD(Row, (vt_int32, rank), (Inner, inner));
 VT_MAP(Row, rows, (vt_int32, id));
 VT_INDEX(rows, by_rank, (vt_int32, rank));
 VT_ERROR(Differs);
-VT_REMOTE(vt_int32, reenter, (vt_int32, id), (vt_bool, deletes));
+VT_REMOTE(vt_int32, reenter, (vt_int32, id), (vt_bool, clears));
 
 struct run {
     Row **memory; /* NULL for the run on storage */
@@ -103,21 +103,21 @@ static void change(struct run *run, Row *row)
     }
 }
 
-static vt_int32 call_back(struct run *run, vt_int32 id, bool deletes)
+static vt_int32 call_back(struct run *run, vt_int32 id, bool clears)
 {
     Row *row = entry(run, id, true);
 
     vt_append(&row->inner.numbers, row->rank);
-    if (deletes) {
-        delete_row(run, id);
+    if (clears) {
+        row->inner.numbers.count = 0;
     }
     return (vt_int32)row->inner.numbers.count;
 }
 
 VT_METHOD_WITH(VT_REENTRANT, vt_int32, reenter, (vt_int32, id),
-               (vt_bool, deletes))
+               (vt_bool, clears))
 {
-    return call_back(&(struct run){0}, id, deletes);
+    return call_back(&(struct run){0}, id, clears);
 }
 
 static void visit(struct run *run, vt_int32 id, Row row, bool changes)
@@ -185,10 +185,6 @@ static void step(struct run *run)
         see(run, run->memory != NULL
                      ? call_back(run, id, flag)
                      : vt_call(reenter, vt_context().self, id, flag));
-        /* A pointer to a row that was deleted meanwhile must not be used. */
-        for (int i = 0; flag && i < POINTERS; i++) {
-            run->pointers[i] = NULL;
-        }
     }
 }
 

@@ -11,6 +11,11 @@ public class WindowSeat : Seat
 {
 }
 
+public class Quote
+{
+    public Asset Asset = Asset.Parse(new string('0', 64));
+}
+
 /// <summary>Compares storage with collections in memory.</summary>
 [Contract]
 public class Bank : IStore
@@ -21,6 +26,7 @@ public class Bank : IStore
     readonly StorageMap<int, List<int>> ballast;
     readonly StorageMap<(Asset, Address), Card> holdings;
     readonly StorageCell<long> total;
+    readonly StorageCell<IList<Quote>> quotes;
 
     Account IStore.this[int key]
     {
@@ -87,25 +93,44 @@ public class Bank : IStore
     [Internal] public void PayInterest() => accounts[1].Balance++;
 
     // Adds 100 to some lines, and then keeps those with the given indexes. -1 is a new line.
+    // An account without lines is removed.
     [Reentrant]
     public void Rearrange(List<int> order, List<int> raised)
     {
         List<Line> old = accounts[1].Lines;
         raised.ForEach(index => old[index].Count += 100);
         accounts[1].Lines = order.ConvertAll(index => index < 0 ? new Line() : old[index]);
+        if (order.Count == 0)
+            accounts.Remove(1);
     }
 
     public void HoldSecondLine(List<int> counts, List<int> order, List<int> raised, int added)
     {
         Line second = (accounts[1].Lines = counts.ConvertAll(count => new Line { Count = count }))[1];
         Chain.Call(Chain.Self, Message.Of("rearrange", order, raised));
-        second.Count += added;
+        second.Count = counts[1] + added;
     }
 
-    public void RaiseInLoop()
+    public int RearrangeFirst()
+    {
+        Chain.Call(Chain.Self, Message.Of("rearrange", new[] { 1 }, new[] { 1 }));
+        return accounts[1].Lines[0].Count;
+    }
+
+    [Reentrant] public void AddQuote() => quotes.Value.Add(new Quote());
+
+    public int Quote()
+    {
+        var quote = new Quote();
+        quotes.Value = new[] { quote };
+        Chain.Call(Chain.Self, Message.Of("addQuote"));
+        return quotes.Value[0] == quote ? quotes.Value.Count : 0;
+    }
+
+    public void ReplaceInLoop()
     {
         foreach (Line line in accounts[1].Lines)
-            Chain.Call(Chain.Self, Message.Of("rearrange", new[] { 0, 1, 2 }, new[] { 0, 1 }));
+            Chain.Call(Chain.Self, Message.Of("replaceLimits", 1));
     }
 
     // The second row moves to the end before the loop gets there.

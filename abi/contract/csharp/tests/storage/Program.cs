@@ -116,14 +116,8 @@ class Memory : IStore
         }
     }
 
-    /// <summary>A nested call sees separate objects, so one that it changes stops being shared.</summary>
     public void Deposit(int key, int count)
     {
-        Account account = accounts[key];
-        if (Array.FindAll(accounts, row => row == account).Length > 1)
-            accounts[key] = account.Copy();
-        else if (Array.Exists(accounts, row => row != account && row?.Lines == account.Lines))
-            account.Lines = account.Copy().Lines;
         accounts[key].Deposit(count);
         cards[key].Spent += count;
     }
@@ -140,10 +134,14 @@ class Program
     readonly IStore store;
     readonly Random random;
 
+    // A call back must not change a shared object, so a program does only one of the two.
+    readonly bool sharesObjects;
+
     public Program(IStore store, int seed)
     {
         this.store = store;
         random = new Random(seed);
+        sharesObjects = seed % 2 == 0;
     }
 
     Account Any => kept[random.Next(kept.Count)];
@@ -170,7 +168,7 @@ class Program
         {
             case 0: case 1: Keep(store[key] ?? any); break;
             case 2: Keep(store[key] = new Account { Balance = number }); break;
-            case 3: store[key] = any; break;
+            case 3: store[key] = sharesObjects ? any : any.Copy(); break;
             case 4: store.Remove(key); break;
             case 5: case 6: Change(any, number); break;
             case 7: Change(store.ContainsKey(key) ? store[key] : any, number); break;
@@ -186,7 +184,7 @@ class Program
                     trace.Add("by balance " + row.Key);
                 break;
             default:
-                if (store.ContainsKey(key))
+                if (!sharesObjects && store.ContainsKey(key))
                     store.Deposit(key, number);
                 break;
         }
@@ -224,7 +222,7 @@ class Program
             case 3: account.Lines.ForEach(line => line.Count++); break;
             case 4: account.Lines.RemoveAll(line => line.Count < number); break;
             case 5: account.Limits.Daily[number % 2]++; break;
-            default: account.Lines = Any.Lines; break;
+            default: account.Lines = (sharesObjects ? Any : Any.Copy()).Lines; break;
         }
     }
 }

@@ -122,6 +122,9 @@ func CallWith[R any](options CallOptions, method string, arguments ...any) (resu
 	if wire.CallsBackRead && wire.Flush != nil {
 		wire.Flush()
 	}
+	if wire.CallsBackWrite {
+		reloadRows(false)
+	}
 	wire.Begin()
 	writeAddress(options.To)
 	writeInput(method, arguments)
@@ -132,7 +135,7 @@ func CallWith[R any](options CallOptions, method string, arguments ...any) (resu
 	}
 	calls++
 	if err = wire.TryRequest(wire.Call); err == nil && wire.CallsBackWrite {
-		reloadRows()
+		reloadRows(true)
 	}
 	if _, ignored := any(&result).(*Nothing); err != nil || ignored {
 		return result, err

@@ -27,8 +27,8 @@ type table[V any] struct {
 	// used lists every use of a row since the first query of an index.
 	used                  []*row[V]
 	isQueried, hasEntries bool
-	// detached tests the items of lists that a call back has left without a place.
-	detached []func() bool
+	// moved tests the arrays that a call back has outgrown, whose changes would be lost.
+	moved []func() bool
 }
 
 // A row is a value that the contract may change in place.
@@ -42,9 +42,9 @@ type row[V any] struct {
 
 // holders are the tables that have rows.
 var holders []interface {
-	reload() bool
+	reload(isAfterCall bool) bool
 	survey()
-	refresh() bool
+	refresh(isAfterCall bool)
 }
 
 func newTable[V any](name string, codec *wire.Codec[V]) *table[V] {
@@ -226,22 +226,29 @@ func (t *table[V]) check(err error) {
 }
 
 func (t *table[V]) saveAll() {
-	for _, isUnchanged := range t.detached {
+	for _, isUnchanged := range t.moved {
 		if !isUnchanged() {
-			wire.Abort("UnstoredChange", "a call back has changed a list in "+t.name+
-				", so a change to an item that was read before would be lost; read the row again after the call")
+			t.refuseStale()
 		}
 	}
 	t.save(t.rows)
 }
 
-// reload reads what a call back has stored, and reports whether that may be new.
-func (t *table[V]) reload() (isNew bool) {
-	for _, r := range slices.Clone(t.rows) {
+func (t *table[V]) refuseStale() {
+	wire.Abort("StaleRow", "a call back has deleted, moved or changed an object in "+t.name+
+		" that this call has used; read the row only after the call, or store a list's items under their own keys")
+}
+
+// reload reads what is stored, and reports whether that may be new.
+func (t *table[V]) reload(isAfterCall bool) (isNew bool) {
+	for _, r := range t.rows {
+		if !isAfterCall && !r.isExact {
+			continue
+		}
 		wire.Begin()
 		wire.WriteRaw(r.key)
 		if wire.Request(wire.Get); wire.ReadNull() {
-			t.drop(r.key)
+			t.refuseStale()
 		} else if _, text := wire.ReadWithText(t.codec); text != r.stored {
 			r.stored, r.isExact, isNew = text, false, true
 		}
@@ -255,21 +262,26 @@ func (t *table[V]) survey() {
 	}
 }
 
-// refresh updates the rows that differ from the node's, and reports whether any did.
-func (t *table[V]) refresh() (hasUpdated bool) {
+// refresh updates the rows that differ from the node's.
+func (t *table[V]) refresh(isAfterCall bool) {
 	for _, r := range t.rows {
 		if t.change(r) != "" {
-			t.detached = append(t.detached, wire.Refresh(t.codec, &r.value, wire.Decode(t.codec, r.stored))...)
-			r.isExact, hasUpdated = false, true
+			isCertain, moved := wire.Refresh(t.codec, &r.value, wire.Decode(t.codec, r.stored))
+			if isAfterCall && !isCertain {
+				t.refuseStale()
+			}
+			r.isExact, t.moved = false, append(t.moved, moved...)
 		}
 	}
-	return hasUpdated
 }
 
-func reloadRows() {
+// reloadRows gives the held rows the stored values. Before a call, that is just the
+// node's spelling of what was written, which would otherwise look like the work of a
+// call back.
+func reloadRows(isAfterCall bool) {
 	answer, isStale := wire.Suspend(), false
 	for _, t := range holders {
-		isStale = t.reload() || isStale
+		isStale = t.reload(isAfterCall) || isStale
 	}
 	if isStale {
 		wire.FindShared(func() {
@@ -277,12 +289,8 @@ func reloadRows() {
 				t.survey()
 			}
 		})
-	}
-	// Updating a row also changes those that contain it, which the next round undoes.
-	for isStale {
-		isStale = false
 		for _, t := range holders {
-			isStale = t.refresh() || isStale
+			t.refresh(isAfterCall)
 		}
 	}
 	wire.Resume(answer)

@@ -200,6 +200,7 @@ func Optional[T any](item *Codec[T]) Codec[*T] {
 		},
 		Update: func(old **T, value *T) {
 			if *old == nil || value == nil {
+				isUncertain = isUncertain || *old != nil && hasParts(item, **old)
 				*old = value
 			} else {
 				Assign(item, *old, *value)

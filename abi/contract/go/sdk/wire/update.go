@@ -20,24 +20,24 @@ func spanOf[T any](first *T, count int) span {
 	return span{start, start + uintptr(count)*unsafe.Sizeof(*first)}
 }
 
-func (s span) size() uintptr { return s.end - s.start }
-
 func (s span) overlaps(other span) bool { return max(s.start, other.start) < min(s.end, other.end) }
 
 var (
 	// While isSurveying is set, Assign adds the memory that it passes to parts.
 	isSurveying bool
-	// The roots are the rows and what they point to directly. The parts also have
-	// all other memory of the rows, and shared has what occurs twice among them.
-	roots, parts, shared []span
-	// detached has the tests that Refresh returns.
-	detached []func() bool
+	// parts has all memory of the rows, and shared has what occurs twice in it.
+	parts, shared []span
+	// Storage keeps no identities, so Assign sets isUncertain for an object whose
+	// place is not certain, and for shared memory, whose change reaches another row.
+	isUncertain bool
+	// moved has a test for each array that has grown, of whether it is unchanged.
+	moved []func() bool
 )
 
 // FindShared runs a function that calls Survey for each row, and so learns which
 // memory Refresh must not write to.
 func FindShared(survey func()) {
-	roots, parts, shared = roots[:0], parts[:0], shared[:0]
+	parts, shared = parts[:0], shared[:0]
 	isSurveying = true
 	survey()
 	isSurveying = false
@@ -53,47 +53,40 @@ func FindShared(survey func()) {
 
 // Survey notes the memory of a row. Assigning the row to itself passes all of it.
 func Survey[T any](c *Codec[T], row *T) {
-	roots, parts = append(roots, spanOf(row, 1)), append(parts, spanOf(row, 1))
-	if c.memory != nil {
-		roots = append(roots, c.memory(*row))
-	}
+	parts = append(parts, spanOf(row, 1))
 	Assign(c, row, *row)
 }
 
-// Refresh is like Assign, but a row keeps its own object even if that is a part of
-// another row. That row then needs a Refresh too. It returns a test for each part
-// that no longer belongs to the row, which reports whether the part is unchanged.
-func Refresh[T any](c *Codec[T], row *T, value T) []func() bool {
-	detached = nil
-	if c.memory != nil && isLargestRoot(c.memory(*row)) {
-		c.Update(row, value)
-	} else {
-		Assign(c, row, value)
-	}
-	return detached
+// Refresh is like Assign, and reports whether all of the row's objects have certain
+// places. It returns a test for each array that the row has outgrown, which reports
+// whether that is unchanged.
+func Refresh[T any](c *Codec[T], row *T, value T) (isCertain bool, tests []func() bool) {
+	isUncertain, moved = !mayWrite(spanOf(row, 1)), nil
+	Assign(c, row, value)
+	return !isUncertain, moved
 }
 
-// isLargestRoot lets at most one of the rows that overlap write to their memory.
-func isLargestRoot(own span) bool {
-	count := 0
-	for _, root := range roots {
-		if root.overlaps(own) && root.size() >= own.size() {
-			count++
-		}
-	}
-	return count <= 1
-}
-
-// Assign makes *old equal to the value, so that pointers into it stay valid. It
-// replaces shared memory that differs, because writing would change another row.
+// Assign makes *old equal to the value, so that pointers into it stay valid.
 func Assign[T any](c *Codec[T], old *T, value T) {
 	if c.Update == nil {
 		*old = value
 	} else if c.memory == nil || mayWrite(c.memory(*old)) {
 		c.Update(old, value)
-	} else if text := string(Encode(c, *old)); text != string(Encode(c, value)) {
-		*old = value
+	} else if !isEqual(c, *old, value) {
+		isUncertain = true
+		c.Update(old, value)
 	}
+}
+
+func isEqual[T any](c *Codec[T], a, b T) bool {
+	text := string(Encode(c, a))
+	return text == string(Encode(c, b))
+}
+
+// hasParts reports whether the value is a record or a list.
+func hasParts[T any](c *Codec[T], value T) bool {
+	first := Encode(c, value)[0]
+	return first == '{' || first == '['
 }
 
 // KeepItems makes the Update of a list keep its items. Its code is large, so only a
@@ -102,81 +95,27 @@ func KeepItems[S ~[]T, T any](list *Codec[S], item *Codec[T]) {
 	list.Update = func(old *S, items S) { *old = updateList(item, *old, items) }
 }
 
-// updateList returns a list that equals items, and has those objects of the old one
-// that are certainly the same items. It detaches the others.
+// updateList returns a list that equals items, with the objects of the old one in
+// their places. Plain values may change in any way, unless that leaves their array
+// behind. Otherwise the old items must be the start of the new ones.
 func updateList[T any](c *Codec[T], old, items []T) []T {
-	if isSurveying {
-		for i := range old {
-			Assign(c, &old[i], old[i])
+	if len(items) < len(old) {
+		isUncertain = true
+		return items
+	}
+	for i := range old {
+		if isSurveying || !isEqual(c, old[i], items[i]) {
+			isUncertain = isUncertain || len(items) > len(old) || c.Update != nil || hasParts(c, old[i])
+			Assign(c, &old[i], items[i])
 		}
+	}
+	if len(items) == len(old) {
 		return old
 	}
-	before, after := encodeEach(c, old), encodeEach(c, items)
-	if staysInPlace(before, after, c.Update == nil) {
-		for i := range old {
-			if before[i] != after[i] {
-				Assign(c, &old[i], items[i])
-			}
-		}
-		return old
-	}
+	copy(items, old)
 	first := unsafe.SliceData(old)
-	detached = append(detached, Unchanged(unsafe.Pointer(first), spanOf(first, len(old)).size()))
-	for i, position := range newPositions(before, after) {
-		if position >= 0 {
-			items[position] = old[i]
-		} else if c.Update != nil && (c.memory == nil || mayWrite(c.memory(old[i]))) {
-			// An object that is shared lives on in another row.
-			detached = append(detached, func() bool { return string(Encode(c, old[i])) == before[i] })
-		}
-	}
+	moved = append(moved, Unchanged(unsafe.Pointer(first), uintptr(len(old))*unsafe.Sizeof(*first)))
 	return items
-}
-
-func encodeEach[T any](c *Codec[T], items []T) []string {
-	texts := make([]string, len(items))
-	for i, item := range items {
-		texts[i] = string(Encode(c, item))
-	}
-	return texts
-}
-
-// staysInPlace reports whether the list has its length and at most one changed item.
-// Plain numbers and strings have no identity but their position, so any may change.
-func staysInPlace(before, after []string, isPlain bool) bool {
-	if len(before) != len(after) {
-		return false
-	}
-	changes := 0
-	for i, text := range before {
-		if text != after[i] && (!isPlain || text[0] == '{') {
-			changes++
-		}
-	}
-	return changes <= 1
-}
-
-// newPositions finds each item by its text, and gives -1 if that is not certain.
-// Equal items can be told apart only if all of them have kept their positions.
-func newPositions(before, after []string) []int {
-	was, is := positionsOf(before), positionsOf(after)
-	positions := slices.Repeat([]int{-1}, len(before))
-	for text, old := range was {
-		if now := is[text]; len(old) == 1 && len(now) == 1 || slices.Equal(old, now) {
-			for i := range old {
-				positions[old[i]] = now[i]
-			}
-		}
-	}
-	return positions
-}
-
-func positionsOf(texts []string) map[string][]int {
-	positions := map[string][]int{}
-	for i, text := range texts {
-		positions[text] = append(positions[text], i)
-	}
-	return positions
 }
 
 // Unchanged returns a test of whether the memory still has its present contents.

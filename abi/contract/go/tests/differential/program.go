@@ -9,8 +9,7 @@ import (
 
 const keys, steps = 5, 40
 
-// A Line has an ID, because equal items cannot be told apart after a call back.
-type Line struct{ ID, Count int }
+type Line struct{ Count int }
 
 type Order struct {
 	Rank  int
@@ -48,7 +47,7 @@ func wrap[V any](order *Order) V {
 
 // The node escapes the quotation mark in another way than the SDK.
 func newOrder(n int) *Order {
-	return &Order{Rank: n, Note: `"`, Tags: []int{n}, Lines: []*Line{{0, n}}, Next: &Order{}}
+	return &Order{Rank: n, Note: `"`, Tags: []int{n}, Lines: []*Line{{n}}, Next: &Order{}}
 }
 
 // change alters one part of an order. Clip keeps the capacity out of the result.
@@ -63,18 +62,17 @@ func change(order *Order, how int) {
 	case 3:
 		order.Next.Rank++
 	case 4:
-		order.Lines = append(slices.Clip(order.Lines), &Line{len(order.Lines), how})
+		order.Lines = append(slices.Clip(order.Lines), &Line{how})
 	case 5:
 		order.Note += "x"
 	}
 }
 
+// poke leaves the lines as they are, because a call back may only append to them.
 func poke[V any](c collection[V], key, how int) {
 	if entry := c.Entry(key); entry == nil {
 		c.Set(key, wrap[V](newOrder(how)))
-	} else if how%7 == 0 {
-		c.Delete(key)
-	} else {
+	} else if how%6 != 2 {
 		change(open(entry), how)
 	}
 }

@@ -46,6 +46,7 @@ type Rows struct {
 	holdings vt.Map[Holding, *Limits]
 	queue    vt.Cell[[]*Seat]
 	bench    vt.Cell[[]Seat]
+	claims   vt.Cell[[]Holding]
 }
 
 func (r *Rows) Init() {
@@ -161,15 +162,15 @@ func (r *Rows) Share(other vt.Address) error {
 	return vt.Call(other, "bounce", false)
 }
 
-// Pay moves money between accounts that share memory, after a call back has
+// Pay moves money between accounts that may share memory, after a call back has
 // changed the second.
 func (r *Rows) Pay(shared string) error {
 	a := &Account{Balance: 100, Limits: &Limits{1}, Marks: []int{1, 2}}
 	b := &Account{Balance: 100, Limits: &Limits{2}, Marks: []int{2}}
-	limits := a.Limits
+	limits := b.Limits
 	if shared == "parts" {
 		b.Limits, b.Marks = a.Limits, a.Marks[1:]
-	} else {
+	} else if shared == "row" {
 		a.Parent = b
 	}
 	r.accounts.Set(1, a)
@@ -195,28 +196,58 @@ func (r *Rows) Statement(id int) (numbers []int) {
 	return numbers
 }
 
-// Book holds a guest's seat in a list, and changes it after a call back.
-func (r *Rows) Book(guests string, position int, change string, byValue bool) { // fails: detached
+// Book holds a guest's seat in a list, and assigns its number after a call back.
+func (r *Rows) Book(guests string, change string, byValue bool, number int) string {
 	queue, bench := []*Seat{}, []Seat{}
 	for _, guest := range guests {
 		queue, bench = append(queue, &Seat{0, string(guest)}), append(bench, Seat{0, string(guest)})
 	}
-	r.queue.Set(queue)
-	r.bench.Set(bench)
-	seat := queue[position]
+	seat := queue[0]
 	if byValue {
-		seat = &bench[position]
+		seat = &bench[0]
+		r.bench.Set(bench)
+	} else {
+		r.queue.Set(queue)
 	}
-	if err := vt.Call(vt.Current().Self, "rearrange", change); err != nil {
+	if err := vt.Call(vt.Current().Self, "rearrange", change, byValue); err != nil { // fails: stale
 		panic(err)
 	}
-	seat.Number += 5
+	seat.Number = number
+	return seat.Guest
+}
+
+// Note holds a slice of numbers while a call back changes it.
+func (r *Rows) Note(change string) (int, error) {
+	log := r.log.Get()
+	err := vt.Call(vt.Current().Self, "rearrangeLog", change)
+	return log[0], err
 }
 
 //vt:reentrant
-func (r *Rows) Rearrange(change string) {
-	rearrange(r.queue.Entry(), change, &Seat{0, "n"}, func(seat **Seat) { (*seat).Number++ })
-	rearrange(r.bench.Entry(), change, Seat{0, "n"}, func(seat *Seat) { seat.Number++ })
+func (r *Rows) RearrangeLog(change string) {
+	rearrange(r.log.Entry(), change, 9, func(n *int) { *n++ })
+	if change == "edit+delete" {
+		r.log.Delete()
+	}
+}
+
+// Claim stores an item that the node spells in another way.
+func (r *Rows) Claim() (int, error) {
+	r.AddClaim()
+	err := vt.Call(vt.Current().Self, "addClaim")
+	return len(r.claims.Get()), err
+}
+
+//vt:reentrant
+func (r *Rows) AddClaim() { r.claims.Set(append(r.claims.Get(), Holding{})) }
+
+//vt:reentrant
+func (r *Rows) Rearrange(change string, byValue bool) {
+	if byValue {
+		rearrange(r.bench.Entry(), change, Seat{0, "n"}, func(seat *Seat) { seat.Number++ })
+	} else {
+		rearrange(r.queue.Entry(), change, &Seat{0, "n"}, func(seat **Seat) { (*seat).Number++ })
+	}
 }
 
 func rearrange[T any](list *[]T, change string, added T, edit func(*T)) {
@@ -235,11 +266,8 @@ func rearrange[T any](list *[]T, change string, added T, edit func(*T)) {
 }
 
 //vt:view
-func (r *Rows) Queue(byValue bool) (text string) {
-	for i, seat := range r.queue.Get() {
-		if byValue {
-			seat = &r.bench.Get()[i]
-		}
+func (r *Rows) Queue() (text string) {
+	for _, seat := range r.queue.Get() {
 		text += seat.Guest + string(rune('0'+seat.Number))
 	}
 	return text

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
-import java.util.Arrays;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
 import java.util.Objects;
@@ -81,39 +80,33 @@ public abstract class Codec {
     }
 
     /**
-     * Gives a value the contents of a newer one. The result is another object only if need be, as
-     * for a shared object, whose change would also reach a place that nobody has written.
+     * Gives a value the contents of a newer one. The result is another object only if the old one
+     * cannot change. Storage keeps no identities, so this refuses an object whose place is not
+     * certain, and a shared one, whose change would also reach a place that nobody has written.
      */
-    final Object merge(Object old, Object fresh, Map<Object, Boolean> isShared) {
+    final Object merge(Object old, Object fresh, Map<Object, Boolean> isShared, Runnable refuse) {
         if (matches(old, fresh)) {
             return old;
         }
-        if (!changeable || old == null || fresh == null || isShared.getOrDefault(old, false)) {
+        if (!changeable || old == null) {
             return fresh;
+        }
+        if (fresh == null || isShared.getOrDefault(old, false) || !keepsPlaces(old, fresh)) {
+            refuse.run();
         }
         Object[] olds = parts(old);
         Object[] parts = parts(fresh);
-        Object[] former = align(olds, parts);
         boolean keepsParts = olds.length == parts.length;
-        for (int i = 0; i < parts.length; i++) {
-            parts[i] = partCodec(i).merge(former[i], parts[i], isShared);
+        for (int i = 0; i < Math.min(olds.length, parts.length); i++) {
+            parts[i] = partCodec(i).merge(olds[i], parts[i], isShared, refuse);
             keepsParts = keepsParts && parts[i] == olds[i];
         }
         return keepsParts ? old : assign(old, fresh, parts);
     }
 
-    /** For each new part, the old one that it is known to be, or null. */
-    Object[] align(Object[] olds, Object[] parts) {
-        return olds;
-    }
-
-    /** A key that is equal for values that would be stored alike. */
-    final Object contents(Object value) {
-        Object[] parts = value == null ? null : parts(value);
-        for (int i = 0; parts != null && i < parts.length; i++) {
-            parts[i] = partCodec(i).contents(parts[i]);
-        }
-        return parts == null ? value : Arrays.asList(parts);
+    /** Whether each old part is for certain the new one in its place. */
+    boolean keepsPlaces(Object old, Object fresh) {
+        return true;
     }
 
     /** Gives a value these parts, or returns a new one like the model if it cannot change. */

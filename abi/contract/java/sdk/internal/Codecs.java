@@ -6,9 +6,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import vtchain.Address;
 import vtchain.Amount;
@@ -298,42 +296,19 @@ public final class Codecs {
             return list;
         }
 
-        /**
-         * If only one element differs, it has changed in its place. Otherwise an element is known
-         * by its contents, and equal ones only while they all have their places.
-         */
+        /** Plain values may change in any way, unless that leaves their array behind. */
         @Override
-        Object[] align(Object[] olds, Object[] parts) {
-            Object[] former = new Object[parts.length];
-            if (!element.changeable) {
-                return former;
+        boolean keepsPlaces(Object old, Object fresh) {
+            Object[] olds = parts(old);
+            Object[] parts = parts(fresh);
+            if (!element.changeable && (old instanceof List || olds.length == parts.length)) {
+                return true;
             }
-            int differing = 0;
-            for (int i = 0; olds.length == parts.length && i < parts.length; i++) {
-                differing += element.matches(olds[i], parts[i]) ? 0 : 1;
+            boolean isPrefix = olds.length <= parts.length;
+            for (int i = 0; isPrefix && i < olds.length; i++) {
+                isPrefix = element.matches(olds[i], parts[i]);
             }
-            if (differing == 1) {
-                return olds;
-            }
-            Map<Object, List<Integer>> before = places(olds);
-            for (Map.Entry<Object, List<Integer>> group : places(parts).entrySet()) {
-                List<Integer> from = before.get(group.getKey());
-                List<Integer> to = group.getValue();
-                if (to.equals(from) || from != null && from.size() == 1 && to.size() == 1) {
-                    for (int i = 0; i < to.size(); i++) {
-                        former[to.get(i)] = olds[from.get(i)];
-                    }
-                }
-            }
-            return former;
-        }
-
-        private Map<Object, List<Integer>> places(Object[] items) {
-            Map<Object, List<Integer>> places = new HashMap<>();
-            for (int i = 0; i < items.length; i++) {
-                places.computeIfAbsent(element.contents(items[i]), key -> new ArrayList<>()).add(i);
-            }
-            return places;
+            return isPrefix;
         }
 
         @Override

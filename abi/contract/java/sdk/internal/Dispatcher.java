@@ -77,11 +77,15 @@ public final class Dispatcher {
         for (HeldRows rows = HeldRows.first; reentry.reads && rows != null; rows = rows.next) {
             rows.writeBack();
         }
+        boolean mayChange = reentry.writes && !WatchedField.idle;
+        if (mayChange && HeldRows.first != null) {
+            HeldRows.first.refreshAll(false);
+        }
         JsonReader answer = Host.send(Operation.CALL, request);
-        if (reentry.writes && !WatchedField.idle) {
+        if (mayChange) {
             Storage.remoteCalls++;
             if (HeldRows.first != null) {
-                HeldRows.first.refreshAll();
+                HeldRows.first.refreshAll(true);
             }
         }
         return answer;
@@ -148,7 +152,7 @@ public final class Dispatcher {
             WatchedField.first.checkAll();
         }
         for (HeldRows rows = HeldRows.first; rows != null; rows = rows.next) {
-            rows.finish();
+            rows.writeBack();
         }
     }
 

@@ -2,6 +2,8 @@
 package vtchain.internal;
 
 import java.nio.charset.StandardCharsets;
+import vtchain.ChainException;
+import vtchain.runtime.Faults;
 import vtchain.runtime.Intrinsic;
 
 /** The object that stands for one key during a call, and what storage has under that key. */
@@ -58,6 +60,14 @@ final class HeldRow {
         Snapshot snapshot = snapshot();
         return snapshot != null
                 && (snapshot.image == null || !haveSameBytes(snapshot.value, snapshot.image));
+    }
+
+    /** Ends the call, because a handler would go on with the old objects. */
+    void refuseStale() {
+        String text = "a call back has deleted, moved or changed an object of " + this
+                + ", which this call has used. Read the row only after the call, or store a list's"
+                + " items under their own keys.";
+        Dispatcher.fail(Faults.at(site.file(), site.line(), new ChainException("StaleRow", text)));
     }
 
     /** Runs inside a collection, so it must not allocate. */

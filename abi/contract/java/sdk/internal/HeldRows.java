@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import vtchain.ChainException;
@@ -29,17 +27,11 @@ public class HeldRows {
     private boolean keepsImages;
     private boolean holdsFallbacks;
     private boolean wasCollected;
-    /** The objects that no row has any more since a call back, so a change to one would be lost. */
-    private List<Former> detached;
-
-    /** A row's value, or a part of it, as it was before a call back. */
-    private record Former(HeldRow row, Storage.Site site, Snapshot snapshot) {}
 
     void bind(Storage<?, ?> owner) {
         storage = owner;
         codec = owner.binding().value();
         byKey = new HashMap<>();
-        detached = new ArrayList<>();
         next = first;
         first = this;
         keepsImages = codec.changeable && owner.binding().indexes().length > 0;
@@ -123,61 +115,37 @@ public class HeldRows {
         writeDisplaced();
     }
 
-    /** Ends a call that has succeeded so far. */
-    void finish() {
-        for (Former part : detached) {
-            if (!part.snapshot.isIntact(false)) {
-                String text = "a part of " + part.row + " was changed, but a call back had removed"
-                        + " it or left its place unknown; read the row again after the call";
-                throw Faults.at(part.site.file(), part.site.line(),
-                        new ChainException("UnstoredChange", text));
-            }
-        }
-        writeBack();
-    }
-
-    /** Brings all instances up to date after another call of this contract may have run. */
-    void refreshAll() {
-        List<Former> changed = new ArrayList<>();
+    /**
+     * Gives the rows of all instances the stored values. Before a call, that is just the node's
+     * spelling of what was written, which would otherwise look like the work of a call back.
+     */
+    void refreshAll(boolean isAfterCall) {
         Map<Object, Boolean> isShared = null;
         for (HeldRows rows = first; rows != null; rows = rows.next) {
-            isShared = rows.refresh(isShared, changed);
-        }
-        Map<Object, Boolean> remaining = changed.isEmpty() ? null : findShared();
-        for (Former value : changed) {
-            detach(value, value.snapshot, remaining);
-        }
-    }
-
-    private void detach(Former value, Snapshot part, Map<Object, Boolean> remaining) {
-        if (!remaining.containsKey(part.value)) {
-            detached.add(new Former(value.row, value.site, part));
-        }
-        for (Object inner : part.parts) {
-            if (inner instanceof Snapshot snapshot) {
-                detach(value, snapshot, remaining);
+            for (HeldRow row = rows.oldest; row != null; row = row.next) {
+                if (isAfterCall || row.isWritten && rows.codec.changeable) {
+                    isShared = rows.refresh(row, isAfterCall, isShared);
+                }
             }
         }
     }
 
     /** Takes and returns the result of {@link #findShared}, which is null until it is needed. */
-    private Map<Object, Boolean> refresh(Map<Object, Boolean> known, List<Former> changed) {
-        Map<Object, Boolean> isShared = known;
-        for (HeldRow row = oldest; row != null; row = row.next) {
-            Snapshot old = row.snapshot();
-            JsonReader answer = old == null || !codec.changeable ? null
-                    : Host.send(Operation.GET, row.request());
-            if (answer != null && !answer.takeNull()) {
-                Object fresh = codec.read(answer);
-                if (!row.exists || !old.matches(fresh)) {
-                    isShared = isShared != null ? isShared : findShared();
-                    changed.add(new Former(row, row.site, new Snapshot(codec, old.value)));
-                    hold(row, codec.merge(old.value, fresh, isShared), true);
-                }
-            } else if (row.exists) {
-                row.hold(null, false);
-            }
+    private Map<Object, Boolean> refresh(
+            HeldRow row, boolean isAfterCall, Map<Object, Boolean> known) {
+        Snapshot old = row.snapshot();
+        if (old == null || !codec.changeable) {
+            row.hold(null, false);
+            return known;
         }
+        JsonReader answer = Host.send(Operation.GET, row.request());
+        Object fresh = answer.takeNull() ? null : codec.read(answer);
+        if (row.exists ? old.matches(fresh) : fresh == null) {
+            return known;
+        }
+        Map<Object, Boolean> isShared = known != null ? known : findShared();
+        Runnable refuse = isAfterCall ? row::refuseStale : () -> {};
+        hold(row, codec.merge(old.value, fresh, isShared, refuse), true);
         return isShared;
     }
 
@@ -239,7 +207,7 @@ public class HeldRows {
         for (HeldRow row = oldest; row != null; row = row.next) {
             row.timesUnused += row.isUnused ? 1 : 0;
             row.isUnused = false;
-            if (row.pinned == null && row.snapshot() != null && !row.snapshot().isIntact(true)) {
+            if (row.pinned == null && row.snapshot() != null && !row.snapshot().isIntact()) {
                 row.pinned = row.snapshot();
             }
             if (row.pinned != null || row.timesUnused < 2) {

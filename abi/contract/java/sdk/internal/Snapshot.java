@@ -32,14 +32,14 @@ final class Snapshot {
         }
     }
 
-    /** Whether no part was replaced, even by an equal one, or changed, if the test is deep. */
-    boolean isIntact(boolean isDeep) {
+    /** Whether no part was changed or replaced, even by an equal one. */
+    boolean isIntact() {
         try {
             Object[] now = codec.changeable ? codec.parts(value) : parts;
             boolean same = now.length == parts.length;
             for (int i = 0; same && i < parts.length; i++) {
                 same = parts[i] instanceof Snapshot inner
-                        ? inner.value == now[i] && (!isDeep || inner.isIntact(true))
+                        ? inner.value == now[i] && inner.isIntact()
                         : codec.partCodec(i).matches(now[i], parts[i]);
             }
             return same;

@@ -25,6 +25,10 @@ public class Bank {
 
     record Holding(Asset asset, Address owner) {}
 
+    static class Quote {
+        Asset asset = new Asset("0".repeat(64));
+    }
+
     @Remote
     interface Self {
         void deposit(int id, int count);
@@ -32,6 +36,8 @@ public class Bank {
         void rearrange(List<Integer> order, List<Integer> raised);
 
         void replaceLimits(int id);
+
+        void addQuote();
     }
 
     @StorageIndex(name = "byBalance", fields = "balance")
@@ -40,6 +46,7 @@ public class Bank {
     @StorageIndex(name = "byNumber", fields = "number", unique = true)
     private final StorageMap<Integer, Seat> seats = new StorageMap<>(new Seat());
     private final StorageMap<Holding, List<Integer>> holdings = new StorageMap<>(List.of());
+    private final StorageMap<Integer, List<Quote>> quotes = new StorageMap<>(List.of());
 
     /** Memory does not last, so it first repeats the earlier rounds. */
     public void compare(int seed, int round) {
@@ -97,7 +104,10 @@ public class Bank {
         accounts.get(1).balance++;
     }
 
-    /** Adds 100 to some lines, and then keeps those with the given indexes. -1 is a new line. */
+    /**
+     * Adds 100 to some lines, and then keeps those with the given indexes. -1 is a new line. An
+     * account without lines is removed.
+     */
     @Reentrant
     public void rearrange(List<Integer> order, List<Integer> raised) {
         List<Account.Line> lines = accounts.get(1).lines;
@@ -105,6 +115,9 @@ public class Bank {
         raised.forEach(index -> old.get(index).count += 100);
         lines.clear();
         order.forEach(index -> lines.add(index < 0 ? new Account.Line() : old.get(index)));
+        if (lines.isEmpty()) {
+            accounts.remove(1);
+        }
     }
 
     public void holdSecondLine(List<Integer> counts, List<Integer> order, List<Integer> raised,
@@ -114,7 +127,23 @@ public class Bank {
         counts.forEach(account::addLine);
         Account.Line second = account.lines.get(1);
         Call.to(Chain.self()).as(Self.class).rearrange(order, raised);
-        second.count += added;
+        second.count = counts.get(1) + added;
+    }
+
+    public int rearrangeFirst() {
+        Call.to(Chain.self()).as(Self.class).rearrange(List.of(1), List.of(1));
+        return accounts.get(1).lines.get(0).count;
+    }
+
+    @Reentrant
+    public void addQuote() {
+        quotes.get(1).add(new Quote());
+    }
+
+    public int quote() {
+        addQuote();
+        Call.to(Chain.self()).as(Self.class).addQuote();
+        return quotes.get(1).size();
     }
 
     public List<Integer> editInLoop() {

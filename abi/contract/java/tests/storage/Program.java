@@ -79,15 +79,7 @@ final class Program {
             return all;
         }
 
-        /** A nested call sees separate objects, so one that it changes stops being shared. */
         public void deposit(int key, int count) {
-            Account account = accounts.get(key);
-            if (accounts.values().stream().filter(row -> row == account).count() > 1) {
-                accounts.put(key, account.copy());
-            } else if (accounts.values().stream()
-                    .anyMatch(row -> row != account && row.lines == account.lines)) {
-                account.lines = account.copy().lines;
-            }
             accounts.get(key).balance += count;
             accounts.get(key).addLine(count);
         }
@@ -97,10 +89,13 @@ final class Program {
     private final List<String> trace = new ArrayList<>();
     private final Store store;
     private final Random random;
+    /** A call back must not change a shared object, so a program does only one of the two. */
+    private final boolean sharesObjects;
 
     Program(Store store, long seed) {
         this.store = store;
         random = new Random(seed);
+        sharesObjects = seed % 2 == 0;
     }
 
     List<String> run() {
@@ -123,7 +118,7 @@ final class Program {
                 kept.add(new Account(number));
                 store.put(key, kept.get(kept.size() - 1));
             }
-            case 3 -> store.put(key, any);
+            case 3 -> store.put(key, sharesObjects ? any : any.copy());
             case 4 -> store.remove(key);
             case 5, 6 -> change(any, number);
             case 7 -> change(store.containsKey(key) ? store.get(key) : any, number);
@@ -136,7 +131,7 @@ final class Program {
             case 10 -> store.notes(key).add(number);
             case 11 -> trace.add("notes " + store.allNotes());
             default -> {
-                if (store.containsKey(key)) {
+                if (!sharesObjects && store.containsKey(key)) {
                     store.deposit(key, number);
                 }
             }
@@ -151,7 +146,7 @@ final class Program {
             case 3 -> account.lines.forEach(line -> line.count++);
             case 4 -> account.lines.removeIf(line -> line.count < number);
             case 5 -> account.limits.daily()[number % 2]++;
-            default -> account.lines = other.lines;
+            default -> account.lines = (sharesObjects ? other : other.copy()).lines;
         }
     }
 }

@@ -42,11 +42,10 @@ class Memory {
 function visit(rows, key, how) {
   const row = rows.get(key);
   if (!row) return;
-  if (how === 0) return rows.delete(key);
   row.rank = (row.rank + how) % 4;
-  // A line that equals an earlier one would detach that one.
-  if (how === 1) row.lines.push({ count: row.lines.reduce((sum, { count }) => sum + count, 1n), marks: [] });
-  if (how === 2 && row.lines[0]) row.lines[0].count += 100n;
+  if (how === 0) row.note = row.note ? undefined : 'visited';
+  if (how === 1) row.lines.push({ count: 1n, marks: [] });
+  if (how === 2) row.tag[0]++;
 }
 
 class Program {

@@ -9,14 +9,14 @@ const fresh = (number) => ({ paid: false, lines: [{ count: 1 }], number });
 
 export default class Rows {
   static types = {
-    Line: { count: 'int32' },
-    Order: { paid: 'bool', lines: 'Line[]', number: 'string?' },
+    Line: { count: 'int32', price: 'decimal?', asset: 'asset?' },
+    Order: { paid: 'bool', lines: 'Line[]', number: 'string?', extra: 'Line?' },
     Tree: { children: 'Tree[]', size: 'int' },
   };
 
   static methods = {
     init: '()', change: '(how: string)', peek: 'view () -> bool', renumber: '(how: string) -> string?',
-    spell: '(other: string) -> bool[]', lend: '(how: string) -> int32[]', back: 'reentrant (how: string)',
+    spell: '(other: string) -> bool[]', lend: '(how: string) -> int32', back: 'reentrant (how: string)',
     grow: '() -> int', fill: '(count: int32)', sweep: '() -> int32', patch: '()', twins: '() -> int32[]',
     hold: '(counts: int32[], edit: string, how: string) -> int32[]', edit: 'reentrant (how: string)', like: '() -> string',
   };
@@ -97,31 +97,32 @@ export default class Rows {
   }
 
   lend(how) {
-    const { lines } = this.orders.get('a');
-    if (how === 'shared') this.orders.get('b').lines = lines;
-    lines[0].count = 2;
+    const extra = (this.orders.get('a').extra = { count: 2 });
+    if (how === 'shared') this.orders.get('b').extra = extra;
+    if (how === 'frozen') this.orders.set('a', Object.freeze({ ...this.orders.get('a') }));
     try {
-      this.self.at(chain.address).back(how);
+      this.self.at(chain.address).back(how); // fails: lend
     } catch {
-      lines[0].count++;
+      extra.count++;
     }
-    return [lines[0].count++, this.orders.get('b').lines[0].count];
+    return extra.count++;
   }
 
   back(how) {
-    this.orders.get('a').lines[0].count *= 10;
+    const order = this.orders.get('a');
+    if (order.extra) order.extra.count *= 10;
+    if (how === 'clears') delete order.extra;
     if (how === 'throws') throw new RangeError('no');
   }
 
-  // Holds the second line while a call back edits the list.
+  // Holds the second line while a call back edits the list. The node spells its asset in another way.
   hold(counts, edit, how) {
-    this.orders.get('a').lines = counts.map((count) => ({ count }));
-    const line = this.orders.get('a').lines[1];
+    this.orders.get('a').lines = counts.map((count) => ({ count, price: '1.50', asset: '0'.repeat(64) }));
+    let line = how === 'later' ? undefined : this.orders.get('a').lines[1];
     this.self.at(chain.address).edit(edit); // fails: call
-    if (how === 'assign') line.count += 50; // fails: assign
-    if (how === 'same') line.count = counts[1];
-    if (how === 'delete') delete line.count;
-    if (how === 'again') this.orders.get('a').lines[0].count += 50;
+    line ??= this.orders.get('a').lines[0];
+    if (how === 'read') return [line.count];
+    line.count = how === 'same' ? counts[1] : line.count + 50;
     return this.orders.get('a').lines.map(({ count }) => count);
   }
 
@@ -129,9 +130,10 @@ export default class Rows {
     const { lines } = this.orders.get('a');
     if (how.includes('raise')) lines[1].count += 10;
     if (how.includes('shift')) lines.shift();
+    if (how.includes('pop')) lines.pop();
+    if (how.includes('push')) lines.push({ count: 9 });
+    if (how.includes('delete')) this.orders.delete('a');
     if (how === 'reverse') lines.reverse();
-    if (how === 'push') lines.push({ count: 9 });
-    if (how === 'remove') lines.splice(1, 1);
   }
 
   // Returns the first result that differs from that of a Map.

@@ -39,15 +39,10 @@ def visit(rows: dict[int, Row] | Map[int, Row], key: int) -> int:
     row = rows.get(key)
     if row is None:
         rows[key] = Row(key, 0, [])
-    elif row.count % 4 == 3:
-        del rows[key]
     else:
         row.rank += 1
-        # Doing both, or adding a part that equals another, would detach a part.
-        if row.parts and row.rank % 2:
-            row.parts[0].marks.append(row.count)
-        else:
-            row.parts.append(Part(-100 * len(row.parts), []))
+        if row.rank % 2:
+            row.parts.append(Part(row.count, []))
     return row.count if row else -1
 
 

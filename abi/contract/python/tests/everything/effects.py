@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 import weakref
 from dataclasses import dataclass
+from decimal import Decimal
 from typing import Any
 
 from vtchain import (
-    Address, Amount, Cell, Contract, ContractError, Event, Index, Map, Remote,
+    Address, Amount, Asset, Cell, Contract, ContractError, Event, Index, Map, Remote,
     chain, internal, reentrant, view,
 )
 
@@ -26,15 +27,18 @@ class Seat:
 
 
 @dataclass
+class Quote:
+    price: Decimal
+    asset: Asset
+
+
+@dataclass
 class Paid(Event):
     key: int
 
 
 class Itself(Remote):
-    def rotate(self) -> None:
-        raise NotImplementedError
-
-    def pay_first(self) -> None:
+    def extend(self) -> None:
         raise NotImplementedError
 
     def edit(self, how: str) -> None:
@@ -47,6 +51,7 @@ class Itself(Remote):
 class Effects(Contract):
     orders: Map[int, Order]
     archive: Cell[list[Order]]
+    quotes: Cell[list[Quote]]
     seats: Map[Address, Seat]
     by_number: Index[Address, Seat] = Index("seats", "number", unique=True)
     blob: Cell[bytes]
@@ -137,10 +142,10 @@ class Effects(Contract):
         return [seat.number for _, seat in self.by_number.items()]
 
     @reentrant
-    def rotate(self) -> None:
-        archive = self.archive.get([])
-        archive.append(archive.pop(0))
+    def extend(self) -> None:
+        self.archive.get([]).append(Order(False, [3]))
         self.orders[0].lines.append(5)
+        self.quotes.get([]).append(Quote(Decimal(2), chain.token))
 
     @view
     @reentrant
@@ -148,47 +153,29 @@ class Effects(Contract):
         return self.orders[key].paid
 
     def call_back(self) -> list[bool]:
-        first, second = Order(False, [1]), Order(False, [2])
-        self.archive.set([first, second])
-        self.orders[1] = shared = self.orders[0]
-        shared.paid = True
+        first, order = Order(False, [1]), self.orders[0]
+        self.archive.set([first])
+        # The node spells this quote in another way.
+        self.quotes.set(quotes := [Quote(Decimal("1.50"), "0" * 64)])
+        order.paid = True
         itself = Itself(chain.address)
-        itself.rotate()
+        itself.extend()
         first.paid = True
-        return [itself.is_paid(1), shared.lines == [5], self.orders[1].lines == []]
+        return [itself.is_paid(0), order.lines == [5], len(quotes) == 2]
 
-    def share_parts(self) -> None:
-        first, second = self.orders[0], self.orders[1]
-        first.lines = lines = second.lines
-        self.archive.set([Order(False, []), first])
-        Itself(chain.address).rotate()
-        first.paid = second.paid = True
-        lines.append(6)
-
-    def share_in_row(self) -> None:
-        twin = Order(False, [])
-        archive = [twin, twin]
-        self.archive.set(archive)
-        Itself(chain.address).pay_first()
-        archive.append(Order(False, [1]))
-
-    @reentrant
-    def pay_first(self) -> None:
-        self.archive.get([])[0].paid = True
+    def share_part(self) -> None:
+        self.orders[0].lines = self.orders[1].lines
+        Itself(chain.address).extend()
 
     def hold(self, numbers: list[int], edit: str, how: str) -> list[int]:
         """Holds the second order while a call back edits the list."""
         self.archive.set([Order(False, [number]) for number in numbers])
-        order = self.archive.get([])[1]
+        held = None if how == "later" else self.archive.get([])[1]
         Itself(chain.address).edit(edit)
-        if how == "assign":
-            order.lines = [order.lines[0] + 50]
-        if how == "same":
-            order.paid = False
-        if how == "append":
-            order.lines.append(1)
-        if how == "again":
-            self.archive.get([])[0].lines[0] += 50
+        order = held or self.archive.get([])[0]
+        if how == "read":
+            return order.lines
+        order.lines = [numbers[1] if how == "same" else order.lines[0] + 50]
         return [each.lines[0] for each in self.archive.get([])]
 
     @reentrant
@@ -198,12 +185,14 @@ class Effects(Contract):
             archive[1].lines[0] += 10
         if "shift" in how:
             del archive[0]
+        if "pop" in how:
+            archive.pop()
+        if "push" in how:
+            archive.append(Order(False, [9]))
+        if "delete" in how:
+            self.archive.delete()
         if how == "reverse":
             archive.reverse()
-        if how == "push":
-            archive.append(Order(False, [9]))
-        if how == "remove":
-            del archive[1]
 
     def views(self, guest: Address) -> list[bool]:
         def use(rows: Any, order: Any) -> list[Any]:
