@@ -60,6 +60,7 @@ function end_target(    n, types) {
     for (n = split(variable in is_own ? items : wholes, types, " "); n > 0; n--) {
         if (target == "lend") edge(current, "lends " types[n])
         else condition[add_change(current, types[n], place)] = type ~ /\*$/ ? "lends " types[n] : current
+        if (target != "lend" && types[n] == type && items == "") changed_variable[changes] = variable
     }
     target = ""
 }
@@ -85,6 +86,8 @@ match($0, /[A-Z]/) {
     sub(/.* /, "", declared)
     variable = match($0, /Var 0x[0-9a-f]+/) ? unit substr($0, RSTART + 4, RLENGTH - 4) : ""
     if (depth == 3) current = kind ~ /^(Function|Var)Decl$/ ? declared : ""
+    kind_at[depth] = kind
+    if (kind == "DeclRefExpr" && kind_at[depth - 2] != "MemberExpr") is_passed[variable] = 1
     follow_target()
     follow_reading()
 }
@@ -133,6 +136,7 @@ kind == "FunctionDecl" && declared ~ /^vt_(get|read_row)_/ {
     edge("vt_find_" name, "vt_get_" name)
     link_type("vt_put_" name, "stores ", type)
     edge("vt_delete_" name, "vt_put_" name)
+    edge("vt_delete_" name, "deletes")
     edge("vt_entry_" name, "vt_put_" name)
 }
 current ~ /^vt_register_method_/ && /'VT_IS_VIEW'/ { is_view[substr(current, 20)] = 1 }

@@ -42,7 +42,9 @@ function change(target,    variable, type) {
     if (is_own[variable] || type ~ /^&mut (Vec<|String$)/) return
     sub(/^&mut /, "", type)
     if (sub(/^Option</, "", type)) sub(/>$/, "", type)
-    if (type ~ /^[A-Z]/) add_change(current, type, place)
+    if (type !~ /^[A-Z]/) return
+    add_change(current, type, place)
+    if (type == type_of[variable]) changed_variable[changes] = variable
 }
 
 # Is this the value of a literal, a clone or a constructor, and so no copy from storage?
@@ -67,6 +69,7 @@ function assign(target, value,    variable, callee, rest) {
     }
     for (rest = value; match(rest, /_[0-9]+/); rest = substr(rest, RSTART + RLENGTH)) {
         is_used[variable_of(rest)] = 1
+        if (substr(rest, RSTART + RLENGTH, 1) != ".") is_passed[variable_of(rest)] = 1
     }
     if (value ~ /^const [{]alloc[0-9]+: (\*mut |&.*(Atomic|Mutex<|RwLock<))|^[a-z:]*LocalKey::<[a-z:]*(Ref)?Cell</) {
         add_change(current, "", place)
@@ -75,6 +78,7 @@ function assign(target, value,    variable, callee, rest) {
     for (rest = value; match(rest, /[A-Za-z_0-9]+[}]/); rest = substr(rest, RSTART + RLENGTH)) {
         edge(current, substr(rest, RSTART, RLENGTH - 1))
     }
+    if (callee ~ /^vtchain::(Map|Cell)::remove$/) edge(current, "deletes")
     if (callee == "" || is_library(callee)) return
     sub(/.*::/, "", callee)
     edge(current, callee)
@@ -98,7 +102,7 @@ function assign(target, value,    variable, callee, rest) {
         # The caller's borrow counts as the change, unless the caller is a library.
         is_own[body "_" (n - 1)] = !/[{]closure/
     }
-    is_used[body "_0"] = 1
+    is_used[body "_0"] = is_passed[body "_0"] = 1
 }
 
 current != "" && match($0, / \/\/ .*scope [0-9]+ at /) {

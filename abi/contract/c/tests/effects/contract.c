@@ -124,6 +124,16 @@ VT_METHOD(void, stores, (vt_int, id))
     save(id, order);
 }
 
+VT_METHOD(void, stores_one_of_two, (vt_int, id))
+{
+    Order from = load(id), to = load(-id);
+
+    from.total -= 1;
+    to.total += 1; /* lost */
+    vt_put(orders, id, from);
+    vt_put(revenue, to.total);
+}
+
 VT_METHOD(void, changes_the_entry, (vt_int, id))
 {
     vt_entry(orders, id)->total += load(-id).total;

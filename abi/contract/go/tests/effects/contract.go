@@ -29,6 +29,7 @@ type Shop struct {
 	orders  vt.Map[int, Order]
 	lines   vt.Map[int, *Line]
 	revenue vt.Cell[int]
+	archive vt.Cell[[]Order]
 }
 
 func (s *Shop) Drops() {
@@ -53,8 +54,28 @@ func (s *Shop) ChangesOnlyCopies() {
 
 func (s *Shop) StoresSomethingElse(id int) {
 	order := s.orders.Get(id)
-	order.Paid = true // warned
+	order.Paid = true // refused
 	s.revenue.Set(1)
+}
+
+func (s *Shop) Pays(id int) error {
+	order := s.orders.Get(id)
+	order.Paid = true // refused
+	return vt.Transfer(vt.Caller(), vt.AmountOf(1), "")
+}
+
+func (s *Shop) ChangesItsOwn(id int) bool {
+	order := s.orders.Get(id)
+	scratch, fresh := order, Order{}
+	scratch.To.City = "here"
+	fresh.Paid = order.Paid
+	return scratch.To == fresh.To
+}
+
+func (s *Shop) Nests(id int) {
+	order := s.orders.Get(id)
+	order.Paid = true
+	s.archive.Set([]Order{order})
 }
 
 func (s *Shop) Sets(id int) {

@@ -124,6 +124,15 @@ impl Shop {
         Ok(())
     }
 
+    pub fn stores_one_of_two(&mut self, id: i64) -> Result<()> {
+        let (mut from, mut to) = (self.load(id)?, self.load(-id)?);
+        from.total -= 1;
+        to.total += 1; // lost
+        self.orders.set(&id, &from);
+        self.revenue.set(&to.total);
+        Ok(())
+    }
+
     pub fn changes_the_entry(&mut self, id: i64) -> Result<()> {
         self.orders.entry(id).or_default().total += self.load(-id)?.total;
         Ok(())
