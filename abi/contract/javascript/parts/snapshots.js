@@ -13,7 +13,7 @@ import { loader } from 'vtchain';
  * @property {(names: string[]) => Shape['isSame']} [only] Compares just these fields of a record.
  */
 
-const { getPrototypeOf, keys } = Object;
+const { getPrototypeOf, keys, values: valuesOf } = Object;
 const { stringify } = JSON;
 const { jsonOf } = loader;
 // An error deep inside a value must still lead to the contract's line.
@@ -37,6 +37,7 @@ function takeBytes(bytes) {
 /** @type {Map<string, Shape>} */
 const shapes = new Map([['bytes', { take: takeBytes, toJson: jsonOf, isSame: (bytes, hex) => hexOf(bytes) === hex }]]);
 
+// Counting the values finds an added property, without a string for each index.
 /** @returns {Shape} */
 function listShape(item) {
   const isList = (list) => Array.isArray(list) && getPrototypeOf(list) === Array.prototype;
@@ -44,7 +45,7 @@ function listShape(item) {
     take: (list, isOld) => (item ? list?.map((each) => item.take(each, isOld)) : list?.slice()),
     toJson(list) {
       if (!isList(list)) return otherJson(list, 'a list');
-      if (keys(list).length > list.length) {
+      if (valuesOf(list).length > list.length) {
         throw new TypeError(`storage keeps only the items of an array, and not its property ${keys(list).at(-1)}. ` +
           'Declare a field of a record for it, or store [...array]');
       }
@@ -53,7 +54,7 @@ function listShape(item) {
     isSame(list, snapshot) {
       if (!snapshot) return list == null;
       let left = snapshot.length;
-      if (!isList(list) || list.length !== left || keys(list).length > left) return false;
+      if (!isList(list) || list.length !== left || valuesOf(list).length > left) return false;
       while (left-- > 0) if (item ? !item.isSame(list[left], snapshot[left]) : list[left] !== snapshot[left]) break;
       return left < 0;
     },
