@@ -10,6 +10,7 @@ import warnings
 from collections import defaultdict, deque
 from contextlib import suppress
 from copy import copy
+from decimal import getcontext
 from enum import Enum
 from functools import cached_property
 from opcode import opmap
@@ -29,6 +30,8 @@ PADDING = bytes([opmap["CACHE"], opmap["EXTENDED_ARG"]])
 unawaited: list[Exception] = []
 has_coroutines = False
 variables: "Variables | None" = None
+# The context of decimal after loading, if any code may change it.
+context: list[object] | None = None
 
 
 class Variables:
@@ -187,8 +190,17 @@ def names_used(code: CodeType, operation: str) -> Iterator[str]:
             yield code.co_names[(high << 8 | operands[at]) >> is_attribute]
 
 
+def decimal_settings() -> list[object]:
+    """The flags are left out, since any calculation may set them."""
+    now = getcontext()
+    limits = [now.prec, now.Emin, now.Emax, now.clamp]
+    return [*limits, now.rounding, now.capitals, now.traps.copy()]
+
+
 def examine(file: str, codes: list[CodeType]) -> None:
-    global has_coroutines
+    global context, has_coroutines
+    if any({"getcontext", "setcontext"} & {*code.co_names} for code in codes):
+        context = decimal_settings()
     has_coroutines |= any(code.co_flags & inspect.CO_COROUTINE for code in codes)
     names = {code.co_name for code in codes if code.co_flags & LAZY} - {"<genexpr>"}
     names -= {code.co_name for code in codes if not code.co_flags & LAZY}
@@ -282,6 +294,12 @@ def check_call(method_place: str = "") -> None:
                 "library's cache, add the library with `pip install --target .`."
             )
             raise vtchain._error("UnstoredChange", message, method_place)
+    if context and vtchain._may_write and decimal_settings() != context:
+        message = (
+            "the context of decimal was changed, and the next call would not see that. "
+            "Use `with decimal.localcontext()`, or set it at the top level."
+        )
+        raise vtchain._error("UnstoredChange", message, method_place)
     for event, place in vtchain._unemitted.values():
         message = f"a {type(event).__name__} was made without .emit()."
         raise vtchain._error("UnemittedEvent", message, place)

@@ -53,15 +53,16 @@ export function reportChange(name, read, before, line, isOwn, mayBeScratch) {
   });
 }
 
-// A package may replace a function with a faster one.
+// A package may replace a function with a faster one. Scratch variables start empty, so one that
+// has a value after loading is state, whether or not the contract uses a result.
 function watchInPackage(name, line, read, role) {
   const before = read();
-  if (role === 'counter') {
-    const error = unstored(`the counter ${name} of a package`);
+  if (typeof before === 'function') return;
+  if (role === 'counter' || (role !== 'cache' && before != null)) {
+    const error = unstored(`the ${role === 'counter' ? role : 'variable'} ${name} of a package`);
     compareAtEnd(read, before, () => { throw error; });
-  } else if (typeof before !== 'function') {
-    const mayBeScratch = role === 'cache' || (role === 'byproduct' && before == null);
-    reportChange(`the variable ${name}`, read, before, line, false, mayBeScratch);
+  } else {
+    reportChange(`the variable ${name}`, read, before, line, false, role !== 'setting');
   }
 }
 

@@ -157,9 +157,9 @@ need node esbuild
 expect 0 '' node "$sdk/tests/compare.mjs" "$vtchain" "$sdk/tests/programs"
 marked_project packages
 mv "$tmp/packages/modules" "$tmp/packages/node_modules"
-expect 0 'warning: the variable language' "$vtchain" contract test "$tmp/packages"
+expect 0 'warning: the variable isChecked' "$vtchain" contract test "$tmp/packages"
 grep -q 'warning: an object of this package' "$tmp/log" || fail "a discarded change gives no warning"
-[ "$(grep -c ': warning' "$tmp/log")" = 3 ] || fail "there are other warnings"
+[ "$(grep -c ': warning' "$tmp/log")" = 2 ] || fail "there are other warnings"
 
 project bundled <<'END'
 import half from 'halves';

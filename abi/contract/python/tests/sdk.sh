@@ -54,6 +54,31 @@ printf '%s\n' 'deploy c' 'call c g {"due": 1, "count": 1}' \
     'call c h => {"due": 2, "count": 3, "total": 10}' >"$tmp/records/records.test"
 expect 0 '' "$vtchain" contract test "$tmp/records"
 
+# Only the top level can set the context of decimal for later calls.
+project precision <<'END'
+from decimal import BasicContext, Decimal, getcontext, localcontext, setcontext
+from vtchain import Contract
+getcontext().prec = 3
+class A(Contract):
+    def third(self, how: str) -> Decimal:
+        if how == "set":
+            getcontext().prec = 5
+        if how == "replace":
+            setcontext(BasicContext)
+        if how == "local":
+            with localcontext(prec=4):
+                return Decimal(1) / 3
+        return Decimal(1) / 3
+END
+cat >"$tmp/precision/precision.test" <<'END'
+deploy c
+call c third nothing => "0.333"
+call c third local => "0.3333"
+call c third set => error UnstoredChange contract.py:5
+call c third replace => error UnstoredChange localcontext
+END
+expect 0 '' "$vtchain" contract test "$tmp/precision"
+
 # A library of many files, which pip has installed, and named time zones.
 project library <<'END'
 from datetime import datetime

@@ -48,7 +48,7 @@ export default class Packages {
     if (how === 'register') depot.register(how); // fails: register
     if (how === 'callback') depot.config({ report() {} }); // fails: callback
     if (how === 'receiver') Money.set({ digits: 5 }); // fails: receiver
-    if (how === 'used') return depot.locale('fr');
+    if (how === 'used') return depot.locale('fr'); // fails: used
     if (how !== 'harmless') return;
     depot.check('a');
     depot.warmUp();
