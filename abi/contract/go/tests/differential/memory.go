@@ -64,7 +64,7 @@ func (m memory[V]) endCall() {
 func (o *Order) clone() *Order {
 	clone := Order{Rank: o.Rank, Note: o.Note, Tags: slices.Clone(o.Tags)}
 	for _, line := range o.Lines {
-		clone.Lines = append(clone.Lines, &Line{line.ID, line.Count})
+		clone.Lines = append(clone.Lines, &Line{line.Count})
 	}
 	if o.Next != nil {
 		clone.Next = o.Next.clone()
