@@ -50,7 +50,9 @@ namespace VTChain.Runtime
                 // The new collection takes over the items. Those of a lazy sequence are not known.
                 if (old is ICollection<T> || old is IReadOnlyCollection<T>)
                     Elements(new List<T>(old).ToArray(), items, old is T[] array && array.Length != items.Length);
-                return old is T[] same && same.Length == items.Length ? Overwrite(same, items) : new List<T>(items);
+                if (old is T[] same && same.Length == items.Length)
+                    return Overwrite(same, items);
+                return new List<T>(items);
             }
             Elements(list.ToArray(), items, false);
             if (list.Count != items.Length)
