@@ -6,19 +6,25 @@ namespace VTChain.Runtime
     /// <summary>Gives a value the contents of a newer one, and keeps its objects wherever they can change.</summary>
     static unsafe class Merge
     {
-        /// <summary>
-        /// Storage keeps no identities, so a merge sets this for an object whose place is not certain, and for a
-        /// shared one, whose change also reaches a place that nobody has written.
-        /// </summary>
-        public static bool IsUncertain;
+        // Storage keeps no identities, so a merge sets this for an object whose place is not certain, and for a shared
+        // one, whose change also reaches a place that nobody has written.
+        static bool isUncertain;
 
-        public static T Of<T>(T old, T fresh)
+        /// <summary>Merges into a variable, and tells whether all its objects have certain places.</summary>
+        public static bool Into<T>(ref T variable, T fresh)
+        {
+            isUncertain = false;
+            variable = Of(variable, fresh);
+            return !isUncertain;
+        }
+
+        static T Of<T>(T old, T fresh)
         {
             if (!Raw.CanChange<T>() || old == null)
                 return fresh;
             if (AreEqual(old, fresh))
                 return old;
-            IsUncertain |= fresh == null || (!typeof(T).IsValueType && HeldRows.IsShared(old));
+            isUncertain |= fresh == null || (!typeof(T).IsValueType && HeldRows.IsShared(old));
             return fresh == null ? fresh : Update(old, fresh);
         }
 
@@ -92,7 +98,7 @@ namespace VTChain.Runtime
         {
             for (int i = 0; (Raw.CanChange<T>() || leavesArray) && i < old.Length; i++)
             {
-                IsUncertain |= i >= fresh.Length || !AreEqual(old[i], fresh[i]);
+                isUncertain |= i >= fresh.Length || !AreEqual(old[i], fresh[i]);
                 if (i < fresh.Length)
                     fresh[i] = Of(old[i], fresh[i]);
             }

@@ -90,10 +90,9 @@ namespace VTChain.Runtime
             var fresh = new Slot<T> { Value = Codec.Read<T>(stored) };
             if (JsonWriter.AreEqual(Known, fresh.Encode(key)))
                 return true;
-            Merge.IsUncertain = false;
-            Value = Merge.Of(Value, fresh.Value);
+            bool isCertain = Merge.Into(ref Value, fresh.Value);
             Known = Encode(key);
-            return !Merge.IsUncertain;
+            return isCertain;
         }
     }
 
