@@ -236,6 +236,11 @@ def merge(held: Any, fresh: Any, shared: set[int], refuse: Callable[[], None]) -
         name: merge(getattr(held, name), getattr(fresh, name), shared, refuse)
         for name, _, _ in held._keys
     }
+    return assign_fields(held, fresh, values)
+
+
+def assign_fields(held: Any, fresh: Any, values: dict[str, Any]) -> Any:
+    """Returns `held` with these values, or else a record like `fresh` with them."""
     try:
         for name, value in values.items():
             if value is not getattr(held, name):
@@ -256,14 +261,15 @@ def flush(evict: bool = False) -> None:
         cache.write_back(cache.entries.values())
 
 
-def refuse_stale(row: str) -> None:
+def refuse_stale(row: str, is_after_call: bool) -> None:
     """Ends the call, since a handler would go on with the old objects."""
     message = (
         f"a call back has deleted, moved or changed an object of {row}, which this "
         "call still holds. Read the row only after the call, or store a list's items "
         "under their own keys."
     )
-    _request(vtchain._FAIL, "StaleRow", message, _host.here() or "")
+    if is_after_call:
+        _request(vtchain._FAIL, "StaleRow", message, _host.here() or "")
 
 
 def refresh(is_after_call: bool) -> None:
@@ -279,8 +285,7 @@ def refresh(is_after_call: bool) -> None:
             stored = cache.storage._read(entry.key)
             if is_equal(stored, entry.saved):
                 continue
-            row = cache.name_of(entry)
-            refuse = partial(refuse_stale, row) if is_after_call else lambda: None
+            refuse = partial(refuse_stale, cache.name_of(entry), is_after_call)
             if stored is None:
                 refuse()
             shared = shared_parts() if shared is None else shared

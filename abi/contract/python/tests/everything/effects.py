@@ -26,7 +26,7 @@ class Seat:
     number: Amount
 
 
-@dataclass
+@dataclass(frozen=True)
 class Quote:
     price: Decimal
     asset: Asset
