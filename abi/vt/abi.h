@@ -26,7 +26,7 @@
 #include <stdint.h>
 
 #define VT_ABI_MAJOR 1
-#define VT_ABI_MINOR 2
+#define VT_ABI_MINOR 3
 
 /* What a plugin is compiled for. Newer host features stay out of sight. */
 #ifndef VT_ABI_MINOR_WANTED

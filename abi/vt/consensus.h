@@ -586,7 +586,8 @@ struct vt_cs_start {
     uint8_t final_id[32];  /* epoch->parent when nothing is final yet */
     struct vt_view final_proof; /* empty when nothing is final yet */
     struct vt_view handoff;     /* of the previous epoch, or empty */
-    uint32_t flags;             /* VT_START_; missing with an older host */
+    uint32_t flags;             /* VT_START_. Since ABI 1.3. */
+    uint32_t reserved;
 };
 
 /* Governors propose these options, and the instance is destroyed at once.

@@ -45,7 +45,7 @@ static void add_node_roots(const struct vt_node_config *config,
                                                  ""};
     static const struct vt_file_root recoveries = {"recoveries", "*", 0, 1, ""};
     static const struct vt_file_root retired = {VT_RETIRED, "*." VT_RETIRED, 0,
-                                                0, ""};
+                                                1, ""};
     static const struct vt_file_root revocations = {"revocations",
                                                     "known-crls.pem", 0, 0, ""};
 

@@ -165,9 +165,6 @@ static vt_status type_rows(const struct vt_module *module, const char *engine,
                  ? vt_err_set(err, ini.failed, "[%s] is too long", t.section)
                  : vt_ini_read_text("the switch", vt_buf_text(&ini), ini.len,
                                     on_row, &t, err);
-    if (status == VT_OK) {
-        status = vt_options_check(t.options, err);
-    }
     vt_buf_fini(&ini);
     if (status != VT_OK) {
         vt_options_free(t.options);

@@ -44,6 +44,13 @@ struct stand_in {
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct stand_in *all;
 
+bool vt_plugin_may_retire(const char *id)
+{
+    static const char ours[] = "org.vtchain.";
+
+    return strncmp(id, ours, strlen(ours)) != 0;
+}
+
 static void name_record(const char *stem, const char *chain,
                         char out[NAME_SIZE])
 {
@@ -297,6 +304,7 @@ static bool read_record(struct stand_in *s, const char *stem)
     module->desc.protocol = number(record, "protocol");
     return vt_json_u64_or(record, "format", 0) == FORMAT &&
            strcmp(module->stem, stem) == 0 &&
+           vt_plugin_may_retire(module->desc.id) &&
            vt_fault_model_is_valid(&s->table) && read_ends(s) && read_tables(s);
 }
 

@@ -14,6 +14,10 @@
 /* The suffix of the file PLUGIN.CHAIN.retired, and a node's folder for them. */
 #define VT_RETIRED "retired"
 
+/* Every release has the plugins of this project, so none of them gets a record.
+ */
+bool vt_plugin_may_retire(const char *id);
+
 /* The last block of an epoch. */
 struct vt_retired_end {
     uint64_t epoch, height;

@@ -3,7 +3,7 @@
 # The same packages as in debian/. packaging/release/build-rpm adds the plugins that
 # have a package.txt, because they bring a library.
 %global abi_major 1
-%global abi_minor 2
+%global abi_minor 3
 %{!?_unitdir: %global _unitdir %{_prefix}/lib/systemd/system}
 %{!?_sysusersdir: %global _sysusersdir %{_prefix}/lib/sysusers.d}
 %{!?_tmpfilesdir: %global _tmpfilesdir %{_prefix}/lib/tmpfiles.d}

@@ -82,6 +82,7 @@ ready 1
 prove old.json
 expect 1 test -e "$record"
 switch_to raft
+eventually 60 test -e "$record"
 rm "$net/node1/plugins/turbo.so"
 restart
 prove new.json
@@ -98,6 +99,8 @@ same "$code" 0 "a proof with the record"
 has "$err" "turbo.main.retired is trusted"
 rejected new.json empty "no turbo.so"
 rejected new.json forged "retired consensus plugin"
+jq '.id = "org.vtchain.turbo"' "$record" >forged/turbo.main.retired
+rejected new.json forged "not the record of a retired plugin"
 rejected old.json records "retired consensus plugin"
 verify old.json vendor
 same "$code" 0 "an old proof with the plugin"
@@ -117,6 +120,7 @@ ready 1
 switch_to turbo
 require pay_bob 1 1
 switch_to raft
+eventually 60 test -e "$record"
 require vtchain plugin publisher lasting --no-password
 require vtchain plugin publisher brief --no-password
 require vtchain plugin sign "$net/node1/plugins/turbo.so" --key brief.key

@@ -176,6 +176,9 @@ static void on_final(struct vt_chain *chain, struct vt_block *block)
     vt_kept_states_note(&chain->duties.moves.kept, block, chain->ctx.tip.state);
     vt_checkpoints_note(&chain->duties, block);
     note_pace(chain, &block->header);
+    if (block->header.height == chain->epochs.current->cs.start_height) {
+        vt_epochs_record_retired(&chain->epochs);
+    }
     vt_transfers_note_block(&chain->duties, block);
     vt_snapshot_note(&chain->sync);
     vt_rejoin_publish(chain);

@@ -155,7 +155,6 @@ static void announce(struct vt_chain *chain)
     VT_CTX_LOG(&chain->ctx, VT_LOG_INFO, "%s", text);
     vt_ctx_publish(&chain->ctx, &event);
     vt_transfers_note_epoch(&chain->duties);
-    vt_epochs_record_retired(&chain->epochs);
 }
 
 static void start(struct vt_chain *chain)

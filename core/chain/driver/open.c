@@ -135,7 +135,7 @@ static vt_status check_last_seal(struct vt_chain *chain, uint64_t last,
 
     if (last > 0) {
         status = vt_log_read_at(&chain->ctx.args.log, last, &block, &seal, err);
-        /* The seal of a retired epoch was checked when it was stored. */
+        /* Only the plugin of a retired epoch could check its seal. */
         if (status == VT_OK &&
             !vt_epochs_is_retired(&chain->epochs, block->header.epoch)) {
             status = vt_chain_check_seal(chain, &block->header, &block->id,
@@ -273,6 +273,9 @@ vt_status vt_chain_open(struct vt_chain *chain,
     }
     if (status == VT_OK) {
         status = replay(chain, last, &progress, err);
+    }
+    if (status == VT_OK) {
+        status = vt_epochs_check_judges(&chain->epochs, err);
     }
     if (status == VT_OK) {
         status =

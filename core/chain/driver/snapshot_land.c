@@ -89,6 +89,9 @@ static vt_status go_on(struct vt_chain *chain, struct vt_landing *l,
     stand(chain, l, point);
     status = vt_handover_load(&chain->epochs, err);
     if (status == VT_OK) {
+        status = vt_epochs_check_judges(&chain->epochs, err);
+    }
+    if (status == VT_OK) {
         announce(chain);
         status = vt_handover_begin(chain, err);
     }

@@ -398,6 +398,9 @@ static vt_status make_parts(const struct vt_epoch *before,
         strcmp(engine, before->parts->module->stem) == 0) {
         status = vt_parts_keep_options(e->own, before->parts, err);
     }
+    if (status == VT_OK) {
+        status = vt_options_check(e->own->options, err);
+    }
     e->parts = e->own;
     return status;
 }

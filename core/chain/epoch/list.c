@@ -196,8 +196,7 @@ vt_status vt_handover_load(struct vt_epochs *epochs, struct vt_err *err)
             status = vt_epochs_enforce_pins(epochs, epochs->current, err);
         }
     } while (status == VT_OK);
-    return status == VT_E_NOTFOUND ? vt_epochs_check_judges(epochs, err)
-                                   : status;
+    return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
 /* A change that keeps the options must pass, however unsafe they are. So must

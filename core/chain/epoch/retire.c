@@ -31,12 +31,9 @@ bool vt_epochs_is_retired(const struct vt_epochs *epochs, uint64_t epoch)
     return epoch < epochs->count && is_retired(epochs->list[epoch]);
 }
 
-/* Every release has the plugins of this project. */
 bool vt_epoch_retires(const struct vt_epoch *e, const struct vt_epoch *next)
 {
-    static const char ours[] = "org.vtchain.";
-
-    return strncmp(plugin_id(e), ours, strlen(ours)) != 0 &&
+    return vt_plugin_may_retire(plugin_id(e)) &&
            strcmp(plugin_id(e), plugin_id(next)) != 0;
 }
 
@@ -167,7 +164,10 @@ void vt_epochs_record_retired(const struct vt_epochs *epochs)
     for (size_t i = 0; i + 1 < epochs->count; i++) {
         struct vt_err err = VT_ERR_INIT;
 
-        if (!is_retired(epochs->list[i]) && is_last_exit(epochs, i) &&
+        /* Only the plugin can check the proof in the next epoch's first block.
+         */
+        if (epochs->list[i + 1]->cs.start_height <= epochs->ctx->tip.height &&
+            !is_retired(epochs->list[i]) && is_last_exit(epochs, i) &&
             record(epochs, i, &err) != VT_OK) {
             VT_CTX_LOG(
                 epochs->ctx, VT_LOG_WARN,

@@ -360,7 +360,7 @@ uint32_t vt_key_accept_execute(struct vt_exec *x, const struct vt_tx *tx,
         vt_keys_of(x->store, &tx->sender, &keys);
         /* A thief may have named them, and would take the account back. */
         if (x->rules->version >= VT_RULES_DECISIONS &&
-            !is_recovery_by(x, &keys, p)) {
+            vt_address_eq(p, &keys.offered)) {
             end_guardians(&keys);
         }
         take_over(x, &tx->sender, &keys, p);

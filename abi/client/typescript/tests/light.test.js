@@ -35,6 +35,7 @@ const epochs = [
   ['pos', 'slot = 30ms\nactive_permille = 600\npointer_timeout = 200ms\nretransmit = 50ms\n'],
   // With a second miner, so short a depth could finalize a fork.
   ['pow', 'interval = 20ms\nhalflife = 1s\ndepth = 3\nfirst = 512\nlimit = 64\n', validators(1n)],
+  ['pow', 'halflife = 2s\n'],
   ['universal', bft, validators(1n, 1n, 1n, 1n)],
   ['rules', `[chain]\nrules = ${(await status()).rules}\n[economy]\nburn_max = 1\n`],
 ];

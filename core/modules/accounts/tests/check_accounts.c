@@ -508,6 +508,10 @@ START_TEST(a_rotation_ends_the_guardians_from_version_4)
         box.rules->version = version;
         EXPECT(guard(2), done);
         EXPECT(sign(OWNER, VT_TX_KEY_OFFER, &who[NEW]), done);
+        /* They cannot stay by passing the rotation off as a recovery. */
+        EXPECT(approve(ANN, &who[NEW]), done);
+        EXPECT(approve(BEN, &who[NEW]), done);
+        box.gap_ms = DELAY_MS;
         EXPECT(take_over(NEW), done);
         ck_assert_uint_eq(approve(ANN, &who[TILL]),
                           version == 3 ? VT_TX_DONE : VT_TX_NOT_GUARDIAN);

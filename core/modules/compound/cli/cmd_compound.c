@@ -18,7 +18,7 @@
 
 #define FILE_MAX (1u << 20)
 
-#define SENT_LINE "# These actions have been sent."
+#define SENT_LINE "# These actions may have been sent."
 
 struct actions {
     struct vt_buf list; /* encoded */
@@ -143,9 +143,11 @@ static int append(struct vt_cli *cli, const struct vt_cli_send *send)
     int code = access(path, F_OK) == 0 ? read_file(cli, path, &text, &a) : 0;
 
     if (code == 0 && a.is_sent) {
-        vt_cli_note(cli, "the actions in %s have been sent, so it begins anew",
-                    path);
-        text.len = a.list.len = a.count = 0;
+        code = vt_cli_bad_input(
+            cli,
+            "%s may have been sent already; delete it to begin anew, or remove "
+            "its first line to keep its actions",
+            path);
     }
     code = code != 0 ? code : add_sent(cli, &a, send);
     if (code == 0) {

@@ -118,11 +118,9 @@ same "$(cat other)" "$(cat counter/contract.ini)" "another file is left alone"
 refused 4 "has no actions" vtchain tx compound empty --key alice
 
 echo "== the examples run as printed"
-for amount in 3 4; do
-    expect 0 vtchain tx send "$newcomer" "$amount" --key alice --add-to daily --json
-    same "$(json .actions)" 1 "the actions of a file whose last order was sent"
-    expect 0 vtchain tx compound daily --key alice
-done
+expect 0 vtchain tx send "$newcomer" 3 --key alice --add-to daily
+expect 0 vtchain tx compound daily --key alice
+refused 4 "may have been sent already" vtchain tx send "$newcomer" 4 --key alice --add-to daily
 expect 0 vtchain tx send "$newcomer" 1 --key alice --add-to order.actions
 expect 0 vtchain tx send "$newcomer" 1 --key bob --sponsor "$alice" --dry-run
 vtchain help --json | jq -r '.commands[].example' |

@@ -5,6 +5,7 @@
 #include "cli/backup/policy_files.h"
 
 #include "api/grants.h"
+#include "plugin/retired.h"
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/utf8.h"
@@ -44,15 +45,20 @@ void vt_policy_list(const struct vt_cli *cli, const struct vt_file_key *key,
                     struct vt_json_maker *m)
 {
     const int is_grant = is_in(record, GRANTS_ROOT "/");
+    const bool is_retired = is_in(record, VT_RETIRED "/");
     char rights[VT_GRANT_RIGHTS_MAX + 1];
     char file[NAME_MAX + 1];
 
-    if (key->part != 0 || !(is_grant || is_in(record, RECOVERIES_ROOT "/"))) {
+    if (key->part != 0 ||
+        !(is_grant || is_retired || is_in(record, RECOVERIES_ROOT "/"))) {
         return;
     }
     vt_utf8_clean(vt_view_str(key->path), file, sizeof file);
     vt_json_open_object(m, NULL);
-    vt_json_put_text(m, "folder", is_grant ? GRANTS_ROOT : RECOVERIES_ROOT);
+    vt_json_put_text(m, "folder",
+                     is_grant     ? GRANTS_ROOT
+                     : is_retired ? VT_RETIRED
+                                  : RECOVERIES_ROOT);
     vt_json_put_text(m, "file", file);
     if (is_grant) {
         read_rights(key->path, record->value, rights);
@@ -60,7 +66,8 @@ void vt_policy_list(const struct vt_cli *cli, const struct vt_file_key *key,
         vt_cli_note(cli, "the backup has the grant %s: %s", file,
                     rights[0] != '\0' ? rights : "it is malformed");
     } else {
-        vt_cli_note(cli, "the backup has the recovery file %s", file);
+        vt_cli_note(cli, "the backup has the %s %s",
+                    is_retired ? "record of a plugin" : "recovery file", file);
     }
     vt_json_close(m);
 }

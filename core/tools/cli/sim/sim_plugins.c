@@ -49,6 +49,9 @@ static vt_status check_options(struct vt_registry *registry, const char *name,
     struct vt_parts *parts = NULL;
     vt_status status = vt_parts_new(&args, name, rows, &parts, err);
 
+    if (status == VT_OK) {
+        status = vt_options_check(parts->options, err);
+    }
     vt_parts_free(parts);
     return status;
 }

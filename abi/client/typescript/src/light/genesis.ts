@@ -97,7 +97,8 @@ function checkpointOf(sections: Map<string, Map<string, string>>, chainId: strin
   const options = Object.fromEntries(sections.get(`consensus.${consensus}`) ?? []);
   const first = { startHeight: 1, parent: id, random: '00'.repeat(32), consensus, options };
   const prefix = setting('parent') ? 'vs' : 'vt';
-  return { chain, chainId: id, prefix, scheme, epochs: [{ ...first, validators }], height: 0 };
+  const epochs = [{ ...first, rules: Number(setting('rules') ?? 1), validators }];
+  return { chain, chainId: id, prefix, scheme, epochs, height: 0 };
 }
 
 function parseValidator([name, row]: [string, string]): Validator {

@@ -16,6 +16,8 @@ import { parseIni } from './genesis.js';
 const RECOVERY_PROPOSER = 0xffffffff;
 /** A switch with this name changes the ledger's parameters and keeps the protocol. */
 const AMENDMENT = 'rules';
+/** From this rule version, a plugin that stays keeps the options that a switch leaves out. */
+const RULES_KEPT_OPTIONS = 4;
 
 /** The proof of an epoch change, as `chain.borders` returns it. */
 export interface Border {
@@ -146,8 +148,9 @@ function applySwitch(before: Epoch, { engine, options, members }: TxSwitch): Epo
     const [, rules] = /^\[chain\]\nrules = (\d+)\n/.exec(text) ?? [];
     if (rules) after.rules = Number(rules);
   } else if (engine !== '') {
+    const keeps = engine === before.consensus && (before.rules ?? 1) >= RULES_KEPT_OPTIONS;
     after.consensus = String(engine);
-    after.options = Object.fromEntries(parseIni(text).get('')!);
+    after.options = { ...keeps && before.options, ...Object.fromEntries(parseIni(text).get('')!) };
   }
   if (members.length > 0) {
     after.validators = members.map(({ name, pk, weight }) =>
