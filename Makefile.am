@@ -66,14 +66,6 @@ dist-sources:
 	@out=`cd '$(distdir)' && pwd` && cd '$(srcdir)' && \
 	  printf '%s\n' $(DIST_SOURCES) | sort -u | xargs cp -fp --parents -t "$$out"
 
-# A folder in EXTRA_DIST is also copied from the build tree, with the results of its
-# tests. In a tarball, these would keep `make check` from running those tests.
-dist-hook: dist-without-results
-.PHONY: dist-without-results
-dist-without-results:
-	@find '$(distdir)' -ignore_readdir_race -type f \
-	  \( -name '*.log' -o -name '*.trs' \) -delete
-
 # libtool's .la files are of no use to a loader that takes stems; without them
 # libtool cannot uninstall, so ours are removed by name, vendors' stay. What is
 # inside of the programs needs no file.

@@ -60,14 +60,14 @@ LT_INIT([dlopen disable-static])
 PKG_PROG_PKG_CONFIG([0.25])
 AC_PROG_SED
 
-# The schema generator. A release tarball carries its output.
+# The schema generator. The prebuilt archive carries its output.
 AC_ARG_VAR([PYTHON], [Python 3.10 or later with the yaml and jinja2 modules])
 AC_CACHE_CHECK([for Python with yaml and jinja2], [ac_cv_path_PYTHON],
   [AC_PATH_PROGS_FEATURE_CHECK([PYTHON], [python3],
     [$ac_path_PYTHON -c 'import yaml, jinja2; from dataclasses import KW_ONLY' 2>/dev/null &&
       ac_cv_path_PYTHON=$ac_path_PYTHON ac_path_PYTHON_found=:],
     [test -f "$srcdir/core/generated/stamp" || AC_MSG_ERROR(
-      [a build from git needs Python 3.10 or later: install python3-yaml and python3-jinja2])
+      [the build needs Python 3.10 or later: install python3-yaml and python3-jinja2])
      ac_cv_path_PYTHON=python3],
     [/usr/bin$PATH_SEPARATOR$PATH])])
 PYTHON=$ac_cv_path_PYTHON
@@ -244,6 +244,7 @@ AS_IF([test -n "$with_builtin_plugins"],
 AM_CONDITIONAL([HAVE_CHECK], [test "x$have_check" = xyes])
 
 # ---- modules -------------------------------------------------------------------
+VT_PREBUILT([core/modules/evm/token_code.c], [vt_module_evm_missing])
 VT_MODULES
 
 # ---- plugins -------------------------------------------------------------------

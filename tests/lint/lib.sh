@@ -61,7 +61,7 @@ lint_sources()
         ! -path ./configure ! -path ./aclocal.m4 ! -path ./libtool \
         ! -path ./config.status ! -path './core/generated/*' \
         ! -path ./core/modules/optional.am ! -path ./modules-left-out \
-        ! -path ./core/builtin.c ! -name 'lint-flags*' \
+        ! -path ./core/builtin.c ! -name 'lint-flags*' ! -path ./PREBUILT.md \
         ! -path './packaging/autotools/config.h*' \
         ! -path './packaging/autotools/stamp-*' \
         ! -path './packaging/autotools/m4/l*.m4' \

@@ -125,7 +125,7 @@ docs/README.md packaging/quickstart plugins/signature/schnorr/schnorr.c
 README.md .gitignore"
 for lint in banned.sh configure-trap.sh discovery.sh documented.sh domains.sh \
     explained.sh form.sh gitignore.sh guards.sh include-order.sh include-walls.sh \
-    library-doors.sh links.sh sizes.sh spdx.sh words.sh; do
+    library-doors.sh licenses.sh links.sh sizes.sh spdx.sh words.sh; do
     clean $lint
 done
 
@@ -192,6 +192,9 @@ plant library-doors.sh core/api/x.c add core/api/x.c '#include <ltdl.h>'
 plant library-doors.sh plugins/storage/x/x.c add plugins/storage/x/x.c '#include <secp256k1.h>'
 plant links.sh docs/README.md add docs/README.md '[gone](gone.md)'
 plant links.sh docs/README.md add docs/README.md '[gone](concepts.md#gone)'
+plant licenses.sh core/base/buf.c add core/base/buf.c "/* Copyright $(printf '(c)') Acme */"
+plant licenses.sh packaging/debian/copyright edit packaging/debian/copyright /Unicode/d
+plant licenses.sh packaging/rpm/vtchain.spec edit packaging/rpm/vtchain.spec 's/ AND Zlib//'
 plant sizes.sh core/base/x.c long_function core/base/x.c 67
 plant sizes.sh core/base/x.c long_function core/base/x.c 800
 plant spdx.sh core/base/buf.c edit core/base/buf.c 1d

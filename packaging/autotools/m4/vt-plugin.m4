@@ -5,7 +5,7 @@
 # Gives --enable-KIND-NAME and the Automake conditional PLUGIN_KIND_NAME (upper
 # case). PROBE runs when the plugin is wanted; it sets vt_plugin_missing to a
 # text when something it needs is not there: an error when the user asked for
-# the plugin, a silent "no" otherwise. Naming it in --with-builtin-plugins is
+# the plugin, a notice otherwise. Naming it in --with-builtin-plugins is
 # asking for it.
 AC_DEFUN([VT_PLUGIN], [
   AC_ARG_ENABLE([$1-$2],
@@ -20,6 +20,7 @@ AC_DEFUN([VT_PLUGIN], [
   AS_IF([test "x$vt_want" != xno && test -n "$vt_plugin_missing"],
     [AS_IF([test "x$vt_asked" = xyes],
        [AC_MSG_ERROR([--enable-$1-$2: $vt_plugin_missing])])
+     AC_MSG_NOTICE([leaving out the plugin $2: $vt_plugin_missing])
      vt_want=no])
   AS_IF([test "x$vt_want" != xno],
     [VT_PLUGINS_ON="$VT_PLUGINS_ON $2"

@@ -4,11 +4,13 @@
 #
 # Gives --disable-module-NAME and the Automake conditional MODULE_NAME (upper
 # case). A module that cannot be built is left out, unless the user asked for it.
+# configure may also give the reason in vt_module_NAME_missing.
 AC_DEFUN([VT_MODULE], [
   AC_ARG_ENABLE([module-$1],
     [AS_HELP_STRING([--disable-module-$1], [leave out this ledger module and those that use it])],
     [], [enable_module_$1=auto])
   vt_obstacle='$3'
+  AS_IF([test -z "$vt_obstacle"], [vt_obstacle=$vt_module_$1_missing])
   for vt_module in $VT_MODULES_OFF; do
     AS_CASE([" $2 "], [*" $vt_module "*],
       [vt_obstacle="it uses the module $vt_module, which is left out"])

@@ -10,8 +10,7 @@ PKG_CHECK_MODULES([GMP], [gmp >= 6.2], [],
   [vt_evm_missing="GMP not found: install libgmp-dev"])
 AS_IF([test "x$vt_have_recovery" != xyes],
   [vt_evm_missing="libsecp256k1 with its recovery module not found: install libsecp256k1-dev"])
-AS_IF([test -n "$vt_evm_missing" && test "x${enable_engine_evm:-$enable_plugins}" != xno],
-  [AC_MSG_WARN([the plugin evm is left out: $vt_evm_missing])])
+VT_PREBUILT([plugins/engine/evm/fetched/mcl.c], [vt_evm_missing])
 
 # The system's blst is preferred. The function shows that it is recent enough.
 vt_system_blst=no
