@@ -10,6 +10,12 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
+  <repositories>
+    <repository>
+      <id>vtchain</id>
+      <url>${client.repository}</url>
+    </repository>
+  </repositories>
   <dependencies>
     <dependency>
       <groupId>vtchain</groupId>
