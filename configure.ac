@@ -45,9 +45,10 @@ AC_SUBST([VT_ABI_MINOR])
 AC_SUBST([CONFIG_STATUS_DEPENDENCIES], ['$(top_srcdir)/abi/vt/abi.h'])
 
 # ---- tools ---------------------------------------------------------------------
-# Debian 12 has clang 22, but its own GCC is too old.
+# Debian 12 has clang 22, but its own GCC is too old. rpm gives --host for a
+# native build, too.
 vt_compiler_test=$srcdir/packaging/autotools/compiler.c
-AS_IF([test -z "$CC$host_alias"],
+AS_IF([test -z "$CC" && test "x$cross_compiling" = xno],
   [for vt_cc in gcc gcc-16 clang-22; do
      $vt_cc -std=c23 -fsyntax-only "$vt_compiler_test" 2>/dev/null && CC=$vt_cc && break
    done])
