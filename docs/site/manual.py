@@ -15,7 +15,9 @@ Files = dict[str, bytes]
 
 COMPONENTS = ("abi", "configs", "core", "packaging", "plugins", "tests")
 # The depth is bounded, because a build inside the tree has READMEs further down.
-PAGES = ["*.md", "docs/*.md", "docs/zh/*.md"] + [
+# A release also has PREBUILT.md at its top, which is no part of the manual.
+TOP_PAGES = ["README*.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"]
+PAGES = [*TOP_PAGES, "docs/*.md", "docs/zh/*.md"] + [
     f"{folder}/{'*/' * depth}README.md" for folder in COMPONENTS for depth in range(3)
 ]
 # Code is matched too, so that text in it is not taken for a link.
