@@ -102,7 +102,7 @@ static vt_status compete(struct vt_bucket *bucket, const struct round *r,
 /* Waits until an upload that was claimed at since_ns must have ended, and a
  * quarter of its time more for the server to finish it. Returns as
  * expect_absent does. */
-static vt_status outwait(const struct vt_claimant *c, const char *name,
+static vt_status outwait(const struct vt_claim_writer *c, const char *name,
                          uint64_t since_ns, struct vt_err *err)
 {
     const uint64_t wait_ns = c->upload_ns + c->upload_ns / 4;
@@ -139,7 +139,7 @@ static struct vt_hash subject_of(const char *name, struct vt_view bytes)
     return subject;
 }
 
-vt_status vt_claim(struct vt_claimant *c, const char *name,
+vt_status vt_claim(struct vt_claim_writer *c, const char *name,
                    struct vt_view bytes, uint64_t *deadline_ns,
                    struct vt_err *err)
 {

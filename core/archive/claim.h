@@ -10,7 +10,7 @@
 #include "archive/bucket.h"
 #include "base/hash.h"
 
-struct vt_claimant {
+struct vt_claim_writer {
     struct vt_bucket *bucket; /* only `read` and `replace` are used */
     const _Atomic int *stop;
     uint64_t upload_ns; /* how long a claim lasts; the same for all writers */
@@ -23,7 +23,7 @@ struct vt_claimant {
  * *deadline_ns of the monotonic clock, by when the upload must have ended.
  * Returns VT_E_STATE if it exists, and otherwise VT_E_IO. It waits while an
  * earlier claim lasts, unless *stop is set. */
-vt_status vt_claim(struct vt_claimant *c, const char *name,
+vt_status vt_claim(struct vt_claim_writer *c, const char *name,
                    struct vt_view bytes, uint64_t *deadline_ns,
                    struct vt_err *err);
 

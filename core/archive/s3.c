@@ -50,7 +50,7 @@ struct s3 {
      * one attempt, so that they neither pile up nor add to its load. */
     _Atomic int is_down;
     enum conditions conditions; /* whether the server obeys If-None-Match */
-    struct vt_claimant claimant;
+    struct vt_claim_writer claimant;
     pthread_mutex_t lock; /* of the handles, which keep their connections */
     CURL *idle[IDLE_MAX];
     size_t idle_count;
@@ -537,7 +537,7 @@ vt_status vt_s3_new(const struct vt_archive_config *config,
                                     replace_object};
     s3->config = config;
     s3->stop = stop;
-    s3->claimant = (struct vt_claimant){
+    s3->claimant = (struct vt_claim_writer){
         .bucket = &s3->bucket, .stop = stop, .upload_ns = CLAIMED_UPLOAD_NS};
     (void)pthread_mutex_init(&s3->lock, NULL);
     *out = &s3->bucket;

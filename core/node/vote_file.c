@@ -169,39 +169,50 @@ static void path_of(const char *folder, const char *chain,
     (void)snprintf(out, PATH_MAX, "%.4000s/%.40s-%s", folder, chain, hex);
 }
 
-/* Opens the record in the first place that has one, and gives its path. Returns
- * -1 and an empty path if there is none. */
-static int open_anywhere(const char *key_path, const char *data_dir,
-                         const char *chain, const struct vt_hash *params,
-                         char path[PATH_MAX])
+/* Returns the height of the record at this path, or -1 if there is none. */
+static int64_t height_at(const char *path)
+{
+    struct vt_vote_file file = {0};
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+
+    if (fd < 0) {
+        return -1;
+    }
+    load(&file, fd);
+    (void)close(fd);
+    return (int64_t)vt_vote_store_height(&file.store);
+}
+
+/* A node that has run under several users may have left several records. If one
+ * is above `height`, this gives the path of the highest. Returns the highest
+ * height. */
+static int64_t find_newer(const char *key_path, const char *data_dir,
+                          const char *chain, const struct vt_hash *params,
+                          int64_t height, char out[PATH_MAX])
 {
     for (enum place place = BESIDE_KEY; place < PLACES; place++) {
         char folder[PATH_MAX];
-        int fd;
+        char path[PATH_MAX];
+        int64_t found;
 
         folder_of(place, key_path, data_dir, folder);
         path_of(folder, chain, params, path);
-        fd = open(path, O_RDONLY | O_CLOEXEC);
-        if (fd >= 0) {
-            return fd;
+        found = height_at(path);
+        if (found > height) {
+            height = found;
+            memcpy(out, path, sizeof path);
         }
     }
-    path[0] = '\0';
-    return -1;
+    return height;
 }
 
 uint64_t vt_vote_file_height(const char *key_path, const char *data_dir,
                              const struct vt_chain_status *chain)
 {
-    struct vt_vote_file file = {0};
-    const int fd = open_anywhere(key_path, data_dir, chain->name,
-                                 &chain->params, file.path);
+    char path[PATH_MAX];
 
-    if (fd >= 0) {
-        load(&file, fd);
-        (void)close(fd);
-    }
-    return vt_vote_store_height(&file.store);
+    return (uint64_t)find_newer(key_path, data_dir, chain->name, &chain->params,
+                                0, path);
 }
 
 /* If no folder can be written, the first save reports it. */
@@ -238,14 +249,12 @@ vt_status vt_vote_file_open(const char *key_path, const char *data_dir,
     vt_params_hash(chain->canonical, &params);
     choose_folder(key_path, data_dir, folder);
     path_of(folder, chain->config->name, &params, file->path);
-    fd = open(file->path, O_RDONLY | O_CLOEXEC);
+    (void)find_newer(key_path, data_dir, chain->config->name, &params,
+                     height_at(file->path), file->moved_from);
+    fd = open(file->moved_from[0] != '\0' ? file->moved_from : file->path,
+              O_RDONLY | O_CLOEXEC);
     if (fd < 0 && errno != ENOENT) {
         return failure(file, err);
-    }
-    /* Another folder was the first writable one when the node last ran. */
-    if (fd < 0) {
-        fd = open_anywhere(key_path, data_dir, chain->config->name, &params,
-                           file->moved_from);
     }
     if (fd >= 0) {
         load(file, fd);

@@ -19,7 +19,7 @@
 
 struct writer {
     struct vt_bucket bucket;
-    struct vt_claimant claimant;
+    struct vt_claim_writer claimant;
     unsigned index;
     vt_status status;
 };

@@ -186,18 +186,22 @@ static int offer(struct vt_cli *cli, const struct vt_address *account,
     return 0;
 }
 
-static int can_sign_both(struct vt_cli *cli)
+static int has_both_keys(struct vt_cli *cli)
 {
     const char *to = vt_cli_text(cli, "to");
     struct vt_address key;
 
-    return !vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "nonce") &&
-           !vt_cli_given(cli, "unsigned") &&
+    return !vt_cli_given(cli, "nonce") && !vt_cli_given(cli, "unsigned") &&
            vt_cli_key_address(cli, to, &key) &&
            !vt_cli_password_file_is_ambiguous(cli, vt_cli_text(cli, "key"),
                                               to) &&
            !vt_cli_account_exists(cli, to) &&
            !vt_cli_account_exists(cli, vt_cli_text(cli, "key"));
+}
+
+static int can_sign_both(struct vt_cli *cli)
+{
+    return !vt_cli_flag(cli, "dry_run") && has_both_keys(cli);
 }
 
 static int check_old_key(struct vt_cli *cli,
@@ -207,7 +211,7 @@ static int check_old_key(struct vt_cli *cli,
     const char *need =
         extension->needs_old_key == NULL
             ? NULL
-            : extension->needs_old_key(cli, account, can_sign_both(cli));
+            : extension->needs_old_key(cli, account, has_both_keys(cli));
 
     return need == NULL
                ? 0

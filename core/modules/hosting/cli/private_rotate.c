@@ -57,10 +57,11 @@ static void find_own_files(struct vt_cli *cli, const struct vt_address *account,
                            struct vt_buf *ids)
 {
     if (!list_own_files(cli, account, ids)) {
-        vt_cli_note(cli,
-                    "the node does not list the files of %s; keep the old key "
-                    "if the account has private files there",
-                    vt_cli_chain(cli));
+        vt_cli_notice(
+            cli,
+            "the node does not list the files of %s; keep the old key "
+            "if the account has private files there",
+            vt_cli_chain(cli));
     }
 }
 

@@ -22,7 +22,7 @@ spec:
   {{- end }}
   resources:
     requests:
-      storage: {{ $.Values.storage.votesSize }}
+      storage: {{ $.Values.storage.votesSize | default "1Gi" }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
