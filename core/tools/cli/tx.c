@@ -286,14 +286,16 @@ const char *vt_cli_gas_price(const struct vt_json *status)
     return vt_json_text_or(status, "gas_price", "0");
 }
 
-/* What its gas costs; what is left of it comes back. */
+/* What its gas costs; what is left of it comes back. The gas limit of a kind
+ * that is not metered may hold a salt. */
 static void add_gas(const struct vt_json *status, uint32_t decimals,
                     struct vt_tx *tx)
 {
     const char *price = vt_cli_gas_price(status);
     struct vt_amount sum;
 
-    if (vt_amount_parse(price, decimals, &sum, NULL) == VT_OK &&
+    if (vt_tx_has_flag(tx, VT_KIND_METERED) &&
+        vt_amount_parse(price, decimals, &sum, NULL) == VT_OK &&
         vt_amount_mul_u64(sum, tx->gas_limit, &sum)) {
         (void)!vt_amount_add(tx->fee, sum, &tx->fee);
     }
