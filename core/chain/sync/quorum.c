@@ -18,6 +18,8 @@ static struct vt_voting_power sum(struct vt_voting_power a,
     return (struct vt_voting_power){a.count + b.count, a.weight + b.weight};
 }
 
+static void report_distance(struct vt_sync *sync);
+
 /* ---- is this node up to date? -------------------------------------------- */
 
 static int is_other_validator(const struct vt_sync *sync, uint32_t peer)
@@ -78,12 +80,33 @@ static uint32_t count_level_peers(struct vt_sync *sync)
     return level;
 }
 
+/* The least distance of the peers up to a height. A peer that does not tell its
+ * own is taken to be next to a quorum. */
+static uint8_t nearest_relay(const struct vt_sync *sync, uint64_t height)
+{
+    uint8_t nearest = VT_DISTANCE_CUT_OFF;
+
+    for (size_t i = 0; i < sync->peer_count; i++) {
+        const struct vt_peer_state *peer = &sync->peers[i];
+
+        if (peer->up && peer->has_reported && peer->target_height <= height &&
+            peer->distance < nearest && !vt_peer_is_forked(peer)) {
+            nearest = peer->distance == 0 ? 1 : peer->distance;
+        }
+    }
+    return nearest;
+}
+
 /* Half of the validators overlap every quorum. Heights are not signed, so a
  * minority of peers that claim more cannot take the node out of service. */
 static int is_caught_up(const struct vt_sync *sync, uint32_t level_peers)
 {
     const struct vt_quorum_view *quorum = &sync->quorum;
-    const struct vt_voting_power heard = sum(quorum->level, quorum->indirect);
+    /* Peers that are behind together cannot speak for the validators. */
+    const bool has_level_relay = nearest_relay(sync, sync->ctx->tip.height) ==
+                                 nearest_relay(sync, UINT64_MAX);
+    const struct vt_voting_power heard =
+        has_level_relay ? sum(quorum->level, quorum->indirect) : quorum->level;
 
     if (level_peers <= quorum->peers_ahead) {
         return quorum->peers_ahead == 0 &&
@@ -130,6 +153,7 @@ void vt_quorum_update(struct vt_sync *sync)
         count_indirect(sync);
     }
     quorum->is_caught_up = is_caught_up(sync, count_level_peers(sync));
+    report_distance(sync);
     if (quorum->is_caught_up || now_ns >= quorum->hold_until_ns) {
         vt_quorum_release_waiters(sync);
     }
@@ -187,30 +211,48 @@ static bool can_vote(const struct vt_sync *sync,
     return peer->up && is_other_validator(sync, peer->id) && !peer->is_paused;
 }
 
-static bool reaches_quorum(const struct vt_sync *sync, bool counts_relays)
+/* Peers that are cut off together take each other for relays at first. Their
+ * distances then rise with each status, until they reach the limit. */
+static uint8_t distance_to_quorum(const struct vt_sync *sync)
 {
+    const struct vt_epoch *epoch = sync->epochs->current;
     struct vt_voting_power reached = own_power(sync);
-    bool has_peer = false;
+    uint8_t relay;
 
     for (size_t i = 0; i < sync->peer_count; i++) {
-        has_peer = has_peer || sync->peers[i].up;
         if (can_vote(sync, &sync->peers[i])) {
-            vt_power_add(&reached, sync->epochs->current, sync->peers[i].id);
+            vt_power_add(&reached, epoch, sync->peers[i].id);
         }
     }
-    /* Peers relay blocks and transactions, but not votes. */
-    if (sync->epochs->current->self == VT_PEER_NONE && has_peer &&
-        counts_relays) {
-        reached = sum(reached, sync->quorum.indirect);
+    if (vt_power_is_quorum(&reached, epoch)) {
+        return 1;
     }
-    return vt_power_is_quorum(&reached, sync->epochs->current);
+    /* Peers relay blocks and transactions, but not votes. */
+    reached = sum(reached, sync->quorum.indirect);
+    relay = epoch->self == VT_PEER_NONE && vt_power_is_quorum(&reached, epoch)
+                ? nearest_relay(sync, UINT64_MAX)
+                : VT_DISTANCE_CUT_OFF;
+    return relay == VT_DISTANCE_CUT_OFF ? relay : (uint8_t)(relay + 1);
 }
 
-/* Peers that are cut off together would take each other for relays. */
+static void report_distance(struct vt_sync *sync)
+{
+    const uint8_t distance = vt_rules_version(vt_epochs_rules(sync->epochs)) <
+                                     VT_RULES_QUORUM_DISTANCE
+                                 ? 0
+                                 : distance_to_quorum(sync);
+
+    if (distance != sync->quorum.distance) {
+        sync->quorum.distance = distance;
+        vt_sync_tell_observers(sync);
+    }
+}
+
+/* A relay's word is not signed, so it does not count here. */
 bool vt_quorum_is_in_touch(const struct vt_sync *sync)
 {
     return vt_ctx_is_open(sync->ctx) && is_up_to_date(sync) &&
-           reaches_quorum(sync, false);
+           distance_to_quorum(sync) == 1;
 }
 
 void vt_quorum_status(const struct vt_sync *sync, struct vt_chain_status *out)
@@ -231,7 +273,7 @@ void vt_quorum_status(const struct vt_sync *sync, struct vt_chain_status *out)
             is_up[peer->id] = 1;
         }
     }
-    out->lacks_quorum = !reaches_quorum(sync, true);
+    out->lacks_quorum = distance_to_quorum(sync) == VT_DISTANCE_CUT_OFF;
     out->may_be_behind = !is_up_to_date(sync);
     name_unreachable(sync->epochs->current, is_up, out);
 }

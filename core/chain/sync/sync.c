@@ -114,7 +114,7 @@ static void say_status(struct vt_sync *sync, uint32_t peer, int wants_answer)
     } else if (!sync->engine->is_paused) {
         memcpy(bytes + 8, sync->ctx->tip.id.b, 32);
     }
-    bytes[40] = wants_answer != 0;
+    bytes[40] = (uint8_t)((wants_answer != 0) | sync->quorum.distance << 1);
     (void)vt_ctx_send(sync->ctx, peer, VT_FRAME_STATUS, VT_SEND_CERT,
                       vt_view_of(bytes, sizeof bytes));
 }
@@ -177,7 +177,8 @@ void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
     uint64_t awaited;
     uint64_t height;
 
-    if (payload.len != STATUS_LEN || payload.ptr[40] > 1) {
+    if (payload.len != STATUS_LEN ||
+        payload.ptr[40] >> 1 > VT_DISTANCE_CUT_OFF) {
         vt_ctx_penalize(sync->ctx, peer, "malformed status");
         return;
     }
@@ -195,12 +196,13 @@ void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
             state->target_height = height;
         }
         state->has_reported = 1;
+        state->distance = payload.ptr[40] >> 1;
         state->is_paused = vt_hash_is_zero(&id);
         state->was_paused |= state->is_paused;
         state->awaited_height = awaited & ~PRESUMED;
         state->only_presumes = (awaited & PRESUMED) != 0;
     }
-    if (payload.ptr[40] == 1) {
+    if ((payload.ptr[40] & 1) != 0) {
         say_status(sync, peer, 0);
     }
     vt_sync_want(sync, height, peer);
@@ -220,6 +222,15 @@ void vt_sync_want(struct vt_sync *sync, uint64_t height, uint32_t peer)
 void vt_sync_poll(struct vt_sync *sync)
 {
     say_status(sync, VT_PEER_ALL, 1);
+}
+
+void vt_sync_tell_observers(struct vt_sync *sync)
+{
+    for (size_t i = 0; i < sync->peer_count; i++) {
+        if (sync->peers[i].up && sync->peers[i].id >= VT_PEER_OBSERVER) {
+            say_status(sync, sync->peers[i].id, 0);
+        }
+    }
 }
 
 void vt_sync_peer(struct vt_sync *sync, uint32_t peer, int up)

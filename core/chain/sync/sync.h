@@ -34,6 +34,13 @@ struct vt_probe {
     size_t turn;
 };
 
+/* From this rule version on, a status says how many nodes lie between its
+ * sender and a quorum. Nodes that cannot run it take that for malformed. */
+#define VT_RULES_QUORUM_DISTANCE 4u
+/* A distance is 1 for a node that is connected to a quorum, and 0 if a status
+ * does not tell. This one stands for no quorum in reach. */
+#define VT_DISTANCE_CUT_OFF 8u
+
 #define VT_PEERS_TRACKED 512u
 struct vt_peer_state {
     uint32_t id;
@@ -41,6 +48,7 @@ struct vt_peer_state {
     uint64_t final_height;
     uint64_t first_height; /* it has said that it pruned the blocks below */
     int has_reported;      /* its height, on this connection */
+    uint8_t distance;      /* to a quorum, as it has reported */
     int is_paused,
         was_paused;          /* see rejoin.c; the second: on this connection */
     uint64_t target_height;  /* this node is level with it from there on */
@@ -65,6 +73,7 @@ struct vt_quorum_view {
     /* Validators that this node hears of only through other nodes. */
     struct vt_voting_power indirect;
     uint64_t indirect_until_ns;
+    uint8_t distance; /* the one that this node reports */
 };
 
 struct vt_sync {
@@ -118,6 +127,8 @@ void vt_sync_want(struct vt_sync *sync, uint64_t height, uint32_t peer);
 void vt_sync_peer(struct vt_sync *sync, uint32_t peer, int up);
 /* Asks all peers for their heights. */
 void vt_sync_poll(struct vt_sync *sync);
+/* Sends the status to the peers that are no validators. */
+void vt_sync_tell_observers(struct vt_sync *sync);
 void vt_sync_tick(struct vt_sync *sync, uint64_t now_ns);
 /* One that says it is ahead, each in its turn; VT_PEER_NONE. */
 uint32_t vt_sync_next_peer(struct vt_sync *sync);
