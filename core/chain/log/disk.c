@@ -99,6 +99,14 @@ static vt_status compare_meta(const struct vt_disk *disk,
                           "NAME` goes over to it",
                           diff);
     }
+    /* With this status the node runs its other chains. */
+    if (disk->ctx->args.config->parent[0] != '\0') {
+        return vt_err_set(err, VT_E_UNSUPPORTED,
+                          "%s: parameters differ from those of the stored "
+                          "chain: %s; put the value back, or move away the "
+                          "data of an ended chain of this name",
+                          disk->ctx->args.config->path, diff);
+    }
     return vt_err_set(err, VT_E_INVALID,
                       "%s: parameters differ from those the chain was made "
                       "with: %s; put the chain's value back",
