@@ -4,13 +4,17 @@
  * chain's policy says of their certificate. What a peer may not know is as if
  * this node did not run it.
  */
+#include "net/access.h"
+
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/items.h"
 #include "config/roles.h"
 #include "modules/channels/channels.h"
 #include "net/links_int.h"
 #include "net/runner_int.h"
 
+#include <stdio.h>
 #include <string.h>
 
 static int is_admitted(const struct vt_chain_link *chain, const char *name,
@@ -25,11 +29,27 @@ static int is_admitted(const struct vt_chain_link *chain, const char *name,
     return vt_channel_admits(&chain->policy, &who);
 }
 
+static bool is_source(const struct vt_chain_link *chain, const char *name)
+{
+    const char *list = chain->sources == NULL ? "" : chain->sources;
+    char wanted[sizeof chain->name + VT_NODE_NAME_MAX + 1];
+    const char *item;
+    size_t len;
+
+    (void)snprintf(wanted, sizeof wanted, "%s:%s", chain->name, name);
+    while ((len = vt_item_next(&list, &item)) > 0) {
+        if (vt_view_eq(vt_view_of(item, len), vt_view_str(wanted))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 int vt_access_ok(const struct vt_chain_link *chain, const struct vt_peer *peer,
                  const struct vt_cert_info *cert)
 {
     return chain->id_of[peer->slot] < VT_PEER_OBSERVER ||
-           is_admitted(chain, peer->name, cert);
+           is_admitted(chain, peer->name, cert) || is_source(chain, peer->name);
 }
 
 static int is_validator(const struct vt_chain_link *chain, const char *name)
@@ -144,4 +164,18 @@ vt_status vt_links_set_access(struct vt_links *links,
     }
     (void)pthread_rwlock_unlock(&links->table);
     return status;
+}
+
+void vt_links_set_sources(struct vt_links *links,
+                          const struct vt_hash *chain_id, const char *sources)
+{
+    struct vt_chain_link *chain;
+
+    (void)pthread_rwlock_wrlock(&links->table);
+    chain = vt_links_chain_by_id(links, chain_id);
+    if (chain != NULL) {
+        chain->sources = sources;
+        vt_access_cut(links, chain, 1);
+    }
+    (void)pthread_rwlock_unlock(&links->table);
 }

@@ -175,6 +175,7 @@ struct vt_chain_link {
     uint32_t id_of[VT_SLOTS_MAX];     /* slot -> peer id */
     uint8_t *policy_bytes;            /* who may share it */
     size_t policy_len;
+    const char *sources;            /* see access.h; may be NULL */
     struct vt_tx_channel policy;    /* the same, decoded */
     struct vt_plugin_note *plugins; /* it runs on here */
     uint32_t plugin_count;

@@ -15,6 +15,8 @@
 #include "chain/setup.h"
 #include "chain/stored.h"
 #include "modules/channels/channels.h"
+#include "modules/channels/settings.h"
+#include "net/access.h"
 #include "net/clocks.h"
 #include "net/problems.h"
 #include "net/resources.h"
@@ -55,6 +57,7 @@ struct vt_unit {
     struct vt_disk_share disk;
     struct vt_fork_watch forks;
     int is_started;
+    bool uses_sources;   /* on the chain's thread */
     uint64_t started_at; /* the executed height then */
     _Atomic int is_halted;
     _Atomic int wants_reopen; /* halted or closed for a cause that may pass */
@@ -118,6 +121,35 @@ static void tell_revocations(struct vt_unit *unit, int64_t block_ms)
     if (unit->args.links != NULL && vt_unit_parent(unit)[0] == '\0') {
         vt_revocations_tell(unit->args.links, unit->chain, block_ms,
                             &unit->revocations);
+    }
+}
+
+/* These two run on the chain's thread. */
+static void begin_sources(void *arg)
+{
+    struct vt_unit *unit = arg;
+    const char *sources =
+        unit->args.node == NULL ? "" : vt_read_policy_sources(unit->args.node);
+
+    unit->uses_sources = sources[0] != '\0';
+    if (unit->uses_sources) {
+        vt_links_set_sources(unit->args.links, vt_chain_id(unit->chain),
+                             sources);
+    }
+}
+
+static void end_sources_if_current(struct vt_unit *unit)
+{
+    struct vt_chain_status now;
+
+    if (!unit->uses_sources) {
+        return;
+    }
+    vt_chain_get_status(unit->chain, &now);
+    if (!now.may_be_behind && !now.lacks_quorum &&
+        now.executed_height >= now.best_peer_height) {
+        unit->uses_sources = false;
+        vt_links_set_sources(unit->args.links, &now.chain_id, NULL);
     }
 }
 
@@ -580,6 +612,7 @@ vt_status vt_unit_start(struct vt_unit *unit, struct vt_err *err)
         (void)vt_runner_post(unit->runner, tell_plugins, unit);
         /* for what was decided since; the next block asks again */
         (void)vt_runner_post(unit->runner, tell_access, unit);
+        (void)vt_runner_post(unit->runner, begin_sources, unit);
     }
     vt_state_unref(state);
     if (status != VT_OK) {
@@ -702,6 +735,7 @@ static void check_clock(void *arg)
     struct vt_unit *unit = arg;
 
     vt_clocks_check_chain(unit->chain);
+    end_sources_if_current(unit);
     vt_fork_watch_update(&unit->forks);
 }
 

@@ -6,6 +6,7 @@ help: >-
 ledger: log
 uses: [governance]
 hooks: [configure]
+node: [settings]
 limits: {VT_CHANNEL_NAMES_MAX: 400, VT_CHANNEL_NAME_MAX: 64, VT_CHANNEL_ORGANISATION_MAX: 256}
 
 records:
