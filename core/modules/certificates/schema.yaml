@@ -181,7 +181,7 @@ commands:
     args:
       ACCOUNT: *account
       CERTIFICATE: {read: vt_cli_read_certificate, complete: file, help: "a recorded certificate: its file, or its id as 64 hexadecimal digits"}
-      --roles: {help: "names in a-z, 0-9, _ and -, separated by commas; none removes the binding"}
+      --roles: {help: "names in a-z, 0-9, _ and -, separated by commas; leave it out to remove the binding"}
     example: $(vtchain key address bob) 7d1a54127b222502f5b79b5fb0803061152a44f92b37e23c6527baf665d4da9a --roles seller,auditor --key alice
   roles: {query: participant, help: show the certificate and the roles of an account, example: $(vtchain key address bob)}
   registrars show:

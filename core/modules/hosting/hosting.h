@@ -96,5 +96,9 @@ int vt_data_node_is_certified(const struct vt_rules *rules,
                               struct vt_ledger_store *store,
                               const struct vt_address *account,
                               int64_t time_ms);
+/* The same for a registered node, outside a transaction. It disregards the
+ * expiry, after which the node's copies lapse. */
+bool vt_data_node_keeps_role(const struct vt_state *state,
+                             const struct vt_address *account);
 
 #endif

@@ -31,6 +31,20 @@ int vt_data_node_is_certified(const struct vt_rules *rules,
                                       &certificate);
 }
 
+bool vt_data_node_keeps_role(const struct vt_state *state,
+                             const struct vt_address *account)
+{
+    struct vt_ledger_store store;
+    struct vt_hash certificate;
+    bool has_role;
+
+    vt_store_init(&store, state, account->b);
+    has_role = vt_participant_certificate(&store, account, -1, VT_ROLE_DATA,
+                                          &certificate);
+    vt_store_fini(&store);
+    return has_role;
+}
+
 static int is_certified(struct vt_exec *x, const struct vt_address *account)
 {
     return vt_data_node_is_certified(x->rules, x->store, account,

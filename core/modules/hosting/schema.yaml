@@ -160,6 +160,12 @@ state:
       proven_bytes: {type: u64, help: The size of the files that it has proven in this period.}
       last_reward: {type: amount, format: gas, help: Its reward for the previous period.}
       earned: {type: amount, format: gas, help: All its rewards and shares of use fees since it registered.}
+      is_certified:
+        type: derived
+        format: bool
+        value: "vt_data_node_keeps_role(d->state, &p->account)"
+        condition: d->state != NULL
+        help: False once a registrar has unbound it or revoked its certificate. Its copies are then vacant.
   hosting_period:
     help: The current period of challenges. Periods run while there are data nodes.
     tag: 57
@@ -227,7 +233,7 @@ commands:
   data-node list:
     call: hosting.nodes
     help: list the data nodes of a chain
-    columns: {ACCOUNT: account, URL: url, PROVEN BYTES: proven_bytes, LAST REWARD: last_reward, EARNED: earned}
+    columns: {ACCOUNT: account, URL: url, CERTIFIED: is_certified, PROVEN BYTES: proven_bytes, LAST REWARD: last_reward, EARNED: earned}
     right: [proven_bytes, last_reward, earned]
     empty: no data nodes; see `vtchain help data-node add`
   data-node status:

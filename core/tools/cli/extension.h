@@ -17,6 +17,7 @@ struct vt_deploy;
 struct vt_devnet;
 struct vt_devnet_child;
 struct vt_doc;
+struct vt_doctor;
 struct vt_registry;
 struct vt_state;
 struct vt_tx;
@@ -61,6 +62,9 @@ struct vt_cli_extension {
     /* For `net init` and `net add`: appends further steps for the network in
      * `dir`. */
     void (*net_explain)(const char *dir, struct vt_buf *steps);
+
+    /* For `doctor`: adds findings about a chain that runs. */
+    void (*doctor)(struct vt_doctor *doctor, const char *chain);
 
     /* For vt_cli_send: may send the record in its own way, and then sets
      * *is_sent. */

@@ -60,7 +60,8 @@ static void put_holders(struct vt_json_maker *m,
                         const struct vt_hosted_file *file,
                         const struct vt_json *listed)
 {
-    static const char *const states[] = {"current", "lapsed", "left", "lost"};
+    static const char *const states[] = {
+        "current", "lapsed", "left", "uncertified", "lost", "unreachable"};
 
     vt_json_open_array(m, "holders");
     for (uint32_t i = 0; i < file->holder_count; i++) {
@@ -70,7 +71,7 @@ static void put_holders(struct vt_json_maker *m,
         vt_json_put_members(m, vt_json_item(vt_json_at(listed, "holders"), i));
         vt_json_put_text(m, "state",
                          states[vt_cli_holder_state(hosting, file, node)]);
-        for (size_t n = 0; n < hosting->node_count; n++) {
+        for (size_t n = 0; n < hosting->registered_count; n++) {
             if (vt_address_eq(&hosting->nodes[n].account, node)) {
                 vt_json_put_text(m, "url", hosting->nodes[n].url);
             }
@@ -136,12 +137,13 @@ static int show(struct vt_cli *cli, const struct vt_hash *id)
     struct vt_hosted_file file;
     struct vt_json_maker m;
 
-    if (vt_cli_hosting_ask_losses(cli, &hosting) != 0 ||
+    if (vt_cli_hosting_ask(cli, &hosting) != 0 ||
         vt_cli_look_up(cli, "hosting.file", &listed, AS_HASH("id", id)) != 0 ||
         vt_cli_hosted_file_parse(cli, listed, hosting.rules.gas_decimals,
                                  &file) != 0) {
         return cli->exit_code;
     }
+    vt_cli_ask_holders(cli, &hosting, &file);
     vt_json_begin(&m);
     put_file(&m, &hosting, &file, listed);
     return vt_cli_show(cli, vt_cli_made(cli, &m), print_file);
@@ -178,7 +180,7 @@ static int cmd_file_list(struct vt_cli *cli)
     struct vt_json_maker rows;
     int code = 0;
 
-    if (vt_cli_hosting_ask_losses(cli, &hosting) != 0 ||
+    if (vt_cli_hosting_ask(cli, &hosting) != 0 ||
         read_account(cli, "owner", &owner) != 0 ||
         read_account(cli, "subject", &subject) != 0 ||
         vt_cli_scan(cli, "hosting.files", &items, NO_MEMBERS) != 0) {
@@ -196,6 +198,7 @@ static int cmd_file_list(struct vt_cli *cli)
              vt_address_eq(&owner, &file.owner)) &&
             (!vt_cli_given(cli, "subject") ||
              vt_address_eq(&subject, &file.subject))) {
+            vt_cli_ask_holders(cli, &hosting, &file);
             vt_json_open_object(&rows, NULL);
             put_file(&rows, &hosting, &file, item);
             vt_json_close(&rows);

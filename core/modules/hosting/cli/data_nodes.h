@@ -25,4 +25,8 @@ void vt_devnet_host_files(const struct vt_cli *cli, const struct vt_devnet *net,
  * add`. Returns 0 or an exit code. */
 int vt_devnet_add_data_nodes(struct vt_cli *cli, const struct vt_devnet *net);
 
+struct vt_doctor;
+/* Adds findings about the chain's files that lack copies. */
+void vt_cli_examine_files(struct vt_doctor *doctor, const char *chain);
+
 #endif

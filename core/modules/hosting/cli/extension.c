@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * extension.c - data nodes in `vtchain dev` and `vtchain net`.
+ * extension.c - data nodes in `vtchain dev`, `net` and `doctor`.
  */
 #include "cli/extension.h"
 #include "modules/hosting/cli/data_nodes.h"
@@ -15,4 +15,6 @@ static void explain_hosting(const char *dir, struct vt_buf *next)
 }
 
 const struct vt_cli_extension vt_cli_hosting_extension = {
-    .dev_poll = vt_devnet_host_files, .net_explain = explain_hosting};
+    .dev_poll = vt_devnet_host_files,
+    .net_explain = explain_hosting,
+    .doctor = vt_cli_examine_files};

@@ -150,16 +150,20 @@ static void read_status(const struct vt_json *status,
     out->time_ms = out->time_ms > final_ms ? out->time_ms : final_ms;
 }
 
-static void read_node(const struct vt_json *item, struct vt_cli_hosting *out)
+static void read_nodes(const struct vt_json *items, int are_certified,
+                       struct vt_cli_hosting *out)
 {
-    struct vt_file_server *node = &out->nodes[out->node_count];
-    const char *url = vt_json_text_or(item, "url", "");
+    VT_JSON_FOR (item, items) {
+        struct vt_file_server *node = &out->nodes[out->registered_count];
+        const char *url = vt_json_text_or(item, "url", "");
 
-    if (out->node_count < VT_DATA_NODES_MAX &&
-        vt_data_node_url_is_good(vt_view_str(url)) &&
-        get_address(item, "account", &node->account, NULL) == VT_OK) {
-        (void)snprintf(node->url, sizeof node->url, "%s", url);
-        out->node_count++;
+        if (out->registered_count < VT_DATA_NODES_MAX &&
+            vt_json_bool_or(item, "is_certified", 1) == are_certified &&
+            vt_data_node_url_is_good(vt_view_str(url)) &&
+            get_address(item, "account", &node->account, NULL) == VT_OK) {
+            (void)snprintf(node->url, sizeof node->url, "%s", url);
+            out->registered_count++;
+        }
     }
 }
 
@@ -177,95 +181,10 @@ int vt_cli_hosting_ask(struct vt_cli *cli, struct vt_cli_hosting *out)
     }
     read_status(status, out);
     out->period.number = number_at(period, "number");
-    VT_JSON_FOR (node, nodes) {
-        read_node(node, out);
-    }
+    read_nodes(nodes, 1, out);
+    out->node_count = out->registered_count;
+    read_nodes(nodes, 0, out);
     return 0;
-}
-
-int vt_cli_hosting_ask_losses(struct vt_cli *cli, struct vt_cli_hosting *out)
-{
-    SCOPED_JSON service = NULL;
-
-    if (vt_cli_hosting_ask(cli, out) != 0) {
-        return cli->exit_code;
-    }
-    /* A light node has no data service to ask. */
-    service = vt_cli_ask_chain(cli, "chain.data_service");
-    vt_cli_forget_error(cli);
-    if (service != NULL &&
-        get_address(service, "account", &out->loser, NULL) == VT_OK) {
-        VT_JSON_FOR (id, vt_json_at(service, "lost_ids")) {
-            out->lost_count +=
-                out->lost_count < VT_LOST_SHOWN_MAX &&
-                vt_json_get_hash(id, "", &out->lost[out->lost_count], NULL) ==
-                    VT_OK;
-        }
-    }
-    return 0;
-}
-
-static int has_lost(const struct vt_cli_hosting *hosting,
-                    const struct vt_hosted_file *file,
-                    const struct vt_address *node)
-{
-    for (size_t i = 0; i < hosting->lost_count; i++) {
-        if (vt_hash_eq(&hosting->lost[i], &file->id)) {
-            return vt_address_eq(&hosting->loser, node);
-        }
-    }
-    return 0;
-}
-
-enum vt_holder_state vt_cli_holder_state(const struct vt_cli_hosting *hosting,
-                                         const struct vt_hosted_file *file,
-                                         const struct vt_address *node)
-{
-    enum vt_holder_state holding = VT_HOLDER_NONE;
-
-    for (uint32_t i = 0; i < file->holder_count; i++) {
-        if (vt_address_eq(&file->holders[i].node, node)) {
-            holding = vt_holder_has_lapsed(&file->holders[i], &hosting->period)
-                          ? VT_HOLDER_LAPSED
-                          : VT_HOLDER_CURRENT;
-        }
-    }
-    for (size_t i = 0; i < hosting->node_count; i++) {
-        if (vt_address_eq(&hosting->nodes[i].account, node)) {
-            return holding == VT_HOLDER_CURRENT && has_lost(hosting, file, node)
-                       ? VT_HOLDER_LOST
-                       : holding;
-        }
-    }
-    return VT_HOLDER_NONE;
-}
-
-size_t vt_cli_holders(const struct vt_cli_hosting *hosting,
-                      const struct vt_hosted_file *file,
-                      enum vt_holder_state kind, struct vt_file_server *out)
-{
-    size_t count = 0;
-
-    for (size_t i = 0; i < hosting->node_count; i++) {
-        if (vt_cli_holder_state(hosting, file, &hosting->nodes[i].account) ==
-            kind) {
-            out[count++] = hosting->nodes[i];
-        }
-    }
-    vt_file_servers_rank(&file->id, out, count);
-    return count;
-}
-
-uint32_t vt_cli_copy_count(const struct vt_cli_hosting *hosting,
-                           const struct vt_hosted_file *file)
-{
-    uint32_t count = 0;
-
-    for (uint32_t i = 0; i < file->holder_count; i++) {
-        count += vt_cli_holder_state(hosting, file, &file->holders[i].node) ==
-                 VT_HOLDER_CURRENT;
-    }
-    return count;
 }
 
 /* Rent accrues until the grace period has ended. */

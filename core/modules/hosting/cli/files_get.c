@@ -30,10 +30,12 @@ int vt_cli_file_download(struct vt_cli *cli, const struct vt_hosted_file *file,
     if (vt_cli_hosting_ask(cli, &hosting) != 0) {
         return cli->exit_code;
     }
-    /* A holder that has lapsed may still have the file. */
+    /* A holder that has lapsed or lost its role may still have the file. */
     count = vt_cli_holders(&hosting, file, VT_HOLDER_CURRENT, t.servers);
     count +=
         vt_cli_holders(&hosting, file, VT_HOLDER_LAPSED, t.servers + count);
+    count += vt_cli_holders(&hosting, file, VT_HOLDER_UNCERTIFIED,
+                            t.servers + count);
     if (count == 0) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "unavailable",
                            "no data node holds the file; whoever has it can "

@@ -19,16 +19,18 @@ struct vt_cli_hosting {
     int64_t time_ms;
     uint64_t validators;
     struct vt_hosting_period period; /* only its number */
-    size_t node_count;
+    /* The certified nodes come first, and then the other registered ones. */
+    size_t node_count, registered_count;
     struct vt_file_server nodes[VT_DATA_NODES_MAX];
-    /* The files that the node which is asked has lost, and its account. */
+    /* What vt_cli_ask_holders has learnt from each node. */
+    bool is_asked[VT_DATA_NODES_MAX], is_unreachable[VT_DATA_NODES_MAX];
     size_t lost_count;
-    struct vt_hash lost[VT_LOST_SHOWN_MAX];
-    struct vt_address loser;
+    struct {
+        struct vt_hash file;
+        size_t node;
+    } lost[VT_LOST_SHOWN_MAX];
 };
 int vt_cli_hosting_ask(struct vt_cli *cli, struct vt_cli_hosting *out);
-/* The same with the lost files, which then do not count as held. */
-int vt_cli_hosting_ask_losses(struct vt_cli *cli, struct vt_cli_hosting *out);
 /* Reads a file as the API describes it. */
 int vt_cli_hosted_file_parse(struct vt_cli *cli, const struct vt_json *json,
                              uint32_t gas_decimals, struct vt_hosted_file *out);
@@ -36,12 +38,21 @@ int vt_cli_hosted_file_parse(struct vt_cli *cli, const struct vt_json *json,
 int vt_cli_hosted_file_ask(struct vt_cli *cli, const struct vt_hash *id,
                            uint32_t gas_decimals, struct vt_hosted_file *out);
 
+/* ---- holders.c ----------------------------------------------------------- */
+
 enum vt_holder_state {
     VT_HOLDER_CURRENT,
     VT_HOLDER_LAPSED,
     VT_HOLDER_NONE, /* the node has left, or is no holder */
-    VT_HOLDER_LOST  /* current on the chain, but it lacks the file */
+    VT_HOLDER_UNCERTIFIED,
+    /* These two are current on the chain. */
+    VT_HOLDER_LOST,
+    VT_HOLDER_UNREACHABLE
 };
+/* Asks the file's holders that were not asked before. A copy then counts only
+ * if its node answers and does not report it as lost. Sets no error. */
+void vt_cli_ask_holders(struct vt_cli *cli, struct vt_cli_hosting *hosting,
+                        const struct vt_hosted_file *file);
 enum vt_holder_state vt_cli_holder_state(const struct vt_cli_hosting *hosting,
                                          const struct vt_hosted_file *file,
                                          const struct vt_address *node);
@@ -52,6 +63,9 @@ size_t vt_cli_holders(const struct vt_cli_hosting *hosting,
                       enum vt_holder_state kind, struct vt_file_server *out);
 uint32_t vt_cli_copy_count(const struct vt_cli_hosting *hosting,
                            const struct vt_hosted_file *file);
+
+/* ---- files.c, files_put.c ------------------------------------------------ */
+
 /* What the file has cost since it was last charged; 0 for an erased one. */
 struct vt_amount vt_cli_rent_accrued(const struct vt_cli_hosting *hosting,
                                      const struct vt_hosted_file *file);

@@ -103,7 +103,7 @@ struct vt_data_holders {
     int is_own;       /* this node is listed, even if it has lapsed */
     int is_proven;    /* by it in this period */
     uint32_t others;  /* that are registered */
-    uint32_t current; /* those of the others that have not lapsed */
+    uint32_t current; /* those that are certified and have not lapsed */
 };
 
 /* ---- data_service.c; thread: any ----------------------------------------- */

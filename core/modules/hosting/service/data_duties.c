@@ -211,7 +211,8 @@ struct vt_data_holders vt_data_holders_of(const struct vt_state *state,
             out.is_proven = holder->period == period.number;
         } else if (vt_data_node_get(state, &holder->node, &node) == VT_OK) {
             out.others++;
-            out.current += !vt_holder_has_lapsed(holder, &period);
+            out.current += !vt_holder_has_lapsed(holder, &period) &&
+                           vt_data_node_keeps_role(state, &holder->node);
         }
     }
     return out;

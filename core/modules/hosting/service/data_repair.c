@@ -39,7 +39,8 @@ static int is_holder(const struct vt_hosted_file *file,
     return 0;
 }
 
-/* The registered nodes that are holders of the file, or those that are not. */
+/* The registered nodes that are holders of the file, or those that could
+ * become one. */
 static size_t list_servers(const struct vt_state *state,
                            const struct vt_hosted_file *file, int are_holders,
                            struct vt_file_server out[VT_DATA_NODES_MAX])
@@ -53,7 +54,8 @@ static size_t list_servers(const struct vt_state *state,
     vt_data_node_seek(&vt_address_black_hole, 0, &scan);
     while (count < VT_DATA_NODES_MAX &&
            vt_data_node_next(&store, &scan, &node)) {
-        if (is_holder(file, &node.account) == are_holders) {
+        if (is_holder(file, &node.account) == are_holders &&
+            (are_holders || vt_data_node_keeps_role(state, &node.account))) {
             out[count].account = node.account;
             (void)snprintf(out[count++].url, sizeof out->url, "%.*s",
                            (int)node.url.len, node.url.ptr);
