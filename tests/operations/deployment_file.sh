@@ -44,7 +44,7 @@ refused 6 "rnt" '[chain.x]' 'access = open' 'fees.rnt = 1'
 refused 5 "every host runs" '[chain.main]' 'hosts = a'
 refused 5 "hosts that run it" '[chain.x]' 'hosts = a' 'validators = b'
 refused 5 "decides this itself" '[chain.x]' 'parent = other'
-refused 5 "[archive]" '[chain.main]' 'retain = 30d'
+refused 5 "[archive]" '[chain.main]' 'retain = 30d' '[archive]' 'hosts = none'
 refused 5 "add [pages]" '[chain.main]' 'sign_in = own'
 refused 5 "no chain 'x'" '[funds.x]' "$stranger = 1 BVC"
 refused 5 "exceed the supply" '[funds.main]' "$stranger = 2,000,000,000 BVC"
@@ -89,7 +89,7 @@ if [ -n "$has_pages" ]; then
     set -- '[chain.main]' 'sign_in = own' "$@"
     describe "$@"
     expect 5 vtchain net init d.ini --out shop
-    same "$(grep -c WARNING out.txt)" 0 "warnings of a listed chain"
+    same "$(grep WARNING out.txt | grep -vc 'survives no failure')" 0 "warnings of a listed chain"
     expect 0 grep -x 'access = listed' shop/a/main.ini
     sed 's/^sign_in.*/&\naccess = open/' d.ini >open.ini
     expect 5 vtchain net init open.ini --out public
@@ -134,6 +134,22 @@ if [ -n "$has_pages" ]; then
     has "$out" "must restore her wallet"
     expect 5 vtchain net init moved.ini --out shop
 fi
+
+# The first two hosts archive. Raft survives a failure with three.
+describe "c = 127.0.0.1:$((first_port + 4)):$((first_port + 5))" '[chain.main]' 'consensus = raft' \
+    '[chain.gold]' 'consensus = pbft'
+expect 5 vtchain net init d.ini --out three
+same "$(grep -lx 'folder = archive' three/*/node.ini | xargs)" "three/a/node.ini three/b/node.ini" "archives"
+same "$(grep WARNING out.txt | cut -d : -f 2)" " gold survives no failure" "warnings"
+
+# A node's data moves only with --confirm.
+cp d.ini three.ini
+for row in 'data = elsewhere' 'hosting.folder = elsewhere' 'archive.folder = elsewhere'; do
+    printf '%s\n' '[host.a]' "$row" | cat three.ini - >d.ini
+    expect 1 vtchain net init d.ini --out three
+    has "$err" "finds nothing at the new place" --confirm
+done
+expect 5 vtchain net init d.ini --out three --confirm
 
 # As Windows saves it.
 describe '[Chain.gold]' 'Hosts = A' 'access: listed' 'economy = Paper  # fees' \

@@ -37,7 +37,7 @@ start_node 2
 ready 1 2
 require pay_bob 2 1
 expect 0 vtchain doctor "$ini" --json
-same "$(json '.findings | length')" 0 findings
+same "$(json '[.findings[].cause] | join(" ")')" survives_no_failure "the findings with two validators"
 
 echo "a transaction that waits for a missing nonce"
 require submit 1 --nonce 7

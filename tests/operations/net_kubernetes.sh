@@ -76,6 +76,11 @@ deploy 5 'a b c d' 'hosts = a, b, c'
 expect 1 test -e "$net/kubernetes/secrets/d.yaml"
 expect 1 grep probes "$net/d/node.ini"
 
+echo "a removed host keeps its pod until it has handed over"
+deploy 5 'a b d' 'hosts = a, b'
+has "$(values)" '{name: "c"'
+expect 0 test -e "$net/kubernetes/secrets/c.yaml"
+
 echo "the budget keeps the quorum"
 rm -rf "$net"
 deploy 5 'a b c d' '[chain.main]' 'validators = a, b, c'

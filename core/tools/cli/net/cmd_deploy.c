@@ -82,23 +82,22 @@ static int record_wallet(struct vt_deploy *run)
 /* One refusal names all such changes, because one flag confirms them all. */
 static int check_consequences(struct vt_deploy *run)
 {
-    SCOPED_BUF grave = VT_BUF_INIT(NOTES_MAX);
+    struct vt_buf *grave = &run->grave;
     const int is_confirmed = vt_cli_flag(run->cli, "confirm");
 
-    find_changed_access(run, &grave);
-    find_moved_wallet(run, &grave);
-    if (grave.failed != VT_OK) {
+    find_changed_access(run, grave);
+    find_moved_wallet(run, grave);
+    if (grave->failed != VT_OK) {
         return vt_cli_no_memory(run->cli);
     }
-    if (grave.len > 0 && !is_confirmed && !vt_cli_flag(run->cli, "dry_run")) {
+    if (grave->len > 0 && !is_confirmed && !vt_cli_flag(run->cli, "dry_run")) {
         return vt_cli_fail(run->cli, VT_EXIT_FAILED, "unconfirmed",
                            "nothing has changed; if you mean the following, "
                            "repeat the command with --confirm.\n%.*s",
-                           (int)grave.len - 1, vt_buf_text(&grave));
+                           (int)grave->len - 1, vt_buf_text(grave));
     }
-    if (grave.len > 0) {
-        (void)vt_buf_printf(&run->warnings, "WARNING: %s%s",
-                            vt_buf_text(&grave),
+    if (grave->len > 0) {
+        (void)vt_buf_printf(&run->warnings, "WARNING: %s%s", vt_buf_text(grave),
                             is_confirmed ? "" : "That needs --confirm.\n");
     }
     return 0;
@@ -106,52 +105,30 @@ static int check_consequences(struct vt_deploy *run)
 
 /* ---- the folders --------------------------------------------------------- */
 
-/* Is a host of an earlier run still in the file, and spelt as it was? */
-static void check_known_host(void *ctx, const char *name)
+/* Frees what a pass has planned. */
+static void forget_plan(struct vt_deploy *run)
 {
-    struct vt_deploy *run = ctx;
-    const struct vt_doc_row *row =
-        vt_doc_find(&run->file.source, "hosts", name);
-    char path[PATH_MAX];
-
-    if (row != NULL && strcmp(row->key, name) != 0) {
-        (void)vt_cli_bad_input(run->cli,
-                               "%s: this host is called %s; with other letters "
-                               "it would be a new node with new keys",
-                               row->where, name);
-    }
-    if (row == NULL &&
-        vt_deploy_exists(vt_deploy_path(run, path, "%s", name))) {
-        (void)vt_buf_printf(
-            &run->notes,
-            "%s is no longer a host. Once it votes on no chain, stop its node, "
-            "run\n`vtchain ca revoke %s --ca %s/" VT_NET_ADMIN
-            "/ca`, delete %s and repeat this command.\n",
-            name, name, run->dir, path);
-    }
+    vt_deploy_chains_fini(run);
+    vt_doc_fini(&run->files);
+    vt_doc_fini(&run->grants);
 }
 
-/* Frees what a pass has gathered. */
+/* Also forgets what it had to say. */
 static void end_pass(struct vt_deploy *run)
 {
     SCOPED_JSON changes = NULL;
 
     (void)vt_json_end(&run->changes, &changes);
-    vt_deploy_chains_fini(run);
-    vt_doc_fini(&run->files);
-    vt_doc_fini(&run->grants);
+    forget_plan(run);
     vt_buf_clear(&run->notes);
     memset(run->needs, 0, sizeof run->needs);
 }
 
 static int pass(struct vt_deploy *run)
 {
-    char path[PATH_MAX];
-    int code;
+    int code = vt_deploy_recall_hosts(run);
 
-    (void)vt_dir_each(vt_deploy_path(run, path, VT_NET_ADMIN "/hosts"), ".json",
-                      check_known_host, run);
-    code = run->cli->exit_code != 0 ? run->cli->exit_code : vt_deploy_keys(run);
+    code = code != 0 ? code : vt_deploy_keys(run);
     code = code != 0 ? code : vt_deploy_chains(run);
     for (size_t i = 0; i < run->file.inventory.count && code == 0; i++) {
         code = vt_deploy_host(run, i);
@@ -192,8 +169,8 @@ static int write_folders(struct vt_deploy *run, int *lock)
     char path[PATH_MAX];
 
     if (lock_admin(run, lock) != 0 || vt_deploy_check_items(run) != 0 ||
-        pass(run) != 0 || check_consequences(run) != 0 ||
-        vt_cli_flag(run->cli, "dry_run")) {
+        pass(run) != 0 || vt_deploy_check_abandon(run) != 0 ||
+        check_consequences(run) != 0 || vt_cli_flag(run->cli, "dry_run")) {
         return run->cli->exit_code;
     }
     end_pass(run);
@@ -294,11 +271,29 @@ static void explain_needs(struct vt_deploy *run)
     }
 }
 
+static void explain_tolerance(struct vt_deploy *run)
+{
+    for (size_t i = 0; i < run->file.chain_count; i++) {
+        const struct vt_deployment_chain *chain = &run->file.chains[i];
+
+        vt_net_explain_tolerance(
+            chain->name, run->chains[i].quorum,
+            (size_t)__builtin_popcountll(chain->validators), &run->warnings);
+        if (__builtin_popcountll(chain->hosts & run->file.data_hosts) == 1) {
+            (void)vt_buf_printf(&run->warnings,
+                                "WARNING: %s has one data node, so its hosted "
+                                "files survive no loss of that host.\n",
+                                chain->name);
+        }
+    }
+}
+
 static void explain(struct vt_deploy *run)
 {
     const struct vt_deployment *d = &run->file;
 
     explain_needs(run);
+    explain_tolerance(run);
     for (size_t i = 0; i < d->inventory.count; i++) {
         if (run->needs[i] == VT_NEEDS_START) {
             vt_net_explain_request(&d->inventory.hosts[i], &run->notes);
@@ -356,23 +351,52 @@ static int answer(struct vt_deploy *run, const struct vt_json *changes)
     return vt_cli_report(run->cli, run->cli->exit_code, &m);
 }
 
+/* Prints the changes of the last pass, and adds them to `all`. */
+static void take_changes(struct vt_deploy *run, struct vt_json_maker *all)
+{
+    SCOPED_JSON changes = NULL;
+
+    (void)vt_json_end(&run->changes, &changes);
+    vt_json_begin_array(&run->changes);
+    if (!run->cli->json) {
+        print_changes(run, changes);
+    }
+    VT_JSON_FOR (change, changes) {
+        vt_json_put(all, NULL, change);
+    }
+}
+
+/* A host that was relieved leaves the folders, and then the read policies. */
+static int run_steps(struct vt_deploy *run, struct vt_json_maker *changes)
+{
+    int code = vt_deploy_steps(run);
+
+    while (code == 0 && run->has_relieved) {
+        run->has_relieved = false;
+        forget_plan(run);
+        code = pass(run);
+        take_changes(run, changes);
+        code = code != 0 ? code : vt_deploy_steps(run);
+    }
+    return code;
+}
+
 /* The folders have changed even if a step fails, so the answer comes anyway. */
 static int finish(struct vt_deploy *run)
 {
     struct vt_cli *cli = run->cli;
     SCOPED_JSON changes = NULL;
+    struct vt_json_maker all;
     struct vt_cli failed;
 
-    (void)vt_json_end(&run->changes, &changes);
-    vt_json_begin_array(&run->changes);
-    if (!cli->json) {
-        print_changes(run, changes);
-    }
+    vt_json_begin_array(&all);
+    take_changes(run, &all);
     vt_json_begin_array(&run->steps);
     if (vt_cli_u64(cli, "wait") > 0) {
         run->deadline_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "wait");
     }
-    run->is_incomplete |= vt_deploy_steps(run) != 0;
+    run->is_incomplete |= run_steps(run, &all) != 0;
+    (void)vt_json_end(&all, &changes);
     failed = *cli;
     vt_cli_forget_error(cli);
     for (size_t i = 0; i < run->file.inventory.count; i++) {
@@ -421,7 +445,7 @@ int vt_cmd_net_deploy(struct vt_cli *cli)
     run->cli = cli;
     run->dir = vt_cli_text(cli, "out");
     run->notes = (struct vt_buf)VT_BUF_INIT(NOTES_MAX);
-    run->warnings = run->notes;
+    run->warnings = run->grave = run->notes;
     vt_json_begin_array(&run->changes);
     code = vt_deployment_read(cli, vt_cli_arg(cli, 0), &run->file);
     code = code != 0 ? code : vt_cli_registry(cli, &run->registry);
@@ -445,6 +469,8 @@ int vt_cmd_net_deploy(struct vt_cli *cli)
     }
     vt_buf_fini(&run->notes);
     vt_buf_fini(&run->warnings);
+    vt_buf_fini(&run->grave);
+    vt_json_free(run->subchains);
     vt_cli_ca_close(&run->ca);
     vt_doc_fini(&run->file.source);
     vt_registry_free(run->registry);

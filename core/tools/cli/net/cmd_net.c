@@ -13,7 +13,9 @@
 #include "cli/net/deploy.h"
 #include "cli/plugins.h"
 #include "cli/progress.h"
+#include "config/row.h"
 #include "net/loop.h"
+#include "plugin/fault_model.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -237,6 +239,47 @@ void vt_net_explain_admin(const char *dir, const char *context,
     }
 }
 
+enum vt_quorum vt_net_quorum_of(struct vt_registry *registry,
+                                const char *consensus)
+{
+    const struct vt_module *module;
+    char stem[64];
+
+    (void)snprintf(stem, sizeof stem, "%s", consensus);
+    vt_row_lower(stem, '\0');
+    return vt_registry_load(registry, stem, VT_KIND_CONSENSUS, &module, NULL) ==
+                   VT_OK
+               ? vt_fault_model_of(module->consensus).quorum
+               : VT_QUORUM_NONE;
+}
+
+uint32_t vt_net_validators_needed(enum vt_quorum quorum)
+{
+    uint32_t count = 2;
+
+    while (!vt_quorum_is_met(quorum,
+                             (struct vt_voting_power){count - 1, count - 1},
+                             (struct vt_voting_power){count, count})) {
+        count++;
+    }
+    return count;
+}
+
+void vt_net_explain_tolerance(const char *chain, enum vt_quorum quorum,
+                              size_t validators, struct vt_buf *next)
+{
+    const uint32_t needed = vt_net_validators_needed(quorum);
+
+    if (validators < needed) {
+        (void)vt_buf_printf(
+            next,
+            "WARNING: %s survives no failure: it stops whenever a validator "
+            "does, also for a restart. It has %zu, and needs %u to spare "
+            "one.\n",
+            chain, validators, needed);
+    }
+}
+
 static void explain_modules(const struct vt_net *net, struct vt_buf *next)
 {
     for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
@@ -315,6 +358,9 @@ static int init(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
     explain_start(net, next);
     vt_net_explain_admin(net->dir, "main", &net->inventory, next);
     explain_modules(net, next);
+    vt_net_explain_tolerance(
+        "main", vt_net_quorum_of(net->registry, founding.consensus),
+        net->inventory.count, next);
     return code;
 }
 
@@ -434,7 +480,7 @@ static int vt_cmd_net_init(struct vt_cli *cli)
     const int has_file = vt_cli_arg(cli, 0) != NULL;
     const char *others = has_file ? "hosts requests coordinator organisation "
                                     "valid consensus open governors name"
-                                  : "confirm dry_run overwrite wait";
+                                  : "abandon confirm dry_run overwrite wait";
     char name[VT_CLI_WORD_SIZE];
     char dashed[VT_CLI_WORD_SIZE];
 
@@ -499,7 +545,9 @@ const struct vt_cli_command vt_cli_net_commands[] = {
           FLAG("overwrite",
                "replace files that were edited by hand, and keep copies"),
           FLAG("confirm",
-               "let FILE open or close a chain, or change wallet_origin"),
+               "let FILE open or close a chain, or move the wallet or data"),
+          STRING("abandon", "HOSTS",
+                 "give up the files and history that only these hosts have"),
           DURATION("wait", "0s", "0s..1d",
                    "wait this long for the nodes, and fail if a step of FILE "
                    "is left"),

@@ -9,6 +9,9 @@
  * atomically, and each step on a chain looks first, so a run can be repeated
  * after it was stopped anywhere.
  *
+ * A host keeps a duty that the file has taken from it until the network no
+ * longer depends on it. The run then goes through the folders once more.
+ *
  * Functions return 0, or an exit code with the command's error set. Thread:
  * main.
  */
@@ -42,6 +45,16 @@ struct vt_deploy_chain {
     /* The parameters of the first two, with their defaults. */
     struct vt_doc wanted_parameters, applied_parameters;
     int is_pending; /* the chain has yet to follow a change */
+    enum vt_quorum quorum;
+    uint64_t latecomers; /* the hosts that a listed chain's genesis lacks */
+};
+
+/* The hosts whose folders give them a duty that the file does not. */
+struct vt_deploy_duties {
+    uint64_t chains[VT_DEPLOYMENT_LIST_MAX];
+    uint64_t files[VT_DEPLOYMENT_LIST_MAX];    /* of each chain */
+    uint64_t archives[VT_DEPLOYMENT_LIST_MAX]; /* likewise */
+    uint64_t any_files, any_archive, any;
 };
 
 struct vt_deploy {
@@ -56,11 +69,20 @@ struct vt_deploy {
     int is_unlocked;
     char operator[VT_BECH32_TEXT_MAX];
     struct vt_deploy_chain chains[VT_DEPLOYMENT_LIST_MAX];
+    /* The inventory's hosts, and after them those that the file has removed but
+     * that still have duties. */
+    size_t host_count;
+    struct vt_deploy_duties kept;
+    uint64_t relieved;         /* hosts whose kept duties this run has ended */
+    bool has_relieved;         /* it has ended those of any host */
+    struct vt_json *subchains; /* main's registry, if a node has given it */
+    bool has_asked_subchains;
     enum vt_deploy_need needs[VT_NET_HOSTS_MAX];
     struct vt_doc files;  /* folder and name of each one of this pass */
     struct vt_doc grants; /* holder, file name and text of each */
     struct vt_json_maker changes, steps; /* open arrays */
     struct vt_buf notes;
+    struct vt_buf grave;            /* changes that need --confirm */
     struct vt_buf warnings;         /* found after the first pass */
     const struct vt_net_host *node; /* the one that child commands ask */
     uint64_t deadline_ns;           /* of --wait, or 0 */
@@ -87,6 +109,17 @@ int vt_deploy_save(struct vt_deploy *run, const char *path,
                    struct vt_view bytes);
 /* Returns 1 if the file has exactly these bytes. */
 int vt_deploy_file_is(const char *path, struct vt_view bytes);
+/* Adds a note, unless an earlier pass has. */
+void vt_deploy_note(struct vt_deploy *run, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* Renames a file and makes the new one's folders. Does nothing in the first
+ * pass. */
+int vt_deploy_move(struct vt_deploy *run, const char *from, const char *to);
+/* Reads an INI file, or leaves `out` empty if there is none. */
+int vt_deploy_read(struct vt_deploy *run, const char *path, struct vt_doc *out);
+/* The same for the node.ini that was last written for a host. */
+int vt_deploy_read_written(struct vt_deploy *run, const char *host,
+                           struct vt_doc *out);
 /* Lists a change. With two documents it also lists the rows that differ. */
 void vt_deploy_report(struct vt_deploy *run, const char *action,
                       const char *what, const struct vt_doc *before,
@@ -114,6 +147,37 @@ int vt_deploy_unlock(struct vt_deploy *run);
 /* Issues those of a host's certificates that are missing, differ from the
  * deployment or expire soon. */
 int vt_deploy_certificates(struct vt_deploy *run, size_t host);
+
+/* Gives the account of a host's node.key. */
+int vt_deploy_account(struct vt_deploy *run, size_t host,
+                      struct vt_address *out, char text[VT_BECH32_TEXT_MAX]);
+
+/* ---- deploy_removed.c ---------------------------------------------------- */
+
+/* Fills host_count and `kept`, and revokes the hosts whose folders are gone. */
+int vt_deploy_recall_hosts(struct vt_deploy *run);
+/* Ends a host's kept duties. A removed host is no longer known afterwards. */
+int vt_deploy_relieve(struct vt_deploy *run, size_t host);
+/* Whether a removed host has no duty left, but is not revoked yet. */
+bool vt_deploy_was_relieved(const struct vt_deploy *run, const char *name);
+/* Fails if the host's key was revoked. `is_known`: it was certified before. */
+int vt_deploy_check_revoked(struct vt_deploy *run, size_t host, bool is_known);
+
+/* ---- deploy_ended.c ------------------------------------------------------ */
+
+/* Records the chains that the file has dropped, or fails if one still runs. */
+int vt_deploy_end_chains(struct vt_deploy *run);
+/* Fails if a new chain would get the name of an earlier one. */
+int vt_deploy_check_name(struct vt_deploy *run,
+                         const struct vt_deployment_chain *chain);
+
+/* ---- deploy_handover.c --------------------------------------------------- */
+
+/* Passes on what depends on the hosts with kept duties, and relieves those on
+ * which nothing does. */
+int vt_deploy_hand_over(struct vt_deploy *run);
+/* Checks --abandon. */
+int vt_deploy_check_abandon(struct vt_deploy *run);
 
 /* ---- deploy_genesis.c, deploy_host.c ------------------------------------- */
 
@@ -175,6 +239,11 @@ int vt_deploy_keeps_waiting(const struct vt_deploy *run, uint64_t start_ns,
 enum vt_deploy_health { VT_HEALTH_SILENT, VT_HEALTH_UNREADY, VT_HEALTH_READY };
 enum vt_deploy_health vt_deploy_health(struct vt_deploy *run, size_t host,
                                        const char *chain);
+/* Sets run->node to a host that is ready on that chain, if there is one. */
+int vt_deploy_choose_node(struct vt_deploy *run, size_t chain);
+/* Asks run->node whether a node votes on a chain now. */
+int vt_deploy_is_validator(struct vt_deploy *run, const char *chain,
+                           const char *name, int *out);
 /* A file gets only as many copies as there are data nodes at that time. */
 int vt_deploy_await_data_nodes(struct vt_deploy *run,
                                const struct vt_deployment_chain *chain);

@@ -54,6 +54,54 @@ int vt_deploy_save(struct vt_deploy *run, const char *path,
                : vt_cli_failed(run->cli, "%s", err.text);
 }
 
+int vt_deploy_move(struct vt_deploy *run, const char *from, const char *to)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    if (!run->writes) {
+        return 0;
+    }
+    if (vt_path_make_parent(to, &err) != VT_OK) {
+        return vt_cli_fail_err(run->cli, &err);
+    }
+    return rename(from, to) == 0 && vt_parent_sync(to) == 0
+               ? 0
+               : vt_cli_failed(run->cli, "%s: %s", to, strerror(errno));
+}
+
+int vt_deploy_read(struct vt_deploy *run, const char *path, struct vt_doc *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    return !vt_deploy_exists(path) ||
+                   vt_doc_read(out, path, vt_view_of(NULL, 0), &err) == VT_OK
+               ? 0
+               : vt_cli_fail_err(run->cli, &err);
+}
+
+int vt_deploy_read_written(struct vt_deploy *run, const char *host,
+                           struct vt_doc *out)
+{
+    char path[PATH_MAX];
+
+    return vt_deploy_read(
+        run, vt_deploy_path(run, path, VT_DEPLOY_WRITTEN "/%s/node.ini", host),
+        out);
+}
+
+void vt_deploy_note(struct vt_deploy *run, const char *format, ...)
+{
+    char text[4 * PATH_MAX];
+    va_list args;
+
+    va_start(args, format);
+    (void)vsnprintf(text, sizeof text, format, args);
+    va_end(args);
+    if (strstr(vt_buf_text(&run->notes), text) == NULL) {
+        (void)vt_buf_printf(&run->notes, "%s", text);
+    }
+}
+
 int vt_deploy_file_is(const char *path, struct vt_view bytes)
 {
     SCOPED_BUF text = VT_BUF_INIT(VT_DEPLOY_TEXT_MAX);
@@ -219,8 +267,8 @@ int vt_deploy_put(struct vt_deploy *run, const char *folder, const char *name,
     }
     if (is_recorded && vt_deploy_exists(path) &&
         !vt_cli_flag(run->cli, "overwrite")) {
-        (void)vt_buf_printf(
-            &run->notes, "%s was edited by hand, and stays as it is.\n", path);
+        vt_deploy_note(run, "%s was edited by hand, and stays as it is.\n",
+                       path);
         return 0;
     }
     if (!is_current && release_edited(run, what, path, record) != 0) {

@@ -80,22 +80,27 @@ static void set_defaults(const struct vt_deploy *run,
     vt_doc_set(ini, "governors", VT_DEPLOY_OPERATOR, "%s", run->operator);
 }
 
-/* A host that is no founding validator reads a listed chain by its name. */
+/* A host that is no founding validator reads a listed chain by its name. So
+ * does one that is still handing over. */
 static void set_hosts(const struct vt_deploy *run,
                       const struct vt_deployment_chain *chain,
                       const struct vt_doc *founded, struct vt_doc *ini)
 {
-    for (size_t i = 0; i < run->file.inventory.count; i++) {
+    const uint64_t readers =
+        chain->hosts | run->kept.chains[chain - run->file.chains];
+
+    for (size_t i = 0; i < run->host_count; i++) {
         const struct vt_net_host *host = &run->file.inventory.hosts[i];
         const int votes = (chain->validators & VT_HOST_BIT(i)) != 0;
         const int is_founder =
             founded->first == NULL ||
-            vt_doc_find(founded, "validators", host->name) != NULL;
+            strcmp(vt_doc_value(founded, "validators", host->name, ""),
+                   host->public_key) == 0;
 
         if (votes) {
             vt_doc_set(ini, "validators", host->name, "%s", host->public_key);
         }
-        if (chain->is_listed && (chain->hosts & VT_HOST_BIT(i)) != 0 &&
+        if (chain->is_listed && (readers & VT_HOST_BIT(i)) != 0 &&
             !(votes && is_founder)) {
             vt_doc_extend(ini, "channel", "certificates", host->name);
         }
@@ -500,6 +505,9 @@ static int found(struct vt_deploy *run, size_t index, const char *path,
                                  path, other);
         }
     }
+    if (vt_deploy_check_name(run, &run->file.chains[index]) != 0) {
+        return run->cli->exit_code;
+    }
     copy_rows(&run->chains[index].wanted, 0, founded);
     (void)vt_buf_printf(&text, HEAD);
     vt_doc_print(founded, &text);
@@ -509,15 +517,22 @@ static int found(struct vt_deploy *run, size_t index, const char *path,
                                 : vt_deploy_save(run, path, vt_buf_view(&text));
 }
 
-static int read_if_there(struct vt_deploy *run, const char *path,
-                         struct vt_doc *out)
+static uint64_t find_latecomers(const struct vt_deploy *run,
+                                const struct vt_doc *founded)
 {
-    struct vt_err err = VT_ERR_INIT;
+    uint64_t hosts = 0;
 
-    return !vt_deploy_exists(path) ||
-                   vt_doc_read(out, path, vt_view_of(NULL, 0), &err) == VT_OK
-               ? 0
-               : vt_cli_fail_err(run->cli, &err);
+    for (size_t i = 0; i < run->host_count; i++) {
+        const struct vt_net_host *host = &run->file.inventory.hosts[i];
+
+        if (strcmp(vt_doc_value(founded, "validators", host->name, ""),
+                   host->public_key) != 0 &&
+            !vt_list_has(vt_doc_value(founded, "channel", "certificates", ""),
+                         host->name)) {
+            hosts |= VT_HOST_BIT(i);
+        }
+    }
+    return hosts;
 }
 
 static int plan_chain(struct vt_deploy *run, size_t index)
@@ -532,13 +547,13 @@ static int plan_chain(struct vt_deploy *run, size_t index)
     c->genesis = (struct vt_buf)VT_BUF_INIT(VT_DEPLOY_TEXT_MAX);
     c->genesis_of_others = c->genesis;
     (void)vt_deploy_path(run, path, VT_NET_ADMIN "/%s.ini", chain->name);
-    if (read_if_there(run, path, &founded) != 0 ||
+    if (vt_deploy_read(run, path, &founded) != 0 ||
         describe(run, chain, &founded, &c->wanted) != 0 ||
         inspect(run, &c->wanted, chain->where, ids, &c->wanted_parameters) !=
             0 ||
         (founded.first == NULL && found(run, index, path, &founded) != 0) ||
-        read_if_there(run, vt_deploy_record(run, chain, "chain", "", record),
-                      &c->applied) != 0) {
+        vt_deploy_read(run, vt_deploy_record(run, chain, "chain", "", record),
+                       &c->applied) != 0) {
         return run->cli->exit_code;
     }
     if (c->applied.first == NULL) {
@@ -549,43 +564,23 @@ static int plan_chain(struct vt_deploy *run, size_t index)
             0) {
         return run->cli->exit_code;
     }
+    c->quorum = vt_net_quorum_of(
+        run->registry, vt_doc_value(&founded, "chain", "consensus", ""));
+    c->latecomers = chain->is_listed ? find_latecomers(run, &founded) : 0;
     report_pending(run, index);
     return c->genesis.failed == VT_OK && c->genesis_of_others.failed == VT_OK
                ? 0
                : vt_cli_no_memory(run->cli);
 }
 
-/* A misspelt name must not take a chain with its funds off all nodes. */
-static void check_kept(void *ctx, const char *name)
-{
-    struct vt_deploy *run = ctx;
-
-    for (size_t i = 0; i < run->file.chain_count; i++) {
-        if (strcmp(run->file.chains[i].name, name) == 0) {
-            return;
-        }
-    }
-    if (run->cli->exit_code == 0) {
-        (void)vt_cli_fail(run->cli, VT_EXIT_BAD_INPUT, "genesis",
-                          "%s: [chain.%s] is gone, so its nodes would stop "
-                          "running it. Put it back; or close it with `vtchain "
-                          "chain archive %s`, and then move %s/" VT_NET_ADMIN
-                          "/%s.ini away",
-                          run->file.path, name, name, run->dir, name);
-    }
-}
-
 int vt_deploy_chains(struct vt_deploy *run)
 {
-    char path[PATH_MAX];
+    int code = vt_deploy_end_chains(run);
 
-    (void)vt_dir_each(vt_deploy_path(run, path, VT_NET_ADMIN), ".ini",
-                      check_kept, run);
-    for (size_t i = 0; i < run->file.chain_count && run->cli->exit_code == 0;
-         i++) {
-        (void)plan_chain(run, i);
+    for (size_t i = 0; i < run->file.chain_count && code == 0; i++) {
+        code = plan_chain(run, i);
     }
-    return run->cli->exit_code;
+    return code;
 }
 
 void vt_deploy_chains_fini(struct vt_deploy *run)

@@ -208,16 +208,16 @@ static int set_parameters(struct governing *g)
 
 /* ---- validators ---------------------------------------------------------- */
 
-static int is_validator(struct governing *g, const char *name, int *out)
+int vt_deploy_is_validator(struct vt_deploy *run, const char *chain,
+                           const char *name, int *out)
 {
     SCOPED_JSON epochs = NULL;
     char params[64];
 
-    (void)snprintf(params, sizeof params, "{\"chain\": \"%s\"}",
-                   g->chain->name);
+    (void)snprintf(params, sizeof params, "{\"chain\": \"%s\"}", chain);
     *out = 0;
-    if (vt_deploy_run(g->run, &epochs, "rpc", "chain.epochs", params) != 0) {
-        return g->run->cli->exit_code;
+    if (vt_deploy_run(run, &epochs, "rpc", "chain.epochs", params) != 0) {
+        return run->cli->exit_code;
     }
     VT_JSON_FOR (member,
                  vt_json_at(vt_json_item(epochs, vt_json_count(epochs) - 1),
@@ -255,7 +255,9 @@ static int add_validator(struct governing *g, size_t index)
 
     if ((g->chain->validators & VT_HOST_BIT(index)) == 0 ||
         vt_doc_find(&g->c->applied, "validators", host->name) != NULL ||
-        is_validator(g, host->name, &votes) != 0 || votes) {
+        vt_deploy_is_validator(g->run, g->chain->name, host->name, &votes) !=
+            0 ||
+        votes) {
         return g->run->cli->exit_code;
     }
     (void)snprintf(member, sizeof member, "%s = %s", host->name,
@@ -278,7 +280,8 @@ static int remove_validator(struct governing *g, const char *name)
     int votes = 0;
 
     if (vt_doc_find(&g->c->wanted, "validators", name) != NULL ||
-        is_validator(g, name, &votes) != 0 || !votes) {
+        vt_deploy_is_validator(g->run, g->chain->name, name, &votes) != 0 ||
+        !votes) {
         return g->run->cli->exit_code;
     }
     (void)snprintf(what, sizeof what, "remove the validator %s", name);

@@ -12,12 +12,14 @@
 #include <string.h>
 
 #define PAGES "service.web"
+#define SOURCES_MAX 900u /* bytes, with room for one more in the option */
 
 struct folder {
     struct vt_deploy *run;
     size_t index;
     const char *name;
     struct vt_doc ini;
+    struct vt_doc written; /* the node.ini of the last run */
 };
 
 static int is_in(const struct folder *f, uint64_t hosts)
@@ -154,18 +156,15 @@ static int add_pages(struct folder *f, const struct vt_net_node *node)
                                          VT_NEEDS_COPY});
 }
 
-static int add_archive(struct folder *f)
+static int add_archive(struct folder *f, const struct vt_net_node *node)
 {
     const struct vt_deployment *d = &f->run->file;
-    const struct vt_net_host *host = &d->inventory.hosts[f->index];
     const char *bucket = vt_doc_value(&d->source, "archive", "s3", "");
-    char endpoint[VT_NET_HOST_TEXT];
 
-    vt_doc_set(&f->ini, "archive", "url", "https://%s",
-               vt_net_host_endpoint(host, host->api_port, endpoint));
-    if (bucket[0] == '\0') {
-        vt_doc_set(&f->ini, "archive", "folder", "archive");
-    }
+    vt_net_node_archive(node,
+                        bucket[0] == '\0' &&
+                            !vt_deployment_sets(d, f->index, "archive.s3"),
+                        &f->ini);
     vt_deployment_pass_on(d, "archive", "archive", &f->ini);
     if (bucket[0] != '\0') { /* each node needs a prefix of its own */
         char url[2048];
@@ -317,7 +316,7 @@ static int add_services(struct folder *f, const struct vt_net_node *node)
     add_retention(f);
     if (add_access(f) != 0 ||
         (is_in(f, d->pages.hosts) && add_pages(f, node) != 0) ||
-        (is_in(f, d->archive_hosts) && add_archive(f) != 0)) {
+        (is_in(f, d->archive_hosts) && add_archive(f, node) != 0)) {
         return f->run->cli->exit_code;
     }
     for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
@@ -335,7 +334,8 @@ static int add_services(struct folder *f, const struct vt_net_node *node)
 static int put_access_files(struct folder *f)
 {
     struct vt_deploy *run = f->run;
-    const int keeps_files = is_in(f, run->file.data_hosts);
+    const int keeps_files =
+        is_in(f, run->file.data_hosts | run->kept.any_files);
     SCOPED_BUF token = VT_BUF_INIT(VT_NET_FILE_MAX);
     char path[PATH_MAX];
     int code = 0;
@@ -359,6 +359,28 @@ static int put_access_files(struct folder *f)
                          VT_NEEDS_RESTART);
 }
 
+/* A node with an empty disk begins with the read policy of the genesis, which
+ * names none of the hosts that came later. */
+static void add_sources(struct folder *f, size_t chain)
+{
+    const struct vt_deploy *run = f->run;
+    const struct vt_deployment *d = &run->file;
+    const uint64_t sources =
+        (d->chains[chain].hosts | run->kept.chains[chain]) &
+        run->chains[chain].latecomers & d->own_hosts & ~VT_HOST_BIT(f->index);
+    char item[VT_NET_HOST_TEXT];
+
+    for (size_t i = 0; i < run->host_count; i++) {
+        if ((sources & VT_HOST_BIT(i)) != 0 &&
+            strlen(vt_doc_value(&f->ini, "read_policy", "sources", "")) <
+                SOURCES_MAX) {
+            (void)snprintf(item, sizeof item, "%s:%s", d->chains[chain].name,
+                           d->inventory.hosts[i].name);
+            vt_doc_extend(&f->ini, "read_policy", "sources", item);
+        }
+    }
+}
+
 static int put_chains(struct folder *f)
 {
     const struct vt_deployment *d = &f->run->file;
@@ -368,9 +390,10 @@ static int put_chains(struct folder *f)
         const struct vt_deploy_chain *c = &f->run->chains[i];
         char name[64];
 
-        if (is_in(f, d->chains[i].hosts)) {
+        if (is_in(f, d->chains[i].hosts | f->run->kept.chains[i])) {
             (void)snprintf(name, sizeof name, "%s.ini", d->chains[i].name);
             vt_doc_set(&f->ini, "chains", d->chains[i].name, "%s", name);
+            add_sources(f, i);
             code = vt_deploy_put(f->run, f->name, name,
                                  vt_buf_view(is_in(f, d->own_hosts)
                                                  ? &c->genesis
@@ -379,6 +402,102 @@ static int put_chains(struct folder *f)
         }
     }
     return code;
+}
+
+/* The file may have lost the settings of a duty that the host still has. */
+static void keep_duties(struct folder *f)
+{
+    const struct vt_deploy *run = f->run;
+    const int keeps_files =
+        is_in(f, run->kept.any_files & ~run->file.data_hosts);
+    const int keeps_archive =
+        is_in(f, run->kept.any_archive & ~run->file.archive_hosts);
+
+    VT_DOC_FOR (row, &f->written) {
+        if ((keeps_files && strcmp(row->section, "hosting") == 0) ||
+            (keeps_archive && strcmp(row->section, "archive") == 0)) {
+            vt_doc_put(&f->ini, row);
+        }
+    }
+    if (keeps_archive) {
+        vt_doc_set(&f->run->files, f->name, "s3.keys", "%s", "");
+        vt_doc_set(&f->run->files, f->name, "s3-ca.crt", "%s", "");
+    }
+}
+
+/* A new host has yet to reach the removed ones, which may be the only ones with
+ * the chain. Another host may have taken over an address. */
+static void add_removed_peers(struct folder *f)
+{
+    const struct vt_net_inventory *inventory = &f->run->file.inventory;
+    char endpoint[VT_NET_HOST_TEXT];
+
+    for (size_t i = inventory->count; i < f->run->host_count; i++) {
+        const struct vt_net_host *peer = &inventory->hosts[i];
+        bool is_taken = false;
+
+        for (size_t k = 0; k < inventory->count; k++) {
+            is_taken |= inventory->hosts[k].port == peer->port &&
+                        strcmp(inventory->hosts[k].address, peer->address) == 0;
+        }
+        if (!is_taken) {
+            vt_doc_set(&f->ini, "peers", peer->name, "%s",
+                       vt_net_host_endpoint(peer, peer->port, endpoint));
+        }
+    }
+}
+
+static void find_moved_data(const struct folder *f)
+{
+    /* The section, a key that it has while it is in use, and the place. */
+    static const char *const places[][3] = {{"node", "name", "data"},
+                                            {"hosting", "url", "folder"},
+                                            {"archive", "url", "folder"},
+                                            {"archive", "url", "s3"}};
+
+    for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
+        const char *section = places[i][0];
+        const char *key = places[i][2];
+
+        if (vt_doc_find(&f->written, section, places[i][1]) != NULL &&
+            vt_doc_find(&f->ini, section, places[i][1]) != NULL &&
+            strcmp(vt_doc_value(&f->written, section, key, ""),
+                   vt_doc_value(&f->ini, section, key, "")) != 0) {
+            (void)vt_buf_printf(
+                &f->run->grave,
+                "%s: this changes [%s] %s of %s, whose node finds nothing at "
+                "the new place unless you move its data there while it is "
+                "stopped.\n",
+                f->run->file.path, section, key, f->name);
+        }
+    }
+}
+
+static bool has_other_rows(const struct vt_doc *doc, const struct vt_doc *other)
+{
+    VT_DOC_FOR (row, doc) {
+        if (strcmp(row->section, "read_policy") != 0 &&
+            !vt_doc_has(other, row)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The sources matter only at the next start. */
+static enum vt_deploy_need need_for_ini(const struct folder *f)
+{
+    char path[PATH_MAX];
+    SCOPED_DOC present = {.first = NULL};
+    struct vt_err err = VT_ERR_INIT;
+
+    return vt_doc_read(&present,
+                       vt_deploy_path(f->run, path, "%s/node.ini", f->name),
+                       vt_view_of(NULL, 0), &err) != VT_OK ||
+                   has_other_rows(&present, &f->ini) ||
+                   has_other_rows(&f->ini, &present)
+               ? VT_NEEDS_RESTART
+               : VT_NEEDS_COPY;
 }
 
 static int fill(struct folder *f)
@@ -399,16 +518,19 @@ static int fill(struct folder *f)
         return run->cli->exit_code;
     }
     vt_net_node_peers(&node, &f->ini);
+    add_removed_peers(f);
     (void)snprintf(section, sizeof section, "host.%s", f->name);
     vt_deployment_pass_on(d, section, "node", &f->ini);
     vt_deploy_pod_rows(d, f->index, &f->ini);
+    keep_duties(f);
+    find_moved_data(f);
     (void)vt_buf_printf(&text, "; `vtchain net init` wrote this file; change "
                                "the deployment instead.\n" VT_NET_NODE_HEAD);
     vt_doc_print(&f->ini, &text);
     if ((is_in(f, d->own_hosts) && check_sites(f) != 0) ||
         vt_deploy_check(run, &f->ini, &text, d->path) != 0 ||
         vt_deploy_put(run, f->name, "node.ini", vt_buf_view(&text),
-                      VT_NEEDS_RESTART) != 0 ||
+                      need_for_ini(f)) != 0 ||
         vt_deploy_certificates(run, f->index) != 0) {
         return run->cli->exit_code;
     }
@@ -420,8 +542,10 @@ int vt_deploy_host(struct vt_deploy *run, size_t host)
     struct folder f = {.run = run,
                        .index = host,
                        .name = run->file.inventory.hosts[host].name};
-    const int code = fill(&f);
+    int code = vt_deploy_read_written(run, f.name, &f.written);
 
+    code = code != 0 ? code : fill(&f);
+    vt_doc_fini(&f.written);
     vt_doc_fini(&f.ini);
     return code;
 }

@@ -4,6 +4,7 @@
  *
  * admin/hosts/NAME.json records what is public about a host's keys. Once it
  * exists they are never made again, and the host's folder need not keep them.
+ * The record goes when the host has been removed.
  */
 #include "api/grants.h"
 #include "base/bytes.h"
@@ -12,7 +13,6 @@
 #include "cli/net/deploy.h"
 #include "net/loop.h"
 
-#include <errno.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -25,14 +25,6 @@ static int lost(struct vt_deploy *run, const char *path)
                          "%s is missing, and a new one would not fit the "
                          "network; restore it from your backup",
                          path);
-}
-
-/* What is made under another name first is either complete or absent. */
-static int publish(struct vt_deploy *run, const char *from, const char *to)
-{
-    return rename(from, to) == 0 && vt_parent_sync(to) == 0
-               ? 0
-               : vt_cli_failed(run->cli, "%s: %s", to, strerror(errno));
 }
 
 /* ---- the CA and the operator --------------------------------------------- */
@@ -49,6 +41,7 @@ int vt_deploy_unlock(struct vt_deploy *run)
         run->cli, vt_deploy_path(run, path, VT_NET_ADMIN "/ca"), &run->ca);
 }
 
+/* What is made under another name first is either complete or absent. */
 static int make_ca(struct vt_deploy *run)
 {
     struct vt_cli_ca *ca = &run->ca;
@@ -71,7 +64,7 @@ static int make_ca(struct vt_deploy *run)
                      vt_net_make_ca(fresh, run->file.name,
                                     vt_cli_password_view(ca->password), &err),
                      &err) != 0 ||
-        publish(run, fresh, ca->dir) != 0) {
+        vt_deploy_move(run, fresh, ca->dir) != 0) {
         return run->cli->exit_code;
     }
     run->is_unlocked = 1;
@@ -109,7 +102,7 @@ static int make_operator(struct vt_deploy *run)
                                         vt_cli_password_view(run->ca.password),
                                         &err),
                          &err) != 0 ||
-            publish(run, fresh, path) != 0) {
+            vt_deploy_move(run, fresh, path) != 0) {
             return run->cli->exit_code;
         }
     }
@@ -146,7 +139,15 @@ static int load_identity(struct vt_deploy *run, struct vt_net_host *host,
         memcpy(host->public_key, known.public_key, sizeof host->public_key);
         memcpy(host->csr, known.csr, sizeof host->csr);
     }
-    return 0;
+    if (!run->writes ||
+        (strcmp(host->address, known.address) == 0 &&
+         host->port == known.port && host->api_port == known.api_port)) {
+        return 0;
+    }
+    /* Only the record has the address once the file has removed the host. */
+    known = *host;
+    return vt_cli_check(run->cli, vt_net_request_save(path, &known, &err),
+                        &err);
 }
 
 /* Keys without a record are those of an interrupted run; nothing knows them. */
@@ -198,7 +199,8 @@ static int find_identity(struct vt_deploy *run, size_t index)
                              "name for the host",
                              run->dir, host->name);
     }
-    if (vt_deploy_require(run, index, VT_NEEDS_START) != 0) {
+    if ((!is_own && vt_deploy_check_revoked(run, index, false) != 0) ||
+        vt_deploy_require(run, index, VT_NEEDS_START) != 0) {
         return run->cli->exit_code;
     }
     if (is_own) {
@@ -210,6 +212,24 @@ static int find_identity(struct vt_deploy *run, size_t index)
         vt_hex_encode(stand_in.b, sizeof stand_in.b, host->public_key);
     }
     return run->writes ? make_identity(run, host, path) : 0;
+}
+
+int vt_deploy_account(struct vt_deploy *run, size_t host,
+                      struct vt_address *out, char text[VT_BECH32_TEXT_MAX])
+{
+    const struct vt_net_host *node = &run->file.inventory.hosts[host];
+    struct vt_address governor;
+    struct vt_err err = VT_ERR_INIT;
+    uint8_t key[sizeof node->public_key / 2];
+
+    /* Both keys are of one scheme, which an address's first byte names. */
+    if (vt_address_parse(run->operator, & governor, &err) != VT_OK) {
+        return vt_cli_fail_err(run->cli, &err);
+    }
+    (void)vt_hex_decode(node->public_key, 2 * sizeof key, key, sizeof key);
+    vt_address_from_key(governor.b[0], vt_view_of(key, sizeof key), out);
+    (void)vt_address_format("vt", out, text);
+    return 0;
 }
 
 /* ---- tokens and grants --------------------------------------------------- */
@@ -284,7 +304,8 @@ static int add_data_token(struct vt_deploy *run, size_t index)
     char name[128];
 
     for (size_t i = 0; i < d->chain_count; i++) {
-        if ((d->chains[i].hosts & VT_HOST_BIT(index)) == 0) {
+        if (((d->chains[i].hosts | run->kept.chains[i]) & VT_HOST_BIT(index)) ==
+            0) {
             (void)vt_buf_printf(&rights, "%s:none,", d->chains[i].name);
         }
     }
@@ -327,9 +348,10 @@ int vt_deploy_keys(struct vt_deploy *run)
     code = code != 0 ? code
                      : add_token(run, VT_NET_ADMIN, VT_NET_ADMIN "/api.token",
                                  &admin);
-    for (size_t i = 0; i < run->file.inventory.count && code == 0; i++) {
-        code = find_identity(run, i);
-        if (code == 0 && (run->file.data_hosts & VT_HOST_BIT(i)) != 0) {
+    for (size_t i = 0; i < run->host_count && code == 0; i++) {
+        code = i < run->file.inventory.count ? find_identity(run, i) : 0;
+        if (code == 0 && ((run->file.data_hosts | run->kept.any_files) &
+                          VT_HOST_BIT(i)) != 0) {
             code = add_data_token(run, i);
         }
     }
@@ -393,6 +415,10 @@ static int certify(struct vt_deploy *run, size_t index, const char *name,
     if (is_fresh(vt_deploy_path(run, path, "%s", what)) &&
         vt_deploy_file_is(record, vt_view_str(claims))) {
         return 0;
+    }
+    if (vt_deploy_exists(record) &&
+        vt_deploy_check_revoked(run, index, true) != 0) {
+        return run->cli->exit_code;
     }
     vt_deploy_report(run, vt_deploy_exists(path) ? "update" : "create", what,
                      NULL, NULL);

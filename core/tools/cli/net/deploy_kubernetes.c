@@ -174,12 +174,10 @@ static int can_spare_one(const struct vt_deploy *run)
 {
     for (size_t i = 0; i < run->file.chain_count; i++) {
         const uint64_t validators = run->file.chains[i].validators;
-        const char *consensus =
-            vt_doc_value(&run->chains[i].wanted, "chain", "consensus", "");
 
         if ((validators & run->file.kubernetes_hosts) != 0 &&
-            __builtin_popcountll(validators) <
-                (strcmp(consensus, "raft") == 0 ? 3 : 4)) {
+            (uint32_t)__builtin_popcountll(validators) <
+                vt_net_validators_needed(run->chains[i].quorum)) {
             return 0;
         }
     }
@@ -191,6 +189,23 @@ static const char *truth(uint64_t hosts, size_t host)
     return (hosts & VT_HOST_BIT(host)) != 0 ? "true" : "false";
 }
 
+/* A removed host keeps its pod and its Secret until it has handed over. */
+static bool keeps_pod(struct vt_deploy *run, size_t host)
+{
+    char name[VT_NET_HOST_TEXT];
+    char path[PATH_MAX];
+
+    (void)snprintf(name, sizeof name, "%s.yaml",
+                   run->file.inventory.hosts[host].name);
+    if (host < run->file.inventory.count ||
+        !vt_deploy_exists(vt_deploy_path(
+            run, path, VT_DEPLOY_WRITTEN "/" SECRETS "/%s", name))) {
+        return false;
+    }
+    vt_doc_set(&run->files, SECRETS, name, "%s", "");
+    return true;
+}
+
 static int put_values(struct vt_deploy *run)
 {
     const struct vt_deployment *d = &run->file;
@@ -198,14 +213,14 @@ static int put_values(struct vt_deploy *run)
     uint64_t validators = 0;
 
     for (size_t i = 0; i < d->chain_count; i++) {
-        validators |= d->chains[i].validators;
+        validators |= d->chains[i].validators | run->kept.chains[i];
     }
     (void)vt_buf_printf(&text, HEAD "maxUnavailable: %d\nnodes:\n",
                         can_spare_one(run));
-    for (size_t i = 0; i < d->inventory.count; i++) {
+    for (size_t i = 0; i < run->host_count; i++) {
         const struct vt_net_host *host = &d->inventory.hosts[i];
 
-        if (is_pod(d, i)) {
+        if (is_pod(d, i) || keeps_pod(run, i)) {
             (void)vt_buf_printf(&text,
                                 "  - {name: \"%s\", port: %u, apiPort: %u, "
                                 "probePort: %u, validator: %s, pages: %s}\n",
@@ -326,8 +341,8 @@ int vt_deploy_kubernetes(struct vt_deploy *run)
 
     if (code == 0 && d->kubernetes_hosts != 0) {
         code = put_values(run);
-        (void)vt_buf_printf(
-            &run->notes,
+        vt_deploy_note(
+            run,
             "In Kubernetes, this copies the folders and starts new nodes:\n"
             "  kubectl apply --server-side -f %s/" SECRETS "\n"
             "  helm upgrade --install vtchain CHART -n %s -f %s/" FOLDER

@@ -98,23 +98,24 @@ enum vt_deploy_health vt_deploy_health(struct vt_deploy *run, size_t host,
                : VT_HEALTH_UNREADY;
 }
 
-/* Prefers a data node, because a token uploads only to its own node. */
-static int choose_node(struct vt_deploy *run,
-                       const struct vt_deployment_chain *chain)
+/* Prefers a data node, because a token uploads only to its own node. A host
+ * that is leaving may be the only one that the chain admits so far. */
+int vt_deploy_choose_node(struct vt_deploy *run, size_t chain)
 {
     const struct vt_deployment *d = &run->file;
-    const uint64_t hosts = chain->hosts & d->own_hosts;
-    const uint64_t tiers[] = {hosts & d->data_hosts, hosts & ~d->data_hosts};
+    const uint64_t hosts = d->chains[chain].hosts & d->own_hosts;
+    const uint64_t tiers[] = {hosts & d->data_hosts, hosts & ~d->data_hosts,
+                              run->kept.chains[chain] & d->own_hosts};
     const uint64_t start_ns = vt_clock_mono_ns();
     unsigned seconds = 0;
 
     do {
-        for (size_t n = 0; n < 2 * d->inventory.count; n++) {
-            const size_t i = n % d->inventory.count;
+        for (size_t n = 0; n < 3 * run->host_count; n++) {
+            const size_t i = n % run->host_count;
             const enum vt_deploy_health health =
-                (tiers[n / d->inventory.count] & VT_HOST_BIT(i)) == 0
+                (tiers[n / run->host_count] & VT_HOST_BIT(i)) == 0
                     ? VT_HEALTH_SILENT
-                    : vt_deploy_health(run, i, chain->name);
+                    : vt_deploy_health(run, i, d->chains[chain].name);
 
             if (health == VT_HEALTH_READY) {
                 run->node = &d->inventory.hosts[i];
@@ -233,35 +234,19 @@ static int register_chain(struct vt_deploy *run, size_t index)
 
 /* ---- data nodes ---------------------------------------------------------- */
 
-static int account_of(struct vt_deploy *run, const struct vt_net_host *host,
-                      char out[VT_BECH32_TEXT_MAX])
-{
-    struct vt_address operator;
-    struct vt_address address;
-    struct vt_err err = VT_ERR_INIT;
-    uint8_t key[sizeof host->public_key / 2];
-
-    /* Both keys are of one scheme, which an address's first byte names. */
-    if (vt_address_parse(run->operator, & operator, & err) != VT_OK) {
-        return vt_cli_fail_err(run->cli, &err);
-    }
-    (void)vt_hex_decode(host->public_key, 2 * sizeof key, key, sizeof key);
-    vt_address_from_key(operator.b[0], vt_view_of(key, sizeof key), &address);
-    (void)vt_address_format("vt", &address, out);
-    return 0;
-}
-
 static int certify_data_node(struct vt_deploy *run, const char *chain,
-                             const struct vt_net_host *host)
+                             size_t index)
 {
+    const struct vt_net_host *host = &run->file.inventory.hosts[index];
     SCOPED_JSON bound = NULL;
+    struct vt_address address;
     struct vt_err err = VT_ERR_INIT;
     struct vt_cert_info info = {.id = "?"};
     char account[VT_BECH32_TEXT_MAX];
     char params[256];
     char path[PATH_MAX];
 
-    if (account_of(run, host, account) != 0) {
+    if (vt_deploy_account(run, index, &address, account) != 0) {
         return run->cli->exit_code;
     }
     /* A dry run may come before the certificate. */
@@ -288,8 +273,7 @@ static int certify_data_nodes(struct vt_deploy *run,
     for (size_t i = 0; i < run->file.inventory.count && code == 0; i++) {
         if ((run->file.data_hosts & chain->hosts & VT_HOST_BIT(i)) != 0 &&
             vt_cli_find(command, 2) != NULL) {
-            code = certify_data_node(run, chain->name,
-                                     &run->file.inventory.hosts[i]);
+            code = certify_data_node(run, chain->name, i);
         }
     }
     return code;
@@ -310,7 +294,10 @@ int vt_deploy_await_data_nodes(struct vt_deploy *run,
                           chain->name) != 0) {
             return run->cli->exit_code;
         }
-        count = vt_json_count(nodes);
+        count = 0;
+        VT_JSON_FOR (node, nodes) {
+            count += vt_json_bool_or(node, "is_certified", 1) != 0;
+        }
     } while (count < all && count < COPIES &&
              vt_clock_mono_ns() - start_ns <
                  REGISTER_S * UINT64_C(1000000000) &&
@@ -357,7 +344,7 @@ int vt_deploy_steps(struct vt_deploy *run)
     for (size_t i = 0; i < run->file.chain_count && code == 0; i++) {
         const struct vt_deployment_chain *chain = &run->file.chains[i];
 
-        if (may_run && choose_node(run, chain)) {
+        if (may_run && vt_deploy_choose_node(run, i)) {
             code = set_up_chain(run, i);
         } else {
             vt_deploy_defer(run, chain->name, "no node is ready: %s",
@@ -365,5 +352,5 @@ int vt_deploy_steps(struct vt_deploy *run)
             may_run &= i != 0;
         }
     }
-    return code;
+    return code != 0 || !may_run ? code : vt_deploy_hand_over(run);
 }

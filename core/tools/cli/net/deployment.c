@@ -173,6 +173,16 @@ const char *vt_deployment_file(const struct vt_deployment *d,
     return out;
 }
 
+bool vt_deployment_sets(const struct vt_deployment *d, size_t host,
+                        const char *key)
+{
+    char own[128];
+
+    (void)snprintf(own, sizeof own, "host.%s", d->inventory.hosts[host].name);
+    return vt_doc_find(&d->source, "nodes", key) != NULL ||
+           vt_doc_find(&d->source, own, key) != NULL;
+}
+
 void vt_deployment_pass_on(const struct vt_deployment *d, const char *section,
                            const char *home, struct vt_doc *target)
 {
@@ -491,7 +501,6 @@ static void read_services(struct parser *p)
 {
     struct vt_deployment *d = p->d;
     const struct vt_doc_row *index = first_of(p, "index");
-    const struct vt_doc_row *archive = first_of(p, "archive");
 
     read_pages(p);
     d->data_hosts = take_own_hosts(p, "data_nodes", d->own_hosts);
@@ -503,9 +512,6 @@ static void read_services(struct parser *p)
     if (index != NULL && d->index_hosts == 0 &&
         take(p, "index", "hosts") == NULL) {
         refuse(p, index->where, "say which hosts keep the index: `hosts = a`");
-    }
-    if (archive != NULL && take(p, "archive", "hosts") == NULL) {
-        refuse(p, archive->where, "say which hosts archive: `hosts = a`");
     }
     for (size_t i = 0; i < d->inventory.count; i++) {
         d->inventory.hosts[i].is_coordinator =
@@ -563,6 +569,20 @@ static void check_retention(struct parser *p,
     }
 }
 
+/* By default the first own hosts of each chain archive. */
+static void choose_archives(struct parser *p,
+                            const struct vt_deployment_chain *chain)
+{
+    uint64_t left = chain->hosts & p->d->own_hosts;
+
+    if (take(p, "archive", "hosts") != NULL) {
+        return;
+    }
+    for (unsigned i = 0; i < VT_NET_ARCHIVES; i++, left &= left - 1) {
+        p->d->archive_hosts |= left & (~left + 1);
+    }
+}
+
 static void read_chain(struct parser *p, struct vt_deployment_chain *chain)
 {
     const int is_main = chain == p->d->chains;
@@ -588,17 +608,29 @@ static void read_chain(struct parser *p, struct vt_deployment_chain *chain)
     read_sign_in(p, chain);
     chain->is_listed =
         take_choice(p, chain->section, "access", "listed, open") == 0;
+    choose_archives(p, chain);
     check_retention(p, chain);
+}
+
+const struct vt_deployment_chain *vt_deployment_chain(
+    const struct vt_deployment *d, const char *name)
+{
+    for (size_t i = 0; i < d->chain_count; i++) {
+        if (strcmp(d->chains[i].name, name) == 0) {
+            return &d->chains[i];
+        }
+    }
+    return NULL;
 }
 
 static const struct vt_deployment_chain *chain_named(struct parser *p,
                                                      const char *name,
                                                      const char *where)
 {
-    for (size_t i = 0; i < p->d->chain_count; i++) {
-        if (strcmp(p->d->chains[i].name, name) == 0) {
-            return &p->d->chains[i];
-        }
+    const struct vt_deployment_chain *chain = vt_deployment_chain(p->d, name);
+
+    if (chain != NULL) {
+        return chain;
     }
     refuse(p, where,
            "there is no chain '%.40s'; add [chain.%.40s] with at least one key",

@@ -71,6 +71,12 @@ struct vt_deployment {
  * with file, line and cure. Release its `source` in both cases. */
 int vt_deployment_read(struct vt_cli *cli, const char *path,
                        struct vt_deployment *out);
+/* Returns NULL if the file has no such chain. */
+const struct vt_deployment_chain *vt_deployment_chain(
+    const struct vt_deployment *d, const char *name);
+/* Whether [nodes] or the host's own section has this key. */
+bool vt_deployment_sets(const struct vt_deployment *d, size_t host,
+                        const char *key);
 /* The file that a row names. */
 const char *vt_deployment_file(const struct vt_deployment *d,
                                const struct vt_doc_row *row,

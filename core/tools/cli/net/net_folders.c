@@ -299,6 +299,9 @@ static vt_status write_node_ini(const struct vt_net *net,
     char path[PATH_MAX];
 
     vt_net_node_base(&node, &ini);
+    if (node.index < VT_NET_ARCHIVES && host->fingerprint[0] == '\0') {
+        vt_net_node_archive(&node, true, &ini);
+    }
     vt_doc_set(&ini, "chains", "main", "main.ini");
     vt_net_node_peers(&node, &ini);
     (void)vt_buf_printf(&text, VT_NET_NODE_HEAD);

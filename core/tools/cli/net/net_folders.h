@@ -10,6 +10,8 @@
 #ifndef VT_CLI_NET_NET_FOLDERS_H
 #define VT_CLI_NET_NET_FOLDERS_H
 
+#include <vt/consensus.h>
+
 #include "cli/cli.h"
 #include "cli/net/net_hosts.h"
 #include "identity/secret.h"
@@ -83,6 +85,15 @@ int vt_net_ask_password(struct vt_cli *cli, struct vt_secret **out,
 /* Adds a host's members to the open object. dir is the network's folder. */
 void vt_net_put_host(struct vt_json_maker *m, const char *dir,
                      const struct vt_net_host *host);
+/* The quorum of a consensus plugin, or the least if it is not installed; and
+ * the fewest validators of equal weight that still have it when one has failed.
+ */
+enum vt_quorum vt_net_quorum_of(struct vt_registry *registry,
+                                const char *consensus);
+uint32_t vt_net_validators_needed(enum vt_quorum quorum);
+/* Appends a warning if a chain has fewer. */
+void vt_net_explain_tolerance(const char *chain, enum vt_quorum quorum,
+                              size_t validators, struct vt_buf *next);
 /* These append advice: on a request's fingerprint, and on the admin folder. */
 void vt_net_explain_request(const struct vt_net_host *host,
                             struct vt_buf *next);

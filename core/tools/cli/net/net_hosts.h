@@ -14,6 +14,7 @@
 
 #define VT_NET_HOSTS_MAX 64u    /* each lists all others in [peers] */
 #define VT_NET_ADDRESS_MAX 100u /* bytes; it shares an INI line with a name */
+#define VT_NET_ARCHIVES 2u      /* by default, so that one may fail */
 #define VT_NET_HOST_TEXT 192u
 #define VT_NET_FILE_MAX 65536u
 #define VT_NET_ADMIN "admin" /* the folder that stays with the operator */

@@ -85,6 +85,18 @@ void vt_net_node_base(const struct vt_net_node *node, struct vt_doc *ini)
     }
 }
 
+void vt_net_node_archive(const struct vt_net_node *node, bool has_folder,
+                         struct vt_doc *ini)
+{
+    char url[URL_SIZE];
+
+    vt_doc_set(ini, "archive", "url", "%s",
+               api_url(node, &node->network->hosts[node->index], url));
+    if (has_folder) {
+        vt_doc_set(ini, "archive", "folder", "archive");
+    }
+}
+
 void vt_net_node_peers(const struct vt_net_node *node, struct vt_doc *ini)
 {
     char endpoint[VT_NET_HOST_TEXT];

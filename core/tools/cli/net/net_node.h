@@ -44,5 +44,9 @@ void vt_net_node_pages(const struct vt_net_node *node,
 /* Lets a service pass its clients' requests on to its own node. */
 void vt_net_node_own_api(const struct vt_net_node *node, const char *section,
                          const char *key, struct vt_doc *ini);
+/* The node archives its chains: into a folder beside its INI, or else to a
+ * bucket that the caller names. */
+void vt_net_node_archive(const struct vt_net_node *node, bool has_folder,
+                         struct vt_doc *ini);
 
 #endif

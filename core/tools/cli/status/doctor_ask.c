@@ -4,7 +4,10 @@
  */
 #include "cli/status/doctor.h"
 
+#include "cli/extension.h"
+#include "cli/net/net_folders.h"
 #include "cli/node.h"
+#include "cli/plugins.h"
 #include "cli/table.h"
 #include "net/loop.h"
 #include "net/problems.h"
@@ -157,6 +160,35 @@ static void check_validators(struct vt_doctor *doctor, const char *chain,
     }
     if (paused != NULL) {
         vt_doctor_add(doctor, not_voting, "%s", paused);
+    }
+}
+
+static void check_tolerance(struct vt_doctor *doctor, const char *chain,
+                            const struct vt_json *status)
+{
+    const struct vt_finding fragile = {
+        "survives_no_failure",
+        "Add validators (`vtchain chain add-validator`, or in the deployment "
+        "file).",
+        chain, 1};
+    const uint64_t count = vt_json_u64_or(status, "member_count", 0);
+    SCOPED_JSON params =
+        vt_cli_peek(doctor->cli, "chain.params", AS_TEXT("chain", chain));
+    const char *plugin = vt_json_text_or(params, "consensus.plugin", NULL);
+    struct vt_registry *registry = NULL;
+    uint32_t needed;
+
+    if (plugin == NULL || vt_cli_registry(doctor->cli, &registry) != 0) {
+        vt_cli_forget_error(doctor->cli);
+        return;
+    }
+    needed = vt_net_validators_needed(vt_net_quorum_of(registry, plugin));
+    vt_registry_free(registry);
+    if (count > 0 && count < needed) {
+        vt_doctor_add(doctor, fragile,
+                      "it stops whenever a validator does: it has %" PRIu64
+                      ", and needs %u to spare one",
+                      count, needed);
     }
 }
 
@@ -322,11 +354,18 @@ static void check_chain(struct vt_doctor *doctor, const struct vt_json *entry)
                       vt_json_text_or(status, "halted_why", "see the log"));
     } else {
         check_validators(doctor, chain, status);
+        check_tolerance(doctor, chain, status);
         check_switch(doctor, chain, status);
         check_rules(doctor, chain, status);
     }
     if (doctor->errors == errors_before) {
         check_progress(doctor, chain, status);
+    }
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        if (vt_cli_extensions[i]->doctor != NULL &&
+            doctor->errors == errors_before) {
+            vt_cli_extensions[i]->doctor(doctor, chain);
+        }
     }
     vt_json_free(status);
 }
