@@ -8,6 +8,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from book import Credit, Effects, units
@@ -15,7 +16,7 @@ from network import ALLOWANCE, ARCHIVE, CHAINS, COORDINATOR, SUBCHAINS, Network
 from readers import Heard, Receiver, Subscriber, query_index
 from sender import insist
 from vtchain_client import GAS, TOKEN, Client, VTChainError
-from watch import wait_for
+from watch import Failure, wait_for
 from workload import USERS, Workload
 
 ARCHIVE_SAMPLES = 50
@@ -103,13 +104,25 @@ def leftovers(workload: Workload) -> Iterator[str]:
             yield f"stuck: the contract keeps {kept} shares"
 
 
+def files(workload: Workload) -> Iterator[str]:
+    """Each stored file can be downloaded from the hosts that are left."""
+    for name, content in workload.book.files.items():
+        try:
+            workload.network.file_command("get", name, "download", "--force")
+        except Failure as error:
+            yield f"file: {name} is lost: {error}"
+            continue
+        if Path("download").read_bytes() != content:
+            yield f"file: {name} has other bytes"
+
+
 def _common_status(network: Network, chain: str) -> dict[str, Any]:
     """Waits until all nodes are at one height, and returns their statuses."""
     found: dict[str, Any] = {}
 
     def obstacle() -> str | None:
         try:
-            for host in network.hosts:
+            for host in network.hosts_of(chain):
                 found[host] = network.ask(host, chain, "chain.status")
         except VTChainError as error:
             return str(error)
@@ -243,5 +256,5 @@ def problems(network: Network) -> None:
                  for problem in part.get("problems", [])]
         return str(found) if found else None
 
-    for host in network.hosts:
+    for host in network.machines():
         wait_for(f"the problems of node {host} to end", partial(reported, host))

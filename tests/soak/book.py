@@ -40,6 +40,9 @@ class Credit(NamedTuple):
 class Book:
     transactions: list[Acknowledged] = field(default_factory=list)
     credits: list[Credit] = field(default_factory=list)
+    # The content of each file that `file put` has stored, by id.
+    files: dict[str, bytes] = field(default_factory=dict)
 
     def counts(self) -> dict[str, int]:
-        return dict(Counter(each.kind for each in list(self.transactions)))
+        kinds = Counter(each.kind for each in list(self.transactions))
+        return dict(kinds + Counter(file=len(self.files)))

@@ -11,6 +11,7 @@ from pathlib import Path
 from signal import SIGCONT, SIGKILL, SIGSTOP
 from typing import Any
 
+from edits import Editor
 from hosts import Host
 from network import (ARCHIVE, CHAINS, COORDINATOR, CREDENTIALS, ENGINES, SUBCHAINS,
                      VALIDATORS, Network, limit_joined_subchains)
@@ -46,6 +47,7 @@ class Operator:
         # A restart hides a leak, so one node keeps running. Seeds take turns.
         self.spared = self.hosts[(seed - 1) % len(self.hosts)]
         self.mortal = [host for host in self.hosts if host is not self.spared]
+        self.editor = Editor(network, self.random, self.spared)
         self.done: list[Fault] = []
         self._backed_up: list[Host] = []
         self._plan = self._make_plan()
@@ -76,9 +78,11 @@ class Operator:
         wait_for("the archive's first blocks",
                  partial(self.network.archive_gap, "main", 1))
         kinds = [*mild, self.kill_most, self.fill_disk, self.wipe, self.backup,
-                 self.restore, self.switch, self.refuse_webhooks]
+                 self.restore, self.switch, self.refuse_webhooks,
+                 *self.editor.kinds()]
         if self.spared.name != ARCHIVE:
             kinds.append(self.lose_archive)
+        yield self.editor.replace_host  # Even the shortest run has one edit.
         while True:
             yield from self.random.sample(kinds, len(kinds))
 
@@ -120,7 +124,8 @@ class Operator:
         """Clients still reach both sides."""
         side = self.random.sample(self.hosts, self.random.randint(1, 2))
         say(f"cut {' and '.join(host.name for host in side)} off")
-        links = [(one, other) for one in self.hosts for other in self.hosts
+        machines = self.network.machines().values()
+        links = [(one, other) for one in machines for other in machines
                  if (one in side) != (other in side)]
         for one, other in links:
             one.cut_off(other)

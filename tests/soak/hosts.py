@@ -48,18 +48,19 @@ class Build:
         return os.environ | {"VT_PLUGIN_PATH": f"{self.folder}/plugins-built",
                              "VT_PLUGIN_HOST": f"{self.folder}/vtchain-plugin-host"}
 
-    def command(self, *words: object) -> Any:
-        """Runs `vtchain`, and returns its JSON."""
+    def command(self, *words: object, codes: tuple[int, ...] = (0,),
+                patience: float = PATIENCE) -> Any:
+        """Runs `vtchain`, which must exit with one of `codes`, and returns its JSON."""
         arguments = [str(word) for word in words]
         name = f"`vtchain {' '.join(arguments)}`"
         try:
             done = subprocess.run(
                 [self.folder / "vtchain", *arguments, "--json"], text=True,
                 env=self.environment(), stdin=subprocess.DEVNULL, capture_output=True,
-                timeout=PATIENCE)
+                timeout=patience)
         except subprocess.TimeoutExpired:
             raise Failure(f"{name} did not end") from None
-        if done.returncode != 0:
+        if done.returncode not in codes:
             raise Failure(f"{name} exited with {done.returncode}: "
                           + " ".join((done.stdout + done.stderr).split()))
         return json.loads(done.stdout)
@@ -87,6 +88,14 @@ class Host:
         self.disk.mkdir()
         run("mount", "-t", "tmpfs", "-o", f"size={DISK_BYTES},mode=700", "tmpfs",
             self.disk)
+
+    def scrap(self, place: Path) -> None:
+        """The disk is destroyed, and the folder with the log moves to `place`."""
+        self.stop(signal.SIGKILL)
+        run("ip", "link", "delete", f"to-{self.name}")
+        run("umount", "--lazy", self.disk, self._namespace)
+        place.parent.mkdir(exist_ok=True)
+        self.folder.rename(place)
 
     def _ip(self, *words: str) -> None:
         run("nsenter", f"--net={self._namespace}", "ip", *words)

@@ -17,6 +17,7 @@ from signal import SIGKILL
 import audit
 import planted
 import resources
+from careless import Careless
 from faults import Operator
 from hosts import Build
 from network import ARCHIVE, COORDINATOR, Network
@@ -36,6 +37,7 @@ class Soak:
         self.receiver = Receiver(network.webhook_secret)
         self.subscriber = Subscriber(network)
         self.operator = Operator(network, self.receiver, seed)
+        self.careless = Careless(network, seed, workload.keys["ann"].address)
         self.samples = resources.start_sampling(network.hosts.values())
         self.trends: list[resources.Trend] = []
 
@@ -45,6 +47,7 @@ class Soak:
         network.start()
         self.subscriber.start()
         workload.start()
+        self.careless.start()
         end = now() + seconds
         while now() < end or self.operator.is_upgrading():
             self.operator.strike()
@@ -53,7 +56,9 @@ class Soak:
         yield from resources.growth(self.trends)
         say("the faults have ended; checking")
         workload.stop()
+        self.careless.stop()
         network.wait_until_healthy()
+        yield from audit.files(workload)
         yield from audit.statements(workload)
         say("draining")
         workload.drain()
@@ -69,6 +74,8 @@ class Soak:
         book = self.workload.book
         if missing := KINDS - set(book.counts()):
             return f"nothing of {missing} is acknowledged"
+        if idle := self.careless.missing():
+            return f"the careless clients {idle} have reached no node"
         if audit.pruned_below(self.network) <= book.transactions[0].height:
             return "the archive's node has not pruned the first transaction"
         return None
@@ -79,6 +86,7 @@ class Soak:
             "seed": self.seed, "seconds": round(now()),
             "faults": self.operator.counts(),
             "acknowledged": self.workload.book.counts(),
+            "careless": self.careless.counts,
             "trends": [trend._asdict() for trend in trends], "findings": findings}
         Path("report.json").write_text(json.dumps(summary, indent=2) + "\n")
         with open("samples.csv", "w", newline="") as file:
@@ -110,7 +118,7 @@ class Soak:
 
     def end(self, keeps_disks: bool) -> None:
         """The disks vanish with the namespace, so a failed run copies them."""
-        for host in self.network.hosts.values():
+        for host in self.network.machines().values():
             with suppress(Failure):
                 host.stop(SIGKILL)
             if keeps_disks:

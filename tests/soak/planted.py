@@ -70,13 +70,22 @@ def _copy_disks(hosts: Iterable[Host], is_back: bool) -> None:
 def _roll_back(workload: Workload) -> None:
     """All machines return to a snapshot of their disks, which undoes a payment."""
     network = workload.network
-    _copy_disks(network.hosts.values(), is_back=False)
+    _copy_disks(network.machines().values(), is_back=False)
     network.wait_until_healthy()
     undone = workload.payments["main"].step()
-    _copy_disks(network.hosts.values(), is_back=True)
+    _copy_disks(network.machines().values(), is_back=True)
     network.wait_until_healthy()
     _expect((finding for finding in audit.statements(workload)
              if not finding.startswith("doubled:")), lost=undone)
+
+
+def _lose_files(workload: Workload) -> None:
+    """The data nodes lose their chunks."""
+    for host in workload.network.guest_hosts.values():
+        for chunk in host.disk.glob("data/files.d/main/chunks/**/*"):
+            if chunk.is_file():
+                chunk.unlink()
+    _expect(audit.files(workload), file=next(iter(workload.book.files)))
 
 
 def _leak() -> None:
@@ -94,3 +103,4 @@ def plant_all(workload: Workload, subscriber: Subscriber, receiver: Receiver) ->
     _expect(audit.leftovers(workload), stuck="maker")
     _pay_twice(workload)
     _roll_back(workload)
+    _lose_files(workload)

@@ -7,6 +7,8 @@ from collections.abc import Callable
 
 # How long anything may take once the faults that hinder it have ended.
 PATIENCE = 300.0
+# An edit may need several epochs, each with hundreds of blocks of notice.
+EDIT_PATIENCE = 4 * PATIENCE
 POLL = 0.5
 
 _began = time.monotonic()
@@ -33,12 +35,13 @@ def sleep(seconds: float) -> None:
         raise Failure(_failures[0])
 
 
-def wait_for(what: str, obstacle: Callable[[], str | None]) -> None:
+def wait_for(what: str, obstacle: Callable[[], str | None],
+             patience: float = PATIENCE) -> None:
     """Polls until `obstacle` returns None; otherwise it says what is missing."""
-    deadline = now() + PATIENCE
+    deadline = now() + patience
     while (reason := obstacle()) is not None:
         if now() > deadline:
-            raise Failure(f"waited {PATIENCE:.0f} s for {what}: {reason}")
+            raise Failure(f"waited {patience:.0f} s for {what}: {reason}")
         sleep(POLL)
 
 

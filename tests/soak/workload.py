@@ -22,11 +22,11 @@ HOSTS = VALIDATORS + ARCHIVE
 PAYERS = ("ann", "ben", "cyd")
 USERS = (*PAYERS, "maker", "taker", "caller", "payee", "mover")
 # These pay fees for what commands send, so the book does not cover them.
-HELPERS = ("carrier", "deployer")
+HELPERS = ("carrier", "deployer", "filer", "careless")
 SHARES = 10**12
 # An order's price has 18 decimal places.
 PRICE_ONE = 10**18
-KINDS = {"payment", "order", "cancellation", "call", "move"}
+KINDS = {"payment", "order", "cancellation", "call", "move", "file"}
 
 
 class Workload:
@@ -52,7 +52,8 @@ class Workload:
         self.share = self._issue_shares()
         self.payments = {chain: Payments(self, chain) for chain in CHAINS}
         self.trades, self.calls, self.moves = Trades(self), Calls(self), Moves(self)
-        for job in (*self.payments.values(), self.trades, self.calls, self.moves):
+        for job in (*self.payments.values(), self.trades, self.calls, self.moves,
+                    Files(self)):
             self._threads.append(spawn(job.name, partial(self._work, job)))
 
     def _issue_shares(self) -> str:
@@ -180,6 +181,29 @@ class Calls(Job):
     def waiting_timers(self) -> str | None:
         count = insist("the contract", partial(self.contract.view, "waiting"))
         return f"{count} have not run" if count else None
+
+
+class Files(Job):
+    """Many files have one copy, so that no data node may go before its files."""
+
+    pause = 10.0
+
+    def __init__(self, workload: Workload) -> None:
+        super().__init__(workload, "files")
+        self.network = workload.network
+
+    def step(self) -> None:
+        content = self.random.randbytes(self.random.randrange(1, 20_000))
+        Path("upload").write_bytes(content)
+        stored = insist("a file", partial(self._put, self.random.randint(1, 2)),
+                        (Failure,))
+        self.book.files[stored] = content
+
+    def _put(self, copies: int) -> str:
+        keepers = sum(guest.keeps_files for guest in list(self.network.guests.values()))
+        return str(self.network.file_command(
+            "put", "upload", "--copies", min(copies, keepers), "--key", "./filer.key",
+            "--timeout", "10s")["id"])
 
 
 class Moves(Job):
