@@ -15,7 +15,7 @@ export const FILE_BYTES_MAX = 64 << 20;
 const DAY_MS = 86_400_000n;
 const DAYS_MAX = 36_500;
 const DEFAULT_COPIES = 3;
-const DATA_NODES_MAX = 256;
+const PAGE_MAX = 200;
 const POLL_MS = 200;
 const UPLOAD_TIMEOUT_MS = 60_000;
 const NOBODY = formatAddress(new Uint8Array(21));
@@ -150,7 +150,7 @@ export class FileClient {
     }
     const [status, nodes] = await Promise.all([
       this.call('chain.status', {}, options),
-      this.call('hosting.nodes', { count: DATA_NODES_MAX }, options),
+      this.call('hosting.nodes', { count: PAGE_MAX }, options),
     ]);
     // A development network has no data nodes before its first file.
     const certified = nodes.items.filter((node) => node.is_certified !== false).length;
