@@ -5,6 +5,7 @@ import hmac
 import json
 import sqlite3
 import ssl
+from collections import defaultdict
 from contextlib import closing
 from dataclasses import dataclass, field
 from functools import partial
@@ -73,7 +74,8 @@ class Receiver(ThreadingHTTPServer):
     def __init__(self, secret: bytes) -> None:
         super().__init__((CLIENT_ADDRESS, WEBHOOK_PORT), Delivery,
                          bind_and_activate=False)
-        self.heard = {chain: Heard() for chain in CHAINS}
+        # Its node may also run a subchain that an edit has created.
+        self.heard: dict[str, Heard] = defaultdict(Heard)
         self.secret, self.is_down = secret, False
         self.seen: set[str] = set()
         # The server's own binding would look its name up in the DNS.
