@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * extension.c - data nodes in `vtchain dev` and `vtchain net`, and private
+ * extension.c - data nodes in `vtchain dev`, `net` and `doctor`, and private
  * files in `account rotate`.
  */
 #include "cli/extension.h"
@@ -19,5 +19,6 @@ static void explain_hosting(const char *dir, struct vt_buf *next)
 const struct vt_cli_extension vt_cli_hosting_extension = {
     .dev_poll = vt_devnet_host_files,
     .net_explain = explain_hosting,
+    .doctor = vt_cli_examine_files,
     .needs_old_key = vt_cli_files_need_old_key,
     .carry_over = vt_cli_files_carry_over};

@@ -197,12 +197,10 @@ static int can_spare_one(const struct vt_deploy *run)
 {
     for (size_t i = 0; i < run->file.chain_count; i++) {
         const uint64_t validators = run->file.chains[i].validators;
-        const char *consensus =
-            vt_doc_value(&run->chains[i].wanted, "chain", "consensus", "");
 
         if ((validators & run->file.kubernetes_hosts) != 0 &&
-            __builtin_popcountll(validators) <
-                (strcmp(consensus, "raft") == 0 ? 3 : 4)) {
+            (uint32_t)__builtin_popcountll(validators) <
+                vt_net_validators_needed(run->chains[i].quorum)) {
             return 0;
         }
     }
@@ -231,12 +229,14 @@ static void put_ports(const struct vt_deploy *run,
 {
     SCOPED_DOC ini = {0};
     struct vt_err err = VT_ERR_INIT;
+    const bool is_in_file =
+        host < run->file.inventory.hosts + run->file.inventory.count;
     const char *separator = "";
     char path[PATH_MAX];
 
     if (vt_doc_read(&ini, vt_deploy_path(run, path, "%s/node.ini", host->name),
                     vt_view_of(NULL, 0), &err) != VT_OK &&
-        run->writes) {
+        run->writes && is_in_file) {
         (void)vt_cli_failed(run->cli, "%s", err.text);
     }
     (void)vt_buf_printf(
@@ -251,6 +251,23 @@ static void put_ports(const struct vt_deploy *run,
     (void)vt_buf_printf(text, "]");
 }
 
+/* A removed host keeps its pod and its Secret until it has handed over. */
+static bool keeps_pod(struct vt_deploy *run, size_t host)
+{
+    char name[VT_NET_HOST_TEXT];
+    char path[PATH_MAX];
+
+    (void)snprintf(name, sizeof name, "%s.yaml",
+                   run->file.inventory.hosts[host].name);
+    if (host < run->file.inventory.count ||
+        !vt_deploy_exists(vt_deploy_path(
+            run, path, VT_DEPLOY_WRITTEN "/" SECRETS "/%s", name))) {
+        return false;
+    }
+    vt_doc_set(&run->files, SECRETS, name, "%s", "");
+    return true;
+}
+
 static int put_values(struct vt_deploy *run)
 {
     const struct vt_deployment *d = &run->file;
@@ -258,14 +275,14 @@ static int put_values(struct vt_deploy *run)
     uint64_t validators = 0;
 
     for (size_t i = 0; i < d->chain_count; i++) {
-        validators |= d->chains[i].validators;
+        validators |= d->chains[i].validators | run->kept.chains[i];
     }
     (void)vt_buf_printf(&text, HEAD "maxUnavailable: %d\nnodes:\n",
                         can_spare_one(run));
-    for (size_t i = 0; i < d->inventory.count; i++) {
+    for (size_t i = 0; i < run->host_count; i++) {
         const struct vt_net_host *host = &d->inventory.hosts[i];
 
-        if (is_pod(d, i)) {
+        if (is_pod(d, i) || keeps_pod(run, i)) {
             (void)vt_buf_printf(&text, "  - {name: \"%s\", ", host->name);
             put_ports(run, host, &text);
             (void)vt_buf_printf(&text, ", validator: %s, pages: %s}\n",
@@ -387,8 +404,8 @@ int vt_deploy_kubernetes(struct vt_deploy *run)
 
     if (code == 0 && d->kubernetes_hosts != 0) {
         code = put_values(run);
-        (void)vt_buf_printf(
-            &run->notes,
+        vt_deploy_note(
+            run,
             "In Kubernetes, this copies the folders and starts new nodes:\n"
             "  kubectl apply --server-side -f %s/" SECRETS "\n"
             "  helm upgrade --install vtchain CHART -n %s -f %s/" FOLDER
