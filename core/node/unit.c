@@ -147,7 +147,7 @@ static void end_sources_if_current(struct vt_unit *unit)
     }
     vt_chain_get_status(unit->chain, &now);
     if (!now.may_be_behind && !now.lacks_quorum &&
-        now.executed_height >= now.best_peer_height) {
+        now.executed_height >= now.final_height) {
         unit->uses_sources = false;
         vt_links_set_sources(unit->args.links, &now.chain_id, NULL);
     }

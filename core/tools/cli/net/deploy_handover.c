@@ -195,26 +195,31 @@ static void drain(struct handover *h, size_t index)
 
 /* ---- history ------------------------------------------------------------- */
 
-static uint64_t host_named(const struct vt_deploy *run, const char *name)
+/* A host that has been released announces its archive until it restarts. */
+static bool goes_on_archiving(const struct vt_deployment *d, uint64_t hosts,
+                              const char *name)
 {
-    for (size_t i = 0; i < run->host_count; i++) {
-        if (strcmp(run->file.inventory.hosts[i].name, name) == 0) {
-            return VT_HOST_BIT(i);
+    for (size_t i = 0; i < d->inventory.count; i++) {
+        if (strcmp(d->inventory.hosts[i].name, name) == 0) {
+            return (hosts & VT_HOST_BIT(i)) != 0 &&
+                   ((d->archive_hosts & VT_HOST_BIT(i)) != 0 ||
+                    vt_deployment_sets(d, i, "archive.folder") ||
+                    vt_deployment_sets(d, i, "archive.s3"));
         }
     }
-    return 0;
+    return false;
 }
 
-/* Whether this node, with the archives that stay, has every block. */
-static bool covers_history(const struct vt_deploy *run, size_t index,
+/* Whether this node, with the archives of the hosts that stay, has every block.
+ */
+static bool covers_history(const struct vt_deployment *d, uint64_t hosts,
                            const struct vt_json *status)
 {
     const struct vt_json *retention = vt_json_at(status, "retention");
     const uint64_t first = vt_json_u64_or(retention, "complete_from", 0);
 
     VT_JSON_FOR (archive, vt_json_at(retention, "archives")) {
-        if ((host_named(run, vt_json_text_or(archive, "name", "")) &
-             run->kept.archives[index]) == 0 &&
+        if (goes_on_archiving(d, hosts, vt_json_text_or(archive, "name", "")) &&
             vt_json_u64_or(archive, "first_height", UINT64_MAX) <= 1 &&
             vt_json_u64_or(archive, "last_height", 0) + 1 >= first) {
             return true;
@@ -222,31 +227,30 @@ static bool covers_history(const struct vt_deploy *run, size_t index,
     }
     /* A node that prunes would go on doing so while the old archive runs. */
     return vt_json_is_null(retention) ||
-           (first <= 1 &&
-            (run->file.archive_hosts & run->file.chains[index].hosts) == 0);
+           (first <= 1 && (d->archive_hosts & hosts) == 0);
 }
 
-static void check_history(struct handover *h, size_t index)
+/* `hosts` are those that stay on the chain. */
+static void check_history(struct handover *h, const char *chain, uint64_t hosts)
 {
     struct vt_deploy *run = h->run;
-    const struct vt_deployment_chain *chain = &run->file.chains[index];
 
     for (size_t i = 0; i < run->file.inventory.count; i++) {
         SCOPED_JSON status = nullptr;
 
-        if ((chain->hosts & run->file.own_hosts & VT_HOST_BIT(i)) == 0) {
+        if ((hosts & run->file.own_hosts & VT_HOST_BIT(i)) == 0) {
             continue;
         }
         run->node = &run->file.inventory.hosts[i];
-        (void)vt_deploy_run(run, &status, "chain", "status", chain->name);
+        (void)vt_deploy_run(run, &status, "chain", "status", chain);
         vt_cli_forget_error(run->cli);
         if (vt_json_bool_or(status, "caught_up", 0) &&
             vt_json_bool_or(status, "quorum_reachable", 0) &&
-            covers_history(run, index, status)) {
+            covers_history(&run->file, hosts, status)) {
             return;
         }
     }
-    hold_up(h, chain->name,
+    hold_up(h, chain,
             "no other host has all the blocks of its archive yet. Keep it "
             "running, and restart the hosts that archive now; --abandon %s "
             "gives the blocks up",
@@ -274,7 +278,7 @@ static void check_chain(struct handover *h, size_t index)
         drain(h, index);
     }
     if (is_clear(h) && is_among(h, kept->archives[index]) && !h->is_abandoned) {
-        check_history(h, index);
+        check_history(h, chain, h->run->file.chains[index].hosts);
     }
 }
 
@@ -284,18 +288,36 @@ static void check_joined_chain(struct handover *h, const char *chain)
 {
     struct vt_deploy *run = h->run;
     const struct keepers keepers = {chain, VT_HOST_BIT(h->host), 1};
+    const bool is_removed = h->host >= run->file.inventory.count;
+    uint64_t ready = 0;
+    uint64_t unready = 0;
 
     for (size_t i = 0; i < run->host_count; i++) {
-        if ((run->file.own_hosts & VT_HOST_BIT(i)) != 0 &&
-            vt_deploy_health(run, i, chain) == VT_HEALTH_READY) {
-            run->node = &run->file.inventory.hosts[i];
-            check_vote(h, chain);
-            if (is_clear(h)) {
-                check_files(h, &keepers,
-                            "Run `vtchain data-node leave` with its key");
-            }
-            return;
+        if ((run->file.own_hosts & VT_HOST_BIT(i)) != 0) {
+            const auto health = vt_deploy_health(run, i, chain);
+
+            ready |= health == VT_HEALTH_READY ? VT_HOST_BIT(i) : 0;
+            unready |= health == VT_HEALTH_UNREADY ? VT_HOST_BIT(i) : 0;
         }
+    }
+    if (ready == 0) {
+        if (is_among(h, unready)) {
+            hold_up(h, chain,
+                    "it runs this chain, on which no node is ready; "
+                    "--abandon %s gives the chain up",
+                    h->name);
+        }
+        return;
+    }
+    run->node = &run->file.inventory.hosts[__builtin_ctzll(ready)];
+    if (is_removed) {
+        check_vote(h, chain);
+    }
+    if (is_clear(h) && (is_removed || is_among(h, run->kept.any_files))) {
+        check_files(h, &keepers, "Run `vtchain data-node leave` with its key");
+    }
+    if (is_clear(h) && is_among(h, run->kept.any_archive & (ready | unready))) {
+        check_history(h, chain, ready & run->file.all_hosts);
     }
 }
 
@@ -328,7 +350,9 @@ static void check_host(struct handover *h)
     for (size_t i = 0; i < h->run->file.chain_count && is_clear(h); i++) {
         check_chain(h, i);
     }
-    if (is_clear(h) && h->host >= h->run->file.inventory.count) {
+    if (is_clear(h) &&
+        (h->host >= h->run->file.inventory.count ||
+         is_among(h, h->run->kept.any_files | h->run->kept.any_archive))) {
         check_joined_chains(h);
     }
 }

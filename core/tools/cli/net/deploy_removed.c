@@ -272,12 +272,17 @@ static int recall_duties(struct vt_deploy *run, size_t host)
     struct vt_deploy_duties *kept = &run->kept;
     const uint64_t bit = VT_HOST_BIT(host);
     SCOPED_DOC ini = {};
+    bool has_files;
+    bool has_archive;
     uint64_t files;
     uint64_t archive;
 
     if (vt_deploy_read_written(run, d->inventory.hosts[host].name, &ini) != 0) {
         return run->cli->exit_code;
     }
+    has_files = vt_doc_find(&ini, "hosting", "url") != nullptr;
+    has_archive = vt_doc_find(&ini, "archive", "folder") != nullptr ||
+                  vt_doc_find(&ini, "archive", "s3") != nullptr;
     files = may_lose(run, host, &ini, "hosting", "url") ? bit : 0;
     archive = may_lose(run, host, &ini, "archive", "folder") ||
                       may_lose(run, host, &ini, "archive", "s3")
@@ -288,8 +293,10 @@ static int recall_duties(struct vt_deploy *run, size_t host)
 
         if (vt_doc_find(&ini, "chains", d->chains[i].name) != nullptr) {
             kept->chains[i] |= bit & ~hosts;
-            kept->files[i] |= files & ~(hosts & d->data_hosts);
-            kept->archives[i] |= archive & ~(hosts & d->archive_hosts);
+            kept->files[i] |=
+                (files & ~d->data_hosts) | (has_files ? bit & ~hosts : 0);
+            kept->archives[i] |= (archive & ~d->archive_hosts) |
+                                 (has_archive ? bit & ~hosts : 0);
         }
         kept->any_files |= kept->files[i];
         kept->any_archive |= kept->archives[i];
