@@ -562,6 +562,10 @@ static int ask(struct fake_chain *n, const char *method,
     }
     if (strcmp(method, "chain.params") == 0) {
         vt_json_open_array(m, "parameters");
+        vt_json_open_object(m, NULL);
+        vt_json_put_text(m, "name", "chain.switch_freeze");
+        vt_json_put_text(m, "value", "80");
+        vt_json_close(m);
         vt_json_close(m);
         return 1;
     }

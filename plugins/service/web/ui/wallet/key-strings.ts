@@ -185,8 +185,8 @@ export const keyStrings = {
   // The review
   sayOffer: ['Offer this account to another key.', '将此账户移交给另一把密钥。'],
   offerWarning: [
-    'Whoever has that key can take the account and all its funds, and your key then stops working. ' +
-      'Guardians and limited keys end with it, and must be named again.',
+    'Whoever has that key can take the account and all its funds, and your key then stops ' +
+      'working. Guardians and limited keys end with it, and must be named again.',
     '持有该密钥的人可以接管账户及其全部资金，届时您的密钥将失效。监护人和受限密钥也随之失效，需要重新指定。',
   ],
   sayNoOffer: ['Withdraw the offer of this account.', '撤回此账户的移交。'],
