@@ -169,6 +169,7 @@ send sponsor set 10 --anybody --key carol
 cat last >>of_carol
 expect 0 vtchain tx send "$alice" 1 --key alice --add-to order
 send tx compound order --key alice
+sed -i 1d order # keeps the action that has been sent
 expect 0 vtchain notary add "$(openssl rand -hex 32)" --key alice --add-to order
 expect 0 vtchain tx send "$bob" 1 --key alice --add-to order
 send tx compound order --key alice --sponsor "$carol"
