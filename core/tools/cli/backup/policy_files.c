@@ -5,7 +5,6 @@
 #include "cli/backup/policy_files.h"
 
 #include "api/grants.h"
-#include "plugin/retired.h"
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/utf8.h"
@@ -13,6 +12,7 @@
 #include "cli/backup/report.h"
 #include "cli/common.h"
 #include "cli/scoped.h"
+#include "plugin/retired.h"
 
 #include <unistd.h>
 

@@ -195,31 +195,41 @@ static void drain(struct handover *h, size_t index)
 
 /* ---- history ------------------------------------------------------------- */
 
+/* Returns run->host_count if there is none of that name. */
+static size_t host_named(const struct vt_deploy *run, const char *name)
+{
+    size_t i = 0;
+
+    while (i < run->host_count &&
+           strcmp(run->file.inventory.hosts[i].name, name) != 0) {
+        i++;
+    }
+    return i;
+}
+
 /* A host that has been released announces its archive until it restarts. */
 static bool goes_on_archiving(const struct vt_deployment *d, uint64_t hosts,
-                              const char *name)
+                              size_t i)
 {
-    for (size_t i = 0; i < d->inventory.count; i++) {
-        if (strcmp(d->inventory.hosts[i].name, name) == 0) {
-            return (hosts & VT_HOST_BIT(i)) != 0 &&
-                   ((d->archive_hosts & VT_HOST_BIT(i)) != 0 ||
-                    vt_deployment_sets(d, i, "archive.folder") ||
-                    vt_deployment_sets(d, i, "archive.s3"));
-        }
-    }
-    return false;
+    return i < d->inventory.count && (hosts & VT_HOST_BIT(i)) != 0 &&
+           ((d->archive_hosts & VT_HOST_BIT(i)) != 0 ||
+            vt_deployment_sets(d, i, "archive.folder") ||
+            vt_deployment_sets(d, i, "archive.s3"));
 }
 
 /* Whether this node, with the archives of the hosts that stay, has every block.
  */
-static bool covers_history(const struct vt_deployment *d, uint64_t hosts,
+static bool covers_history(const struct vt_deploy *run, uint64_t hosts,
                            const struct vt_json *status)
 {
+    const struct vt_deployment *d = &run->file;
     const struct vt_json *retention = vt_json_at(status, "retention");
     const uint64_t first = vt_json_u64_or(retention, "complete_from", 0);
 
     VT_JSON_FOR (archive, vt_json_at(retention, "archives")) {
-        if (goes_on_archiving(d, hosts, vt_json_text_or(archive, "name", "")) &&
+        if (goes_on_archiving(
+                d, hosts,
+                host_named(run, vt_json_text_or(archive, "name", ""))) &&
             vt_json_u64_or(archive, "first_height", UINT64_MAX) <= 1 &&
             vt_json_u64_or(archive, "last_height", 0) + 1 >= first) {
             return true;
@@ -246,7 +256,7 @@ static void check_history(struct handover *h, const char *chain, uint64_t hosts)
         vt_cli_forget_error(run->cli);
         if (vt_json_bool_or(status, "caught_up", 0) &&
             vt_json_bool_or(status, "quorum_reachable", 0) &&
-            covers_history(&run->file, hosts, status)) {
+            covers_history(run, hosts, status)) {
             return;
         }
     }
@@ -294,7 +304,8 @@ static void check_joined_chain(struct handover *h, const char *chain)
 
     for (size_t i = 0; i < run->host_count; i++) {
         if ((run->file.own_hosts & VT_HOST_BIT(i)) != 0) {
-            const auto health = vt_deploy_health(run, i, chain);
+            const enum vt_deploy_health health =
+                vt_deploy_health(run, i, chain);
 
             ready |= health == VT_HEALTH_READY ? VT_HOST_BIT(i) : 0;
             unready |= health == VT_HEALTH_UNREADY ? VT_HOST_BIT(i) : 0;
@@ -406,7 +417,10 @@ int vt_deploy_check_abandon(struct vt_deploy *run)
     char name[VT_NET_HOST_TEXT];
 
     while (vt_item_copy(&list, name, sizeof name) > 0) {
-        if ((host_named(run, name) & run->kept.any) == 0 &&
+        const size_t host = host_named(run, name);
+
+        if ((host == run->host_count ||
+             (VT_HOST_BIT(host) & run->kept.any) == 0) &&
             !vt_deploy_was_relieved(run, name)) {
             return vt_cli_usage(run->cli,
                                 "--abandon: no host '%s' is handing anything "
