@@ -12,6 +12,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/hash.h"
+#include "base/list.h"
 #include "base/md5.h"
 #include "base/status.h"
 #include "net/libcurl.h"
@@ -373,7 +374,7 @@ static vt_status read_object(struct vt_bucket *bucket, const char *name,
                              uint64_t offset, size_t len, struct vt_buf *out,
                              struct vt_err *err)
 {
-    struct request r = {.s3 = (struct s3 *)bucket,
+    struct request r = {.s3 = VT_CONTAINER(bucket, struct s3, bucket),
                         .name = name,
                         .body = vt_view_str(""),
                         .out = out,
@@ -438,7 +439,7 @@ static vt_status probe(struct s3 *s3, struct vt_err *err)
 static vt_status create_object(struct vt_bucket *bucket, const char *name,
                                struct vt_view bytes, struct vt_err *err)
 {
-    struct s3 *s3 = (struct s3 *)bucket;
+    struct s3 *s3 = VT_CONTAINER(bucket, struct s3, bucket);
     struct request r = {.s3 = s3,
                         .name = name,
                         .body = bytes.len > 0 ? bytes : vt_view_str("")};
@@ -461,15 +462,17 @@ static vt_status create_object(struct vt_bucket *bucket, const char *name,
 static vt_status replace_object(struct vt_bucket *bucket, const char *name,
                                 struct vt_view bytes, struct vt_err *err)
 {
-    struct request r = {
-        .s3 = (struct s3 *)bucket, .name = name, .body = bytes, .replaces = 1};
+    struct request r = {.s3 = VT_CONTAINER(bucket, struct s3, bucket),
+                        .name = name,
+                        .body = bytes,
+                        .replaces = 1};
 
     return perform(&r, err) == VT_OK ? VT_OK : VT_E_IO;
 }
 
 static void close_s3(struct vt_bucket *bucket)
 {
-    struct s3 *s3 = (struct s3 *)bucket;
+    struct s3 *s3 = VT_CONTAINER(bucket, struct s3, bucket);
 
     while (s3->idle_count > 0) {
         curl_easy_cleanup(s3->idle[--s3->idle_count]);

@@ -106,9 +106,9 @@ bool vt_http_has_room(const struct vt_http_call *call, size_t held, size_t used)
 bool vt_gate_may_upload(const struct vt_gate_conn *self)
 {
     const struct vt_gate *http = self->http;
-    const size_t limit = http->args.rules.body_max_bytes * VT_GATE_BODIES;
-    const size_t used = http->body_bytes - self->body_len;
-    size_t held = 0;
+    const uint64_t limit = http->args.rules.body_max_bytes * VT_GATE_BODIES;
+    const uint64_t used = http->body_bytes - self->body_len;
+    uint64_t held = 0;
 
     if (!http->args.is_shared ||
         vt_has_share(VT_RANK_OPERATOR, used, used, limit)) {

@@ -27,10 +27,10 @@ struct vt_claimant {
 
 /* Whether a caller that holds `held` of the `used` places may have another. If
  * it may with held = used, there is no need to count. */
-static inline bool vt_has_share(enum vt_rank rank, size_t held, size_t used,
-                                size_t limit)
+static inline bool vt_has_share(enum vt_rank rank, uint64_t held, uint64_t used,
+                                uint64_t limit)
 {
-    const size_t open = limit - limit / 16 * (size_t)rank;
+    const uint64_t open = limit - limit / 16 * (uint64_t)rank;
 
     return used < open && held <= 3 * (open - used);
 }
