@@ -138,7 +138,7 @@ eventually 60 responds 200 /ready
 has "$(fetch '/health?[1-20]' -H 'X-Forwarded-For: 192.0.2.1')" "rate limit"
 expect 0 responds 200 /health -H 'X-Forwarded-For: 192.0.2.1, 192.0.2.2'
 
-# A full node says so over TLS too. These clients never finish their request.
+# Clients that never finish their request keep nobody out.
 for _ in 1 2 3 4; do
     fetch /rpc -v -H 'Content-Length: 9' -d x >>stalled 2>&1 &
 done
@@ -147,7 +147,23 @@ all_connected()
     [ "$(grep -c 'Content-Length: 9' stalled)" = 4 ]
 }
 eventually 30 all_connected
-eventually 30 responds 503 /health
+new_token last main:read
+expect 0 with_token last chain status main
+
+# A full node says so over TLS too. These calls wait behind a gap in the nonces.
+new_token payer main:read+submit
+require with_token payer tx send "$bob" 1 --key alice --nonce 40 --dry-run --json
+stuck=$(json '{raw, chain: "main", wait: "final", timeout_ms: 60000} | tojson')
+for n in 1 2 3 4; do
+    new_token "waiter$n" main:read+submit
+    rpc tx.submit "$stuck" -H "$(bearer "waiter$n")" >>waiting 2>&1 &
+done
+is_full()
+{
+    rpc chain.list '{}' -i -H "$(bearer last)" | grep 'too many clients'
+}
+eventually 30 is_full
+expect 0 responds 200 /health -H 'X-Forwarded-For: 192.0.2.3'
 stop_node TERM 1
 same "$node_code" 0 "exit code with open connections"
 finish

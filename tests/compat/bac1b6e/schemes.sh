@@ -46,7 +46,7 @@ require vtchain key new national --scheme sm2 --no-password
 require vtchain key new heir --no-password
 bob=$(vtchain key address heir)
 carol=$(vtchain key address carol)
-transact carol account rotate --to national --wait executed
+transact carol account rotate --to national --keep-old-key --wait executed
 expect 1 on_node 1 tx send "$bob" 1 --key carol
 transact national tx send "$bob" 1 --account "$carol" --wait executed
 require on_node 1 tx show "$(json .id)" --proof
