@@ -14,10 +14,10 @@ check_with()
     run vtchain config check edited.ini
 }
 
-# unsafe OPTIONS WORDS
+# unsafe OPTIONS WORDS [PLUGIN]
 unsafe()
 {
-    expect 1 on_node 1 chain switch main --to pow --options "$1" --key alice
+    expect 1 on_node 1 chain switch main --to "${3:-pow}" --options "$1" --key alice
     has "$err" "$2"
 }
 
@@ -72,6 +72,11 @@ unsafe 'depth = 3' "fork the chain"
 unsafe 'first = 100; limit = 100' "fork the chain"
 unsafe 'interval = 10ms' "fork the chain"
 unsafe 'final_by = anchor' "no block would become final"
+unsafe 'ping = 1m; election_timeout = 10ms' "no leader would last" raft
+unsafe 'election_timeout = 1h' "at most 1m" raft
+unsafe 'view_timeout = 1h' "at most 1m" pbft
+unsafe 'timeout = 1h' "at most 1m" universal
+unsafe 'timeout = 1h' "at most 1m" dpos
 
 echo "== the default height follows switch_freeze, and the chain keeps other options"
 require on_node 1 chain switch main --options 'ping = 60ms' --key alice

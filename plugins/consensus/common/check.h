@@ -107,6 +107,26 @@ static inline vt_status cs_check_members(const struct vt_cs_start *start,
     return cs_check_start(start, most, err);
 }
 
+/* Whether the options are only proposed, so that unsafe ones may be refused. */
+static inline int cs_is_proposed(const struct vt_cs_start *start)
+{
+    return VT_HAS(struct vt_cs_start, start, flags) &&
+           (start->flags & VT_START_PROPOSED) != 0;
+}
+
+/* A chain makes no block while it waits for a lost leader, so its governors
+ * cannot shorten the wait then. */
+static inline vt_status cs_check_timeout(const struct vt_cs_start *start,
+                                         uint64_t timeout_ns,
+                                         struct vt_err *err)
+{
+    return cs_is_proposed(start) && timeout_ns > UINT64_C(60000000000)
+               ? cs_fail(err, VT_E_INVALID,
+                         "with these options, one restart could stop the chain "
+                         "for minutes; use a timeout of at most 1m")
+               : VT_OK;
+}
+
 struct cs_checker {
     const struct vt_host *host;
     const struct vt_svc_crypto *crypto;

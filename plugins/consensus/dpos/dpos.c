@@ -133,6 +133,9 @@ static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
 {
     vt_status status = cs_check_start(start, CS_COUNCIL_MAX, err);
 
+    if (status == VT_OK) {
+        status = cs_check_timeout(start, cfg->u64(cfg, DPOS_KEY_TIMEOUT), err);
+    }
     if (status != VT_OK) {
         return status;
     }

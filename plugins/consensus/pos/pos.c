@@ -199,6 +199,9 @@ static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
                  ? cs_fail(err, VT_E_UNSUPPORTED, "vt.crypto/1 is not granted")
                  : take_start(cs, start, err);
     if (status == VT_OK) {
+        status = cs_check_timeout(start, cs->opt.timeout_ns, err);
+    }
+    if (status == VT_OK) {
         cs_declare_gauges(host, gauges, cs->gauge, POS_GAUGES);
     }
     return status;

@@ -121,8 +121,7 @@ static vt_status check_proposal(const struct vt_cfg *cfg,
     const uint64_t depth = cfg->u64(cfg, POW_KEY_DEPTH);
     const uint64_t first_min = (hashes_min + depth - 1) / depth;
 
-    if (!VT_HAS(struct vt_cs_start, start, flags) ||
-        (start->flags & VT_START_PROPOSED) == 0) {
+    if (!cs_is_proposed(start)) {
         return VT_OK;
     }
     if (cfg->u64(cfg, POW_KEY_FINAL) == POW_BY_ANCHOR) {

@@ -90,16 +90,30 @@ static vt_status take_floor(struct vt_cs *cs, const struct vt_cs_start *start,
     return status;
 }
 
+static vt_status check_timers(const struct vt_cs *cs,
+                              const struct vt_cs_start *start,
+                              struct vt_err *err)
+{
+    return cs_is_proposed(start) && 2 * cs->opt.ping_ns > cs->opt.election_ns
+               ? cs_fail(err, VT_E_INVALID,
+                         "with these options no leader would last; "
+                         "election_timeout must be at least twice ping")
+               : cs_check_timeout(start, cs->opt.election_ns, err);
+}
+
 static vt_status fill(struct vt_cs *cs, const struct vt_host *host,
                       const struct vt_cfg *cfg, const struct vt_cs_start *start,
                       struct vt_err *err)
 {
     vt_status status = cs_check_members(start, CS_COUNCIL_MAX, err);
 
+    read_options(cs, cfg);
+    if (status == VT_OK) {
+        status = check_timers(cs, start, err);
+    }
     if (status != VT_OK) {
         return status;
     }
-    read_options(cs, cfg);
     cs->host = host;
     cs->crypto = cs_crypto(host);
     cs->logger =
