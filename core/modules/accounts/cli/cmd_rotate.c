@@ -110,6 +110,28 @@ static int run_on_affected_chains(struct vt_cli *cli, extension_step *step,
     return code;
 }
 
+/* Only a node that runs a chain can tell what still needs the old key there. */
+static void name_unchecked_subchains(struct vt_cli *cli)
+{
+    SCOPED_JSON subchains = vt_cli_peek(cli, "subchain.list", NO_MEMBERS);
+    const char *first = "";
+    size_t count = 0;
+
+    VT_JSON_FOR (entry, subchains) {
+        if (!vt_json_bool_or(entry, "archived", 0) &&
+            !vt_json_text_is(entry, "here", "runs") && count++ == 0) {
+            first = vt_json_text_or(entry, "name", "");
+        }
+    }
+    if (count > 0) {
+        vt_cli_notice(cli,
+                      "this node does not run %s%s; keep the old key if the "
+                      "account has private files there, and repeat this "
+                      "command with a node that does",
+                      first, count > 1 ? " and other subchains" : "");
+    }
+}
+
 /* The rotation has happened, so a failure only leaves the command pending. */
 static int carry_over(struct vt_cli *cli,
                       const struct vt_cli_extension *extension,
@@ -356,11 +378,14 @@ static int vt_cmd_account_rotate(struct vt_cli *cli)
     code = can_sign_both(cli) ? offer_and_accept(cli, &account, &key)
                               : offer(cli, &account, &key);
     if (code == 0) {
+        name_unchecked_subchains(cli);
         vt_cli_note(cli,
                     "the old key still signs for multisig lists and other "
                     "accounts that have listed it; ask their owners to remove "
-                    "it. Guardians and limited keys end with the old key; name "
-                    "them again with `vtchain account guardians` and `limit`");
+                    "it. Guardians, limited keys and file grants end with the "
+                    "old key; name "
+                    "them again with `vtchain account guardians`, `account "
+                    "limit` and `file grant`");
     }
     return code;
 }

@@ -118,6 +118,12 @@ refused not_issuing_chain 2 asset unfreeze dave "$dep" --chain gold --key alice
 # A chain that is created and approved later knows both.
 subchain silver raft 4 node1 2
 eventually 60 has_decisions 2 silver
+for name in erin heir; do
+    require vtchain key new "$name" --no-password
+done
+require on_node 3 tx send "$(vtchain key address erin)" 1 --key alice
+expect 0 on_node 3 account rotate --to heir --key erin
+has "$err" "does not run silver; keep the old key"
 refused not_signer 2 tx send "$bob" 1 --chain silver --key carol
 expect 0 on_node 2 tx send "$alice" 1 --chain silver --key spare
 require on_node 1 asset approve-chain silver "$dep" --key alice
