@@ -352,6 +352,14 @@ vt_status vt_retired_load(const struct vt_registry *registry, const char *stem,
         name_record(stem, chain, name);
         status = vt_registry_find_record(registry, name, s->path,
                                          sizeof s->path, err);
+        if (status == VT_E_NOTFOUND && err->code == VT_E_NOTFOUND) {
+            const size_t used = strlen(err->text);
+
+            (void)snprintf(err->text + used, sizeof err->text - used,
+                           ". If the chain has left it, put a node's "
+                           "data/" VT_RETIRED "/%s there instead",
+                           name);
+        }
     }
     if (status == VT_OK &&
         (vt_json_load(s->path, RECORD_MAX, &s->record, nullptr) != VT_OK ||

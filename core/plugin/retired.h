@@ -39,7 +39,7 @@ vt_status vt_retired_save(const struct vt_registry *registry,
 /* For a plugin that could not be loaded, for the reason in err. Gives a module
  * that stands in for it and lives for ever. It takes no part in consensus, and
  * its checks return VT_E_UNSUPPORTED; origin.why has the reason. Without a
- * record it returns err->code and leaves err alone. */
+ * record it returns err->code, and err also names the record. */
 vt_status vt_retired_load(const struct vt_registry *registry, const char *stem,
                           const char *chain, const struct vt_module **out,
                           struct vt_err *err);

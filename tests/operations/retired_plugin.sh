@@ -98,6 +98,7 @@ verify new.json records
 same "$code" 0 "a proof with the record"
 has "$err" "turbo.main.retired is trusted"
 rejected new.json empty "no turbo.so"
+has "$err" "data/retired/turbo."
 rejected new.json forged "retired consensus plugin"
 jq '.id = "org.vtchain.turbo"' "$record" >forged/turbo.main.retired
 rejected new.json forged "not the record of a retired plugin"
