@@ -36,6 +36,8 @@ refused 5 "no section [page]" '[page]' 'name = x'
 refused 5 "no key 'nmae'" '[deployment]' 'nmae = x'
 refused 5 "no host 'c'" '[host.c]' 'log = debug'
 refused 5 "no host 'c'" '[index]' 'hosts = a, c'
+refused 5 "fork the chain" '[chain.main]' 'consensus = pow' 'consensus.pow.depth = 2'
+refused 5 "at most 1m" '[chain.main]' 'consensus.universal.timeout = 1h'
 refused 5 "rate" '[nodes]' 'api.rate = fast'
 refused 5 "capacty" '[data_nodes]' 'capacty = 1GiB'
 refused 5 "listed, open" '[chain.main]' 'access = closed'
@@ -55,6 +57,17 @@ refused 6 "its own" '[pages]' 'origin = https://x.example' 'wallet_origin = http
 refused 5 "--decimls" '[asset.GOLD]' 'decimls = 2'
 refused 5 "no template" '[application.x]' 'template = none'
 refused 5 "app.ini" '[application.x]' 'folder = nowhere'
+describe '[chain.main]' 'storage = memory' 'log_storage = memory'
+expect 1 vtchain net init d.ini --out refused
+has "$err" "--confirm. d.ini:5:" "loses its final blocks"
+describe '[chain.main]' 'consensus = raft'
+expect 5 vtchain net init d.ini --out spelt
+describe '[chain.main]' 'consensus = org.vtchain.raft' 'storage = org.vtchain.leveldb'
+expect 5 vtchain net init d.ini --out spelt
+for plugin in pbft dpos pos pow; do
+    describe '[chain.main]' "consensus = $plugin"
+    expect 0 vtchain net init d.ini --out refused --dry-run
+done
 expect 2 vtchain net init d.ini --out refused --open
 expect 2 vtchain net init --hosts a --out refused --dry-run
 

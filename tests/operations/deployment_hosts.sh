@@ -35,6 +35,12 @@ put deed
 put letter --private --chain gold
 first_key=$(key_of 1)
 
+echo "A new host cannot take the address of one that still runs."
+sed -i 's/^node1 =/renamed =/' d.ini
+expect 4 deploy
+has "$(json .error.message)" "node1 still runs at this address"
+expect 1 test -e "$net/renamed"
+
 echo "One edit replaces all hosts."
 describe 2 3
 before=$(cksum <"$net/node1/node.ini")

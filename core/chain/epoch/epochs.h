@@ -49,6 +49,9 @@ vt_status vt_epochs_push_next(struct vt_epochs *epochs, struct vt_err *err);
 /* The epochs that the tip's state knows, up to the one its next block is in.
  * Thread: init, or the chain's while no job runs. */
 vt_status vt_handover_load(struct vt_epochs *epochs, struct vt_err *err);
+/* Returns what the engine would say if governors proposed this epoch. */
+vt_status vt_epoch_try_as_proposal(const struct vt_epoch *epoch,
+                                   struct vt_err *err);
 /* Could this node run the epoch after height at that a SWITCH's payload
  * describes? The caller frees it; the plugin stays loaded. */
 vt_status vt_epochs_try_next(const struct vt_epochs *epochs, uint64_t at,

@@ -60,6 +60,19 @@ vt_status vt_follow_new(const struct vt_chain_args *args,
     return VT_OK;
 }
 
+vt_status vt_follow_check_genesis(const struct vt_chain_args *args,
+                                  struct vt_err *err)
+{
+    struct vt_follow *f = nullptr;
+    vt_status status = vt_follow_new(args, &f, err);
+
+    if (status == VT_OK) {
+        status = vt_epoch_try_as_proposal(f->known.current, err);
+    }
+    vt_follow_free(f);
+    return status;
+}
+
 void vt_follow_free(struct vt_follow *f)
 {
     if (f != NULL) {

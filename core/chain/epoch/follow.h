@@ -23,6 +23,10 @@ struct vt_follow;
  * epoch says of its members. Thread: any, one at a time. */
 vt_status vt_follow_new(const struct vt_chain_args *args,
                         struct vt_follow **out, struct vt_err *err);
+/* For a chain that is yet to be founded: also fails for the options that its
+ * engine would refuse in a switch. */
+vt_status vt_follow_check_genesis(const struct vt_chain_args *args,
+                                  struct vt_err *err);
 /* NULL is fine. */
 void vt_follow_free(struct vt_follow *follow);
 

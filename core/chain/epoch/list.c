@@ -199,27 +199,31 @@ vt_status vt_handover_load(struct vt_epochs *epochs, struct vt_err *err)
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
-/* A change that keeps the options must pass, however unsafe they are. So must
- * any in the simulator, which has no registry here and its own hash rate. */
-static uint32_t start_flags(const struct vt_epoch *next)
+static uint32_t proposal_flags(const struct vt_chain_config *config)
 {
-    const struct vt_chain_config *config = next->config;
-
-    if (next->own == nullptr || next->amended != nullptr ||
-        next->ground->maker->registry == nullptr) {
-        return 0;
-    }
     return config->parent[0] != '\0' && config->anchor_every > 0
                ? VT_START_PROPOSED | VT_START_ANCHORED
                : VT_START_PROPOSED;
 }
 
+/* A change that keeps the options must pass, however unsafe they are. So must
+ * any in the simulator, which has no registry here and its own hash rate. */
+static uint32_t start_flags(const struct vt_epoch *next)
+{
+    if (next->own == nullptr || next->amended != nullptr ||
+        next->ground->maker->registry == nullptr) {
+        return 0;
+    }
+    return proposal_flags(next->config);
+}
+
 /* Only create() judges weights, the signature scheme and combined options. */
-static vt_status try_engine(const struct vt_epoch *next, struct vt_err *err)
+static vt_status try_engine(const struct vt_epoch *next, uint32_t flags,
+                            struct vt_err *err)
 {
     const struct vt_parts *parts = next->parts;
     struct vt_cs_start start = {.size = VT_UPTO(struct vt_cs_start, flags),
-                                .flags = start_flags(next),
+                                .flags = flags,
                                 .self = next->self,
                                 .epoch = &next->cs,
                                 .slots.stride = sizeof(struct vt_slot),
@@ -234,6 +238,12 @@ static vt_status try_engine(const struct vt_epoch *next, struct vt_err *err)
         parts->consensus->destroy(instance);
     }
     return status;
+}
+
+vt_status vt_epoch_try_as_proposal(const struct vt_epoch *epoch,
+                                   struct vt_err *err)
+{
+    return try_engine(epoch, proposal_flags(epoch->config), err);
 }
 
 vt_status vt_epochs_try_next(const struct vt_epochs *epochs, uint64_t at,
@@ -251,7 +261,7 @@ vt_status vt_epochs_try_next(const struct vt_epochs *epochs, uint64_t at,
         status = vt_epochs_check_pins(epochs, next, err);
     }
     if (status == VT_OK) {
-        status = try_engine(next, err);
+        status = try_engine(next, start_flags(next), err);
     }
     if (status == VT_OK && next->amended != NULL) {
         status = vt_amendment_check(

@@ -91,9 +91,13 @@ static int check_consequences(struct vt_deploy *run)
         return vt_cli_no_memory(run->cli);
     }
     if (grave->len > 0 && !is_confirmed && !vt_cli_flag(run->cli, "dry_run")) {
+        /* An error is one line. */
+        for (size_t i = 0; i < grave->len; i++) {
+            grave->data[i] = grave->data[i] == '\n' ? ' ' : grave->data[i];
+        }
         return vt_cli_fail(run->cli, VT_EXIT_FAILED, "unconfirmed",
                            "nothing has changed; if you mean the following, "
-                           "repeat the command with --confirm.\n%.*s",
+                           "repeat the command with --confirm. %.*s",
                            (int)grave->len - 1, vt_buf_text(grave));
     }
     if (grave->len > 0) {
@@ -170,7 +174,8 @@ static int write_folders(struct vt_deploy *run, int *lock)
 
     if (lock_admin(run, lock) != 0 || vt_deploy_check_items(run) != 0 ||
         pass(run) != 0 || vt_deploy_check_abandon(run) != 0 ||
-        check_consequences(run) != 0 || vt_cli_flag(run->cli, "dry_run")) {
+        vt_deploy_check_addresses(run) != 0 || check_consequences(run) != 0 ||
+        vt_cli_flag(run->cli, "dry_run")) {
         return run->cli->exit_code;
     }
     end_pass(run);
@@ -195,9 +200,7 @@ static void check_restart(struct vt_deploy *run, size_t host)
         stat(vt_deploy_restart_mark(run, host, path), &mark) != 0) {
         return;
     }
-    run->node = &run->file.inventory.hosts[host];
-    (void)vt_deploy_run(run, &status, "rpc", "node.status");
-    vt_cli_forget_error(run->cli);
+    status = vt_deploy_status(run, host, nullptr);
     if (status == NULL ||
         vt_clock_wall_ms() - (int64_t)vt_json_u64_or(status, "uptime_ms", 0) <
             (int64_t)mark.st_mtim.tv_sec * 1000 +

@@ -156,6 +156,8 @@ int vt_deploy_account(struct vt_deploy *run, size_t host,
 
 /* Fills host_count and `kept`, and revokes the hosts whose folders are gone. */
 int vt_deploy_recall_hosts(struct vt_deploy *run);
+/* Fails if a host would take the address of a removed one that still runs. */
+int vt_deploy_check_addresses(struct vt_deploy *run);
 /* Ends a host's kept duties. A removed host is no longer known afterwards. */
 int vt_deploy_relieve(struct vt_deploy *run, size_t host);
 /* Whether a removed host has no duty left, but is not revoked yet. */
@@ -235,6 +237,11 @@ void vt_deploy_defer(struct vt_deploy *run, const char *chain,
  * start_ns are over. */
 int vt_deploy_keeps_waiting(const struct vt_deploy *run, uint64_t start_ns,
                             unsigned seconds);
+/* Gives a host's status on a chain, or without one that of its node; the caller
+ * frees it. Returns NULL, with the reason in run->silence, if the host does not
+ * answer or another node does in its place. */
+struct vt_json *vt_deploy_status(struct vt_deploy *run, size_t host,
+                                 const char *chain);
 /* A host is ready once it has caught up with a chain that can make blocks. */
 enum vt_deploy_health { VT_HEALTH_SILENT, VT_HEALTH_UNREADY, VT_HEALTH_READY };
 enum vt_deploy_health vt_deploy_health(struct vt_deploy *run, size_t host,

@@ -8,12 +8,14 @@
  */
 #include "base/bytes.h"
 #include "base/typed.h"
+#include "chain/epoch/follow.h"
 #include "chain/setup.h"
 #include "cli/net/deploy.h"
 #include "cli/plugins.h"
 #include "config/chain_reading.h"
 #include "config/governed.h"
 #include "net/loop.h"
+#include "plugin/search.h"
 
 #include <string.h>
 #include <strings.h>
@@ -386,6 +388,16 @@ static int refuse_change(struct vt_deploy *run,
               "--out");
 }
 
+/* Either may be a plugin's id. */
+static bool is_same_plugin(const struct vt_deploy *run, const char *a,
+                           const char *b)
+{
+    char names[2][VT_PLUGIN_NAME_SIZE];
+
+    return strcasecmp(vt_registry_name(run->registry, a, names[0]),
+                      vt_registry_name(run->registry, b, names[1])) == 0;
+}
+
 /* A node would find its store empty. */
 static int check_stores(struct vt_deploy *run,
                         const struct vt_deployment_chain *chain,
@@ -400,7 +412,8 @@ static int check_stores(struct vt_deploy *run,
         const char *first = vt_doc_value(founded, "chain", key, stores[i][1]);
         const struct vt_doc_row *row = vt_doc_find(merged, "chain", key);
 
-        if (strcasecmp(first, row == NULL ? stores[i][1] : row->value) != 0) {
+        if (!is_same_plugin(run, first,
+                            row == NULL ? stores[i][1] : row->value)) {
             return vt_cli_fail(
                 run->cli, VT_EXIT_BAD_INPUT, "genesis",
                 "%s: the nodes keep %s with `%s = %s`. Move its data on each "
@@ -445,8 +458,8 @@ static int compare(struct vt_deploy *run, size_t index, struct vt_doc *founded)
         return run->cli->exit_code;
     }
     if (memcmp(first, now, sizeof first) != 0 ||
-        strcasecmp(vt_doc_value(founded, "chain", "consensus", ""),
-                   vt_doc_value(&merged, "chain", "consensus", "")) != 0) {
+        !is_same_plugin(run, vt_doc_value(founded, "chain", "consensus", ""),
+                        vt_doc_value(&merged, "chain", "consensus", ""))) {
         return refuse_change(run, chain, founded, &merged);
     }
     (void)vt_buf_printf(&c->genesis, HEAD);
@@ -487,6 +500,45 @@ static void report_pending(struct vt_deploy *run, size_t index)
     }
 }
 
+static void find_volatile_log(struct vt_deploy *run,
+                              const struct vt_deployment_chain *chain,
+                              const char *storage)
+{
+    const struct vt_module *module;
+
+    if (vt_registry_load(run->registry, storage, VT_KIND_STORAGE, &module,
+                         nullptr) == VT_OK &&
+        (module->storage->flags & VT_SF_VOLATILE) != 0) {
+        (void)vt_buf_printf(&run->grave,
+                            "%s: with `log_storage = %s`, a node of %s loses "
+                            "its final blocks and their payments when it "
+                            "stops.\n",
+                            chain->where, storage, chain->name);
+    }
+}
+
+/* A chain that exists must go on running, so only a new one is judged. */
+static int check_founding(struct vt_deploy *run,
+                          const struct vt_deployment_chain *chain,
+                          const struct vt_buf *text)
+{
+    struct vt_setup *setup = nullptr;
+    struct vt_err err = VT_ERR_INIT;
+    vt_status status = vt_cli_setup(run->registry, chain->name,
+                                    vt_buf_view(text), &setup, &err);
+
+    if (status == VT_OK) {
+        const struct vt_chain_args args = vt_setup_chain_args(setup);
+
+        find_volatile_log(run, chain, setup->config->log_storage);
+        status = vt_follow_check_genesis(&args, &err);
+    }
+    vt_setup_free(setup);
+    return status == VT_OK
+               ? 0
+               : vt_cli_bad_input(run->cli, "%s: %s", chain->where, err.text);
+}
+
 /* A host's copy without the original means that the original was lost. */
 static int found(struct vt_deploy *run, size_t index, const char *path,
                  struct vt_doc *founded)
@@ -511,6 +563,9 @@ static int found(struct vt_deploy *run, size_t index, const char *path,
     copy_rows(&run->chains[index].wanted, 0, founded);
     (void)vt_buf_printf(&text, HEAD);
     vt_doc_print(founded, &text);
+    if (check_founding(run, &run->file.chains[index], &text) != 0) {
+        return run->cli->exit_code;
+    }
     (void)snprintf(other, sizeof other, VT_NET_ADMIN "/%s.ini", name);
     vt_deploy_report(run, "create", other, NULL, NULL);
     return text.failed != VT_OK ? vt_cli_no_memory(run->cli)

@@ -246,14 +246,10 @@ static void check_history(struct handover *h, const char *chain, uint64_t hosts)
     struct vt_deploy *run = h->run;
 
     for (size_t i = 0; i < run->file.inventory.count; i++) {
-        SCOPED_JSON status = nullptr;
+        SCOPED_JSON status = (hosts & run->file.own_hosts & VT_HOST_BIT(i)) != 0
+                                 ? vt_deploy_status(run, i, chain)
+                                 : nullptr;
 
-        if ((hosts & run->file.own_hosts & VT_HOST_BIT(i)) == 0) {
-            continue;
-        }
-        run->node = &run->file.inventory.hosts[i];
-        (void)vt_deploy_run(run, &status, "chain", "status", chain);
-        vt_cli_forget_error(run->cli);
         if (vt_json_bool_or(status, "caught_up", 0) &&
             vt_json_bool_or(status, "quorum_reachable", 0) &&
             covers_history(run, hosts, status)) {
@@ -262,8 +258,11 @@ static void check_history(struct handover *h, const char *chain, uint64_t hosts)
     }
     hold_up(h, chain,
             "no other host has all the blocks of its archive yet. Keep it "
-            "running, and restart the hosts that archive now; --abandon %s "
-            "gives the blocks up",
+            "running, and %s; --abandon %s gives the blocks up",
+            vt_deployment_chain(&run->file, chain) != nullptr
+                ? "restart the hosts that archive now"
+                : "let a host that archives run this chain, with `vtchain "
+                  "chain add-node`, `read-policy set --admit` and `chain join`",
             h->name);
 }
 
@@ -321,14 +320,15 @@ static void check_joined_chain(struct handover *h, const char *chain)
         return;
     }
     run->node = &run->file.inventory.hosts[__builtin_ctzll(ready)];
-    if (is_removed) {
-        check_vote(h, chain);
-    }
-    if (is_clear(h) && (is_removed || is_among(h, run->kept.any_files))) {
+    if (is_removed || is_among(h, run->kept.any_files)) {
         check_files(h, &keepers, "Run `vtchain data-node leave` with its key");
     }
     if (is_clear(h) && is_among(h, run->kept.any_archive & (ready | unready))) {
         check_history(h, chain, ready & run->file.all_hosts);
+    }
+    /* This is last, because a listed chain shuts a former validator out. */
+    if (is_clear(h) && is_removed) {
+        check_vote(h, chain);
     }
 }
 

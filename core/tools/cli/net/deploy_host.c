@@ -437,8 +437,7 @@ static void add_removed_peers(struct folder *f)
         bool is_taken = false;
 
         for (size_t k = 0; k < inventory->count; k++) {
-            is_taken |= inventory->hosts[k].port == peer->port &&
-                        strcmp(inventory->hosts[k].address, peer->address) == 0;
+            is_taken |= vt_net_hosts_collide(&inventory->hosts[k], peer);
         }
         if (!is_taken) {
             vt_doc_set(&f->ini, "peers", peer->name, "%s",

@@ -252,6 +252,34 @@ static void recall_host(void *ctx, const char *name)
     }
 }
 
+/* Both must run until the old one has handed everything over. */
+int vt_deploy_check_addresses(struct vt_deploy *run)
+{
+    const struct vt_net_inventory *inventory = &run->file.inventory;
+
+    for (size_t old = inventory->count; old < run->host_count; old++) {
+        for (size_t i = 0; i < inventory->count; i++) {
+            const struct vt_net_host *host = &inventory->hosts[i];
+            SCOPED_JSON status =
+                vt_net_hosts_collide(host, &inventory->hosts[old])
+                    ? vt_deploy_status(run, old, nullptr)
+                    : nullptr;
+
+            if (status != nullptr) {
+                return vt_cli_bad_input(
+                    run->cli,
+                    "%s: %s still runs at this address, and must hand over its "
+                    "duties first; give %s other ports, or add it once %s has "
+                    "been removed",
+                    vt_doc_find(&run->file.source, "hosts", host->name)->where,
+                    inventory->hosts[old].name, host->name,
+                    inventory->hosts[old].name);
+            }
+        }
+    }
+    return 0;
+}
+
 /* Whether the host's INI has this option, and the file no longer gives it by a
  * key of [nodes] or [host.NAME]. */
 static bool may_lose(const struct vt_deploy *run, size_t host,

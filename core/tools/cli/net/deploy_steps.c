@@ -72,20 +72,40 @@ int vt_deploy_keeps_waiting(const struct vt_deploy *run, uint64_t start_ns,
     return 1;
 }
 
-enum vt_deploy_health vt_deploy_health(struct vt_deploy *run, size_t host,
-                                       const char *chain)
+struct vt_json *vt_deploy_status(struct vt_deploy *run, size_t host,
+                                 const char *chain)
 {
     const struct vt_net_host *asked = run->node;
-    SCOPED_JSON status = NULL;
-    int code;
+    SCOPED_JSON node = nullptr;
+    struct vt_json *status = nullptr;
 
     run->node = &run->file.inventory.hosts[host];
-    code = vt_deploy_run(run, &status, "chain", "status", chain);
-    run->node = asked;
-    if (code != 0) {
+    if (vt_deploy_run(run, &node, "rpc", "node.status") == 0) {
+        if (!vt_json_text_is(node, "name", run->node->name)) {
+            (void)vt_cli_failed(run->cli, "%s answers at the address of %s",
+                                vt_json_text_or(node, "name", "another node"),
+                                run->node->name);
+        } else if (chain == nullptr) {
+            status = vt_json_hold(node);
+        } else {
+            (void)vt_deploy_run(run, &status, "chain", "status", chain);
+        }
+    }
+    if (status == nullptr) {
         (void)snprintf(run->silence, sizeof run->silence, "%s",
                        run->cli->message);
         vt_cli_forget_error(run->cli);
+    }
+    run->node = asked;
+    return status;
+}
+
+enum vt_deploy_health vt_deploy_health(struct vt_deploy *run, size_t host,
+                                       const char *chain)
+{
+    SCOPED_JSON status = vt_deploy_status(run, host, chain);
+
+    if (status == nullptr) {
         return VT_HEALTH_SILENT;
     }
     (void)snprintf(run->silence, sizeof run->silence,
@@ -347,8 +367,8 @@ int vt_deploy_steps(struct vt_deploy *run)
         if (may_run && vt_deploy_choose_node(run, i)) {
             code = set_up_chain(run, i);
         } else {
-            vt_deploy_defer(run, chain->name, "no node is ready: %s",
-                            run->silence);
+            vt_deploy_defer(run, chain->name, "no node %sis ready: %s",
+                            may_run || i == 0 ? "" : "of main ", run->silence);
             may_run &= i != 0;
         }
     }

@@ -218,6 +218,14 @@ static int has_name(const struct vt_net_inventory *inventory, const char *name)
     return 0;
 }
 
+bool vt_net_hosts_collide(const struct vt_net_host *a,
+                          const struct vt_net_host *b)
+{
+    return strcasecmp(a->address, b->address) == 0 &&
+           (a->port == b->port || a->port == b->api_port ||
+            a->api_port == b->port || a->api_port == b->api_port);
+}
+
 /* What two hosts share although they must not, or NULL. */
 static const char *conflict(const struct vt_net_host *a,
                             const struct vt_net_host *b)
@@ -228,12 +236,7 @@ static const char *conflict(const struct vt_net_host *a,
     if (a->public_key[0] != '\0' && strcmp(a->public_key, b->public_key) == 0) {
         return "key";
     }
-    if (strcasecmp(a->address, b->address) == 0 &&
-        (a->port == b->port || a->port == b->api_port ||
-         a->api_port == b->port || a->api_port == b->api_port)) {
-        return "address and port";
-    }
-    return NULL;
+    return vt_net_hosts_collide(a, b) ? "address and port" : NULL;
 }
 
 vt_status vt_net_inventory_add(struct vt_net_inventory *inventory,

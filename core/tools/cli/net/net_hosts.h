@@ -46,6 +46,10 @@ const char *vt_net_host_format(const struct vt_net_host *host,
 const char *vt_net_host_endpoint(const struct vt_net_host *host, uint16_t port,
                                  char out[VT_NET_HOST_TEXT]);
 
+/* Whether they have an address and a port in common. */
+bool vt_net_hosts_collide(const struct vt_net_host *a,
+                          const struct vt_net_host *b);
+
 /* Appends a copy, named nodeN if it has no name. Rejects a host that shares a
  * name, a port or a key with another. */
 vt_status vt_net_inventory_add(struct vt_net_inventory *inventory,
