@@ -54,6 +54,17 @@ use 1
 eventually 60 deploy
 expect 1 grep gold "$net/node2/node.ini"
 
+echo "A host that is down is needed for a subchain outside the file."
+printf '%s\n' '[chain]' 'name = silver' 'parent = main' 'consensus = raft' \
+    "genesis_time = $(($(date +%s) - 60))000" '[economy]' 'token = SLV' 'token_supply = 1' \
+    '[governors]' "bob = $bob" '[genesis]' "$bob = 1 SLV" >silver.ini
+require vtchain chain create silver --genesis silver.ini --key governor \
+    --validators "node2 = $(jq -r .public_key "$net/admin/hosts/node2.json")"
+stop_node TERM 2
+describe 1
+expect 5 deploy
+has "$(steps)" "silver: node2 is still needed" "--abandon node2"
+
 echo "Its name is refused by the record, and without that by the registry."
 with_gold node2
 stop_all TERM

@@ -291,15 +291,39 @@ static void check_chain(struct handover *h, size_t index)
     }
 }
 
-/* Anybody can name a node in a subchain, so only one that an own host runs can
- * hold up a removal. The governor has no say there. */
-static void check_joined_chain(struct handover *h, const char *chain)
+static bool lists_host(const struct handover *h, const struct vt_json *names)
+{
+    VT_JSON_FOR (name, names) {
+        if (vt_json_text_is(name, "", h->name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a subchain names the host, which is down and so cannot deny it. */
+static bool may_run_unseen(const struct handover *h,
+                           const struct vt_json *entry)
+{
+    const bool is_named = is_among(h, h->run->file.own_hosts) &&
+                          (lists_host(h, vt_json_at(entry, "members")) ||
+                           lists_host(h, vt_json_at(entry, "guests")));
+    SCOPED_JSON status =
+        is_named ? vt_deploy_status(h->run, h->host, nullptr) : nullptr;
+
+    return is_named && status == nullptr;
+}
+
+/* Anybody can name a node in a subchain, so only one that an own host may run
+ * can hold up a removal. The governor has no say there. */
+static void check_joined_chain(struct handover *h, const struct vt_json *entry)
 {
     struct vt_deploy *run = h->run;
+    const char *chain = vt_json_text_or(entry, "name", "");
     const struct keepers keepers = {chain, VT_HOST_BIT(h->host), 1};
     const bool is_removed = h->host >= run->file.inventory.count;
     uint64_t ready = 0;
-    uint64_t unready = 0;
+    uint64_t unready = may_run_unseen(h, entry) ? VT_HOST_BIT(h->host) : 0;
 
     for (size_t i = 0; i < run->host_count; i++) {
         if ((run->file.own_hosts & VT_HOST_BIT(i)) != 0) {
@@ -320,10 +344,10 @@ static void check_joined_chain(struct handover *h, const char *chain)
         return;
     }
     run->node = &run->file.inventory.hosts[__builtin_ctzll(ready)];
-    if (is_removed || is_among(h, run->kept.any_files)) {
+    if (is_removed || is_among(h, run->kept.files[0])) {
         check_files(h, &keepers, "Run `vtchain data-node leave` with its key");
     }
-    if (is_clear(h) && is_among(h, run->kept.any_archive & (ready | unready))) {
+    if (is_clear(h) && is_among(h, run->kept.archives[0] & (ready | unready))) {
         check_history(h, chain, ready & run->file.all_hosts);
     }
     /* This is last, because a listed chain shuts a former validator out. */
@@ -350,7 +374,7 @@ static void check_joined_chains(struct handover *h)
 
         if (is_clear(h) && !vt_json_bool_or(entry, "archived", 0) &&
             vt_deployment_chain(&run->file, chain) == nullptr) {
-            check_joined_chain(h, chain);
+            check_joined_chain(h, entry);
         }
     }
 }
@@ -363,7 +387,7 @@ static void check_host(struct handover *h)
     }
     if (is_clear(h) &&
         (h->host >= h->run->file.inventory.count ||
-         is_among(h, h->run->kept.any_files | h->run->kept.any_archive))) {
+         is_among(h, h->run->kept.files[0] | h->run->kept.archives[0]))) {
         check_joined_chains(h);
     }
 }
@@ -384,7 +408,11 @@ static uint64_t try_hosts(struct vt_deploy *run, uint64_t hosts,
             continue;
         }
         check_host(&h);
-        if (is_clear(&h)) {
+        /* After an interrupt every node seems silent. */
+        if (vt_interrupted) {
+            (void)vt_cli_failed(run->cli,
+                                "interrupted; repeat the command to go on");
+        } else if (is_clear(&h)) {
             hosts &= ~VT_HOST_BIT(i);
             if (vt_deploy_step(run, "main", "relieve %s", name)) {
                 (void)vt_deploy_relieve(run, i);

@@ -214,6 +214,19 @@ int vt_deploy_relieve(struct vt_deploy *run, size_t host)
 
 /* ---- kept duties --------------------------------------------------------- */
 
+/* The operator's token must not go to that address any more. */
+static bool has_foreign_successor(const struct vt_deployment *d, size_t old)
+{
+    for (size_t i = 0; i < d->inventory.count; i++) {
+        if ((d->own_hosts & VT_HOST_BIT(i)) == 0 &&
+            vt_net_hosts_collide(&d->inventory.hosts[i],
+                                 &d->inventory.hosts[old])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Is a host of an earlier run still in the file, and spelt as it was? */
 static void recall_host(void *ctx, const char *name)
 {
@@ -246,7 +259,8 @@ static void recall_host(void *ctx, const char *name)
     }
     run->host_count++;
     run->kept.chains[0] |= VT_HOST_BIT(index);
-    if (vt_deploy_exists(vt_deploy_path(
+    if (!has_foreign_successor(&run->file, index) &&
+        vt_deploy_exists(vt_deploy_path(
             run, path, VT_DEPLOY_WRITTEN "/%s/grants/token-admin.ini", name))) {
         run->file.own_hosts |= VT_HOST_BIT(index);
     }
