@@ -398,17 +398,16 @@ static uint64_t last_height_of(struct vt_registry *registry, const char *file,
 {
     struct vt_err err = VT_ERR_INIT;
     const struct vt_retired *retired;
-    const struct vt_module *module;
+    const struct vt_module *module = nullptr;
     struct vt_plugin_file plugin;
     char stem[VT_PLUGIN_NAME_SIZE];
 
     (void)snprintf(stem, sizeof stem, "%.*s", (int)strcspn(file, "."), file);
-    if (vt_registry_find(registry, stem, &plugin, &err) == VT_OK ||
-        vt_retired_load(registry, stem, chain, &module, &err) != VT_OK) {
-        return 0;
+    if (vt_registry_find(registry, stem, &plugin, &err) != VT_OK) {
+        (void)vt_retired_load(registry, stem, chain, &module, &err);
     }
-    retired = vt_retired_of(module->consensus);
-    return vt_hash_eq(&retired->chain_id, chain_id)
+    retired = module == nullptr ? nullptr : vt_retired_of(module->consensus);
+    return retired != nullptr && vt_hash_eq(&retired->chain_id, chain_id)
                ? retired->ends[retired->count - 1].height
                : 0;
 }

@@ -103,7 +103,7 @@ vt_status vt_gate_send_owned(struct vt_gate_conn *conn, struct vt_view bytes,
 /* gate_share.c. The caller by what the request's head says. */
 struct vt_claimant vt_gate_claimant(const struct vt_gate_conn *conn);
 /* Whether that caller may have another long body under way. */
-bool vt_gate_may_upload(const struct vt_gate_conn *conn);
+bool vt_gate_may_upload(const struct vt_gate_conn *self);
 /* Returns false if the complete request may be dispatched now. */
 bool vt_gate_wait_for_turn(struct vt_gate_conn *conn);
 void vt_gate_leave_line(struct vt_gate_conn *conn);

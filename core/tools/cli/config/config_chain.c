@@ -121,7 +121,7 @@ static void check_adapters(const struct reading *r)
     char room[VT_PLUGIN_NAME_SIZE];
     char typed[144];
 
-    while (vt_item_copy(&list, typed, sizeof typed) > 0) {
+    while (row != nullptr && vt_item_copy(&list, typed, sizeof typed) > 0) {
         if (vt_registry_name(r->registry, typed, room) == typed) {
             vt_registry_suggest(r->registry, typed, room);
         }
