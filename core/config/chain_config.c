@@ -53,7 +53,14 @@ static vt_status add_validator(struct vt_chain_config *c, char *name,
                               name);
         }
     }
-    v = &c->validators[c->validator_count];
+    v = vt_grow(c->validators, sizeof *v, c->validator_count,
+                &c->validator_cap, 4);
+    if (v == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", where);
+    }
+    c->validators = v;
+    v += c->validator_count;
+    memset(v, 0, sizeof *v);
     if (hex_len < 2 || hex_len / 2 > sizeof v->pk ||
         vt_hex_decode(value, hex_len, v->pk, hex_len / 2) != 0) {
         return vt_err_set(err, VT_E_INVALID,
@@ -78,6 +85,7 @@ static vt_status add_genesis(struct vt_chain_config *c, char *address,
 {
     size_t amount_len = strcspn(value, " ");
     char *asset = value + amount_len + strspn(value + amount_len, " ");
+    struct vt_genesis_entry *rows;
 
     if (amount_len == 0 || *asset == '\0') {
         return vt_err_set(err, VT_E_INVALID,
@@ -88,6 +96,12 @@ static vt_status add_genesis(struct vt_chain_config *c, char *address,
         return vt_err_set(err, VT_E_INVALID, "%s: more than %u genesis rows",
                           where, VT_GENESIS_MAX);
     }
+    rows = vt_grow(c->genesis, sizeof *rows, c->genesis_count, &c->genesis_cap,
+                   4);
+    if (rows == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", where);
+    }
+    c->genesis = rows;
     c->genesis[c->genesis_count++] = (struct vt_genesis_entry){
         address, vt_sections_text(&c->sections, "%.*s", (int)amount_len, value),
         asset, where};
@@ -507,13 +521,9 @@ static vt_status load(const struct source *from, struct vt_chain_config *c,
     c->sections.report = from->report;
     c->path = vt_sections_text(&c->sections, "%s", name);
     c->dir = vt_sections_text(&c->sections, "%s", from->dir);
-    c->validators =
-        vt_arena_alloc(arena, VT_MEMBERS_MAX * sizeof *c->validators);
-    c->genesis = vt_arena_alloc(arena, VT_GENESIS_MAX * sizeof *c->genesis);
     c->governors.rows = vt_arena_alloc(arena, people);
     c->registrars.rows = vt_arena_alloc(arena, people);
-    if (c->validators == NULL || c->genesis == NULL ||
-        c->governors.rows == NULL || c->registrars.rows == NULL) {
+    if (c->governors.rows == NULL || c->registrars.rows == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", name);
     }
     if (status == VT_OK) {
@@ -598,6 +608,8 @@ void vt_chain_config_free(struct vt_chain_config *c)
     if (c != NULL) {
         vt_plugin_rules_fini(&c->publishers);
         vt_sections_fini(&c->sections);
+        vt_free(c->validators);
+        vt_free(c->genesis);
         vt_free(c);
     }
 }

@@ -131,9 +131,9 @@ struct vt_chain_config {
     struct vt_permission_config permissions;
     /* [validators], [genesis] */
     struct vt_validator_entry *validators;
-    size_t validator_count;
+    size_t validator_count, validator_cap;
     struct vt_genesis_entry *genesis;
-    size_t genesis_count;
+    size_t genesis_count, genesis_cap;
     struct vt_people governors;  /* agree to other members, engines */
     struct vt_people registrars; /* record and revoke nodes' certificates */
     struct vt_plugin_rules publishers;

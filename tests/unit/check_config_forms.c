@@ -218,6 +218,8 @@ START_TEST(an_amendment_has_the_strict_grammar)
         if (c != NULL) {
             ck_assert_uint_eq(c->block_max_bytes, 1000000);
             ck_assert_str_eq(c->governors.rows[0].name, "Al");
+            /* A node keeps one of these for every amendment of a chain. */
+            ck_assert_uint_lt(c->sections.arena.used_bytes, 16384);
         }
         vt_chain_config_free(c);
     }
