@@ -77,6 +77,11 @@ unsafe 'election_timeout = 1h' "at most 1m" raft
 unsafe 'view_timeout = 1h' "at most 1m" pbft
 unsafe 'timeout = 1h' "at most 1m" universal
 unsafe 'timeout = 1h' "at most 1m" dpos
+cp gold.ini slow.ini
+set_option slow.ini chain consensus pos
+set_option slow.ini consensus.pos pointer_timeout 1h
+expect 4 on_node 1 chain create gold --genesis slow.ini --validators node1 --key alice
+has "$err" slow.ini "at most 1m"
 
 echo "== the default height follows switch_freeze, and the chain keeps other options"
 require on_node 1 chain switch main --options 'ping = 60ms' --key alice

@@ -5,6 +5,7 @@
  */
 #include "base/bytes.h"
 #include "base/typed.h"
+#include "chain/epoch/follow.h"
 #include "chain/setup.h"
 #include "cli/commands.h"
 #include "cli/dev/devnet.h"
@@ -465,6 +466,14 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     }
     if (code == 0) {
         code = check_genesis(cli, setup->config, is_new);
+    }
+    if (code == 0 && is_new) {
+        const struct vt_chain_args args = vt_setup_chain_args(setup);
+
+        if (vt_follow_check_genesis(&args, &err) != VT_OK) {
+            code = vt_cli_bad_input(cli, "%s: %s", vt_cli_text(cli, "genesis"),
+                                    err.text);
+        }
     }
     if (code == 0) {
         code = review_rows(cli);
