@@ -383,9 +383,8 @@ static int vt_cmd_account_rotate(struct vt_cli *cli)
                     "the old key still signs for multisig lists and other "
                     "accounts that have listed it; ask their owners to remove "
                     "it. Guardians, limited keys and file grants end with the "
-                    "old key; name "
-                    "them again with `vtchain account guardians`, `account "
-                    "limit` and `file grant`");
+                    "old key; name them again with `vtchain account "
+                    "guardians`, `account limit` and `file grant`");
     }
     return code;
 }

@@ -117,11 +117,14 @@ static void check_adapters(const struct reading *r)
 {
     const struct vt_config_row *row =
         vt_sections_row(r->file->sections, "chain", "settlements");
-    const char *list = row == nullptr ? "" : row->value;
     char room[VT_PLUGIN_NAME_SIZE];
     char typed[144];
 
-    while (row != nullptr && vt_item_copy(&list, typed, sizeof typed) > 0) {
+    if (row == nullptr) {
+        return;
+    }
+    for (const char *list = row->value;
+         vt_item_copy(&list, typed, sizeof typed) > 0;) {
         if (vt_registry_name(r->registry, typed, room) == typed) {
             vt_registry_suggest(r->registry, typed, room);
         }

@@ -239,7 +239,8 @@ int vt_deploy_keeps_waiting(const struct vt_deploy *run, uint64_t start_ns,
                             unsigned seconds);
 /* Gives a host's status on a chain, or without one that of its node; the caller
  * frees it. Returns NULL, with the reason in run->silence, if the host does not
- * answer or another node does in its place. */
+ * answer or another node does in its place. An interrupt stays the command's
+ * error, so that it is not taken for silence. */
 struct vt_json *vt_deploy_status(struct vt_deploy *run, size_t host,
                                  const char *chain);
 /* A host is ready once it has caught up with a chain that can make blocks. */

@@ -408,11 +408,7 @@ static uint64_t try_hosts(struct vt_deploy *run, uint64_t hosts,
             continue;
         }
         check_host(&h);
-        /* After an interrupt every node seems silent. */
-        if (vt_interrupted) {
-            (void)vt_cli_failed(run->cli,
-                                "interrupted; repeat the command to go on");
-        } else if (is_clear(&h)) {
+        if (is_clear(&h)) {
             hosts &= ~VT_HOST_BIT(i);
             if (vt_deploy_step(run, "main", "relieve %s", name)) {
                 (void)vt_deploy_relieve(run, i);

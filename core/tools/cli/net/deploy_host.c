@@ -434,12 +434,8 @@ static void add_removed_peers(struct folder *f)
 
     for (size_t i = inventory->count; i < f->run->host_count; i++) {
         const struct vt_net_host *peer = &inventory->hosts[i];
-        bool is_taken = false;
 
-        for (size_t k = 0; k < inventory->count; k++) {
-            is_taken |= vt_net_hosts_collide(&inventory->hosts[k], peer);
-        }
-        if (!is_taken) {
+        if (vt_deployment_hosts_at(&f->run->file, peer) == 0) {
             vt_doc_set(&f->ini, "peers", peer->name, "%s",
                        vt_net_host_endpoint(peer, peer->port, endpoint));
         }

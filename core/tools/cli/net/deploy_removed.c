@@ -214,19 +214,6 @@ int vt_deploy_relieve(struct vt_deploy *run, size_t host)
 
 /* ---- kept duties --------------------------------------------------------- */
 
-/* The operator's token must not go to that address any more. */
-static bool has_foreign_successor(const struct vt_deployment *d, size_t old)
-{
-    for (size_t i = 0; i < d->inventory.count; i++) {
-        if ((d->own_hosts & VT_HOST_BIT(i)) == 0 &&
-            vt_net_hosts_collide(&d->inventory.hosts[i],
-                                 &d->inventory.hosts[old])) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Is a host of an earlier run still in the file, and spelt as it was? */
 static void recall_host(void *ctx, const char *name)
 {
@@ -259,7 +246,10 @@ static void recall_host(void *ctx, const char *name)
     }
     run->host_count++;
     run->kept.chains[0] |= VT_HOST_BIT(index);
-    if (!has_foreign_successor(&run->file, index) &&
+    /* The operator's token must not go to an address that another organisation
+     * has taken over. */
+    if ((vt_deployment_hosts_at(&run->file, &run->file.inventory.hosts[index]) &
+         ~run->file.own_hosts) == 0 &&
         vt_deploy_exists(vt_deploy_path(
             run, path, VT_DEPLOY_WRITTEN "/%s/grants/token-admin.ini", name))) {
         run->file.own_hosts |= VT_HOST_BIT(index);
@@ -269,29 +259,27 @@ static void recall_host(void *ctx, const char *name)
 /* Both must run until the old one has handed everything over. */
 int vt_deploy_check_addresses(struct vt_deploy *run)
 {
-    const struct vt_net_inventory *inventory = &run->file.inventory;
+    const struct vt_deployment *d = &run->file;
 
-    for (size_t old = inventory->count; old < run->host_count; old++) {
-        for (size_t i = 0; i < inventory->count; i++) {
-            const struct vt_net_host *host = &inventory->hosts[i];
-            SCOPED_JSON status =
-                vt_net_hosts_collide(host, &inventory->hosts[old])
-                    ? vt_deploy_status(run, old, nullptr)
-                    : nullptr;
+    for (size_t i = d->inventory.count; i < run->host_count; i++) {
+        const struct vt_net_host *old = &d->inventory.hosts[i];
+        const uint64_t heirs = vt_deployment_hosts_at(d, old);
+        SCOPED_JSON status =
+            heirs == 0 ? nullptr : vt_deploy_status(run, i, nullptr);
 
-            if (status != nullptr) {
-                return vt_cli_bad_input(
-                    run->cli,
-                    "%s: %s still runs at this address, and must hand over its "
-                    "duties first; give %s other ports, or add it once %s has "
-                    "been removed",
-                    vt_doc_find(&run->file.source, "hosts", host->name)->where,
-                    inventory->hosts[old].name, host->name,
-                    inventory->hosts[old].name);
-            }
+        if (status != nullptr) {
+            const char *heir = d->inventory.hosts[__builtin_ctzll(heirs)].name;
+
+            return vt_cli_bad_input(
+                run->cli,
+                "%s: %s still runs at this address, and must hand over its "
+                "duties first; give %s other ports, or add it once %s has been "
+                "removed",
+                vt_doc_find(&d->source, "hosts", heir)->where, old->name, heir,
+                old->name);
         }
     }
-    return 0;
+    return run->cli->exit_code;
 }
 
 /* Whether the host's INI has this option, and the file no longer gives it by a

@@ -183,6 +183,19 @@ bool vt_deployment_sets(const struct vt_deployment *d, size_t host,
            vt_doc_find(&d->source, own, key) != NULL;
 }
 
+uint64_t vt_deployment_hosts_at(const struct vt_deployment *d,
+                                const struct vt_net_host *other)
+{
+    uint64_t hosts = 0;
+
+    for (size_t i = 0; i < d->inventory.count; i++) {
+        if (vt_net_hosts_collide(&d->inventory.hosts[i], other)) {
+            hosts |= VT_HOST_BIT(i);
+        }
+    }
+    return hosts;
+}
+
 void vt_deployment_pass_on(const struct vt_deployment *d, const char *section,
                            const char *home, struct vt_doc *target)
 {

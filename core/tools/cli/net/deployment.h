@@ -77,6 +77,9 @@ const struct vt_deployment_chain *vt_deployment_chain(
 /* Whether [nodes] or the host's own section has this key. */
 bool vt_deployment_sets(const struct vt_deployment *d, size_t host,
                         const char *key);
+/* The hosts of the file that have an address and a port of this one. */
+uint64_t vt_deployment_hosts_at(const struct vt_deployment *d,
+                                const struct vt_net_host *other);
 /* The file that a row names. */
 const char *vt_deployment_file(const struct vt_deployment *d,
                                const struct vt_doc_row *row,
