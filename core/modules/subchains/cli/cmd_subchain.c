@@ -356,7 +356,8 @@ static int has_open_parent(struct vt_cli *cli)
 
 /* Nodes may run a chain from their own files before it is registered. One that
  * runs because this command is repeated still counts as new. */
-static int make_genesis(struct vt_cli *cli, struct vt_buf *ini, int *is_new)
+static int make_genesis(struct vt_cli *cli, struct vt_buf *ini, int *is_new,
+                        bool *is_running)
 {
     const char *validators = vt_cli_text(cli, "validators");
     const char *readers = vt_cli_flag(cli, "private") || !has_open_parent(cli)
@@ -372,6 +373,7 @@ static int make_genesis(struct vt_cli *cli, struct vt_buf *ini, int *is_new)
     if (make_ini(cli, validators, readers, 1, ini) != 0) {
         return cli->exit_code;
     }
+    *is_running = running != NULL;
     *is_new = running == NULL || has_id(cli, ini, running, "chain_id");
     if (*is_new) {
         return 0;
@@ -448,9 +450,10 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     struct vt_registry *registry = NULL;
     struct vt_setup *setup = NULL;
     struct vt_err err = VT_ERR_INIT;
+    bool is_running = false;
     int is_new = 1;
     int code = strcmp(vt_cli_arg(cli, 0), vt_cli_chain(cli)) != 0
-                   ? make_genesis(cli, &ini, &is_new)
+                   ? make_genesis(cli, &ini, &is_new, &is_running)
                    : vt_cli_bad_input(cli,
                                       "no node can run a subchain that has the "
                                       "name of its parent, %s; choose another "
@@ -467,7 +470,8 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     if (code == 0) {
         code = check_genesis(cli, setup->config, is_new);
     }
-    if (code == 0 && is_new) {
+    /* A chain that runs cannot change its genesis any more. */
+    if (code == 0 && !is_running) {
         const struct vt_chain_args args = vt_setup_chain_args(setup);
 
         if (vt_follow_check_genesis(&args, &err) != VT_OK) {
