@@ -64,6 +64,10 @@ stop_node TERM 2
 describe 1
 expect 5 deploy
 has "$(steps)" "silver: node2 is still needed" "--abandon node2"
+require vtchain net request "bank=127.0.0.1:$((first_port + 2)):$((first_port + 12))" --out .
+sed -i '/^node1 = /a bank = bank/request.json' d.ini
+expect 0 deploy --dry-run
+has "$(steps)" "silver: node2 is still needed"
 
 echo "Its name is refused by the record, and without that by the registry."
 with_gold node2

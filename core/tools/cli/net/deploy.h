@@ -55,6 +55,7 @@ struct vt_deploy_duties {
     uint64_t files[VT_DEPLOYMENT_LIST_MAX];    /* of each chain */
     uint64_t archives[VT_DEPLOYMENT_LIST_MAX]; /* likewise */
     uint64_t any_files, any_archive, any;
+    uint64_t own; /* removed hosts that had the operator's token */
 };
 
 struct vt_deploy {
@@ -217,6 +218,8 @@ int vt_deploy_run_words(struct vt_deploy *run, int signs,
 /* Forgets the last error if it says that something does not exist. Returns the
  * exit code that is left. */
 int vt_deploy_allow_missing(struct vt_deploy *run);
+/* Moves the last error to run->silence, unless the run was interrupted. */
+void vt_deploy_allow_silence(struct vt_deploy *run);
 /* Runs another program in the folder `dir`. With any variables it also gets the
  * operator's password. Its output is shown only if it fails. */
 int vt_deploy_shell(struct vt_deploy *run, const char *const *argv,
@@ -239,8 +242,7 @@ int vt_deploy_keeps_waiting(const struct vt_deploy *run, uint64_t start_ns,
                             unsigned seconds);
 /* Gives a host's status on a chain, or without one that of its node; the caller
  * frees it. Returns NULL, with the reason in run->silence, if the host does not
- * answer or another node does in its place. An interrupt stays the command's
- * error, so that it is not taken for silence. */
+ * answer or another node does in its place. */
 struct vt_json *vt_deploy_status(struct vt_deploy *run, size_t host,
                                  const char *chain);
 /* A host is ready once it has caught up with a chain that can make blocks. */

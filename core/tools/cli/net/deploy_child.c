@@ -185,6 +185,15 @@ int vt_deploy_allow_missing(struct vt_deploy *run)
     return run->cli->exit_code;
 }
 
+void vt_deploy_allow_silence(struct vt_deploy *run)
+{
+    if (run->cli->exit_code != 0 && !vt_interrupted) {
+        (void)snprintf(run->silence, sizeof run->silence, "%s",
+                       run->cli->message);
+        vt_cli_forget_error(run->cli);
+    }
+}
+
 int vt_deploy_shell(struct vt_deploy *run, const char *const *argv,
                     const char *dir, const struct vt_doc *variables)
 {

@@ -23,7 +23,7 @@ static const struct vt_json *registration(struct vt_deploy *run,
         if ((run->file.own_hosts & VT_HOST_BIT(i)) != 0) {
             run->node = &run->file.inventory.hosts[i];
             (void)vt_deploy_run(run, &run->subchains, "chain", "registry");
-            vt_cli_forget_error(run->cli);
+            vt_deploy_allow_silence(run);
         }
     }
     run->node = asked;
@@ -71,6 +71,9 @@ static void end_chain(void *ctx, const char *name)
         return;
     }
     entry = registration(run, name);
+    if (run->cli->exit_code != 0) {
+        return;
+    }
     if (!vt_json_bool_or(entry, "archived", 0) &&
         (has_genesis || vt_json_text_is(entry, "owner", run->operator))) {
         (void)refuse_running(run, name, entry, genesis);

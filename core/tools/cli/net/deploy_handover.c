@@ -301,17 +301,20 @@ static bool lists_host(const struct handover *h, const struct vt_json *names)
     return false;
 }
 
-/* Whether a subchain names the host, which is down and so cannot deny it. */
-static bool may_run_unseen(const struct handover *h,
-                           const struct vt_json *entry)
+/* Whether a subchain names an own host that does not deny running it. */
+static bool may_run(const struct handover *h, const struct vt_json *entry)
 {
-    const bool is_named = is_among(h, h->run->file.own_hosts) &&
-                          (lists_host(h, vt_json_at(entry, "members")) ||
-                           lists_host(h, vt_json_at(entry, "guests")));
+    const char *chain = vt_json_text_or(entry, "name", "");
+    const bool is_named =
+        is_among(h, h->run->file.own_hosts | h->run->kept.own) &&
+        (lists_host(h, vt_json_at(entry, "members")) ||
+         lists_host(h, vt_json_at(entry, "guests")));
     SCOPED_JSON status =
         is_named ? vt_deploy_status(h->run, h->host, nullptr) : nullptr;
 
-    return is_named && status == nullptr;
+    return is_named &&
+           (!vt_json_bool_or(status, "chains_complete", 0) ||
+            vt_json_named(vt_json_at(status, "chains"), chain) != nullptr);
 }
 
 /* Anybody can name a node in a subchain, so only one that an own host may run
@@ -323,7 +326,7 @@ static void check_joined_chain(struct handover *h, const struct vt_json *entry)
     const struct keepers keepers = {chain, VT_HOST_BIT(h->host), 1};
     const bool is_removed = h->host >= run->file.inventory.count;
     uint64_t ready = 0;
-    uint64_t unready = may_run_unseen(h, entry) ? VT_HOST_BIT(h->host) : 0;
+    uint64_t unready = may_run(h, entry) ? VT_HOST_BIT(h->host) : 0;
 
     for (size_t i = 0; i < run->host_count; i++) {
         if ((run->file.own_hosts & VT_HOST_BIT(i)) != 0) {

@@ -246,13 +246,15 @@ static void recall_host(void *ctx, const char *name)
     }
     run->host_count++;
     run->kept.chains[0] |= VT_HOST_BIT(index);
+    if (vt_deploy_exists(vt_deploy_path(
+            run, path, VT_DEPLOY_WRITTEN "/%s/grants/token-admin.ini", name))) {
+        run->kept.own |= VT_HOST_BIT(index);
+    }
     /* The operator's token must not go to an address that another organisation
      * has taken over. */
     if ((vt_deployment_hosts_at(&run->file, &run->file.inventory.hosts[index]) &
-         ~run->file.own_hosts) == 0 &&
-        vt_deploy_exists(vt_deploy_path(
-            run, path, VT_DEPLOY_WRITTEN "/%s/grants/token-admin.ini", name))) {
-        run->file.own_hosts |= VT_HOST_BIT(index);
+         ~run->file.own_hosts) == 0) {
+        run->file.own_hosts |= run->kept.own & VT_HOST_BIT(index);
     }
 }
 

@@ -91,11 +91,7 @@ struct vt_json *vt_deploy_status(struct vt_deploy *run, size_t host,
             (void)vt_deploy_run(run, &status, "chain", "status", chain);
         }
     }
-    if (status == nullptr && !vt_interrupted) {
-        (void)snprintf(run->silence, sizeof run->silence, "%s",
-                       run->cli->message);
-        vt_cli_forget_error(run->cli);
-    }
+    vt_deploy_allow_silence(run);
     run->node = asked;
     return status;
 }
