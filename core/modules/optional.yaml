@@ -18,7 +18,7 @@ applications:
   since: 2
   ledger: application
   kinds: [48, 49, 50, 134, 222]
-  tags: {asset: [246], application: [5, 6, 7, 8, 203, 204]}
+  tags: {asset: [246], application: [5, 6, 7, 8, 203, 204, 247]}
 rates:
   code: 1002
   since: 2

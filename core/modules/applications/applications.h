@@ -36,8 +36,13 @@ enum vt_app_state vt_app_find(struct vt_ledger_store *store,
 void vt_app_set_current(struct vt_exec *x, struct vt_application *app,
                         uint32_t number);
 
-/* The id of a hold of prepaid use is its application's name, padded with zeros.
- * Returns that name, which borrows from the id. */
-struct vt_view vt_prepaid_hold_name(const struct vt_hash *id);
+/* The id of the hold with what an account has prepaid for itself: the name of
+ * the application, padded with zeros. `name` has at most VT_APP_NAME_MAX bytes.
+ */
+struct vt_hash vt_prepaid_own_id(struct vt_view name);
+/* The id of the hold with what `payer` has prepaid for `account`. */
+struct vt_hash vt_prepaid_id(const struct vt_address *payer,
+                             const struct vt_address *account,
+                             struct vt_view name);
 
 #endif

@@ -5,6 +5,10 @@
  * A pass may also have calls and time that the publisher was paid for at once.
  * Those are used first. A suspension can begin without any transaction, so a
  * timer looks at the application once a day while prepaid time is left.
+ *
+ * A refund goes to the payer, or users could cash their sponsor's budget. So
+ * the account and one sponsor each have a record. The sponsor's part of the
+ * pass is used before the account's.
  */
 #include "modules/applications/prepaid.h"
 
@@ -19,6 +23,77 @@ static const struct vt_hold_kind prepaid = {
     "prepaid_use", VT_HOLD_BY_HASH, "app refund {id}",
     "It goes to the publisher as it is used. Its owner can take back unused "
     "calls, and unused time if the application is suspended or retired."};
+
+static_assert(VT_APP_NAME_MAX <= VT_HASH_LEN, "a hold's id has the name");
+
+struct vt_hash vt_prepaid_own_id(struct vt_view name)
+{
+    struct vt_hash id = {0};
+
+    memcpy(id.b, name.ptr, name.len);
+    return id;
+}
+
+struct vt_hash vt_prepaid_id(const struct vt_address *payer,
+                             const struct vt_address *account,
+                             struct vt_view name)
+{
+    const struct vt_view parts[] = {{account->b, VT_ADDRESS_LEN}, name};
+    struct vt_hash id;
+
+    if (vt_address_eq(payer, account)) {
+        return vt_prepaid_own_id(name);
+    }
+    vt_hash_tagged("VTC/sponsoreduse/1", parts, 2, &id);
+    return id;
+}
+
+static struct vt_hash id_of(const struct vt_prepaid_use *use)
+{
+    return vt_prepaid_id(&use->payer, &use->account, use->name);
+}
+
+static bool is_used_up(const struct vt_prepaid_use *use)
+{
+    return use->calls == 0 && use->time_ms == 0;
+}
+
+static bool is_sponsored(const struct vt_prepaid_use *use)
+{
+    return !vt_address_eq(&use->payer, &use->account);
+}
+
+/* Returns an empty record if there is none. */
+static struct vt_prepaid_use load(struct vt_exec *x,
+                                  const struct vt_address *payer,
+                                  const struct vt_address *account,
+                                  struct vt_view name)
+{
+    const struct vt_hash id = vt_prepaid_id(payer, account, name);
+    struct vt_prepaid_use use;
+
+    return vt_prepaid_use_load(x->store, payer, &id, &use)
+               ? use
+               : (struct vt_prepaid_use){
+                     .payer = *payer, .account = *account, .name = name};
+}
+
+static void save(struct vt_exec *x, const struct vt_prepaid_use *use)
+{
+    const struct vt_hash id = id_of(use);
+
+    if (is_used_up(use)) {
+        if (is_sponsored(use)) {
+            vt_pass_sponsor_delete(x->store, &use->account, use->name);
+        }
+        vt_prepaid_use_delete(x->store, &use->payer, &id);
+        return;
+    }
+    if (is_sponsored(use)) {
+        vt_pass_sponsor_save(x->store, &use->account, use->name, &use->payer);
+    }
+    vt_prepaid_use_save(x->store, &use->payer, &id, use);
+}
 
 /* All amounts are parts of a price, which a fee has covered. */
 static void distribute(struct vt_exec *x, struct vt_app *app,
@@ -52,12 +127,27 @@ static void earn(struct vt_exec *x, struct vt_app *app, uint64_t *covered,
     distribute(x, app, earned);
 }
 
-static uint64_t time_left_ms(const struct vt_exec *x,
-                             const struct vt_app_pass *pass)
-{
-    const uint64_t now_ms = (uint64_t)x->block.time_ms;
+struct rest {
+    uint64_t calls, time_ms;
+};
 
-    return pass->until_ms > now_ms ? pass->until_ms - now_ms : 0;
+static uint64_t minus(uint64_t a, uint64_t b)
+{
+    return a > b ? a - b : 0;
+}
+
+/* What is left of the pass up to the end of this record's part. */
+static struct rest rest_of(struct vt_exec *x, const struct vt_prepaid_use *use)
+{
+    const struct vt_prepaid_use later =
+        is_sponsored(use) ? load(x, &use->account, &use->account, use->name)
+                          : (struct vt_prepaid_use){0};
+    struct vt_app_pass pass;
+
+    vt_app_pass_load(x->store, &use->account, use->name, &pass);
+    return (struct rest){
+        minus(pass.calls, later.calls),
+        minus(minus(pass.until_ms, (uint64_t)x->block.time_ms), later.time_ms)};
 }
 
 /* Timers are free, so one purchase must not bring them for ever: beyond a year
@@ -76,14 +166,15 @@ static uint64_t interval_ms(uint64_t left_ms)
 static void set_timer(struct vt_exec *x, struct vt_prepaid_use *use,
                       uint64_t left_ms)
 {
+    const struct vt_hash id = id_of(use);
     struct vt_buf payload = VT_BUF_INIT(VT_TIMER_PAYLOAD_MAX);
-    struct vt_timer timer = {.sender = use->account, .kind = VT_TX_APP_REFUND};
+    struct vt_timer timer = {.sender = use->payer, .kind = VT_TX_APP_REFUND};
 
     if (use->timer_ms != 0) {
         vt_timer_cancel(x, use->timer_ms, use->timer);
     }
     if (use->time_ms > 0) {
-        vt_store_fail(x->store, vt_tx_app_refund_encode(use->name, &payload));
+        vt_store_fail(x->store, vt_tx_app_refund_encode(&id, &payload));
         timer.payload = vt_buf_view(&payload);
         timer.due_ms = (uint64_t)x->block.time_ms + interval_ms(left_ms);
         vt_timer_add(x, &timer);
@@ -93,68 +184,84 @@ static void set_timer(struct vt_exec *x, struct vt_prepaid_use *use,
     vt_buf_fini(&payload);
 }
 
-static void save(struct vt_exec *x, const struct vt_prepaid_use *use)
+/* Pays the publisher for what has been used of one payer's part. */
+static void collect(struct vt_exec *x, struct vt_app *app,
+                    const struct vt_address *payer,
+                    const struct vt_address *account)
 {
-    if (use->calls == 0 && use->time_ms == 0) {
-        vt_prepaid_use_delete(x->store, &use->account, use->name);
-    } else {
-        vt_prepaid_use_save(x->store, &use->account, use->name, use);
+    struct vt_prepaid_use use = load(x, payer, account, app->entry.name);
+    struct rest rest;
+
+    if (is_used_up(&use)) {
+        return;
     }
+    rest = rest_of(x, &use);
+    if (rest.calls >= use.calls && rest.time_ms >= use.time_ms) {
+        return;
+    }
+    earn(x, app, &use.calls, &use.call_funds, rest.calls);
+    earn(x, app, &use.time_ms, &use.time_funds, rest.time_ms);
+    if (use.time_ms == 0) {
+        set_timer(x, &use, 0);
+    }
+    save(x, &use);
 }
 
-/* A refund would turn a sponsor's money into its user's, so what a sponsor buys
- * is paid at once. */
-void vt_prepaid_buy(struct vt_exec *x, struct vt_app *app,
-                    const struct vt_address *account, uint32_t count,
-                    struct vt_amount price)
+void vt_prepaid_collect(struct vt_exec *x, struct vt_app *app,
+                        const struct vt_address *account)
+{
+    struct vt_address sponsor;
+
+    if (x->rules->version < VT_RULES_PREPAID_USE) {
+        return;
+    }
+    if (vt_pass_sponsor_load(x->store, account, app->entry.name, &sponsor)) {
+        collect(x, app, &sponsor, account);
+    }
+    collect(x, app, account, account);
+}
+
+uint32_t vt_prepaid_buy(struct vt_exec *x, struct vt_app *app,
+                        const struct vt_address *account, uint32_t count,
+                        struct vt_amount price)
 {
     const uint64_t bought_ms = count * app->version.use_period_ms;
     struct vt_prepaid_use use;
-    struct vt_app_pass pass;
+    struct vt_address sponsor;
 
-    vt_exec_spend(x, price);
     if (x->rules->version < VT_RULES_PREPAID_USE) {
+        vt_exec_spend(x, price);
         distribute(x, app, price);
-        return;
+        return VT_TX_DONE;
     }
-    if (!vt_prepaid_use_load(x->store, account, app->entry.name, &use)) {
-        use = (struct vt_prepaid_use){.account = *account,
-                                      .name = app->entry.name};
+    vt_prepaid_collect(x, app, account);
+    use = load(x, &x->payer, account, app->entry.name);
+    if (is_sponsored(&use) &&
+        vt_pass_sponsor_load(x->store, account, use.name, &sponsor) &&
+        !vt_address_eq(&sponsor, &use.payer)) {
+        return VT_TX_OTHER_SPONSOR;
     }
-    vt_app_pass_load(x->store, account, use.name, &pass);
-    earn(x, app, &use.time_ms, &use.time_funds, time_left_ms(x, &pass));
-    if (!vt_address_eq(&x->payer, account)) {
-        distribute(x, app, price);
-    } else if (bought_ms == 0) {
+    vt_exec_spend(x, price);
+    if (bought_ms == 0) {
         use.calls += count;
         use.call_funds = vt_amount_add_or_max(use.call_funds, price);
     } else {
         use.time_ms += bought_ms;
         use.time_funds = vt_amount_add_or_max(use.time_funds, price);
     }
-    set_timer(x, &use, time_left_ms(x, &pass) + bought_ms);
+    set_timer(x, &use, rest_of(x, &use).time_ms + bought_ms);
     save(x, &use);
+    return VT_TX_DONE;
 }
 
-void vt_prepaid_use_call(struct vt_exec *x, struct vt_app *app,
-                         const struct vt_address *account, uint64_t calls_left)
-{
-    struct vt_prepaid_use use;
-
-    if (x->rules->version >= VT_RULES_PREPAID_USE &&
-        vt_prepaid_use_load(x->store, account, app->entry.name, &use)) {
-        earn(x, app, &use.calls, &use.call_funds, calls_left);
-        save(x, &use);
-    }
-}
-
-/* Takes the covered calls or milliseconds off *in_pass. Returns their funds. */
+/* Takes the covered calls or milliseconds off *in_pass, as far as they are
+ * `left`. Returns their funds. */
 static struct vt_amount give_up(uint64_t *covered, struct vt_amount *funds,
-                                uint64_t *in_pass)
+                                uint64_t left, uint64_t *in_pass)
 {
     const struct vt_amount refund = *funds;
 
-    *in_pass -= *covered < *in_pass ? *covered : *in_pass;
+    *in_pass -= *covered < left ? *covered : left;
     *covered = 0;
     *funds = vt_amount_u64(0);
     return refund;
@@ -162,65 +269,61 @@ static struct vt_amount give_up(uint64_t *covered, struct vt_amount *funds,
 
 /* It is unknown when the application stopped, so the publisher then earns
  * nothing for the time since the last settlement. */
-static uint32_t settle(struct vt_exec *x, const struct vt_address *account,
-                       struct vt_view name, int is_timer)
+static uint32_t settle(struct vt_exec *x, const struct vt_address *payer,
+                       const struct vt_hash *id, int is_timer)
 {
     struct vt_amount refund = {0, 0};
     struct vt_prepaid_use use;
     struct vt_app_pass pass;
     struct vt_app app;
+    struct rest rest;
 
-    if (!vt_prepaid_use_load(x->store, account, name, &use)) {
+    if (!vt_prepaid_use_load(x->store, payer, id, &use)) {
         return VT_TX_NOTHING_TO_REFUND;
     }
-    vt_app_pass_load(x->store, account, name, &pass);
-    if (vt_app_find(x->store, x->rules, name, x->block.time_ms, &app) >=
+    vt_app_pass_load(x->store, &use.account, use.name, &pass);
+    rest = rest_of(x, &use);
+    if (vt_app_find(x->store, x->rules, use.name, x->block.time_ms, &app) >=
             VT_APP_RENT_UNPAID ||
         vt_app_has_only_retired_contracts(x, &app)) {
-        refund = give_up(&use.time_ms, &use.time_funds, &pass.until_ms);
+        refund = give_up(&use.time_ms, &use.time_funds, rest.time_ms,
+                         &pass.until_ms);
     } else {
-        earn(x, &app, &use.time_ms, &use.time_funds, time_left_ms(x, &pass));
+        earn(x, &app, &use.time_ms, &use.time_funds, rest.time_ms);
     }
     if (!is_timer) {
-        refund = vt_amount_add_or_max(
-            refund, give_up(&use.calls, &use.call_funds, &pass.calls));
+        refund =
+            vt_amount_add_or_max(refund, give_up(&use.calls, &use.call_funds,
+                                                 rest.calls, &pass.calls));
     }
-    set_timer(x, &use, time_left_ms(x, &pass));
+    set_timer(x, &use, rest.time_ms);
     save(x, &use);
     if (vt_amount_is_zero(refund)) {
         return is_timer ? VT_TX_DONE : VT_TX_NOTHING_TO_REFUND;
     }
-    vt_app_pass_save(x->store, account, name, &pass);
-    return vt_bank_credit(x, account, &vt_asset_gas, refund, VT_CAUSE(USE_FEE));
+    vt_app_pass_save(x->store, &use.account, use.name, &pass);
+    return vt_bank_credit(x, payer, &vt_asset_gas, refund, VT_CAUSE(USE_FEE));
 }
 
 /* Every signed transaction has a scheme. */
 uint32_t vt_app_refund_execute(struct vt_exec *x, const struct vt_tx *tx,
-                               const struct vt_view *p)
+                               const struct vt_hash *p)
 {
-    return settle(x, &tx->sender, *p, tx->scheme == 0);
+    return settle(x, &tx->sender, p, tx->scheme == 0);
 }
 
 /* ---- holds --------------------------------------------------------------- */
 
-_Static_assert(VT_APP_NAME_MAX <= VT_HASH_LEN, "a hold's id has the name");
-
-struct vt_view vt_prepaid_hold_name(const struct vt_hash *id)
-{
-    return vt_view_of(id->b, strnlen((const char *)id->b, sizeof id->b));
-}
-
 static void add_hold(const void *record, struct vt_holds *out)
 {
     const struct vt_prepaid_use *use = record;
-    struct vt_hold hold = {
-        .kind = &prepaid,
-        .beneficiary = use->account,
-        .asset = vt_asset_gas,
-        .amount = vt_amount_add_or_max(use->call_funds, use->time_funds)};
 
-    memcpy(hold.hash.b, use->name.ptr, use->name.len);
-    vt_holds_add(out, hold);
+    vt_holds_add(out, (struct vt_hold){.kind = &prepaid,
+                                       .beneficiary = use->payer,
+                                       .asset = vt_asset_gas,
+                                       .amount = vt_amount_add_or_max(
+                                           use->call_funds, use->time_funds),
+                                       .hash = id_of(use)});
 }
 
 void vt_applications_holds(const struct vt_stored_entry *entry,
@@ -238,7 +341,8 @@ void vt_applications_list_holds(struct vt_hold_search *search)
 {
     struct vt_scan scan;
 
-    vt_prepaid_use_seek(&search->owner, vt_view_str(""), VT_ADDRESS_LEN, &scan);
+    vt_prepaid_use_seek(&search->owner, &(struct vt_hash){0}, VT_ADDRESS_LEN,
+                        &scan);
     vt_hold_source_scan(search, &scan, add_hold);
 }
 
@@ -250,6 +354,6 @@ uint32_t vt_applications_take_exit(struct vt_exec *x,
     (void)number;
     return x->rules->version >= VT_RULES_PREPAID_USE &&
                    vt_view_eq(kind, vt_view_str(prepaid.name))
-               ? settle(x, &as_owner->sender, vt_prepaid_hold_name(hash), 0)
+               ? settle(x, &as_owner->sender, hash, 0)
                : VT_TX_DONE;
 }

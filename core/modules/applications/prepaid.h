@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * prepaid.h - the price of calls and periods stays its buyer's until they are
+ * prepaid.h - the price of calls and periods stays its payer's until they are
  * used. Private to this module. Ownership, threads and errors are as in
  * ledger/module.h.
  */
@@ -13,13 +13,15 @@
 #define VT_RULES_PREPAID_USE 4u
 
 /* Takes the price of `count` calls or periods from the current transaction's
- * fee. Call it before they are added to the account's pass. */
-void vt_prepaid_buy(struct vt_exec *x, struct vt_app *app,
-                    const struct vt_address *account, uint32_t count,
-                    struct vt_amount price);
-/* Pays for a call that has left the account's pass with `calls_left`. */
-void vt_prepaid_use_call(struct vt_exec *x, struct vt_app *app,
-                         const struct vt_address *account, uint64_t calls_left);
+ * fee. Call it before they are added to the account's pass. Returns VT_TX_DONE
+ * or VT_TX_OTHER_SPONSOR. */
+uint32_t vt_prepaid_buy(struct vt_exec *x, struct vt_app *app,
+                        const struct vt_address *account, uint32_t count,
+                        struct vt_amount price);
+/* Pays the publisher for the calls and the time that have left the account's
+ * pass, as it is stored. The application must not be suspended. */
+void vt_prepaid_collect(struct vt_exec *x, struct vt_app *app,
+                        const struct vt_address *account);
 
 /* use.c: whether it has contracts, and none of them can be called again. */
 int vt_app_has_only_retired_contracts(struct vt_exec *x,

@@ -48,13 +48,13 @@ transactions:
       fee_max: {type: amount, format: gas, help: The most that the sender will pay for all of them.}
   app_refund:
     help: >-
-      Take back what the sender has paid for unused calls, and for unused time if the application is suspended or retired.
+      Take back what the sender has paid, for itself or as a sponsor, for unused calls, and for unused time if the application is suspended or retired.
       As a daily timer, it pays the publisher for the time that has passed, or else refunds the rest of the time.
     since: 4
     kind: 222
     flags: [rehearsed]
     fields:
-      name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, check: vt_chain_name_is_good, help: The application.}
+      id: {type: hash, help: "The id of the hold. For the sender's own use it is the application's name, padded with zeros."}
   app_ownership:
     help: Offer an application to a new owner, withdraw the offer, or accept it. Its contracts and the files of its current and its newest VT_APP_VERSIONS_PASSED versions go with it, except retired contracts and the current bundles of other applications.
     since: 3
@@ -100,15 +100,16 @@ state:
       calls: {type: u64, help: The calls that are left.}
       until_ms: {type: u64, help: The time until which calls are paid.}
   prepaid_use:
-    help: What an account has paid for its pass, and the publisher has not earned yet. It covers the end of the pass.
+    help: What was paid for an account's pass, and the publisher has not earned yet. The account's own record covers the end of the pass, and its sponsor's the part before that.
     since: 4
     ledger: asset
     tag: 246
     domain: VTC/prepaiduse/1
-    key: {account: address, name: text}
+    key: {payer: address, id: hash}
     ordered: true
     fields:
-      account: {type: address, help: The account.}
+      payer: {type: address, help: "The account or its sponsor, to whom a refund goes."}
+      account: {type: address, help: The account whose pass it covers.}
       name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, help: The application.}
       calls: {type: u64, help: The calls that it covers.}
       call_funds: {type: amount, format: gas, help: What they cost.}
@@ -116,6 +117,15 @@ state:
       time_funds: {type: amount, format: gas, help: What that costs.}
       timer_ms: {type: u64, help: When the time is next settled; 0 if there is none.}
       timer: {type: u64, help: The number of that timer.}
+  pass_sponsor:
+    help: The sponsor that has prepaid a part of an account's pass. A pass has one sponsor at a time.
+    since: 4
+    ledger: application
+    tag: 247
+    domain: VTC/passsponsor/1
+    key: {account: address, name: text}
+    fields:
+      sponsor: {type: address, help: The sponsor.}
   bundle_user:
     help: An application in the index by current bundle.
     since: 3
@@ -181,7 +191,7 @@ commands:
     help: take back what you have prepaid for an application
     details: Unused calls come back at any time, and unused time while the application is suspended or retired.
     args:
-      NAME: {read: vt_cli_read_prepaid_app, help: "the application, or the id that `account holds` shows"}
+      NAME: {field: id, read: vt_cli_read_prepaid_app, help: "the application, or the id that `account holds` shows, which a sponsor must give"}
     example: shop --key bob
   app transfer-ownership:
     send: app_ownership
@@ -208,7 +218,8 @@ errors:
   foreign_contract: {code: 126, text: "a contract is not a package that the sender owns, or belongs to another application"}
   app_suspended: {code: 127, text: "the application is suspended: `vtchain app show` gives the reason"}
   use_fee_too_high: {code: 128, text: the use fee is above the most that the sender agreed to pay}
-  nothing_to_refund: {code: 434, text: "the sender has paid for no unused calls of this application, and time is refunded only while it is suspended or retired"}
+  nothing_to_refund: {code: 434, text: "the sender has no unused calls in this hold, and time is refunded only while the application is suspended or retired; `vtchain account holds` lists what a sponsor has prepaid"}
+  other_sponsor: {code: 457, text: "the sender still has calls or time of this application from another sponsor; use those up first, or pay without a sponsor"}
   exit_removed: {code: 129, text: "the application has an immutable contract, so a version must keep all exit methods and immutable contracts of the current one"}
   use_fee_raised: {code: 238, text: "the application has an immutable contract, so a version can neither raise the use fee nor shorten its period"}
   contract_elsewhere: {code: 314, text: "a third account owns one of the application's contracts; accept the ownership of that contract first"}

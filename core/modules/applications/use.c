@@ -99,6 +99,7 @@ uint32_t vt_app_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_amount price;
     struct vt_app app;
     const enum vt_app_state state = find(x, p->name, &app);
+    uint32_t code;
 
     if (state >= VT_APP_RENT_UNPAID) {
         return state == VT_APP_RETIRED ? VT_TX_NO_APPLICATION
@@ -124,9 +125,11 @@ uint32_t vt_app_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
         pass.until_ms = (pass.until_ms > now_ms ? pass.until_ms : now_ms) +
                         p->count * app.version.use_period_ms;
     }
-    vt_prepaid_buy(x, &app, &tx->sender, p->count, price);
-    vt_app_pass_save(x->store, &tx->sender, p->name, &pass);
-    return VT_TX_DONE;
+    code = vt_prepaid_buy(x, &app, &tx->sender, p->count, price);
+    if (code == VT_TX_DONE) {
+        vt_app_pass_save(x->store, &tx->sender, p->name, &pass);
+    }
+    return code;
 }
 
 /* ---- calling ------------------------------------------------------------- */
@@ -149,7 +152,7 @@ static int use_pass(struct vt_exec *x, const struct vt_address *account,
     } else {
         vt_app_pass_save(x->store, account, name, &pass);
     }
-    vt_prepaid_use_call(x, app, account, pass.calls);
+    vt_prepaid_collect(x, app, account);
     return 1;
 }
 

@@ -265,14 +265,14 @@ int vt_cli_read_app(struct vt_cli_form *form, const char *text, void *out)
 int vt_cli_read_prepaid_app(struct vt_cli_form *form, const char *text,
                             void *out)
 {
-    struct vt_hash *id = vt_arena_alloc(&form->arena, sizeof *id);
+    struct vt_view name = {0};
 
-    if (id == NULL) {
-        return vt_cli_no_memory(form->cli);
+    if (vt_read_id(text, out)) {
+        return 0;
     }
-    if (!vt_read_id(text, id)) {
-        return vt_cli_read_app(form, text, out);
+    if (vt_cli_read_app(form, text, &name) != 0) {
+        return form->cli->exit_code;
     }
-    *(struct vt_view *)out = vt_prepaid_hold_name(id);
+    *(struct vt_hash *)out = vt_prepaid_own_id(name);
     return 0;
 }

@@ -16,3 +16,8 @@ refund-keeps-the-funds:
   old: "    *funds = vt_amount_u64(0);\n    return refund;"
   new: "    return vt_amount_u64(0 * refund.lo);"
   workload: +pay-app,+refund-app
+user-cashes-sponsors-refund:
+  file: prepaid.c
+  old: return vt_bank_credit(x, payer,
+  new: return vt_bank_credit(x, &use.account,
+  workload: +name-sponsored,+bundle-next,+pay-app,+refund-app

@@ -3,7 +3,7 @@
  * part.c - applications and use fees in the ledger simulation. Bob has one
  * application on each chain, made of his file and his newest till.
  */
-#include "modules/applications/schema.h"
+#include "modules/applications/applications.h"
 
 #include "modules/certificates/schema.h"
 #include "modules/certificates/sim/part.h"
@@ -22,7 +22,7 @@ struct model {
     } terms[VT_LSIM_STEPS_MAX + 1];
     uint32_t versions, current;
     int is_revoked; /* Bob's account */
-    /* What each user had prepaid at the last check, and has paid since. */
+    /* What each payer had prepaid at the last check, and has paid since. */
     uint64_t held[VT_LSIM_USERS], paid[VT_LSIM_USERS];
     uint64_t earned; /* by the last check */
 };
@@ -79,26 +79,60 @@ static void pay(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_APP_PAY, &p);
 }
 
-static void refund(struct vt_lsim_chain *c)
+static struct vt_hash id_of(const struct vt_lsim_chain *c, uint32_t payer,
+                            uint32_t user)
 {
-    const struct vt_view p = vt_view_str(name);
-
-    pay(c);
-    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_APP_REFUND, &p);
+    return vt_prepaid_id(&c->actors[payer], &c->actors[user],
+                         vt_view_str(name));
 }
 
-static struct vt_prepaid_use prepaid_of(struct vt_lsim_chain *c, uint32_t user)
+static struct vt_prepaid_use prepaid_of(struct vt_lsim_chain *c, uint32_t payer,
+                                        uint32_t user)
 {
+    const struct vt_hash id = id_of(c, payer, user);
     struct vt_prepaid_use use;
 
-    return vt_prepaid_use_load(c->store, &c->actors[user], vt_view_str(name),
-                               &use)
+    return vt_prepaid_use_load(c->store, &c->actors[payer], &id, &use)
                ? use
                : (struct vt_prepaid_use){0};
 }
 
+/* Sums what a payer has prepaid for all users. */
+static struct vt_prepaid_use prepaid_by(struct vt_lsim_chain *c, uint32_t payer)
+{
+    struct vt_prepaid_use sum = {0};
+
+    for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
+        const struct vt_prepaid_use use = prepaid_of(c, payer, user);
+
+        sum.call_funds.lo += use.call_funds.lo;
+        sum.time_funds.lo += use.time_funds.lo;
+        sum.time_ms += use.time_ms;
+    }
+    return sum;
+}
+
+/* The payer asks for it, or the user, who gets nothing if she is sponsored. */
+static void refund(struct vt_lsim_chain *c)
+{
+    const enum vt_lsim_actor user = vt_lsim_user(c, "by");
+    enum vt_lsim_actor payer = user;
+    struct vt_hash id;
+
+    pay(c);
+    for (enum vt_lsim_actor other = 0; other < VT_LSIM_USERS; other++) {
+        if (prepaid_of(c, other, user).name.len > 0) {
+            payer = other;
+        }
+    }
+    id = id_of(c, payer, user);
+    (void)vt_lsim_offer(c, vt_lsim_is(c, "to", "user") ? user : payer,
+                        VT_TX_APP_REFUND, &id);
+}
+
 const struct vt_lsim_generator vt_app_refund_generators[] = {
-    {"refund-app", "by:user count:1|3 limit:5000", .run = refund, .rarity = 2},
+    {"refund-app", "by:user count:1|3 limit:5000 to:payer|user", .run = refund,
+     .rarity = 2},
     {0}};
 const struct vt_lsim_generator vt_app_publish_generators[] = {
     {"publish-app", "fee:0|101|999 period:0|2000 exit:yes|no", .run = publish,
@@ -126,7 +160,7 @@ static void hand_over(struct vt_lsim_chain *c)
     vt_lsim_settle(c);
     /* The model gives Bob all that the application earns. */
     for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
-        if (prepaid_of(c, user).time_ms > 0) {
+        if (prepaid_by(c, user).time_ms > 0) {
             return;
         }
     }
@@ -141,10 +175,14 @@ const struct vt_lsim_generator vt_app_ownership_generators[] = {
      VT_ON_ANY_CHAIN, 4},
     {0}};
 
-/* The price is a part of the sender's fee. */
-static void predict_payment(struct vt_lsim_chain *c, const struct vt_tx *tx,
-                            const struct vt_tx_app_pay *p)
+/* The price is a part of the fee. */
+static void predict_payment(struct vt_lsim_chain *c,
+                            const struct vt_lsim_outcome *o)
 {
+    const struct vt_tx_app_pay *p = o->payload;
+    const struct vt_address *payer =
+        vt_address_eq(&o->sponsor, &vt_address_black_hole) ? &o->tx->sender
+                                                           : &o->sponsor;
     const uint64_t price =
         model_of(c)->terms[model_of(c)->current].fee * p->count;
 
@@ -156,11 +194,23 @@ static void predict_payment(struct vt_lsim_chain *c, const struct vt_tx *tx,
             c, "without permission: a revoked publisher earns a use fee on %s",
             c->name);
     }
-    model_of(c)->paid[vt_address_find(c->actors, VT_LSIM_USERS, &tx->sender)] +=
+    model_of(c)->paid[vt_address_find(c->actors, VT_LSIM_USERS, payer)] +=
         price;
 }
 
-/* What has left the users' prepaid funds was earned or refunded. */
+static void claim_holds(struct vt_lsim_chain *c, uint32_t payer)
+{
+    for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
+        const struct vt_prepaid_use use = prepaid_of(c, payer, user);
+
+        vt_lsim_hold(
+            c, (struct vt_lsim_claim){c->actors[payer], vt_asset_gas,
+                                      use.call_funds.lo + use.time_funds.lo,
+                                      "prepaid use", name});
+    }
+}
+
+/* What has left the payers' prepaid funds was earned or refunded. */
 static void check(struct vt_lsim_chain *c)
 {
     struct model *m = model_of(c);
@@ -176,15 +226,14 @@ static void check(struct vt_lsim_chain *c)
     vt_lsim_may_spend(c, &c->actors[VT_BOB], &vt_asset_gas,
                       earned * PROVIDER_SHARE / 100);
     for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
-        const struct vt_prepaid_use use = prepaid_of(c, user);
+        const struct vt_prepaid_use use = prepaid_by(c, user);
         const uint64_t held = use.call_funds.lo + use.time_funds.lo;
 
         gone[user] = m->held[user] + m->paid[user] - held;
         all_gone += gone[user];
         vt_lsim_book(c, &c->actors[user], NULL, &vt_asset_gas, m->held[user]);
         vt_lsim_book(c, NULL, &c->actors[user], &vt_asset_gas, held);
-        vt_lsim_hold(c, (struct vt_lsim_claim){c->actors[user], vt_asset_gas,
-                                               held, "prepaid use", name});
+        claim_holds(c, user);
         m->held[user] = held;
         m->paid[user] = 0;
     }
@@ -256,7 +305,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 
         make_current(c, p->version);
     } else if (o->kind == VT_TX_APP_PAY) {
-        predict_payment(c, o->tx, o->payload);
+        predict_payment(c, o);
     } else if (names_bob(c, o)) {
         m->is_revoked = o->kind == VT_TX_ACCOUNT_REVOCATION;
     }
@@ -270,10 +319,13 @@ static void drain(struct vt_lsim_chain *c)
     if (model_of(c)->current != 0) {
         (void)vt_lsim_send(c, VT_BOB, VT_TX_APP_SELECT, &p);
     }
-    for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
-        if (prepaid_of(c, user).name.len > 0) {
-            (void)vt_lsim_send(c, (enum vt_lsim_actor)user, VT_TX_APP_REFUND,
-                               &p.name);
+    for (enum vt_lsim_actor payer = 0; payer < VT_LSIM_USERS; payer++) {
+        for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
+            const struct vt_hash id = id_of(c, payer, user);
+
+            if (prepaid_of(c, payer, user).name.len > 0) {
+                (void)vt_lsim_send(c, payer, VT_TX_APP_REFUND, &id);
+            }
         }
     }
 }

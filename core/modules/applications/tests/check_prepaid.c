@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * check_prepaid.c - the publisher earns calls and periods as they are used, and
- * the rest goes back to their buyer.
+ * the rest goes back to their payer.
  */
 #include "modules/applications/prepaid.h"
 
 #include "modules/applications/tests/economy.h"
 
-enum { USER_GAS = 1000000, OWNER_GAS = 5000000 };
+enum { USER_GAS = 1000000, OWNER_GAS = 5000000, SPONSOR = NODE_C };
+
+static uint64_t sponsors_gas;
 
 static void begin_selling(uint64_t use_fee, uint64_t period_ms)
 {
@@ -31,9 +33,31 @@ static void buy(uint32_t count, uint64_t price,
 
 static uint32_t refund(void)
 {
-    const struct vt_view name = vt_view_str("shop");
+    const struct vt_hash id = vt_prepaid_own_id(vt_view_str("shop"));
 
-    return submit(USER, VT_TX_APP_REFUND, &name);
+    return submit(USER, VT_TX_APP_REFUND, &id);
+}
+
+/* Returns the sponsor, who has paid for nothing yet. */
+static const struct vt_address *begin_sponsoring(uint64_t use_fee,
+                                                 uint64_t period_ms)
+{
+    begin_selling(use_fee, period_ms);
+    add_transfer(SPONSOR, &vt_asset_gas, 5000);
+    DONE(send_actions(PROPOSER, NULL));
+    DONE(submit(
+        SPONSOR, VT_TX_SPONSOR_OFFER,
+        &(struct vt_tx_sponsor_offer){.budget = AMOUNT(5000), .anybody = 1}));
+    sponsors_gas = GAS(SPONSOR);
+    return &h.box.people[SPONSOR];
+}
+
+static uint32_t refund_sponsored(uint32_t who)
+{
+    const struct vt_hash id = vt_prepaid_id(
+        &h.box.people[SPONSOR], &h.box.people[USER], vt_view_str("shop"));
+
+    return submit(who, VT_TX_APP_REFUND, &id);
 }
 
 static void expect_paid(uint64_t by_user, uint64_t to_owner)
@@ -74,16 +98,77 @@ START_TEST(calls_that_the_publisher_was_paid_for_are_used_first)
 }
 END_TEST
 
-START_TEST(a_user_cannot_cash_what_a_sponsor_has_bought)
+START_TEST(only_the_sponsor_gets_back_the_calls_that_it_has_bought)
 {
-    begin_selling(100, 0);
+    buy(3, 300, begin_sponsoring(100, 0));
+    ck_assert_uint_eq(refund(), VT_TX_NOTHING_TO_REFUND);
+    ck_assert_uint_eq(refund_sponsored(USER), VT_TX_NOTHING_TO_REFUND);
+    ck_assert_str_eq(use(), "");
+    DONE(refund_sponsored(SPONSOR));
+    ck_assert_uint_eq(sponsors_gas - GAS(SPONSOR), 100);
+    expect_paid(0, 100);
+    REFUSED("UseFee");
+    end();
+}
+END_TEST
+
+START_TEST(a_sponsored_period_is_refunded_unasked_after_a_retirement)
+{
+    buy(1, 1000, begin_sponsoring(1000, 10 * DAY));
+    wait_ms(3 * DAY);
+    DONE(select_version(OWNER, 0));
+    wait_ms(DAY);
+    ck_assert_uint_eq(sponsors_gas - GAS(SPONSOR), 300);
+    expect_paid(0, 300);
+    end();
+}
+END_TEST
+
+START_TEST(sponsored_calls_are_used_before_the_users_own)
+{
+    const struct vt_address *sponsor = begin_sponsoring(100, 0);
+
+    buy(2, 200, NULL);
+    buy(1, 100, sponsor);
+    ck_assert_str_eq(use(), "");
+    ck_assert_uint_eq(refund_sponsored(SPONSOR), VT_TX_NOTHING_TO_REFUND);
+    ck_assert_str_eq(use(), "");
+    DONE(refund());
+    expect_paid(100, 200);
+    REFUSED("UseFee");
+    end();
+}
+END_TEST
+
+START_TEST(the_publisher_earns_each_day_of_a_shared_pass_once)
+{
+    const struct vt_address *sponsor = begin_sponsoring(1000, 10 * DAY);
+
+    buy(1, 1000, NULL);
+    wait_ms(DAY + DAY / 2);
+    buy(1, 1000, sponsor);
+    wait_ms(4 * DAY);
+    expect_paid(1000, 550);
+    DONE(select_version(OWNER, 0));
+    wait_ms(DAY);
+    expect_paid(150, 550);
+    ck_assert_uint_eq(sponsors_gas - GAS(SPONSOR), 400);
+    end();
+}
+END_TEST
+
+START_TEST(a_second_sponsor_waits_until_the_first_ones_calls_are_used)
+{
+    buy(1, 100, begin_sponsoring(100, 0));
     DONE(submit(
         OWNER, VT_TX_SPONSOR_OFFER,
         &(struct vt_tx_sponsor_offer){.budget = AMOUNT(500), .anybody = 1}));
-    buy(2, 200, &h.box.people[OWNER]);
-    ck_assert_uint_eq(refund(), VT_TX_NOTHING_TO_REFUND);
+    add_payment(1, 100);
+    ck_assert_uint_ne(send_actions(USER, &h.box.people[OWNER]), VT_TX_DONE);
     ck_assert_str_eq(use(), "");
-    expect_paid(0, 0);
+    buy(1, 100, &h.box.people[OWNER]);
+    ck_assert_str_eq(use(), "");
+    REFUSED("UseFee");
     end();
 }
 END_TEST
@@ -138,7 +223,11 @@ int main(void)
     const TTest *const tests[] = {
         unused_calls_are_refunded_after_a_retirement,
         calls_that_the_publisher_was_paid_for_are_used_first,
-        a_user_cannot_cash_what_a_sponsor_has_bought,
+        only_the_sponsor_gets_back_the_calls_that_it_has_bought,
+        a_sponsored_period_is_refunded_unasked_after_a_retirement,
+        sponsored_calls_are_used_before_the_users_own,
+        the_publisher_earns_each_day_of_a_shared_pass_once,
+        a_second_sponsor_waits_until_the_first_ones_calls_are_used,
         a_period_that_runs_its_course_is_earned,
         a_purchase_of_many_years_brings_no_daily_timer};
     Suite *suite = suite_create("prepaid use");

@@ -125,6 +125,14 @@ expect 0 vtchain account holds "$(vtchain key address bob)" --json
 same "$(json '.items[] | .kind + " " + .amount')" "prepaid_use 4.5" "the unused calls"
 expect 0 vtchain app refund "$(json '.items[0].id')" --key bob
 refused 1 "no unused calls" vtchain app refund shop --key bob
+expect 0 vtchain sponsor set 10 --anybody --key carol
+expect 0 vtchain app pay shop --count 2 --use-fee 1 --key newcomer --sponsor "$carol"
+expect 0 vtchain app pay shop --count 2 --use-fee 1 --key newcomer --sponsor "$carol"
+expect 0 vtchain account holds "$carol" --json
+same "$(json '.items[] | .kind + " " + .amount')" "prepaid_use 2" "the sponsor's calls"
+expect 0 vtchain app refund "$(json '.items[0].id')" --key carol
+expect 0 vtchain account holds "$carol" --json
+same "$(json '.items | length')" 0 "the sponsor's holds after its refund"
 example 'app pay'
 example 'app list'
 has "$out" "shop"

@@ -79,7 +79,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 
         tx.kind = action.kind;
         tx.payload = action.payload;
-        vt_lsim_predict_action(c, &tx);
+        vt_lsim_predict_action(c, &tx, p->sponsor);
     }
 }
 

@@ -49,7 +49,7 @@ void vt_lsim_predict_vote(struct vt_lsim_chain *c,
                         ballot);
     } else if (!ballot->had_passed) {
         ballot->against &= ~(1u << governor);
-        vt_lsim_predict_action(c, &approval);
+        vt_lsim_predict_action(c, &approval, (struct vt_address){0});
     }
 }
 

@@ -299,9 +299,11 @@ static void predict(struct vt_lsim_chain *c, struct vt_lsim_outcome o)
     vt_lsim_inside(c)->outcome = outer;
 }
 
-void vt_lsim_predict_action(struct vt_lsim_chain *c, const struct vt_tx *tx)
+void vt_lsim_predict_action(struct vt_lsim_chain *c, const struct vt_tx *tx,
+                            struct vt_address sponsor)
 {
-    predict(c, (struct vt_lsim_outcome){.kind = tx->kind, .tx = tx});
+    predict(c, (struct vt_lsim_outcome){
+                   .kind = tx->kind, .tx = tx, .sponsor = sponsor});
 }
 
 /* Returns 0 if the key was in the set already. */

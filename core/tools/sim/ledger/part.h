@@ -78,6 +78,7 @@ struct vt_lsim_outcome {
     const void *payload;              /* decoded, unless it failed */
     const struct vt_receipt *receipt; /* NULL for an action */
     struct vt_view result;            /* of metered kinds */
+    struct vt_address sponsor;        /* of an action; zero if it has none */
 };
 
 /* A payment that runs none of its recipient's code. */
@@ -266,7 +267,8 @@ void vt_lsim_may_spend(struct vt_lsim_chain *c, const struct vt_address *owner,
 /* Waits for all transactions and checks, so that vt_lsim_balance() is exact. */
 void vt_lsim_refresh(struct vt_lsim_chain *c);
 /* Passes an action to the `predict` hooks of all parts. */
-void vt_lsim_predict_action(struct vt_lsim_chain *c, const struct vt_tx *tx);
+void vt_lsim_predict_action(struct vt_lsim_chain *c, const struct vt_tx *tx,
+                            struct vt_address sponsor);
 /* Records a vote, which replaces the sender's earlier one on the subject.
  * Returns 1, and forgets the subject, once `needed` senders agree. */
 int vt_lsim_tally(struct vt_lsim_chain *c, const struct vt_tx *tx,

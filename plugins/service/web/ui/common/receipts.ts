@@ -199,6 +199,7 @@ const chinese: Record<Code, string> = {
   foreign_contract: '某个合约不属于发送方，或已属于其他应用',
   app_suspended: '应用已中止',
   use_fee_too_high: '使用费高于发送方同意支付的上限',
+  other_sponsor: '发送方仍有由另一代付方支付的调用次数或时长；请先用完，或自行付费',
   nothing_to_refund: '没有可退还的预付调用次数；预付时长仅在应用暂停或下线时退还',
   exit_removed: '应用含有不可变合约，新版本必须保留全部退出方法',
   use_fee_raised: '应用含有不可变合约，新版本不能提高使用费或缩短其有效期',
