@@ -373,13 +373,17 @@ static int make_genesis(struct vt_cli *cli, struct vt_buf *ini, int *is_new,
     if (make_ini(cli, validators, readers, 1, ini) != 0) {
         return cli->exit_code;
     }
-    *is_running = running != NULL;
-    *is_new = running == NULL || has_id(cli, ini, running, "chain_id");
+    *is_running = running != NULL && has_id(cli, ini, running, "chain_id");
+    *is_new = running == NULL || *is_running;
     if (*is_new) {
         return 0;
     }
     vt_buf_clear(ini);
-    return make_ini(cli, validators, readers, 0, ini);
+    if (make_ini(cli, validators, readers, 0, ini) != 0) {
+        return cli->exit_code;
+    }
+    *is_running = has_id(cli, ini, running, "chain_id");
+    return 0;
 }
 
 static int check_genesis(struct vt_cli *cli,
