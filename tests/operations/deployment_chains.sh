@@ -66,8 +66,22 @@ expect 5 deploy
 has "$(steps)" "silver: node2 is still needed" "--abandon node2"
 require vtchain net request "bank=127.0.0.1:$((first_port + 2)):$((first_port + 12))" --out .
 sed -i '/^node1 = /a bank = bank/request.json' d.ini
+expect 5 deploy
+has "$(steps)" "silver: node2 is still needed"
+
+echo "The operator's token stays away from that address when the bank has left."
+python3 "$VT_TEST_SRC_DIR/tests/operations/headers_sink.py" "$((first_port + 12))" \
+    "$net/node2/api.crt" "$net/node2/tls.key" >seen &
+pid_2=$!
+eventually 20 curl -s --cacert "$net/admin/ca/trust.crt" -H 'Probe: yes' "$(api 2)"
+describe 1
 expect 0 deploy --dry-run
 has "$(steps)" "silver: node2 is still needed"
+has "$(cat seen)" Probe
+expect 1 grep -i authorization seen
+kill "$pid_2"
+wait "$pid_2" 2>/dev/null
+pid_2=
 
 echo "Its name is refused by the record, and without that by the registry."
 with_gold node2

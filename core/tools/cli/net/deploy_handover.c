@@ -301,7 +301,8 @@ static bool lists_host(const struct handover *h, const struct vt_json *names)
     return false;
 }
 
-/* Whether a subchain names an own host that does not deny running it. */
+/* Whether a subchain names an own host that does not deny running it. Without
+ * the operator's token a node leaves out private chains, which is no denial. */
 static bool may_run(const struct handover *h, const struct vt_json *entry)
 {
     const char *chain = vt_json_text_or(entry, "name", "");
@@ -309,12 +310,15 @@ static bool may_run(const struct handover *h, const struct vt_json *entry)
         is_among(h, h->run->file.own_hosts | h->run->kept.own) &&
         (lists_host(h, vt_json_at(entry, "members")) ||
          lists_host(h, vt_json_at(entry, "guests")));
-    SCOPED_JSON status =
-        is_named ? vt_deploy_status(h->run, h->host, nullptr) : nullptr;
+    SCOPED_JSON status = is_named && is_among(h, h->run->file.own_hosts)
+                             ? vt_deploy_status(h->run, h->host, nullptr)
+                             : nullptr;
 
     return is_named &&
-           (!vt_json_bool_or(status, "chains_complete", 0) ||
-            vt_json_named(vt_json_at(status, "chains"), chain) != nullptr);
+           (status == nullptr ||
+            vt_json_named(vt_json_at(status, "chains"), chain) != nullptr ||
+            vt_json_named(vt_json_at(status, "unavailable_chains"), chain) !=
+                nullptr);
 }
 
 /* Anybody can name a node in a subchain, so only one that an own host may run
@@ -326,7 +330,7 @@ static void check_joined_chain(struct handover *h, const struct vt_json *entry)
     const struct keepers keepers = {chain, VT_HOST_BIT(h->host), 1};
     const bool is_removed = h->host >= run->file.inventory.count;
     uint64_t ready = 0;
-    uint64_t unready = may_run(h, entry) ? VT_HOST_BIT(h->host) : 0;
+    uint64_t unready = 0;
 
     for (size_t i = 0; i < run->host_count; i++) {
         if ((run->file.own_hosts & VT_HOST_BIT(i)) != 0) {
@@ -338,7 +342,7 @@ static void check_joined_chain(struct handover *h, const struct vt_json *entry)
         }
     }
     if (ready == 0) {
-        if (is_among(h, unready)) {
+        if (is_among(h, unready) || may_run(h, entry)) {
             hold_up(h, chain,
                     "it runs this chain, on which no node is ready; "
                     "--abandon %s gives the chain up",
@@ -350,7 +354,8 @@ static void check_joined_chain(struct handover *h, const struct vt_json *entry)
     if (is_removed || is_among(h, run->kept.files[0])) {
         check_files(h, &keepers, "Run `vtchain data-node leave` with its key");
     }
-    if (is_clear(h) && is_among(h, run->kept.archives[0] & (ready | unready))) {
+    if (is_clear(h) && is_among(h, run->kept.archives[0]) &&
+        (is_among(h, ready | unready) || may_run(h, entry))) {
         check_history(h, chain, ready & run->file.all_hosts);
     }
     /* This is last, because a listed chain shuts a former validator out. */

@@ -191,6 +191,14 @@ bool vt_deploy_was_relieved(const struct vt_deploy *run, const char *name)
         vt_deploy_path(run, path, REMOVED "/%s.json", name));
 }
 
+/* The file that exists once another organisation has been given the address of
+ * a removed host. */
+static const char *displaced_mark(const struct vt_deploy *run, const char *host,
+                                  char out[PATH_MAX])
+{
+    return vt_deploy_path(run, out, VT_NET_ADMIN "/hosts/%s.displaced", host);
+}
+
 /* The record moves last, so that a stopped run is completed by the next. */
 int vt_deploy_relieve(struct vt_deploy *run, size_t host)
 {
@@ -207,6 +215,7 @@ int vt_deploy_relieve(struct vt_deploy *run, size_t host)
     (void)unlink(
         vt_deploy_path(run, path, VT_NET_ADMIN "/hosts/%s.token", name));
     (void)unlink(vt_deploy_restart_mark(run, host, path));
+    (void)unlink(displaced_mark(run, name, path));
     return vt_deploy_move(
         run, vt_deploy_path(run, path, VT_NET_ADMIN "/hosts/%s.json", name),
         vt_deploy_path(run, to, REMOVED "/%s.json", name));
@@ -228,6 +237,9 @@ static void recall_host(void *ctx, const char *name)
                                "%s: this host is called %s; with other letters "
                                "it would be a new node with new keys",
                                row->where, name);
+    }
+    if (row != nullptr && run->writes) {
+        (void)unlink(displaced_mark(run, name, path));
     }
     if (row != nullptr || run->cli->exit_code != 0) {
         return;
@@ -251,9 +263,13 @@ static void recall_host(void *ctx, const char *name)
         run->kept.own |= VT_HOST_BIT(index);
     }
     /* The operator's token must not go to an address that another organisation
-     * has taken over. */
+     * has taken over. Its node may still run there after it has left the file.
+     */
+    (void)displaced_mark(run, name, path);
     if ((vt_deployment_hosts_at(&run->file, &run->file.inventory.hosts[index]) &
-         ~run->file.own_hosts) == 0) {
+         ~run->file.own_hosts) != 0) {
+        (void)vt_deploy_save(run, path, vt_view_str(""));
+    } else if (!vt_deploy_exists(path)) {
         run->file.own_hosts |= run->kept.own & VT_HOST_BIT(index);
     }
 }
