@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""headers_sink.py PORT CERTIFICATE KEY: an HTTPS server that prints each request's headers."""
+"""headers_sink.py PORT CERTIFICATE KEY: prints the headers of HTTPS requests."""
 import ssl
 import sys
 from http.server import BaseHTTPRequestHandler, HTTPServer
