@@ -68,6 +68,7 @@ params:
   proof: *flag
   arrived: *flag
   holds: *flag
+  brief: *flag
   discard_record: *flag
   session: {type: integer, help: the result of backup.begin}
   ledger: {type: integer, max: 3, help: "a part of the state: 0 asset, 1 contract, 2 application or 3 log"}
@@ -141,6 +142,8 @@ types:
     to: string The next consensus plugin; `rules` changes parameters and `nothing` withdraws the switch.
     at: number The last height of the current epoch.
     digest: hash The digest of the proposal.
+  process_text:
+    en zh: string A text in English and in Chinese. It may quote untrusted text.
   parameter:
     name value: string The parameter as `section.key`, and its value as in an INI file.
     governed: bool Whether the governors can change it.
@@ -571,6 +574,26 @@ methods:
         indirect?: bool True if the transaction pays or charges the address without naming it. A light node cannot prove that, and omits such rows.
       next: string|null The value of `before` for the next page; null on the last.
       complete_from?: number On a node that prunes, the height below which transactions may be missing.
+  tx.process:
+    help: >-
+      Returns the work in several steps that a final transaction belongs to, as far as this node and the caller's rights
+      can tell. Only an indexing node finds the transactions of all steps. With `brief`, the steps are left out.
+    params: id [brief]
+    result:
+      process|null:
+        type: (transfer|deposit|withdrawal|checkout|proposal|recovery) What it is. A transfer is one between chains.
+        title: process_text Its name.
+        state: (under_way|done|refunded|failed) How far it has come. Only `done` means that it has had its effect.
+        uncertain?: bool True if it may have ended where this node or the caller cannot see it.
+        text: process_text The state in a sentence.
+        steps[]:
+          step: string A stable name for what has happened.
+          text: process_text The same in words.
+          chain?: string The name of the chain on which it has happened.
+          tx?: hash Its transaction there.
+          height? time_ms?: number Its block and its time.
+          account?: address The account that has acted or was paid.
+          outside?: string Its transaction on an outside ledger.
   tx.trace:
     help: >-
       Replays a recent final transaction and returns what its contracts did, up to 2 MiB of steps. The steps of a call
@@ -810,6 +833,7 @@ own:
   tx.get: trim:transaction
   tx.list: address trim:history
   tx.proof: trim:proof
+  tx.process: public # Its handler shows her only the work that she is a party to.
   tx.simulate: caller check:actions trim:outcome
   contract.ask: "[caller] check:call trim:answer"
   contract.simulate: "[caller] check:call trim:outcome"

@@ -15,6 +15,7 @@ help: >-
   `chain` is H("VTC/fact/1", kind, subject) and whose `state` is the value.
 uses: [bank, governance, subchains]
 hooks: [configure, screen, defer_archive, needs_node, label_asset, list_holds, check_rules]
+node: [process]
 limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16, VT_SUCCESSION_WINDOW: 16, VT_SUBCHAIN_GOVERNORS_MAX: 64,
   VT_RECOVERY_POINTS_MAX: 256, VT_CONTROLLED_MOVE_MS_MAX: 604800000, VT_SEND_BACK_MS: 86400000}
 

@@ -454,8 +454,8 @@ class Module:
         self.api: Spec = sections.pop("api", {})
         self.params: Spec = sections.pop("params", {})
         self.node: list[str] = sections.pop("node", [])
-        if not set(self.node) <= {"settings", "service", "monitor", "follower"}:
-            raise SchemaError("node lists some of settings, service, monitor, follower")
+        if not set(self.node) <= {"settings", "service", "monitor", "follower", "process"}:
+            raise SchemaError("node lists some of settings, service, monitor, follower, process")
         self.limits: dict[str, int] = sections.pop("limits", {})
 
         def section(make: Callable[..., T], key: str) -> list[T]:

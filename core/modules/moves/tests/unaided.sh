@@ -52,6 +52,27 @@ references()
         jq -r '[.entries[] | select(.reason == "move").reference] | join("; ")'
 }
 
+# process CHAIN TRANSACTION: what node 2 says about the transfer.
+process()
+{
+    curl -s -H 'Content-Type: application/json' "$(api_of 2)/rpc" -d "$(jq -n --arg chain "$1" --arg id "$2" \
+        '{jsonrpc: "2.0", id: 1, method: "tx.process", params: {$chain, $id}}')" | jq -c .result.process
+}
+
+# newest_went CHAIN ADDRESS ASSET STORY: the account's newest transfer has this state and these
+# steps, whichever of its transactions is asked for.
+newest_went()
+{
+    told=$(process "$1" "$(vtchain account statement "$2" --chain "$1" --asset "$3" --json |
+        jq -r '[.entries[] | select(.reason == "move")] | last.tx')")
+    same "$(echo "$told" | jq -r '[.state, (.steps[] | select(.tx) | .step + "@" + .chain)] | join(" ")')" \
+        "$4" 'the state and the steps'
+    for step in $(echo "$told" | jq -r '.steps[] | .chain + "/" + .tx'); do
+        same "$(process "${step%/*}" "${step#*/}" | jq -c '[.state, .text, [.steps[].tx]]')" \
+            "$(echo "$told" | jq -c '[.state, .text, [.steps[].tx]]')" "the process of $step"
+    done
+}
+
 tx_counts()
 {
     for chain in main gold; do
@@ -104,6 +125,7 @@ abandon main gold "$bob" 5
 eventually 60 last_is main gold arrived
 abandon gold main "$bob" 2 --asset GLD
 eventually 60 last_is gold main arrived
+newest_went main "$alice" BVC 'done sent@main arrived@gold'
 
 echo "== a refused claim is repeated, also after a restart of all nodes"
 require vtchain asset register TKT --controls allowlist --key alice
@@ -137,6 +159,8 @@ require on_node 1 tx submit "$signed"
 sleep 4
 restart_all
 eventually 60 last_is main gold returned
+newest_went main "$alice" BVC 'refunded sent@main refunded@main'
+has "$told" 'Transfer of 7 BVC from main to gold' 'It timed out' '已超时'
 
 echo "== the postings name the other party and chain"
 sent="to $bob_there on gold"
@@ -157,6 +181,7 @@ abandon gold silver "$bob" 4 --asset GLD
 restart_all
 eventually 60 last_is main silver arrived
 same "$(references silver "$bob" GLD@gold)" "transfer 0 from $alice_there on gold" 'the second transfer'
+newest_went silver "$bob" GLD@gold 'done sent@gold arrived@main passed_on@main arrived@silver'
 # Carol has no role on the parent, which therefore sends her amount back.
 require vtchain chain set gold permissions.transact=anybody --key alice
 require vtchain tx send "$carol" 5 GLG --chain gold --key alice
@@ -165,6 +190,7 @@ eventually 60 vtchain tx send "$bob" 1 --chain gold --key carol
 expect 1 vtchain move send "$bob" 2 --asset GLD --chain gold --to-chain silver --key carol --timeout 60s
 has "$err" 'main has refused to send the amount on' 'back to your account on gold'
 eventually 60 last_is main gold arrived
+newest_went gold "$carol" GLD 'refunded sent@gold arrived@main passed_on@main arrived@gold'
 expect 0 vtchain move list --to-chain silver --json
 same "$(json length)" 1 'transfers to silver'
 
@@ -192,6 +218,7 @@ finish_after()
     expect 0 last_is main tin pending
     expect 0 vtchain move finish "$1" --to-chain tin --key "$3" --timeout 60s
     has "$out" arrived
+    newest_went tin "$bob" BVC@main 'done sent@main arrived@tin'
 }
 # This key has no gas, so it needs the state that was attested already.
 finish_after 0 1 bob

@@ -14,6 +14,7 @@ export * from './liveness.js';
 export * from './node.js';
 export * from './notices.js';
 export * from './payment-links.js';
+export * from './process.js';
 export * from './query.js';
 export * from './receipts.js';
 export * from './router.js';
