@@ -144,9 +144,18 @@ types:
     digest: hash The digest of the proposal.
   process_text:
     en zh: string A text in English and in Chinese. It may quote untrusted text.
+  parameter_phrase:
+    en zh: string The text in English and in Chinese.
+  parameter_reading:
+    number?: decimal The value as a number, if it is one. An amount is in whole units.
+    en zh: string The number's unit, or else the whole value, in English and in Chinese. It may be untrusted text.
   parameter:
     name value: string The parameter as `section.key`, and its value as in an INI file.
     governed: bool Whether the governors can change it.
+    meaning?: parameter_phrase What it means. Only a changeable parameter has this and the fields below.
+    reading?: parameter_reading|null The value for people; null if it is empty.
+    unit?: parameter_phrase The unit in which `proposal.draft` takes it, unless the value names its own, as a duration does.
+    decimals?: number For a number, the decimal places that it may have in that unit.
   native_asset: &native_asset
     symbol: string The symbol.
     decimals: number The number of decimal places.

@@ -7,7 +7,6 @@
 #include "base/status.h"
 #include "ledger/module.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 /* Keeps the first parameter, and its strictest limit. */
@@ -52,6 +51,25 @@ void vt_change_needs_payload(struct vt_rules_change *change, uint64_t bytes,
                              feature);
 }
 
+/* Forms take a price in whole units, so its limit names the asset. */
+static vt_status refuse(const struct vt_rules_change *change,
+                        struct vt_err *err)
+{
+    const bool is_price =
+        strncmp(change->parameter, "fees.", strlen("fees.")) == 0 ||
+        strcmp(change->parameter, "contracts.gas_price") == 0;
+    char limit[64];
+
+    vt_amount_format(vt_amount_u64(change->limit),
+                     is_price ? change->after->gas_decimals : 0, limit);
+    return vt_err_set(
+        err, VT_E_INVALID,
+        "this %s would break %s; the %s value that works is %s%s%s",
+        change->parameter, change->feature,
+        change->is_maximum ? "largest" : "smallest", limit, is_price ? " " : "",
+        is_price ? change->after->gas_name : "");
+}
+
 vt_status vt_rules_change_check(struct vt_rules_change *change,
                                 const struct vt_state *state,
                                 struct vt_err *err)
@@ -74,12 +92,5 @@ vt_status vt_rules_change_check(struct vt_rules_change *change,
     if (status != VT_OK) {
         return vt_err_set(err, status, "the state cannot be read");
     }
-    return change->parameter == NULL
-               ? VT_OK
-               : vt_err_set(err, VT_E_INVALID,
-                            "this %s would break %s; the %s value that works "
-                            "is %" PRIu64,
-                            change->parameter, change->feature,
-                            change->is_maximum ? "largest" : "smallest",
-                            change->limit);
+    return change->parameter == NULL ? VT_OK : refuse(change, err);
 }

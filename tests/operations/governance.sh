@@ -54,7 +54,17 @@ for typed in fee_min=5 chain.fee_min 'chain.fee_min=5 ; economy.burn_rate=1'; do
     expect 4 on_node 1 chain set main "$typed" --key alice
     has "$err" SECTION.KEY=VALUE
 done
+expect 4 on_node 1 chain set main chain.fee_min=0.005 --key alice
+has "$err" "add the unit BVG"
+expect 4 on_node 1 chain set main economy.burn_rate=101% --key alice
+has "$err" "Enter 0 % to 100 %"
 expect 0 chain_is 1 '.switch == null'
+
+echo "== values with their units"
+require on_node 1 chain set main chain.fee_min=0.005BVG 'economy.burn_max=2.5 BVC' \
+    'exits.challenge=36 hours' --key alice --dry-run
+has "$err" "Minimum fee per signature, chain.fee_min: 0 BVG -> 0.005 BVG" \
+    "100 BVC -> 2.5 BVC" "7 days -> 36 hours"
 
 echo "== a fee and the burn rate"
 # A new governor shows that it holds its key by any transaction.
@@ -64,6 +74,11 @@ require on_node 1 chain set main chain.fee_min=5 economy.burn_rate=1000000 \
     --key alice
 takes_effect
 same "$(value_of chain.fee_min) $(value_of economy.burn_rate)" "5 1000000" values
+require on_node 1 proposal show main 1
+has "$out" "set chain.fee_min=0.00000005 BVG, economy.burn_rate=10 %" \
+    "chain.fee_min: 0 BVG -> 0.00000005 BVG" "economy.burn_rate: 0 % -> 10 %"
+require on_node 1 chain params main
+has "$out" "Minimum fee per signature: 0.00000005 BVG"
 expect 1 on_node 1 tx send "$bob" 10 --key carol --fee 0.00000004
 has "$err" fee_too_low
 require on_node 1 tx send "$bob" 10 --key carol --wait executed --json
@@ -103,6 +118,7 @@ require on_node 1 proposal list main --pending
 has "$out" "open" "1 of 2" "set the registrars to $bob"
 require on_node 1 proposal vote main 5 --key alice
 has "$out" "took effect, proposal 5"
+has "$err" "in force now: set the registrars to "
 require on_node 1 proposal show main 4
 has "$out" "governors.bob=$bob" "took effect" "$carol"
 require on_node 1 proposal list main --count 1 --before 6 --json
@@ -120,6 +136,10 @@ expect 5 on_node 1 chain set main governors.bob= --key carol --at +100
 has "$err" "vtchain proposal vote main 6"
 expect 5 on_node 1 chain set main chain.fee_min=6 --key bob
 has "$out" "your approval of its rival, proposal 6, is withdrawn"
+has "$err" "if this passes, proposal 7 is superseded"
+require on_node 1 proposal show main 7 --json
+same "$(json '[.changes[0].old.en, .changes[0].new, .rivals[].id] | join(" ")')" \
+    "$bob  8" "the change and its rival"
 require on_node 1 chain set main governors.bob= --key alice
 has "$out" "scheduled, proposal 7"
 takes_effect
@@ -140,6 +160,10 @@ require on_node 1 chain set main chain.fee_min=7 --key alice --at +2000000 --dry
 has "$err" "but already after block" "vtchain proposal vote main 10"
 require on_node 1 chain set main chain.fee_min=7 --key alice --at +900000
 has "$out" "scheduled, proposal 10"
+require on_node 1 chain switch main --withdraw --key alice --dry-run
+has "$err" "if this passes, proposal 10 is cancelled"
+require on_node 1 chain switch main --to pbft --instead --key alice --dry-run
+has "$err" "chain.consensus: raft -> pbft"
 
 echo "== a restart, a new node and a light client"
 stop_node TERM 1
@@ -184,6 +208,11 @@ require on_node 1 chain switch main --to org.vtchain.raft --options ping=70ms --
     --key carol
 takes_effect
 options_are "window=32 ping=70ms"
+require on_node 1 proposal show main 4
+has "$out" "consensus.ping: 60 milliseconds -> 70 milliseconds"
+require on_node 1 chain switch main --key carol --dry-run \
+    --validators "heir = $(vtchain key show bob --json | jq -r .public_key), 2"
+has "$err" "validators.heir: not set -> weight 2, key " "validators.node1: weight 1, key " "-> removed"
 require on_node 1 chain params main
 has "$out" "Options of raft" "  window = 32" "  settle = 500ms"
 expect 4 on_node 1 chain switch main --to com.example.raft --at +120 --key carol

@@ -23,7 +23,8 @@
 static uint32_t right_for(const char *method)
 {
     if (strcmp(method, "tx.submit") == 0 || strcmp(method, "evm.send") == 0 ||
-        strcmp(method, "chain.check_params") == 0) {
+        strcmp(method, "chain.check_params") == 0 ||
+        strcmp(method, "proposal.check") == 0) {
         return VT_RIGHT_SUBMIT;
     }
     if (strncmp(method, "backup.", 7) == 0) {

@@ -5,6 +5,7 @@
  */
 #include "api/methods.h"
 
+#include "api/methods/changes.h"
 #include "chain/params.h"
 #include "config/governed.h"
 #include "config/option.h"
@@ -15,6 +16,7 @@
 
 struct listing {
     struct vt_json_maker *m;
+    const struct vt_rules *rules;
     uint32_t rule_version;
 };
 
@@ -34,11 +36,13 @@ static vt_status put_row(void *ctx, const char *section, const char *key,
     vt_json_put_text(m, "value", value);
     vt_json_put_bool(m, "governed",
                      vt_is_governed(listing->rule_version, section, key));
+    vt_show_parameter(m, listing->rules, name, value);
     vt_json_close(m);
     return VT_OK;
 }
 
-static void put_pending(struct vt_json_maker *m, const struct vt_state *state)
+static void put_pending(struct vt_json_maker *m, const struct vt_rules *rules,
+                        const struct vt_state *state)
 {
     struct vt_tx_switch p;
     struct vt_switch sw;
@@ -56,7 +60,7 @@ static void put_pending(struct vt_json_maker *m, const struct vt_state *state)
     vt_json_open_array(m, "changes");
     (void)vt_ini_read_text(
         "", (const char *)p.options.ptr, p.options.len, put_row,
-        &(struct listing){m, vt_amendment_version(&p)}, NULL);
+        &(struct listing){m, rules, vt_amendment_version(&p)}, NULL);
     vt_json_close(m);
     vt_json_close(m);
 }
@@ -97,13 +101,14 @@ void vt_compute_chain_params(struct vt_answer *a, const struct vt_args *args)
     vt_json_put_u64(m, "rules_supported", VT_RULES_NEWEST);
     vt_show_u64(m, "epoch", status->epoch);
     vt_json_open_array(m, "parameters");
-    vt_governed_list(status->config, put_row,
-                     &(struct listing){m, vt_rules_version(status->rules)});
+    vt_governed_list(
+        status->config, put_row,
+        &(struct listing){m, status->rules, vt_rules_version(status->rules)});
     vt_json_close(m);
     if (status->engine_options != NULL) {
         put_consensus(m, status);
     }
-    put_pending(m, a->d.state);
+    put_pending(m, status->rules, a->d.state);
 }
 
 void vt_compute_chain_genesis(struct vt_answer *a, const struct vt_args *args)

@@ -273,12 +273,11 @@ static vt_status check_fee(const struct vt_rules *after, int64_t time_ms,
     const struct vt_amount existing = vt_economy_gas_supply(after, time_ms);
     char text[64];
 
-    vt_amount_format(existing, 0, text);
+    vt_amount_format(existing, after->gas_decimals, text);
     return vt_amount_cmp(after->fee_min, existing) <= 0
                ? VT_OK
                : vt_err_set(err, VT_E_INVALID,
-                            "nobody could pay chain.fee_min: only %s smallest "
-                            "units of %s exist",
+                            "nobody could pay chain.fee_min: only %s %s exist",
                             text, after->gas_name);
 }
 

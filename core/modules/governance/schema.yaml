@@ -207,6 +207,8 @@ api:
     proposal: {type: integer, help: the id of a proposal}
     digest: {type: hash, help: "the `digest` of a proposal, 64 hexadecimal digits"}
     pending: {type: bool, help: true for open and scheduled proposals only}
+    parameter: {type: string, max: 200, help: "a parameter as SECTION.KEY"}
+    typed: {type: string, wire: value, max: 200, help: "a value as a person types it, at most 200 bytes"}
   types:
     governors_proposal: &governors_proposal
       id: number The id of the proposal.
@@ -241,6 +243,43 @@ api:
           payload?: hex The payload that its approvals sign; absent if it failed and had more than 1 KiB.
           action?: action That payload, decoded.
         height: number The height of the state that was read.
+    proposal.describe:
+      help: >-
+        Says what a proposal changes and which others it ends. Give its id, or else the `kind` and `payload` of a
+        transaction, which need not have been sent. An unknown id has no changes. For another kind than a switch, only
+        a payload that has been proposed has rivals.
+      compute: chain
+      params: "[proposal] [kind] [payload]"
+      result:
+        changes[]:
+          name: string What a switch or an amendment sets, such as `chain.fee_min`, `consensus.window` or `validators.node1`.
+          meaning: parameter_phrase What that means.
+          old: parameter_reading|null Its present value or, for a proposal that has ended, its value at that time. It is null if none is set.
+          new: parameter_reading|null Its value afterwards; null if it is removed.
+        rivals[]:
+          id: number A pending proposal that ends if this one passes.
+          becomes: (superseded|cancelled) The state that it then gets.
+        previous?:
+          proposal?: number For a pending proposal of another kind, the last decision on its subject. Without it, these are the registrars or the read policy in force.
+          summary: string That decision in English.
+          payload: hex That decision as a payload of the same kind.
+    proposal.draft:
+      help: Writes the options of an amendment that sets one parameter. A number is in the `unit` that `chain.params` gives, so an amount is in whole units.
+      compute: state
+      params: parameter typed
+      result:
+        valid: bool Whether the value has the parameter's form and range. `proposal.check` applies the other limits.
+        amendment?: lines The options of the switch, whose engine is `rules`.
+        advice?: parameter_phrase What to enter instead.
+        height: number The height of the state that was read.
+    proposal.check:
+      help: Checks whether this node would accept the `payload` of a switch or an amendment from `caller`. It sends nothing.
+      access: submit
+      compute: chain
+      params: caller payload
+      result:
+        code: name The receipt code with which it would refuse, or `done`.
+        problem?: text For `switch_unable`, the reason.
     chain.check_params:
       help: Checks whether a change of parameters would break a running feature. `ini` has the sections and keys to change.
       access: submit

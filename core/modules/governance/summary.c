@@ -4,11 +4,10 @@
  * its kind in the schema, or else the kind's name and all its fields.
  */
 #include "base/bytes.h"
-#include "base/text.h"
 #include "base/utf8.h"
 #include "ledger/module.h"
 #include "modules/governance/amendment.h"
-#include "modules/governance/proposal.h"
+#include "modules/governance/changes.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -83,50 +82,62 @@ static void put_fields(const struct vt_describe *d, const struct vt_tx *tx,
     vt_json_free(fields);
 }
 
-/* Writes the lines of an INI text as SECTION.KEY=VALUE, with commas between. */
-static void put_settings(struct vt_view text, struct vt_buf *out)
-{
-    const char *separator = "";
-    struct vt_view section = vt_view_str("");
-    struct vt_view line;
+struct settings {
+    const struct vt_rules *rules; /* Without them, amounts have no unit. */
+    const char *separator;
+    struct vt_buf *out;
+};
 
-    while (vt_text_next_line(&text, &line)) {
-        if (line.len > 2 && line.ptr[0] == '[') {
-            section = vt_view_of(line.ptr + 1, line.len - 2);
-        } else if (line.len > 0) {
-            (void)vt_buf_printf(out, "%s%.*s%s%.*s", separator,
-                                (int)section.len, (const char *)section.ptr,
-                                section.len > 0 ? "." : "", (int)line.len,
-                                (const char *)line.ptr);
-            separator = ", ";
-        }
+static void put_setting(void *ctx, const char *section, const char *key,
+                        const char *value)
+{
+    struct settings *s = ctx;
+    const struct vt_native_assets assets = s->rules != nullptr
+                                               ? vt_native_assets_of(s->rules)
+                                               : (struct vt_native_assets){};
+    struct vt_parameter parameter;
+    struct vt_reading reading;
+    char name[256];
+
+    (void)snprintf(name, sizeof name, "%s%s%s", section,
+                   section[0] != '\0' ? "." : "", key);
+    parameter = vt_parameter_find(&assets, name);
+    reading = vt_parameter_show(&parameter, value);
+    (void)vt_buf_printf(
+        s->out, "%s%s=%s%s%s", s->separator, name, reading.number,
+        reading.number[0] != '\0' && reading.en[0] != '\0' ? " " : "",
+        reading.en);
+    s->separator = ", ";
+}
+
+/* Writes SECTION.KEY=VALUE with commas between, and returns whether it wrote
+ * any. */
+static bool put_settings(const struct vt_describe *d,
+                         const struct vt_tx_switch *p, struct vt_buf *out)
+{
+    struct settings settings = {d->rules, "", out};
+    const size_t len = out->len;
+
+    if (!vt_switch_settings(p, put_setting, &settings)) {
+        (void)vt_buf_printf(out, "%stext that the chain cannot read",
+                            settings.separator);
     }
+    return out->len > len;
 }
 
 /* An amendment always begins with its rule version, even if that stays. */
-static void put_amendment(const struct vt_tx_switch *p, struct vt_buf *out)
+static void put_amendment(const struct vt_describe *d,
+                          const struct vt_tx_switch *p, struct vt_buf *out)
 {
-    struct vt_view rest = p->options;
-    struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
-    struct vt_view line;
-
-    if (vt_amendment_pins(p, 0)) {
-        (void)vt_buf_printf(out, "pin rule version %" PRIu32,
-                            vt_amendment_version(p));
-        return;
+    (void)vt_buf_printf(out, vt_amendment_pins(p, 0) ? "pin " : "set ");
+    if (put_settings(d, p, out)) {
+        (void)vt_buf_printf(out, " under ");
     }
-    (void)vt_text_next_line(&rest, &line);
-    (void)vt_text_next_line(&rest, &line);
-    (void)vt_buf_printf(&text, "[chain]\n");
-    (void)vt_buf_put(&text, rest.ptr, rest.len);
-    (void)vt_buf_printf(out, "set ");
-    put_settings(vt_buf_view(&text), out);
-    (void)vt_buf_printf(out, "%srule version %" PRIu32,
-                        rest.len > 0 ? " under " : "", vt_amendment_version(p));
-    vt_buf_fini(&text);
+    (void)vt_buf_printf(out, "rule version %" PRIu32, vt_amendment_version(p));
 }
 
-static void put_switch(const struct vt_tx_switch *p, struct vt_buf *out)
+static void put_switch(const struct vt_describe *d,
+                       const struct vt_tx_switch *p, struct vt_buf *out)
 {
     struct vt_view members = p->members;
     struct vt_switch_member member;
@@ -137,12 +148,12 @@ static void put_switch(const struct vt_tx_switch *p, struct vt_buf *out)
     }
     (void)vt_buf_printf(out, "after block %" PRIu64 ", ", p->at);
     if (vt_amendment_version(p) != 0) {
-        put_amendment(p, out);
+        put_amendment(d, p, out);
     } else if (p->engine.len > 0) {
         (void)vt_buf_printf(out, "switch to %.*s%s", (int)p->engine.len,
                             (const char *)p->engine.ptr,
                             p->options.len > 0 ? " with " : "");
-        put_settings(p->options, out);
+        (void)put_settings(d, p, out);
     } else {
         (void)vt_buf_printf(out, "keep the consensus");
     }
@@ -162,7 +173,7 @@ void vt_proposal_summary(const struct vt_describe *d, const struct vt_tx *tx,
 
     if (tx->kind == VT_TX_SWITCH &&
         vt_tx_switch_decode(tx->payload, &p) == VT_OK) {
-        put_switch(&p, &text);
+        put_switch(d, &p, &text);
     } else {
         put_fields(d, tx, &text);
     }

@@ -8,6 +8,7 @@
 #include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/send.h"
+#include "modules/governance/cli/changes.h"
 #include "modules/governance/cli/members.h"
 #include "modules/governance/cli/proposals.h"
 #include "modules/governance/cli/protocol.h"
@@ -331,9 +332,11 @@ int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload,
         }
         payload = vt_buf_view(&joined);
     }
-    return has_instead && !replaces && check_instead(cli, status, payload) != 0
-               ? cli->exit_code
-               : vt_cli_tx_send(cli, VT_TX_SWITCH, payload);
+    if (has_instead && !replaces && check_instead(cli, status, payload) != 0) {
+        return cli->exit_code;
+    }
+    vt_cli_preview_switch(cli, payload);
+    return vt_cli_tx_send(cli, VT_TX_SWITCH, payload);
 }
 
 static int vt_cmd_chain_switch(struct vt_cli *cli)
@@ -341,9 +344,11 @@ static int vt_cmd_chain_switch(struct vt_cli *cli)
     SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
 
     if (vt_cli_flag(cli, "withdraw")) {
-        return make_withdrawal(cli, &payload) != 0
-                   ? cli->exit_code
-                   : vt_cli_tx_send(cli, VT_TX_SWITCH, vt_buf_view(&payload));
+        if (make_withdrawal(cli, &payload) != 0) {
+            return cli->exit_code;
+        }
+        vt_cli_preview_switch(cli, vt_buf_view(&payload));
+        return vt_cli_tx_send(cli, VT_TX_SWITCH, vt_buf_view(&payload));
     }
     return make_switch(cli, &payload) != 0
                ? cli->exit_code

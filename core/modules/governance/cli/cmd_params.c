@@ -14,8 +14,10 @@
 #include "config/chain_config.h"
 #include "config/value.h"
 #include "modules/governance/amendment.h"
+#include "modules/governance/cli/changes.h"
 #include "modules/governance/cli/proposals.h"
 #include "modules/governance/cli/protocol.h"
+#include "modules/governance/parameters.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -23,13 +25,9 @@
 
 void vt_cli_print_params(const struct vt_json *answer)
 {
-    static const struct vt_column columns[] = {{"PARAMETER", "name", 0},
-                                               {"CHANGEABLE", "governed", 0},
-                                               {"VALUE", "value", 0}};
     const struct vt_json *pending = vt_json_at(answer, "pending");
 
-    (void)vt_table_array(vt_json_at(answer, "parameters"), VT_COLUMNS(columns),
-                         "", stdout);
+    vt_cli_print_parameters(vt_json_at(answer, "parameters"));
     if (vt_json_at(answer, "consensus") != NULL) {
         vt_json_show(answer, "\nOptions of {consensus.plugin}, which `vtchain "
                              "chain switch --options` changes:\n");
@@ -41,7 +39,12 @@ void vt_cli_print_params(const struct vt_json *answer)
         vt_json_show(pending, "\n{phase}, to take effect after block {at}:\n");
     }
     VT_JSON_FOR (change, vt_json_at(pending, "changes")) {
-        vt_json_show(change, "  {name} = {value}\n");
+        SCOPED_BUF value = VT_BUF_INIT(SIZE_MAX);
+
+        vt_cli_put_reading(vt_json_at(change, "reading"),
+                           vt_json_text_or(change, "value", ""), &value);
+        vt_json_show(change, "  {name} = ");
+        (void)puts(vt_buf_text(&value));
     }
 }
 
@@ -98,25 +101,6 @@ static int propose(struct vt_cli *cli, const struct vt_json *status,
                     p.at, vt_cli_chain(cli));
     }
     return code;
-}
-
-/* Finds SECTION.KEY among the core's parameters, and writes its spelling. */
-static const struct vt_key *find_key(const char *name, char out[VT_TYPED_SIZE])
-{
-    const char *section;
-    struct vt_tab table;
-
-    for (uint32_t i = 0; (section = vt_chain_config_table(i, &table)); i++) {
-        for (uint32_t k = 0; k < table.count; k++) {
-            const struct vt_key *key = VT_AT(struct vt_key, table, k);
-
-            (void)snprintf(out, VT_TYPED_SIZE, "%s.%s", section, key->name);
-            if (strcasecmp(out, name) == 0) {
-                return key;
-            }
-        }
-    }
-    return NULL;
 }
 
 struct plugin_search {
@@ -189,15 +173,51 @@ static void check_plugin_names(struct vt_cli *cli, const char *assignment)
     }
 }
 
+/* A number without its unit means what it does in an INI file. The node judges
+ * its range, with the other limits of a change. */
+static int read_value(struct vt_cli *cli, const char *name,
+                      const struct vt_parameter *p, const char *given,
+                      char value[VT_VALUE_SIZE])
+{
+    const uint32_t type = p->key->type;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_reading advice;
+    const bool is_plain =
+        vt_value_clean(type, type == VT_T_ENUM ? p->key->range : NULL, given,
+                       value, &err) == VT_OK;
+
+    if ((!is_plain || type == VT_T_STRING) &&
+        vt_parameter_names_unit(p, given)) {
+        return vt_parameter_read(p, given, value, &advice)
+                   ? 0
+                   : vt_cli_bad_input(cli, "%s cannot be '%.60s'. %s", name,
+                                      given, advice.en);
+    }
+    if (!is_plain && p->decimals > 0) {
+        char smallest[64];
+
+        vt_amount_format(vt_amount_u64(1), p->decimals, smallest);
+        return vt_cli_bad_input(
+            cli, "%s: %s; add the unit %s, or count in steps of %s %s", name,
+            err.text, p->unit.en, smallest, p->unit.en);
+    }
+    if (!is_plain ||
+        (strcmp(name, "economy.burn_max") == 0 &&
+         vt_typed_decimal(given, VT_TYPED_SIZE, value, &err) == VT_E_INVALID)) {
+        return vt_cli_bad_input(cli, "%s: %s", name, err.text);
+    }
+    return 0;
+}
+
 /* A chain accepts only the strict grammar, so a value is rewritten in it. The
  * types of a plugin's parameters are unknown here; those go as typed. */
-static int add_assignment(struct vt_cli *cli, const char *typed,
-                          struct vt_buf *text)
+static int add_assignment(struct vt_cli *cli,
+                          const struct vt_native_assets *assets,
+                          const char *typed, struct vt_buf *text)
 {
     const size_t name_len = strcspn(typed, "=");
-    const struct vt_key *key = NULL;
+    struct vt_parameter parameter = {};
     struct vt_err err = VT_ERR_INIT;
-    char folded[VT_TYPED_SIZE];
     char name[VT_TYPED_SIZE];
     char value[VT_VALUE_SIZE];
     char clean[VT_TYPED_SIZE + VT_VALUE_SIZE];
@@ -205,24 +225,18 @@ static int add_assignment(struct vt_cli *cli, const char *typed,
     /* vt_amendment_add explains what is not one assignment. */
     if (typed[name_len] == '=' && typed[name_len + 1] != '\0' &&
         strchr(typed, ';') == NULL &&
-        vt_text_fold(vt_view_of(typed, name_len), folded, sizeof folded)) {
-        key = find_key(folded, name);
+        vt_text_fold(vt_view_of(typed, name_len), name, sizeof name)) {
+        vt_row_lower(name, '\0');
+        parameter = vt_parameter_find(assets, name);
     }
-    if (key != NULL && strcmp(name, "chain.rules") == 0) {
+    if (parameter.key != NULL && strcmp(name, "chain.rules") == 0) {
         return vt_cli_bad_input(
             cli, "chain.rules is changed with `vtchain chain upgrade`");
     }
-    if (key != NULL) {
-        const char *given = typed + name_len + 1;
-
-        /* The node judges the range, with the other limits of a change. */
-        if (vt_value_clean(key->type,
-                           key->type == VT_T_ENUM ? key->range : NULL, given,
-                           value, &err) != VT_OK ||
-            (strcmp(name, "economy.burn_max") == 0 &&
-             vt_typed_decimal(given, VT_TYPED_SIZE, value, &err) ==
-                 VT_E_INVALID)) {
-            return vt_cli_bad_input(cli, "%s: %s", name, err.text);
+    if (parameter.key != NULL) {
+        if (read_value(cli, name, &parameter, typed + name_len + 1, value) !=
+            0) {
+            return cli->exit_code;
         }
         (void)snprintf(clean, sizeof clean, "%s=%s", name, value);
         typed = clean;
@@ -329,13 +343,18 @@ static int set(struct vt_cli *cli)
 {
     SCOPED_BUF text = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
     SCOPED_JSON status = vt_cli_ask_chain(cli, "chain.status");
+    const struct vt_native_assets assets = {
+        vt_json_text_or(status, "token.symbol", NULL),
+        vt_json_text_or(status, "gas.symbol", NULL),
+        (uint32_t)vt_json_u64_or(status, "token.decimals", 0),
+        (uint32_t)vt_json_u64_or(status, "gas.decimals", 0)};
 
     if (status == NULL) {
         return cli->exit_code;
     }
     vt_amendment_begin((uint32_t)vt_json_u64_or(status, "rules", 0), &text);
     for (size_t i = 1; i < cli->arg_count; i++) {
-        if (add_assignment(cli, cli->args[i], &text) != 0) {
+        if (add_assignment(cli, &assets, cli->args[i], &text) != 0) {
             return cli->exit_code;
         }
     }
@@ -400,19 +419,23 @@ const struct vt_cli_command vt_cli_params_commands[] = {
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain set",
      .summary = "change parameters of a running chain",
-     .details = "Each governor runs the same command. Values are written as in "
-                "the chain's INI file. `governors.NAME=ADDRESS` adds or "
-                "replaces a governor, and `governors.NAME=` removes one. A "
-                "change that would strand the chain or break a running "
-                "feature is refused with the "
-                "reason. `chain switch --withdraw` withdraws a pending change.",
+     .details =
+         "Each governor runs the same command. A value may name its unit, "
+         "as in `chain.fee_min=0.005BVG` or `economy.burn_rate=0.01%`. "
+         "A number without one means what it does in the chain's INI "
+         "file, where fees are in smallest units. `governors.NAME=ADDRESS` "
+         "adds or "
+         "replaces a governor, and `governors.NAME=` removes one. A "
+         "change that would strand the chain or break a running "
+         "feature is refused with the "
+         "reason. `chain switch --withdraw` withdraws a pending change.",
      .args = {CHAIN_ARG("CHAIN"),
               {"KEY=VALUE",
                "a parameter that `chain params` lists as "
                "changeable",
                VT_ARG_MANY, VT_COMPLETE_NONE}},
      .options = {PROPOSAL},
-     .example = "vtchain chain set main economy.burn_rate=50 --key alice",
+     .example = "vtchain chain set main chain.fee_min=0.005BVG --key alice",
      .run = set,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

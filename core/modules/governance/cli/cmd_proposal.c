@@ -7,6 +7,7 @@
 #include "cli/commands.h"
 #include "cli/send.h"
 #include "cli/table.h"
+#include "modules/governance/cli/changes.h"
 #include "modules/governance/cli/proposals.h"
 #include "modules/governance/governance.h"
 
@@ -84,11 +85,14 @@ static void print_proposal(const struct vt_json *proposal)
                                              {"HEIGHT", "height", 1},
                                              {"STILL GOVERNS", "counts", 0}};
     SCOPED_BUF status = VT_BUF_INIT(1024);
+    SCOPED_BUF changes = VT_BUF_INIT(SIZE_MAX);
 
+    vt_cli_put_changes(proposal, &changes);
     vt_cli_proposal_status(proposal, &status);
     vt_json_show(proposal, "proposal {id}: {summary}\n"
                            "proposed by {proposer} in block {opened_height}\n");
-    (void)printf("%s\n\n", vt_buf_text(&status));
+    (void)printf("%s\n\n%s%s", vt_buf_text(&status), vt_buf_text(&changes),
+                 changes.len > 0 ? "\n" : "");
     (void)vt_table_array(vt_json_at(proposal, "votes"), VT_COLUMNS(votes), "",
                          stdout);
     /* The summary may be cut, and leaves out details such as keys. */
@@ -101,6 +105,9 @@ static void print_proposal(const struct vt_json *proposal)
 static int show(struct vt_cli *cli)
 {
     SCOPED_JSON answer = NULL;
+    SCOPED_JSON description = NULL;
+    struct vt_json *both = NULL;
+    struct vt_json_maker m;
     uint64_t id = 0;
 
     if (read_id(cli, &id) != 0 ||
@@ -114,8 +121,15 @@ static int show(struct vt_cli *cli)
                            "; `vtchain proposal list` shows them",
                            vt_cli_chain(cli), id);
     }
-    return vt_cli_show(cli, vt_json_hold(vt_json_at(answer, "proposal")),
-                       print_proposal);
+    description = vt_cli_describe_proposal(cli, id);
+    vt_json_begin(&m);
+    vt_json_put_members(&m, vt_json_at(answer, "proposal"));
+    if (description != NULL) {
+        vt_json_put_members(&m, description);
+    }
+    return vt_json_end(&m, &both) == VT_OK
+               ? vt_cli_show(cli, both, print_proposal)
+               : vt_cli_no_memory(cli);
 }
 
 static int vote(struct vt_cli *cli)
@@ -130,9 +144,13 @@ static int vote(struct vt_cli *cli)
     if (is_against || withdraws) {
         p.choice = is_against ? VT_VOTE_AGAINST : VT_VOTE_WITHDRAW;
     }
-    return read_id(cli, &p.proposal) != 0
-               ? cli->exit_code
-               : vt_cli_send(cli, VT_TX_PROPOSAL_VOTE, &p);
+    if (read_id(cli, &p.proposal) != 0) {
+        return cli->exit_code;
+    }
+    if (p.choice == VT_VOTE_APPROVE) {
+        vt_cli_preview_vote(cli, p.proposal);
+    }
+    return vt_cli_send(cli, VT_TX_PROPOSAL_VOTE, &p);
 }
 
 #define ID_ARG ARG("ID", "the id from `proposal list`")
@@ -150,7 +168,7 @@ const struct vt_cli_command vt_cli_proposal_commands[] = {
      .run = list,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "proposal show",
-     .summary = "show what a proposal does, its votes and its deadline",
+     .summary = "show what a proposal changes, its rivals, votes and deadline",
      .args = {CHAIN_ARG("CHAIN"), ID_ARG},
      .example = "vtchain proposal show main 1",
      .run = show,

@@ -7,17 +7,19 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "config/governed.h"
 #include "ledger/module.h"
 #include "ledger/timer.h"
 #include "modules/certificates/certificates.h"
 #include "modules/contracts/contracts.h"
 #include "modules/contracts/machines.h"
 #include "modules/governance/amendment.h"
-#include "modules/governance/proposal.h"
+#include "modules/governance/changes.h"
 #include "modules/subchains/schema.h"
 #include "support/ledger_box.h"
 #include "unit/suite.h"
 
+#include <stdio.h>
 #include <string.h>
 
 enum { ALICE, BOB, CAROL, DAVE, ERIN, FRANK };
@@ -495,8 +497,88 @@ START_TEST(every_kind_has_a_summary)
     memset(line, 'a', sizeof line);
     line[sizeof line - 1] = '\n';
     p.options = vt_view_of(line, sizeof line);
+    ck_assert_str_eq(
+        summary_of(VT_TX_SWITCH, &p),
+        "after block 9, switch to rules with text that the chain cannot read");
+    for (size_t i = 0; i + 150 < sizeof line; i += 150) {
+        line[i + 1] = '=';
+        line[i + 149] = '\n';
+    }
     ck_assert_str_eq(summary_of(VT_TX_SWITCH, &p) + VT_SUMMARY_SIZE - 5,
                      "a...");
+}
+END_TEST
+
+static const struct vt_native_assets assets = {"BVC", "5G", 2, 8};
+
+/* The last two columns are null for a value that is refused. */
+static const char *const typed_values[][4] = {
+    {"chain.fee_min", "0.005", "500000", "0.005 5G"},
+    {"chain.fee_min", "15 5g", "1500000000", "15 5G"},
+    {"chain.fee_min", "15G"},
+    {"chain.fee_min", "0.000000001"},
+    {"chain.fee_min", "1 BVC"},
+    {"chain.fee_min", "999999999999999"},
+    {"chain.fee_min", ""},
+    {"FEES.Transfer", "０.５", "50000000", "0.5 5G"},
+    {"economy.burn_rate", "0.001%", "100", "0.001 %"},
+    {"economy.burn_rate", "101"},
+    {"economy.burn_max", "12.50 BVC", "12.5", "12.5 BVC"},
+    {"election.slash", "2.5", "25", "2.5 %"},
+    {"election.unbond", "300 个区块", "300", "300 blocks"},
+    {"election.weights", "Stake", "stake", " stake"},
+    {"election.weights", "heavy"},
+    {"exits.challenge", "36 小时", "36h", "36 hours"},
+    {"exits.challenge", "7"},
+    {"chain.block_max", "1.5 MiB", "1536KiB", "1536 KiB"},
+    {"chain.forget_request_keys", "是", "yes", " yes"},
+    {"governors.alice", "", "", " "}};
+
+START_TEST(a_value_is_typed_in_the_unit_in_which_it_is_shown)
+{
+    for (size_t i = 0; i < sizeof typed_values / sizeof *typed_values; i++) {
+        const char *const *row = typed_values[i];
+        const struct vt_parameter p = vt_parameter_find(&assets, row[0]);
+        struct vt_reading reading;
+        char value[VT_VALUE_SIZE];
+        char shown[2 * VT_VALUE_SIZE];
+
+        ck_assert_msg(vt_parameter_read(&p, row[1], value, &reading) ==
+                          (row[2] != nullptr),
+                      "%s = %s", row[0], row[1]);
+        if (row[2] != nullptr) {
+            ck_assert_str_eq(value, row[2]);
+            reading = vt_parameter_show(&p, value);
+            (void)snprintf(shown, sizeof shown, "%s %s", reading.number,
+                           reading.en);
+            ck_assert_str_eq(shown, row[3]);
+        }
+    }
+}
+END_TEST
+
+START_TEST(every_parameter_that_governors_change_has_a_meaning)
+{
+    const char *section;
+    struct vt_tab table;
+
+    for (uint32_t i = 0; (section = vt_chain_config_table(i, &table)); i++) {
+        for (uint32_t k = 0; k < table.count; k++) {
+            const struct vt_key *key = VT_AT(struct vt_key, table, k);
+            struct vt_parameter p;
+            char name[128];
+
+            (void)snprintf(name, sizeof name, "%s.%s", section, key->name);
+            p = vt_parameter_find(&assets, name);
+            ck_assert_msg(
+                (p.meaning.zh != nullptr) ==
+                    vt_is_governed(VT_RULES_NEWEST, section, key->name),
+                "%s in meanings.c", name);
+            ck_assert_msg(strstr(key->doc, "smallest units") == nullptr ||
+                              p.unit.en == assets.gas,
+                          "the unit of %s in meanings.c", name);
+        }
+    }
 }
 END_TEST
 
@@ -533,9 +615,10 @@ START_TEST(a_parameter_that_breaks_a_feature_is_refused_from_version_3)
     after.tx_max = 7688;
     ck_assert_str_eq(objection(after, 5000), "");
     after.fees.transfer = 1;
-    ck_assert_str_eq(objection(after, 211),
-                     "this fees.transfer would break payments, for which too "
-                     "little gas exists; the largest value that works is 0");
+    ck_assert_str_eq(
+        objection(after, 211),
+        "this fees.transfer would break payments, for which too "
+        "little gas exists; the largest value that works is 0 BVG");
     after.version = 2;
     ck_assert_str_eq(objection(after, 211), "");
     vt_box_end(&box);
@@ -688,6 +771,8 @@ int main(void)
         a_withdrawal_spares_later_proposals,
         one_governor_opens_a_limited_number_of_proposals_a_day,
         every_kind_has_a_summary,
+        a_value_is_typed_in_the_unit_in_which_it_is_shown,
+        every_parameter_that_governors_change_has_a_meaning,
         a_parameter_that_breaks_a_feature_is_refused_from_version_3,
         a_request_id_shows_that_a_new_governor_holds_its_key,
         a_made_up_form_does_not_inherit_the_proof_of_a_governor,
