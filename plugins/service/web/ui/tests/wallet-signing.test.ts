@@ -150,7 +150,8 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   assert.deepEqual(await page.getByLabel('New consensus').locator('option').allInnerTexts(),
     ['Universal', 'Raft', 'DPoS', 'PoS', 'PoW', 'PBFT']);
   await press(page, 'Approve');
-  await page.getByRole('dialog').getByText('window = 8').first().waitFor();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText(/consensus\.window\s*\d+ → 8/).waitFor();
   await confirm(page, 'Switch the consensus to PBFT after block 100,000.');
   assert.equal((await status()).switch?.phase, 'scheduled');
 
@@ -160,24 +161,48 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   await page.getByText('Nothing awaits approval').waitFor();
 
   await page.getByLabel('Change', { exact: true }).selectOption('Change a parameter');
-  await page.getByLabel('Parameter', { exact: true }).selectOption('economy.burn_rate');
-  await page.getByLabel('New value').fill('50');
-  await page.getByLabel('Blocks from now').fill('100000');
-  await press(page, 'Review');
+  const review = async (name: string, value: string, blocks = '100000') => {
+    await page.getByLabel('Parameter', { exact: true }).selectOption(name);
+    await page.getByLabel('New value').fill(value);
+    await page.getByLabel('Blocks from now').fill(blocks);
+    await press(page, 'Review');
+  };
+  const isRefused = async (reason: string) => {
+    await dialog.getByText(reason).waitFor();
+    assert.ok(await dialog.getByRole('button', { name: 'Sign and send' }).isDisabled());
+    await press(dialog, 'Cancel');
+  };
+  await review('economy.burn_rate', '101');
+  await page.getByText('Enter 0 % to 100 %').waitFor();
+  await review('chain.tx_max', '1 KiB');
+  await isRefused('at least 4096 bytes');
+  await review('chain.tx_max', '32 KiB', '1');
+  await isRefused('too near');
+
+  await propose('chain', 'set', 'council', 'economy.burn_rate=50', ...asBob);
+  await review('chain.fee_min', '0.00000005');
+  await dialog.getByText('0 BVG → 0.00000005 BVG').waitFor();
+  await dialog.getByText('it supersedes proposal 3.').waitFor();
+  await look(page, 'proposal-review');
   await confirm(page, 'Change the chain’s rules');
+  const rival = page.locator('.card', { hasText: '0.001 % → 0.0005 %' });
+  await rival.getByText('it supersedes proposal 4.').waitFor();
+  await look(page, 'rivals');
   const at = `--at=${(await status()).switch!.at}`;
-  await network.cli('chain', 'set', 'council', 'economy.burn_rate=50', at, '--key', 'bob');
+  await network.cli('chain', 'set', 'council', 'chain.fee_min=5', at, '--key', 'bob');
   assert.equal((await status()).switch?.phase, 'scheduled');
+  await rival.getByText('Superseded').waitFor();
 
   await propose('registrars', 'set', 'council', bob!, '--key', 'bob');
-  await page.getByText('Proposal 4').waitFor();
+  await page.getByText('Proposal 5').waitFor();
+  await page.getByText('In force now').waitFor();
   await press(page, 'Vote against');
-  await confirm(page, 'Vote against proposal 4.');
+  await confirm(page, 'Vote against proposal 5.');
   await page.getByRole('button', { name: 'Take back my vote' }).waitFor();
   await look(page, 'proposals');
   await press(page, 'Approve');
   await confirm(page, 'Set the registrars');
-  await page.locator('.card', { hasText: 'Proposal 4' }).getByText('Took effect').waitFor();
+  await page.locator('.card', { hasText: 'Proposal 5' }).getByText('Took effect').waitFor();
   await network.cli('chain', 'archive', 'council', '--key', 'alice');
 });
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Governors propose and approve changes of a chain.
-import { InputError, type Action } from '@vtchain/client';
+import { InputError, type Action, type ApiParameter } from '@vtchain/client';
 import {
   Address,
   Badge,
@@ -22,10 +22,11 @@ import {
 } from '../common/index.js';
 import { canonical } from './accounts.js';
 import { clock, prefixOf, type Chain } from './chains.js';
+import { Governing, phrase } from './changes.js';
 import { fold } from './input.js';
 import { ChainField, Party, TaskForm, useChain, useFields, type ViewProps } from './parts.js';
 import {
-  amendment,
+  amendmentOf,
   loadGovernance,
   switchAction,
   WITHDRAWAL,
@@ -42,6 +43,11 @@ interface Props extends Governance {
   address: string;
   /** Undefined unless the account may govern. */
   ask?: (action: Action) => void;
+}
+
+/** Only a new epoch, or a proposal that opens or ends, changes what the others would do. */
+function momentOf({ status, recorded }: Governance): string {
+  return [status.epoch, ...recorded.map(({ id, state }) => `${id} ${state}`)].join();
 }
 
 function Voters({ votes }: { votes: RecordedProposal['votes'] }) {
@@ -90,7 +96,9 @@ function RecordedCard(props: Props & { proposal: RecordedProposal }) {
       actions={<Badge tone={tone}>{t(`${state}Proposal`)}</Badge>}>
       <div class="stack">
         {action ? (
-          <ActionSummary chain={chain} chains={chains} action={action} />
+          <Governing.Provider value={{ id: Number(id), moment: momentOf(props) }}>
+            <ActionSummary chain={chain} chains={chains} action={action} />
+          </Governing.Provider>
         ) : (
           <p>
             <UserText text={summary} />
@@ -118,6 +126,15 @@ function RecordedCard(props: Props & { proposal: RecordedProposal }) {
   );
 }
 
+function labelOf({ name, meaning }: ApiParameter): string {
+  return meaning ? `${phrase(meaning)} · ${name}` : name;
+}
+
+function presentValue({ reading, value }: ApiParameter): string {
+  if (!reading) return value || '—';
+  return `${formatNumber(reading.number ?? '')} ${phrase(reading)}`.trim();
+}
+
 function Propose({ chain, status, changeable, ask }: Props) {
   const [values, bind] = useFields({
     what: 'engine',
@@ -133,7 +150,8 @@ function Propose({ chain, status, changeable, ask }: Props) {
     CONSENSUS_NAMES.includes(name) ? name.toLowerCase() : name,
   );
   const engine = engines.find((name) => name === values.engine) ?? engines[0]!;
-  const parameter = changeable.find(({ name }) => name === values.name) ?? changeable[0];
+  const parameter = (changeable.find(({ name }) => name === values.name) ?? changeable[0])!;
+  const unit = parameter.unit ? ` (${phrase(parameter.unit)})` : '';
   const review = async () => {
     if (!/^\d{1,9}$/.test(fold(values.blocks))) throw new InputError(t('badBlocks'));
     const { head_height } = await client(chain.name).call('chain.status', {});
@@ -142,12 +160,7 @@ function Propose({ chain, status, changeable, ask }: Props) {
     ask!(
       values.what === 'engine'
         ? switchAction(at, engine, options && `${options}\n`)
-        : amendment(
-            at,
-            Number(status.rules),
-            parameter!.name,
-            values.value.normalize('NFKC').trim(),
-          ),
+        : switchAction(at, 'rules', await amendmentOf(chain.name, parameter, values.value)),
     );
   };
   const kinds = [
@@ -169,20 +182,20 @@ function Propose({ chain, status, changeable, ask }: Props) {
             <Field label={t('settings')} help={t('optionsHelp')} rows={2} {...bind('options')} />
           </>
         ) : (
-          <div class="grid pair">
+          <>
             <Field
               label={t('parameter')}
               {...bind('name')}
-              value={parameter!.name}
-              options={changeable.map(({ name }) => [name, name])}
+              value={parameter.name}
+              options={changeable.map((row) => [row.name, labelOf(row)])}
             />
             <Field
-              label={t('newValue')}
-              help={t('valueNow', parameter)}
+              label={t('newValue') + unit}
+              help={t('valueNow', { value: presentValue(parameter) })}
               maxLength={200}
               {...bind('value')}
             />
-          </div>
+          </>
         )}
         <Field
           label={t('blocksFromNow')}
@@ -196,12 +209,16 @@ function Propose({ chain, status, changeable, ask }: Props) {
   );
 }
 
+/** Only an election schedules a change without a proposal. */
+function electionOf({ status, recorded }: Governance) {
+  return status.switch?.phase !== 'proposed' &&
+    !recorded.some(({ state }) => state === 'scheduled') && status.switch;
+}
+
 function Board(props: Props) {
   const { status, governors, needed, recorded, ask } = props;
   const isPending = recorded.some(({ state }) => state === 'open' || state === 'scheduled');
-  // Only an election schedules a change without a proposal.
-  const election = status.switch?.phase !== 'proposed' &&
-    !recorded.some(({ state }) => state === 'scheduled') && status.switch;
+  const election = electionOf(props);
   return (
     <div class="grid top">
       <div class="stack">
@@ -259,11 +276,10 @@ export function GovernanceView({ account, chains }: ViewProps) {
   const mayGovern = ({ governors }: Governance) =>
     account.kind !== 'watch' &&
     (governors.length === 0 || governors.some(({ address }) => address === account.address));
+  // The review names rival proposals itself, but an election has no proposal.
   const replaces =
-    action?.kind === 'switch' &&
-    action !== WITHDRAWAL &&
-    governance.data?.status.switch &&
-    governance.data.status.switch.phase !== 'proposed';
+    action?.kind === 'switch' && action !== WITHDRAWAL &&
+    governance.data && electionOf(governance.data);
   return (
     <>
       <Heading title={t('governance')}>
@@ -281,14 +297,16 @@ export function GovernanceView({ account, chains }: ViewProps) {
         )}
       </Loaded>
       {action && account.kind !== 'watch' && (
-        <ReviewDialog
-          chain={chain}
-          chains={chains}
-          account={account}
-          action={action}
-          note={replaces ? t('replaces') : undefined}
-          onClose={() => setAction(undefined)}
-        />
+        <Governing.Provider value={{ moment: governance.data ? momentOf(governance.data) : '' }}>
+          <ReviewDialog
+            chain={chain}
+            chains={chains}
+            account={account}
+            action={action}
+            note={replaces ? t('replaces') : undefined}
+            onClose={() => setAction(undefined)}
+          />
+        </Governing.Provider>
       )}
     </>
   );

@@ -2,16 +2,20 @@
 // What a chain's governors are deciding. Approvals count only for equal payloads.
 import {
   fromHex,
+  InputError,
   kinds,
   type Action,
   type ApiChainStatusResult,
   type ApiGovernorsProposal,
+  type ApiParameter,
   type Kind,
   type Prefix,
 } from '@vtchain/client';
 import { utf8 } from '@vtchain/client/bytes';
-import { client, decodeAction } from '../common/index.js';
+import { client, decodeAction, language } from '../common/index.js';
+import { foldTyped, readNumber } from '../common/numbers.js';
 import { canonical } from './accounts.js';
+import { phrase } from './changes.js';
 
 export interface RecordedProposal extends ApiGovernorsProposal {
   /** Undefined if the ledger has dropped the payload, or this wallet cannot read it. */
@@ -23,7 +27,7 @@ export interface Governance {
   governors: { name: string; address: string }[];
   /** Undefined if the validators govern. */
   needed?: number;
-  changeable: { name: string; value: string }[];
+  changeable: ApiParameter[];
   recorded: RecordedProposal[];
 }
 
@@ -33,11 +37,18 @@ export function switchAction(at: bigint, engine: string, options: string): Actio
 
 export const WITHDRAWAL = switchAction(0n, '', '');
 
-/** The text is what `vtchain chain set` writes, so that either can approve the other's. */
-export function amendment(at: bigint, rules: number, name: string, value: string): Action {
-  const dot = name.lastIndexOf('.');
-  const change = `[${name.slice(0, dot)}]\n${name.slice(dot + 1)}=${value}\n`;
-  return switchAction(at, 'rules', `[chain]\nrules = ${rules}\n${change}`);
+/**
+ * The options of an amendment. The node writes what `vtchain chain set` does, so that either can
+ * approve the other's. A number is in the unit that the page shows.
+ */
+export async function amendmentOf(chain: string, parameter: ApiParameter, typed: string) {
+  const { name, unit, decimals } = parameter;
+  const symbol = unit && phrase(unit);
+  const value = decimals === undefined ? foldTyped(typed)
+    : readNumber(typed, { language: language.value, decimals: Number(decimals), symbol });
+  const draft = await client(chain).call('proposal.draft', { parameter: name, value });
+  if (draft.amendment === undefined) throw new InputError(phrase(draft.advice!));
+  return draft.amendment;
 }
 
 const RECENT_PROPOSALS = 5;

@@ -7,6 +7,7 @@ import { Button, Dialog, href, Loading, navigate, useQuery } from '../common/ind
 import { encodeAction, type LinkTransaction } from '../common/wallet-link.js';
 import { signsAlone } from './accounts.js';
 import type { Chain } from './chains.js';
+import { checkSwitch } from './changes.js';
 import { startCosigning } from './cosign-session.js';
 import { checkPending, send } from './delivery.js';
 import { LIFETIME_MS, prepare, sign, type Spender } from './draft.js';
@@ -26,6 +27,7 @@ export async function loadReview(
   // The node's next nonce counts only the pending transactions that it has.
   await checkPending();
   const drafts = await prepare(chain, account, list);
+  await Promise.all(drafts.map(({ decoded }) => checkSwitch(chain, decoded)));
   return { drafts, effects: await loadEffects(chain, drafts) };
 }
 

@@ -618,7 +618,6 @@ export const t = catalogue({
   consensus: ['Consensus', '共识'],
   height: ['Height', '高度'],
   governors: ['Governors', '治理者'],
-  validators: ['Validators', '验证者'],
   validatorsGovern: ['More than two thirds of the validators', '超过三分之二的验证者'],
   notGovernor: ['This account cannot decide', '该账户无权表决'],
   notGovernorHelp: [

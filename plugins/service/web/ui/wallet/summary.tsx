@@ -27,6 +27,7 @@ import {
   Claim, claimOf, Flows, keyOf, loadWords, namesAnother, Values, wordsOf,
 } from './call-wording.js';
 import { prefixOf, type Chain } from './chains.js';
+import { ProposalChanges } from './changes.js';
 import { actionsOf, type Draft } from './draft.js';
 import { outflowOf, sponsorOf, type Change, type Effects } from './effects.js';
 import { fileWording } from './file-wording.js';
@@ -42,10 +43,6 @@ import { t } from './strings.js';
 interface Place {
   chain: Chain;
   chains: Chain[];
-}
-
-function textOf(bytes: Uint8Array): string {
-  return new TextDecoder().decode(bytes).trim();
 }
 
 function factsOf(chain: Chain, action: AnyAction, effects?: Effects): (Fact | false)[] {
@@ -90,23 +87,6 @@ function factsOf(chain: Chain, action: AnyAction, effects?: Effects): (Fact | fa
         action.payload.act !== 'call' && [t('code'), <Hash value={action.payload.code} full />],
         ...paid,
       ];
-    case 'switch': {
-      const { options, members } = action.payload;
-      const names = members.map(({ name, weight }) => (
-        <li>
-          <UserText text={name} /> × {weight}
-        </li>
-      ));
-      return [
-        options.length > 0 && [
-          t('settings'),
-          <pre>
-            <UserText text={textOf(options)} />
-          </pre>,
-        ],
-        names.length > 0 && [t('validators'), <ol class="values">{names}</ol>],
-      ];
-    }
     default:
       return [];
   }
@@ -161,6 +141,7 @@ export function ActionSummary(props: Place & { action: AnyAction; effects?: Effe
       ) : (
         <ActionView chain={chain.name} action={action} prefix={prefixOf(chain)} />
       )}
+      <ProposalChanges chain={chain} action={action} />
     </div>
   );
 }
