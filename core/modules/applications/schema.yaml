@@ -54,7 +54,7 @@ transactions:
     kind: 222
     flags: [rehearsed]
     fields:
-      id: {type: hash, help: "The id of the hold. For the sender's own use it is the application's name, padded with zeros."}
+      id: {type: hash, json: hold, help: "The id of the hold. For the sender's own use it is the application's name, padded with zeros."}
   app_ownership:
     help: Offer an application to a new owner, withdraw the offer, or accept it. Its contracts and the files of its current and its newest VT_APP_VERSIONS_PASSED versions go with it, except retired contracts and the current bundles of other applications.
     since: 3
