@@ -102,6 +102,7 @@ params:
   ini: {type: string, max: 24576, help: "a genesis file without comments, at most 24576 bytes"}
   cursor: {type: string, help: the name of a subscription cursor}
   event: {type: string, help: 'an event id such as "17" or "17.3", which may end with "@" and the id of its block'}
+  ids: {schema: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/hash"}}, help: up to 50 transaction ids}
   before: {type: place, help: &next the value of `next` in the previous response}
   before_number: {type: integer, wire: before, help: *next}
   after_asset: {type: hash, wire: after, help: *next}
@@ -229,16 +230,31 @@ types:
   hold_page:
     items: hold[] The holds.
     next: hex|null The value of `after` for the next page of `account.holds`; null on the last.
-  posting:
-    number: number The position among the block's postings.
-    origin: (transaction|timer|block) What caused the posting.
-    index: number|null The `index` of that transaction's or timer's event.
+  payment: &payment
     reason: name Why the amount moved; see the page on the journal.
     reference?: text The memo or the reference of the invoice, if there is one.
     from to: string An address, `supply`, `fees` or `escrow`.
     asset: hash The asset id.
     symbol: symbol Its symbol.
     amount units: string The amount in whole and in smallest units. In a statement, a debit is negative.
+  outcome:
+    result: (done|failed|unknown) Whether it took effect. It is `unknown` while a light node has no proof of the receipt.
+    code?: string The receipt code.
+    says:
+      en zh: string What it did, in one sentence in English and in Chinese. Users' texts are between “ and ”.
+    may_be_step?: bool True if it may be one step of longer work, whose state `tx.process` gives.
+    fee?:
+      payer: address The sender or its sponsor.
+      symbol: symbol The gas asset.
+      amount: decimal The fee paid. A simulation has none.
+    payments: payment[]|null Its postings but those of the fee; up to 256. A list or an event has the first 16, and then only the sender's.
+    payments_omitted?: number The number of further payments.
+    payments_unknown?: (light_node|no_journal|pruned) Why `payments` is null.
+  posting:
+    number: number The position among the block's postings.
+    origin: (transaction|timer|block) What caused the posting.
+    index: number|null The `index` of that transaction's or timer's event.
+    <<: *payment
   subscription:
     cursor event: string The cursor's name and the id of the last acknowledged event.
     block?: hash The block of that event, once the node has looked it up.
@@ -561,6 +577,14 @@ methods:
       stage?: stage The stage of a pending transaction.
       <<: *placement
       tx?: transaction The final transaction.
+      outcome?: outcome What it did.
+  tx.outcomes:
+    help: Returns the outcomes of several transactions, such as a page of a block or of an index. It does not search an archive.
+    params: ids
+    result:
+      items[]:
+        id: hash Each id, in the order given.
+        outcome?: outcome What it did, if this node has that final transaction.
   tx.waiting:
     help: >-
       Finds the transaction that waits in this node's mempool under the request id `id` of the sender `address`.
@@ -580,6 +604,7 @@ methods:
         height index time_ms: number The block, the position in it and the block time.
         receipt: receipt|null The receipt; null while a light node has no proof of it.
         tx: transaction The transaction.
+        outcome?: outcome What it did.
         indirect?: bool True if the transaction pays or charges the address without naming it. A light node cannot prove that, and omits such rows.
       next: string|null The value of `before` for the next page; null on the last.
       complete_from?: number On a node that prunes, the height below which transactions may be missing.
@@ -730,6 +755,7 @@ methods:
       gas_used: number The gas that it used.
       gas_estimate: number A gas limit with room for small changes of the state and for loading the code again.
       run?: run The result, if code ran.
+      outcome?: outcome What it would do.
       postings?: posting[] The first 256 changes of balances that it would make, without those of its fee.
       postings_omitted?: number The number of further postings.
       height? time_ms?: number The height of the state on which it ran, and the time that it saw.
@@ -879,6 +905,7 @@ events:
       topic: (transaction|participant) Whether the type `participant` selects it.
       code: string The result as a stable name; `done` is success.
       tx: transaction The transaction.
+      outcome?: outcome What it did.
       subjects: string[] The addresses, assets and certificates that it names.
       run?: run The result of a contract call, with its events.
       proof?: tx_proof With `proof=true`, the proof that it is final.

@@ -32,6 +32,29 @@ static void put_signed(const struct vt_describe *d, const char *key,
 }
 
 /* `sign` goes before both forms of the amount. */
+static void put_movement(const struct vt_describe *d,
+                         const struct vt_posting *posting,
+                         const struct vt_asset *asset, const char *sign)
+{
+    vt_describe_name(d, "reason", vt_reason_name(posting->cause.reason));
+    if (posting->cause.reference.len > 0) {
+        vt_describe_text(d, "reference", posting->cause.reference);
+    }
+    put_party(d, "from", &posting->from);
+    put_party(d, "to", &posting->to);
+    vt_describe_hash(d, "asset", posting->asset);
+    vt_describe_asset_symbol(d, "symbol", &posting->asset, asset);
+    put_signed(d, "amount", sign, posting->amount, asset->decimals);
+    put_signed(d, "units", sign, posting->amount, 0);
+}
+
+void vt_show_payment(const struct vt_describe *d,
+                     const struct vt_posting *posting,
+                     const struct vt_asset *asset)
+{
+    put_movement(d, posting, asset, "");
+}
+
 static void put_posting(const struct vt_describe *d,
                         const struct vt_posting *posting,
                         const struct vt_asset *asset, uint32_t number,
@@ -48,16 +71,7 @@ static void put_posting(const struct vt_describe *d,
             d, "index",
             origin.index + (origin.kind == VT_POSTED_BY_TIMER ? tx_count : 0));
     }
-    vt_describe_name(d, "reason", vt_reason_name(posting->cause.reason));
-    if (posting->cause.reference.len > 0) {
-        vt_describe_text(d, "reference", posting->cause.reference);
-    }
-    put_party(d, "from", &posting->from);
-    put_party(d, "to", &posting->to);
-    vt_describe_hash(d, "asset", posting->asset);
-    vt_describe_asset_symbol(d, "symbol", &posting->asset, asset);
-    put_signed(d, "amount", sign, posting->amount, asset->decimals);
-    put_signed(d, "units", sign, posting->amount, 0);
+    put_movement(d, posting, asset, sign);
 }
 
 /* Adds the posting that the reader has read last. */

@@ -12,6 +12,11 @@
 #include "ledger/describe.h"
 #include "modules/bank/bank.h"
 
+/* Adds who paid whom how much and why, without the posting's place. */
+void vt_show_payment(const struct vt_describe *d,
+                     const struct vt_posting *posting,
+                     const struct vt_asset *asset);
+
 /* Adds an item to the open array. `d` needs no state. */
 void vt_show_statement_entry(const struct vt_describe *d,
                              const struct vt_statement_entry *entry,

@@ -6,17 +6,22 @@
  *        blocks replay FILE...
  *
  * The first writes SEED-CHAIN.blocks, and prints the kinds that the model saw
- * succeed. The second prints the kind and result code of each transaction.
+ * succeed. The second prints the kind and result code of each transaction,
+ * and writes its outcome and its postings to outcomes.jsonl for outcomes.py.
  *
  * A file has a chain's genesis file and its last state root, and then each
  * block and its seal, all with their lengths in front. A replay makes the
  * checks of a node that catches up, and uses none of the generators.
  */
+#include "api/outcome/outcome.h"
+#include "api/show.h"
+#include "api/show_posting.h"
 #include "base/alloc.h"
 #include "base/file.h"
 #include "base/status.h"
 #include "chain/import.h"
 #include "chain/setup.h"
+#include "json/json_line.h"
 #include "modules/contracts/sim/checker.h"
 #include "modules/contracts/sim/relay.h"
 #include "net/runner.h"
@@ -123,6 +128,8 @@ static void record(struct vt_registry *registry, const char *workload,
 
 /* ---- replaying ----------------------------------------------------------- */
 
+static struct vt_buf outcomes = VT_BUF_INIT(FILE_MAX);
+
 static int admit(void *ctx, const struct vt_block *block,
                  const struct vt_state *after)
 {
@@ -131,12 +138,44 @@ static int admit(void *ctx, const struct vt_block *block,
     return 1;
 }
 
+static void note_outcome(const struct vt_rules *rules,
+                         const struct vt_state *state,
+                         const struct vt_tx_outcome *outcome)
+{
+    const struct vt_posting_origin origin = {VT_POSTED_BY_TRANSACTION,
+                                             outcome->index};
+    struct vt_json_line line;
+    const struct vt_describe d = {vt_json_line_begin(&line, &outcomes), rules,
+                                  state, NULL};
+
+    vt_describe_tx(&d, "tx", outcome->tx);
+    vt_show_receipt(d.json, rules, outcome->receipt);
+    vt_show_outcome(&d, "outcome", outcome);
+    vt_show_postings_of(
+        &d, (struct vt_posting_reader){.rest = outcome->postings}, origin, 0);
+    vt_json_line_end(&line);
+    require(vt_buf_put_u8(&outcomes, '\n'));
+}
+
 static void print_results(struct vt_chain *chain, const struct vt_block *block)
 {
+    struct vt_buf postings = VT_BUF_INIT(VT_POSTINGS_MAX);
+    struct vt_chain_status now;
+    uint64_t height;
+    struct vt_state *state = vt_chain_state(chain, &height);
+
+    vt_chain_get_status(chain, &now);
+    require(vt_chain_postings(chain, block->header.height, &postings));
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         struct vt_tx_status found;
 
         require(vt_chain_tx(chain, &block->txs[i].id, &found));
+        note_outcome(now.rules, state,
+                     &(struct vt_tx_outcome){.tx = &block->txs[i],
+                                             .receipt = &found.receipt,
+                                             .postings = vt_buf_view(&postings),
+                                             .index = i,
+                                             .payments_max = VT_PAYMENTS_MAX});
         for (uint32_t k = 0; k < VT_LSIM_KINDS; k++) {
             if (found.where == VT_TX_FINAL &&
                 vt_lsim_kinds[k].number == block->txs[i].kind) {
@@ -145,6 +184,8 @@ static void print_results(struct vt_chain *chain, const struct vt_block *block)
             }
         }
     }
+    vt_state_unref(state);
+    vt_buf_fini(&postings);
 }
 
 /* A header has the roots of the state and of the receipts before it. So the
@@ -210,6 +251,7 @@ static void run_chain(const struct vt_setup *setup, const char *path,
 
     require(log == NULL || state == NULL ? VT_E_NOMEM : VT_OK);
     require(vt_runner_new(&runner_args, &runner, &err));
+    args.keeps_postings = 1;
     args.world = vt_runner_world(runner);
     args.log = (struct vt_store){&vt_sim_disk_table, vt_sim_disk_db(log)};
     for (int i = 0; i < VT_LEDGER_COUNT; i++) {
@@ -269,6 +311,10 @@ int main(int argc, char **argv)
     for (int i = 2; !records && i < argc; i++) {
         replay(registry, argv[i]);
     }
+    if (!records) {
+        require(vt_file_write("outcomes.jsonl", &outcomes, 0666, &err));
+    }
+    vt_buf_fini(&outcomes);
     vt_registry_free(registry);
     return 0;
 }

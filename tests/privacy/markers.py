@@ -134,7 +134,7 @@ SAMPLES = {
     "payload": [compound_of(PEEK)], "reference": ["order-17"], "name": ["gold"],
     "ledger": [0, 1, 2, 3], "tag": list(range(1, 9)), "leaves": [1, 64],
     "txs": [None, True], "proof": [None, True], "holds": [True],
-    "arrived": [None, True]}
+    "arrived": [None, True], "ids": [HASHES[:50], [DONE["payment"]["id"]]]}
 
 
 def samples(param):
@@ -187,10 +187,11 @@ def search_methods(document):
                 for params, reply in ask_all(STAFF, name, asked)):
             revealing.add(name)
     missing = set("""block.get tx.get tx.list tx.trace tx.proof tx.submit tx.simulate
-        state.scan contract.ask contract.simulate contract.storage contract.get
-        account.statement account.postings account.holds exchange.orders move.list
-        bank.holder bank.holders certificates.participant notary.get hosting.file
-        hosting.files invoices.get invoices.list""".split()) - revealing
+        tx.outcomes state.scan contract.ask contract.simulate contract.storage
+        contract.get account.statement account.postings account.holds
+        exchange.orders move.list bank.holder bank.holders certificates.participant
+        notary.get hosting.file hosting.files invoices.get invoices.list
+        """.split()) - revealing
     assert not missing, f"the staff finds no marker either in {missing}"
     print(f"{count} calls of {len(document['methods'])} methods;",
           f"{len(revealing)} of them show a marker to the staff")
@@ -243,6 +244,12 @@ def check_what_she_sees():
     entries = result(EVES, "account.statement", address=EVE)["entries"]
     assert {DONE[name]["id"] for name in ("pay-out", "compound", "her-payment")} <= {
         entry["tx"] for entry in entries}
+    trial = result(EVES, "contract.simulate", address=DESK, method="payOut", caller=EVE,
+                   args=[BOB, EVE, "5"], units="9")["outcome"]
+    assert [(p["from"], p["to"]) for p in trial["payments"]] == [
+        (EVE, DESK), (DESK, EVE)], trial
+    assert trial["says"]["en"].startswith(f"{EVE} would call "), trial
+    assert trial["says"]["en"].endswith(", spending 0.00000005 BVC."), trial
     assert "for eve" in str(result(EVES, "tx.list", address=EVE))
     assert "tx" in result(EVES, "tx.proof", id=DONE["her-payment"]["id"])
     for query, expected in (("types=contract", ["Counted"] * 2 + ["Written"] * 2),

@@ -233,7 +233,7 @@ def main(address: str, tx_id: str, record: str = "") -> None:
     samples |= {"address": node.call("tx.get", samples)["tx"]["sender"],
                 "raw": node.call("tx.proof", samples)["tx"],
                 "asset": node.call("chain.status", {"chain": "main"})["gas"]["symbol"],
-                "number": 0, "kind": 1, "name": "shop"}
+                "number": 0, "kind": 1, "name": "shop", "ids": [tx_id, "00" * 32]}
     samples |= ask_recorded(node, Path(record), samples["address"]) if record else {}
     names = [name for name, method in node.methods.items()
              if (method["x-light-node"] or not is_light)

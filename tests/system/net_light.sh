@@ -82,6 +82,8 @@ id=$(json .id)
 run vtchain tx show "$id" --json
 same "$(json .where) $(json .receipt.code) $(json .tx.amount)" "final done 7" \
     "a transaction: $out"
+same "$(json '.outcome | [.payments, .payments_unknown, .says.en] | tojson')" \
+    "[null,\"light_node\",\"$(json .tx.sender) sent 7 BVC to $carol.\"]" "its outcome"
 run vtchain tx show "$id" --proof
 printf '%s\n' "$out" >proof.json
 expect 0 vtchain tx verify proof.json --genesis "$net/chains/main.ini"

@@ -89,6 +89,16 @@ refuses 'api: {methods: {demo.get: {help: G., result: bool, compute: loop}}}' \
     "demo.get: " "an object or an array"
 refuses 'api: {methods: {demo.get: {help: G., result: peer, compute: chain, access: public}}}' \
     "demo.get: " "needs \`compute: loop\`"
+says() { echo "transactions: {t: {help: T., kind: 999, like: tx_asset_control, says: $1}}"; }
+refuses "$(says '[]')" "t: says: every kind needs its wording"
+refuses "$(says '["do/did it"]')" "[ENGLISH, CHINESE]"
+refuses "$(says '["do/did it", "do it"]')" "the Chinese follows"
+refuses "$(says '["did it", "办理"]')" "past tense"
+refuses "$(says '["do/did {asset}", "办理"]')" "the same placeholders"
+refuses "$(says '["do/did {sum}", "办理 {sum}"]')" "sum is no field"
+refuses "$(says '["do/did {act}", "办理 {act}"]')" "cannot show act"
+refuses "$(says '{act=pause: ["do/did it", "办理"]}')" "end with \`else\`"
+refuses "$(says '{act=halt: ["do/did it", "办理"]}')" "act has no value halt"
 refuses 'params: {demo: {struct: demo, since: "0.3", keys: {k: {type: u64}}}}' \
     "params: demo: k: missing" "'default'"
 finish

@@ -6,9 +6,11 @@
 
 #include "api/events/indexed.h"
 #include "api/events/seen.h"
+#include "api/outcome/outcome.h"
 #include "api/show.h"
 #include "api/show_posting.h"
 #include "base/bytes.h"
+#include "chain/stored.h"
 #include "json/json_line.h"
 #include "ledger/concern.h"
 #include "ledger/timer.h"
@@ -16,7 +18,7 @@
 #include "modules/contracts/contracts.h"
 
 /* Usual sizes, which save growing the buffer in many steps. */
-#define TX_EVENT_BYTES 2000u
+#define TX_EVENT_BYTES 3000u
 #define POSTING_EVENT_BYTES 1000u
 
 static uint32_t topic_of(const struct vt_tx *tx)
@@ -132,6 +134,38 @@ static void put_effects(struct vt_json_maker *m, struct vt_sub *sub,
     }
 }
 
+static enum vt_journal_gap gap_of(const struct vt_sub *sub)
+{
+    /* The list of a pruned block reads as empty. */
+    const bool is_empty = sub->unshown.count == 0 && sub->unshown.rest.len == 0;
+
+    if (sub->told->has_postings &&
+        (!is_empty ||
+         sub->told->block->header.height >= vt_api_first_posted(sub->chain))) {
+        return VT_GAP_NONE;
+    }
+    return (vt_stored_effects(sub->chain->chain, UINT64_MAX) &
+            VT_BLOCK_POSTINGS) != 0
+               ? VT_GAP_PRUNED
+               : VT_GAP_NO_JOURNAL;
+}
+
+/* Call it before put_effects, which passes over the postings. */
+static void put_outcome(struct vt_json_maker *m, const struct vt_sub *sub,
+                        const struct vt_state *state, uint32_t index)
+{
+    const struct vt_told *told = sub->told;
+
+    vt_show_outcome(
+        &(struct vt_describe){m, sub->chain->rules, state, NULL}, "outcome",
+        &(struct vt_tx_outcome){.tx = &told->block->txs[index],
+                                .receipt = &told->receipts[index - told->first],
+                                .gap = gap_of(sub),
+                                .postings = sub->unshown.rest,
+                                .index = index,
+                                .payments_max = VT_PAYMENTS_LISTED});
+}
+
 static void show_tx(struct vt_sub *sub, uint32_t index, struct vt_buf *out)
 {
     const struct vt_told *told = sub->told;
@@ -149,6 +183,9 @@ static void show_tx(struct vt_sub *sub, uint32_t index, struct vt_buf *out)
     vt_json_put_text(m, "code", vt_tx_code_name(receipt->code));
     vt_show_run(m, "run", sub->chain->rules, vt_told_run(told, index));
     vt_show_tx(m, "tx", sub->chain->rules, snap.state, tx);
+    if ((sub->wants & VT_WANT_INDEX) == 0) {
+        put_outcome(m, sub, snap.state, index);
+    }
     put_subjects(m, sub->chain->rules, tx);
     put_effects(m, sub, snap.state,
                 (struct vt_posting_origin){VT_POSTED_BY_TRANSACTION, index});

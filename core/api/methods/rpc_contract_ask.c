@@ -6,6 +6,7 @@
 #include "api/methods.h"
 
 #include "api/methods/rpc_account.h"
+#include "api/outcome/outcome.h"
 #include "api/show_posting.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -76,8 +77,13 @@ static void put_answer(struct vt_json_maker *m, const struct ask_hop *a)
 
 static void put_simulation(struct vt_json_maker *m, const struct ask_hop *a)
 {
+    const struct vt_tx tx = {.sender = a->question.caller,
+                             .kind = a->question.kind,
+                             .payload = a->question.input};
+    struct vt_describe d = {.json = m, .rules = a->hop.chain->rules};
     struct vt_snap snap;
     struct vt_rd rd;
+    struct vt_view postings;
     uint32_t code;
 
     vt_rd_init(&rd, vt_buf_view(&a->result));
@@ -90,10 +96,11 @@ static void put_simulation(struct vt_json_maker *m, const struct ask_hop *a)
     vt_show_run(m, "run", a->hop.chain->rules,
                 vt_rd_bytes(&rd, vt_rd_u32(&rd)));
     vt_api_snap(a->hop.chain, &snap);
-    vt_show_trial_postings(&(struct vt_describe){.json = m,
-                                                 .rules = a->hop.chain->rules,
-                                                 .state = snap.state},
-                           &rd);
+    d.state = snap.state;
+    postings = vt_rd_bytes(&rd, rd.left);
+    vt_show_trial_outcome(&d, &tx, code, postings);
+    vt_rd_init(&rd, postings);
+    vt_show_trial_postings(&d, &rd);
     vt_api_snap_fini(&snap);
     put_moment(m, a);
     vt_json_close(m);

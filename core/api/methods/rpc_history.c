@@ -6,6 +6,7 @@
 #include "api/methods.h"
 
 #include "api/archived.h"
+#include "api/outcome/journal.h"
 #include "api/pruned.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -27,6 +28,7 @@ struct list_hop {
     vt_status status;
     size_t max, count;
     struct vt_history_row rows[PAGE_MAX];
+    struct vt_tx_postings postings[PAGE_MAX]; /* of each row */
 };
 
 static bool is_newer(struct vt_history_place a, struct vt_history_place b)
@@ -53,6 +55,20 @@ static void insert_row(struct list_hop *l, struct vt_history_row *row)
     l->rows[at] = *row;
 }
 
+/* It goes from the oldest row on, which is the journal's order. */
+static void read_postings(struct list_hop *l)
+{
+    struct vt_journal_reader journal = {.chain = l->hop.chain};
+
+    for (size_t i = l->count; i > 0 && l->status == VT_OK; i--) {
+        const struct vt_history_place at = l->rows[i - 1].at;
+
+        l->status = vt_journal_read_tx(&journal, at.height, at.index,
+                                       &l->postings[i - 1]);
+    }
+    vt_journal_reader_fini(&journal);
+}
+
 static int ask_list(struct vt_hop *hop)
 {
     struct list_hop *l = (struct list_hop *)hop;
@@ -69,6 +85,7 @@ static int ask_list(struct vt_hop *hop)
         }
     }
     vt_free(more);
+    read_postings(l);
     return 1;
 }
 
@@ -84,8 +101,10 @@ static bool is_direct(const struct list_hop *l, const struct vt_tx *tx)
 
 static void put_row(struct vt_json_maker *m, struct vt_api_chain *chain,
                     const struct vt_state *state, const struct list_hop *l,
-                    const struct vt_history_row *row)
+                    size_t number)
 {
+    const struct vt_history_row *row = &l->rows[number];
+    const struct vt_tx_postings *postings = &l->postings[number];
     struct vt_tx tx;
 
     vt_json_open_object(m, NULL);
@@ -95,6 +114,14 @@ static void put_row(struct vt_json_maker *m, struct vt_api_chain *chain,
     vt_show_receipt(m, chain->rules, &row->receipt);
     if (vt_tx_decode(vt_view_of(row->raw, row->raw_len), &tx, NULL) == VT_OK) {
         vt_show_tx(m, "tx", chain->rules, state, &tx);
+        vt_show_outcome(
+            &(struct vt_describe){m, chain->rules, state, NULL}, "outcome",
+            &(struct vt_tx_outcome){.tx = &tx,
+                                    .receipt = &row->receipt,
+                                    .gap = postings->gap,
+                                    .postings = vt_buf_view(&postings->list),
+                                    .index = row->at.index,
+                                    .payments_max = VT_PAYMENTS_LISTED});
         if (!is_direct(l, &tx)) {
             vt_json_put_bool(m, "indirect", 1);
         }
@@ -116,7 +143,7 @@ static void put_page(struct vt_json_maker *m, const struct list_hop *l,
     vt_api_snap(chain, &snap);
     vt_json_open_array(m, "txs");
     while (shown < l->count && bytes < PAGE_BYTES_MAX) {
-        put_row(m, chain, snap.state, l, &l->rows[shown]);
+        put_row(m, chain, snap.state, l, shown);
         bytes += l->rows[shown++].raw_len;
     }
     vt_json_close(m);
@@ -169,6 +196,9 @@ static void free_list(struct vt_hop *hop)
 {
     struct list_hop *l = (struct list_hop *)hop;
 
+    for (size_t i = 0; i < l->count; i++) {
+        vt_tx_postings_fini(&l->postings[i]);
+    }
     vt_history_free(l->rows, l->count);
 }
 

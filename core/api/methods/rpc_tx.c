@@ -5,6 +5,7 @@
 #include "api/methods.h"
 
 #include "api/archived.h"
+#include "api/outcome/journal.h"
 #include "chain/waiting.h"
 #include "modules/contracts/contracts.h"
 
@@ -15,6 +16,7 @@ struct get_hop {
     struct vt_tx_status where;
     struct vt_block *block; /* when final */
     struct vt_buf run;      /* of a contract */
+    struct vt_tx_postings postings;
     struct vt_archive_job archive;
 };
 
@@ -33,6 +35,10 @@ static vt_status read_get(struct vt_archive_job *job,
         g->block = vt_block_ref(found.block);
         vt_buf_clear(&g->run);
         g->status = vt_buf_put(&g->run, run.ptr, run.len);
+        if (g->status == VT_OK) {
+            g->status =
+                vt_archived_read_tx(&found, g->where.index, &g->postings);
+        }
     }
     vt_archived_fini(&found);
     return status;
@@ -46,6 +52,13 @@ static int ask_get(struct vt_hop *hop)
     g->status = vt_chain_tx(chain, &g->id, &g->where);
     if (g->status == VT_OK && g->where.where == VT_TX_FINAL) {
         g->status = vt_chain_block(chain, g->where.height, &g->block, NULL);
+    }
+    if (g->status == VT_OK && g->where.where == VT_TX_FINAL) {
+        struct vt_journal_reader journal = {.chain = hop->chain};
+
+        g->status = vt_journal_read_tx(&journal, g->where.height,
+                                       g->where.index, &g->postings);
+        vt_journal_reader_fini(&journal);
     }
     if (g->status == VT_OK && !vt_hash_is_zero(&g->where.receipt.result)) {
         g->status = vt_chain_run_result(chain, &g->id, &g->run);
@@ -66,9 +79,19 @@ static void put_final(struct vt_json_maker *m, struct get_hop *g)
     vt_show_receipt(m, chain->rules, &g->where.receipt);
     vt_show_run(m, "run", chain->rules, vt_buf_view(&g->run));
     if (g->where.index < g->block->header.tx_count) {
+        const struct vt_tx_outcome outcome = {
+            .tx = &g->block->txs[g->where.index],
+            .receipt = &g->where.receipt,
+            .gap = g->postings.gap,
+            .postings = vt_buf_view(&g->postings.list),
+            .index = g->where.index,
+            .payments_max = VT_PAYMENTS_MAX};
+
         vt_api_snap(chain, &snap);
-        vt_show_tx(m, "tx", chain->rules, snap.state,
-                   &g->block->txs[g->where.index]);
+        vt_show_tx(m, "tx", chain->rules, snap.state, outcome.tx);
+        vt_show_outcome(
+            &(struct vt_describe){m, chain->rules, snap.state, NULL}, "outcome",
+            &outcome);
         vt_api_snap_fini(&snap);
     }
 }
@@ -111,6 +134,7 @@ static void free_get(struct vt_hop *hop)
 
     vt_block_unref(g->block);
     vt_buf_fini(&g->run);
+    vt_tx_postings_fini(&g->postings);
 }
 
 void vt_rpc_tx_get(struct vt_call *call, struct vt_args *args)

@@ -143,12 +143,29 @@ static void put_effects(const struct vt_own *own, struct vt_json_maker *m,
     vt_own_put_items(own, m, "subjects", vt_json_at(json, "subjects"), "", "");
 }
 
+/* The sentence has only the payload and the sender's own payments. */
+static void put_her_payments(const struct vt_own *own, struct vt_json_maker *m,
+                             const struct vt_json *outcome)
+{
+    const struct vt_json *payments = vt_json_at(outcome, "payments");
+
+    if (vt_json_is_array(payments)) {
+        vt_json_open_object(m, "outcome");
+        vt_own_put_except(m, outcome, NAMES("payments", "payments_omitted"));
+        vt_own_put_items(own, m, "payments", payments, "from", "to");
+        vt_json_close(m);
+    } else if (outcome != NULL) {
+        vt_json_put(m, "outcome", outcome);
+    }
+}
+
 /* Her call may pay others and emit their events. */
 static void put_her_outcome(const struct vt_own *own, struct vt_json_maker *m,
                             const struct vt_json *json)
 {
-    vt_own_put_except(m, json,
-                      NAMES("run", "postings", "accounts", "subjects"));
+    vt_own_put_except(
+        m, json, NAMES("run", "outcome", "postings", "accounts", "subjects"));
+    put_her_payments(own, m, vt_json_at(json, "outcome"));
     put_her_run(own, m, "run", vt_json_at(json, "run"));
     put_effects(own, m, json);
 }
@@ -218,7 +235,9 @@ int vt_own_trim_history(const struct vt_own *own, const struct vt_json *result,
     vt_json_open_array(m, "txs");
     for (size_t i = 0; i < vt_json_count(rows); i++) {
         if (is_her_transaction(own, vt_json_item(rows, i))) {
-            vt_json_put(m, NULL, vt_json_item(rows, i));
+            vt_json_open_object(m, NULL);
+            put_her_outcome(own, m, vt_json_item(rows, i));
+            vt_json_close(m);
         }
     }
     return 1;

@@ -24,6 +24,9 @@ transactions:
   key_offer:
     help: Offer the sender's account to a new key. Nothing changes until that key accepts.
     kind: 160
+    says:
+      key: ["offer/offered the account to the key {key}", "提议将账户交给密钥 {key}"]
+      else: ["withdraw/withdrew the offer of the account to a new key", "撤回更换密钥的提议"]
     hooks: [needs]
     flags: [rehearsed, names_accounts]
     fields:
@@ -31,6 +34,7 @@ transactions:
   key_accept:
     help: Take over the account, signed by the offered key, or by the key of a recovery whose delay has passed.
     kind: 161
+    says: ["hand/handed the account to the key {key}", "将账户交给密钥 {key}"]
     hooks: [needs]
     flags: [rehearsed]
     fields:
@@ -38,6 +42,9 @@ transactions:
   guardians_set:
     help: Replace the sender's guardians, which ends any recovery. With all fields zero, remove them.
     kind: 162
+    says:
+      guardians: ["name/named guardians, of whom {threshold} can recover the account", "设置监护人，其中 {threshold} 人即可找回账户"]
+      else: ["remove/removed the account's guardians", "移除账户的监护人"]
     hooks: [needs]
     flags: [rehearsed, names_accounts]
     fields:
@@ -47,6 +54,9 @@ transactions:
   recovery_approve:
     help: Approve a new key for an account, as its guardian. It replaces the sender's earlier approval.
     kind: 163
+    says:
+      key: ["approve/approved the key {key} for the recovery of {account}", "批准用密钥 {key} 找回账户 {account}"]
+      else: ["withdraw/withdrew an approval of the recovery of {account}", "撤回对找回账户 {account} 的批准"]
     flags: [rehearsed]
     fields:
       account: {type: address, history: address, help: The account.}
@@ -54,6 +64,7 @@ transactions:
   recovery_cancel:
     help: Object to a recovery of the sender's account. The guardians' approvals are deleted.
     kind: 164
+    says: ["object/objected to a recovery of the account", "反对找回账户"]
     hooks: [needs]
     flags: [rehearsed]
     fields:
@@ -61,6 +72,7 @@ transactions:
   key_limit:
     help: Add a limited key to the sender's account, or replace its terms.
     kind: 165
+    says: ["set/set the limits of the key {key}", "设置密钥 {key} 的限额"]
     flags: [rehearsed, names_accounts]
     fields:
       key: {type: address, help: The key.}
@@ -69,6 +81,7 @@ transactions:
   key_revoke:
     help: End a limited key of the sender's account.
     kind: 166
+    says: ["revoke/revoked the limited key {key}", "撤销受限密钥 {key}"]
     hooks: [needs]
     flags: [rehearsed]
     fields:

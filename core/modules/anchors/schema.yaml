@@ -8,6 +8,7 @@ transactions:
   anchor:
     help: Record a block of another chain.
     kind: 10
+    says: ["anchor/anchored block {height} of {chain}", "锚定{chain}的区块 {height}"]
     valid: p->height > p->prev_height && (p->prev_height > 0 || vt_hash_is_zero(&p->prev_id))
     fields:
       chain: {type: hash, help: The id of the other chain.}

@@ -15,6 +15,7 @@ transactions:
   app_publish:
     help: Publish an application, or a new version of one of the sender's. The sender must be bound to a valid certificate with the role `application`.
     kind: 48
+    says: ["publish/published the application {name}", "发布应用{name}"]
     hooks: [needs]
     charge: vt_app_publish_charge
     flags: [action, pays_per_kib]
@@ -32,6 +33,9 @@ transactions:
   app_select:
     help: Make an earlier or later version current, or retire the application. The code of its contracts does not change.
     kind: 49
+    says:
+      version: ["select/selected version {version} of the application {name}", "选用应用{name}的版本 {version}"]
+      else: ["retire/retired the application {name}", "停用应用{name}"]
     hooks: [needs]
     flags: [action]
     fields:
@@ -40,6 +44,7 @@ transactions:
   app_pay:
     help: Buy calls or periods of an application. The transaction's fee includes `fee_max`, and what is not needed of it comes back.
     kind: 50
+    says: ["pay/paid for the use of the application {name}", "支付应用{name}的使用费"]
     charge: vt_app_pay_charge
     flags: [action, spends_charge]
     fields:
@@ -52,6 +57,7 @@ transactions:
       As a daily timer, it pays the publisher for the time that has passed, or else refunds the rest of the time.
     since: 4
     kind: 222
+    says: ["reclaim/reclaimed the unused prepayment for an application{flows}", "取回未使用的应用预付款{flows}"]
     flags: [rehearsed]
     fields:
       id: {type: hash, json: hold, help: "The id of the hold. For the sender's own use it is the application's name, padded with zeros."}
@@ -59,6 +65,10 @@ transactions:
     help: Offer an application to a new owner, withdraw the offer, or accept it. Its contracts and the files of its current and its newest VT_APP_VERSIONS_PASSED versions go with it, except retired contracts and the current bundles of other applications.
     since: 3
     kind: 134
+    says:
+      act=accept: ["take/took over the application {name}", "接管应用{name}"]
+      to: ["offer/offered the application {name} to {to}", "提议将应用{name}转让给 {to}"]
+      else: ["withdraw/withdrew the offer of the application {name}", "撤回应用{name}的转让提议"]
     flags: [rehearsed, names_accounts]
     fields:
       act: {type: u8, values: {offer: 1, accept: 2}, help: The step.}

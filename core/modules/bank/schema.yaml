@@ -29,6 +29,7 @@ transactions:
   transfer:
     help: Send an amount of an asset to another account.
     kind: 1
+    says: ["send/sent {amount} to {to}", "向 {to} 转账 {amount}"]
     charge: vt_bank_charge
     flags: [action, delegable, names_accounts]
     fields:
@@ -39,6 +40,7 @@ transactions:
   asset_register:
     help: Register an asset with the sender as its issuer.
     kind: 2
+    says: ["register/registered the asset {symbol}", "登记资产{symbol}"]
     charge: vt_bank_charge
     flags: [action]
     fields: &registration
@@ -50,6 +52,7 @@ transactions:
   asset_issue:
     help: Issue units of an asset that the sender registered.
     kind: 3
+    says: ["issue/issued {amount} to {to}", "向 {to} 发行 {amount}"]
     flags: [action, names_accounts]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
@@ -59,6 +62,7 @@ transactions:
     help: Register an asset with controls, which its issuer can give up later but never add.
     since: 3
     kind: 140
+    says: ["register/registered the asset {symbol} with controls", "登记受管控的资产{symbol}"]
     charge: vt_bank_charge
     flags: [action]
     fields:
@@ -68,6 +72,13 @@ transactions:
     help: Freeze an account, change the allowlist or pause an asset, or undo that. The sender needs the role of that control.
     since: 3
     kind: 141
+    says:
+      act=freeze: ["freeze/froze the {asset} of {address}", "冻结 {address} 的 {asset}"]
+      act=unfreeze: ["unfreeze/unfroze the {asset} of {address}", "解冻 {address} 的 {asset}"]
+      act=allow: ["allow/allowed {address} to hold {asset}", "将 {address} 加入 {asset} 的许可名单"]
+      act=disallow: ["take/took {address} off the allowlist of {asset}", "将 {address} 移出 {asset} 的许可名单"]
+      act=pause: ["pause/paused {asset}", "暂停 {asset}"]
+      act=resume: ["resume/resumed {asset}", "恢复 {asset}"]
     hooks: [admit]
     flags: [action]
     valid: p->reason.len > 0 || p->act == VT_DECISION_UNFREEZE || p->act == VT_DECISION_ALLOW || p->act == VT_DECISION_RESUME
@@ -80,6 +91,7 @@ transactions:
     help: Move an amount from an account and its open orders to the issuer. The sender needs the role clawback.
     since: 3
     kind: 142
+    says: ["claw/clawed back {amount} from {holder}", "从 {holder} 追回 {amount}"]
     hooks: [admit]
     flags: [action]
     fields:
@@ -92,6 +104,7 @@ transactions:
     help: Give the roles of some controls to an account, in place of those who have them. Only the issuer may.
     since: 3
     kind: 143
+    says: ["give/gave control roles of {asset} to {to}", "将 {asset} 的管控角色指派给 {to}"]
     flags: [action, rehearsed, names_accounts]
     fields:
       asset: *asset
@@ -101,6 +114,7 @@ transactions:
     help: Give up controls for good, which lifts all their restrictions. Only the issuer may.
     since: 3
     kind: 144
+    says: ["give/gave up controls of {asset}", "放弃对 {asset} 的管控"]
     flags: [action, rehearsed]
     fields:
       asset: *asset
@@ -109,6 +123,7 @@ transactions:
     help: Destroy an amount of the sender's balance, which lowers the supply.
     since: 3
     kind: 145
+    says: ["burn/burned {amount}", "销毁 {amount}"]
     flags: [action]
     fields:
       asset: *asset
@@ -117,6 +132,7 @@ transactions:
     help: Return an amount to the issuer, where it is destroyed at once. The statements of both show the reference.
     since: 3
     kind: 146
+    says: ["redeem/redeemed {amount}", "赎回 {amount}"]
     charge: vt_payment_charge
     flags: [action]
     fields:
@@ -127,6 +143,9 @@ transactions:
     help: Offer the issuer's rights to another account, in place of an earlier offer.
     since: 3
     kind: 147
+    says:
+      to: ["offer/offered the issuer's rights of {asset} to {to}", "提议由 {to} 接任 {asset} 的发行方"]
+      else: ["withdraw/withdrew the offer of the issuer's rights of {asset}", "撤回更换 {asset} 发行方的提议"]
     flags: [action, rehearsed, names_accounts]
     fields:
       asset: *asset
@@ -135,6 +154,7 @@ transactions:
     help: Accept the offer to become an asset's issuer.
     since: 3
     kind: 148
+    says: ["become/became the issuer of {asset}", "接任 {asset} 的发行方"]
     flags: [action, rehearsed]
     fields:
       asset: *asset

@@ -12,6 +12,9 @@ transactions:
   certificate:
     help: Record or revoke a node certificate.
     kind: 12
+    says:
+      state=good: ["record/recorded the certificate {certificate}", "登记证书 {certificate}"]
+      state=revoked: ["revoke/revoked the certificate {certificate}", "吊销证书 {certificate}"]
     permit: vt_certificate_permit
     hooks: [admit]
     valid: p->state == VT_CERTIFICATE_REVOKED || p->reason == 0
@@ -29,6 +32,7 @@ transactions:
   registrars:
     help: Approve a new set of registrars. It applies as soon as enough governors have sent it.
     kind: 13
+    says: ["vote/voted for a new set of registrars", "投票赞成新的注册机构名单"]
     summary: "set the registrars to {registrars}"
     hooks: [admit]
     flags: [names_accounts]
@@ -38,6 +42,7 @@ transactions:
     help: Bind an account to a recorded certificate, with roles that contracts see while the certificate is valid.
     since: 2
     kind: 37
+    says: ["bind/bound {account} to the certificate {certificate}", "将 {account} 绑定到证书 {certificate}"]
     permit: vt_certificate_permit
     hooks: [admit]
     flags: [participant, names_accounts]
@@ -51,6 +56,7 @@ transactions:
       H("VTC/enrollment/1", account, u64 height, u64 expiry).
     since: 3
     kind: 130
+    says: ["certify/certified {account}", "认证账户 {account}"]
     permit: vt_certificate_permit
     flags: [action, participant, rehearsed, names_accounts]
     fields:
@@ -62,6 +68,7 @@ transactions:
     help: Revoke the certificate to which an account is bound.
     since: 3
     kind: 136
+    says: ["revoke/revoked the certificate of {account}", "吊销 {account} 的证书"]
     permit: vt_certificate_permit
     flags: [participant, rehearsed]
     fields:

@@ -23,6 +23,7 @@ transactions:
   channel:
     help: Approve a new read access policy. It applies as soon as enough governors have sent it.
     kind: 20
+    says: ["vote/voted for a new read access policy", "投票赞成新的读取权限策略"]
     summary: "set read access to {access}, with organisations {organisations}, roles {roles} and certificates {certificates}"
     hooks: [admit]
     flags: [participant]

@@ -53,6 +53,7 @@ transactions:
       Ask for a payment from an outside wallet to the sender. An asset is left out if it is paused, or if the price is
       below its minimum. Sending the same again changes nothing.
     kind: 185
+    says: ["create/created the checkout {terms.reference}", "创建收款单{terms.reference}"]
     flags: [action, rehearsed, delegable]
     fields:
       terms: {type: record, of: checkout_terms, help: What is paid for.}
@@ -61,6 +62,10 @@ transactions:
   checkout_decide:
     help: Accept a late or short payment, let a checkout expire now, or revoke a refund that nobody has claimed.
     kind: 186
+    says:
+      act=accept: ["accept/accepted the payment of the checkout {reference}", "接受收款单{reference}的付款"]
+      act=expire: ["end/ended the checkout {reference}", "结束收款单{reference}"]
+      act=revoke: ["revoke/revoked the refund {refund} of the checkout {reference}", "撤销收款单{reference}的退款{refund}"]
     flags: [action, rehearsed]
     fields:
       act: {type: u8, enum: ruling, values: {accept: 1, expire: 2, revoke: 3}, help: What the merchant decides.}
@@ -71,6 +76,7 @@ transactions:
       Pay back what a checkout has received, to an outside address or to whoever has a claim key. Sending the same
       again pays nothing more, but replaces the key of a refund that is not claimed yet.
     kind: 187
+    says: ["start/started the refund {refund} of the checkout {reference}{flows}", "为收款单{reference}发起退款{refund}{flows}"]
     flags: [action, rehearsed]
     valid: (p->portion == VT_PORTION_PART) != vt_amount_is_zero(p->amount)
     fields:
@@ -86,6 +92,7 @@ transactions:
   checkout_claim:
     help: Name the outside address of a refund, with its claim key. It needs no fee.
     kind: 188
+    says: ["claim/claimed the refund {refund} from {merchant}", "向 {merchant} 申领退款{refund}"]
     hooks: [waive_fee]
     flags: [rehearsed]
     fields:
@@ -96,6 +103,7 @@ transactions:
   checkout_update:
     help: Announce what has changed in a checkout. Only the chain's own timer sends it.
     kind: 189
+    says: ["announce/announced the state of the checkout {reference}", "通告收款单{reference}的状态"]
     permit: vt_checkout_update_permit
     flags: [rehearsed]
     fields:

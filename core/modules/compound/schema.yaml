@@ -20,6 +20,7 @@ transactions:
   compound:
     help: Run actions in order, all or none. A sponsor may pay the fee.
     kind: 39
+    says: ["{actions}", "{actions}"]
     charge: vt_compound_charge
     fits: vt_contract_fits
     hooks: [admit, choose_payer, settle, needs]

@@ -74,6 +74,12 @@ transactions:
   contract:
     help: Deploy (publish), upgrade, make immutable (seal) or call a contract.
     kind: 24
+    says:
+      act=publish happened: ["deploy/deployed the contract {contract}{flows}", "部署合约 {contract}{flows}"]
+      act=publish: ["deploy/deployed a contract{flows}", "部署合约{flows}"]
+      act=upgrade: ["upgrade/upgraded the contract {contract}{flows}", "升级合约 {contract}{flows}"]
+      act=seal: ["make/made the contract {contract} immutable", "将合约 {contract} 设为不可更改"]
+      act=call: ["call/called the contract {contract}{flows}", "调用合约 {contract}{flows}"]
     charge: vt_contract_charge
     permit: vt_contract_permit
     fits: vt_contract_fits
@@ -94,6 +100,7 @@ transactions:
       A piece at offset 0 starts again, and pieces of a file that is stored already are ignored.
     since: 2
     kind: 33
+    says: ["upload/uploaded {bytes} bytes of code", "上传 {bytes} 字节的代码"]
     hooks: [needs]
     permit: vt_contract_permit
     flags: [pays_per_kib]
@@ -108,6 +115,12 @@ transactions:
     help: Deploy an uploaded package, upgrade a contract to one, or call any contract with any asset.
     since: 2
     kind: 34
+    says:
+      act=deploy happened: ["deploy/deployed the contract {contract}{flows}", "部署合约 {contract}{flows}"]
+      act=deploy: ["deploy/deployed a contract{flows}", "部署合约{flows}"]
+      act=upgrade: ["upgrade/upgraded the contract {contract}{flows}", "升级合约 {contract}{flows}"]
+      method: ["call/called {method} of the contract {contract}{flows}", "调用合约 {contract} 的方法{method}{flows}"]
+      else: ["call/called the contract {contract}{flows}", "调用合约 {contract}{flows}"]
     charge: vt_contract_charge
     permit: vt_contract_permit
     fits: vt_contract_fits
@@ -130,6 +143,13 @@ transactions:
       cancel the contract's orders, and the governors' resumption also ends the pause of an immutable contract's former owner.
     since: 2
     kind: 35
+    says:
+      act=pause as_governor: ["vote/voted to pause the contract {contract}", "投票赞成暂停合约 {contract}"]
+      act=resume as_governor: ["vote/voted to resume the contract {contract}", "投票赞成恢复合约 {contract}"]
+      act=retire as_governor: ["vote/voted to retire the contract {contract}", "投票赞成停用合约 {contract}"]
+      act=pause: ["pause/paused the contract {contract}", "暂停合约 {contract}"]
+      act=resume: ["resume/resumed the contract {contract}", "恢复合约 {contract}"]
+      act=retire: ["retire/retired the contract {contract}{flows}", "停用合约 {contract}{flows}"]
     summary: "{act} contract {contract}"
     hooks: [admit]
     valid: p->act != VT_MANAGE_RETIRE || !p->as_governor
@@ -142,6 +162,7 @@ transactions:
     help: Run a timer of a contract. Only the ledger itself sends it.
     since: 2
     kind: 36
+    says: ["run/ran timer {timer}", "运行定时器 {timer}"]
     permit: vt_wake_permit
     fits: vt_wake_fits
     hooks: [admit]
@@ -156,6 +177,9 @@ transactions:
       counts as ended only if the contract is immutable.
     since: 3
     kind: 118
+    says:
+      act=retry: ["retry/retried timer {timer} of the contract {contract}", "重试合约 {contract} 的定时器 {timer}"]
+      act=cancel: ["cancel/cancelled timer {timer} of the contract {contract}", "取消合约 {contract} 的定时器 {timer}"]
     hooks: [admit]
     fields:
       act: {type: u8, enum: timer_act, values: {retry: 1, cancel: 2}, help: The action.}
@@ -166,6 +190,7 @@ transactions:
     help: Convert or index the next rows of a contract that is migrating. Only the ledger itself sends it.
     since: 3
     kind: 119
+    says: ["migrate/migrated the next rows of a contract", "迁移合约的下一批数据"]
     permit: vt_wake_permit
     fits: vt_migration_step_fits
     hooks: [admit]
@@ -177,6 +202,7 @@ transactions:
       have sent the same payload.
     since: 3
     kind: 104
+    says: ["vote/voted to award {to} an undelivered payment of {amount}", "投票赞成将未送达的 {amount} 判给 {to}"]
     summary: "pay {to} the {amount} {symbol} that contract {contract} paid to {paid_to}"
     hooks: [admit]
     fields:
@@ -189,6 +215,10 @@ transactions:
     help: Offer a contract to a new owner, withdraw the offer, or accept it. A retired contract keeps its owner.
     since: 3
     kind: 133
+    says:
+      act=accept: ["take/took over the contract {contract}", "接管合约 {contract}"]
+      to: ["offer/offered the contract {contract} to {to}", "提议将合约 {contract} 转让给 {to}"]
+      else: ["withdraw/withdrew the offer of the contract {contract}", "撤回合约 {contract} 的转让提议"]
     flags: [rehearsed, names_accounts]
     fields:
       act: {type: u8, values: {offer: 1, accept: 2}, help: The step.}

@@ -162,6 +162,7 @@ transactions:
   custody_network:
     help: Approve an outside ledger, as a governor. Once its vault is proven, only its depth and, from rule version 3, its first block and its address versions can change.
     kind: 57
+    says: ["vote/voted for the outside ledger {network.name}", "投票赞成接入外部账本{network.name}"]
     summary: "set the outside ledger {network}, read from block {from_block}"
     flags: [rehearsed]
     fields:
@@ -170,6 +171,7 @@ transactions:
   custody_vault:
     help: Approve a network's next vault, as a governor. Its operators take over, from rule version 3 once all of them have proven their keys.
     kind: 58
+    says: ["vote/voted for a new vault on outside ledger {network}", "投票赞成在外部账本 {network} 上设立新金库"]
     summary: "give network {network} a vault for which {threshold} of these operators sign: {operators}"
     flags: [rehearsed]
     valid: p->threshold <= p->operator_count
@@ -181,6 +183,7 @@ transactions:
   custody_asset:
     help: Approve an outside asset, as a governor. From rule version 3, it opens once the operators have checked it. Only the fee and the limits of one that holds funds can change.
     kind: 59
+    says: ["vote/voted for the terms of the outside asset {symbol}", "投票赞成外部资产{symbol}的条款"]
     summary: "set outside asset {symbol} of network {network}, with the minimum {amount_min}, the withdrawal fee {withdrawal_fee} and the daily limit {daily_max}"
     flags: [rehearsed]
     fields:
@@ -194,6 +197,7 @@ transactions:
   custody_pause:
     help: Pause an outside asset's deposits and withdrawals. It takes one governor, or k operators. From rule version 3, a governor's pause is a proposal for 7 days after a resume.
     kind: 60
+    says: ["vote/voted to pause deposits and withdrawals of {asset}", "投票赞成暂停 {asset} 的充值和提现"]
     summary: "pause outside asset {asset} again"
     flags: [rehearsed]
     fields:
@@ -202,6 +206,7 @@ transactions:
   custody_resume:
     help: Approve the end of a pause, as a governor.
     kind: 61
+    says: ["vote/voted to resume deposits and withdrawals of {asset}", "投票赞成恢复 {asset} 的充值和提现"]
     summary: "resume outside asset {asset}, and read {rescan} blocks again"
     flags: [rehearsed]
     fields:
@@ -210,6 +215,7 @@ transactions:
   custody_cover:
     help: Make good a loss of a paused asset, as a governor. It burns that much of the sender's balance.
     kind: 62
+    says: ["cover/covered a loss of {amount}", "弥补 {amount} 的损失"]
     flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
@@ -219,6 +225,7 @@ transactions:
   deposit_open:
     help: Ask the operators for an account's deposit address.
     kind: 63
+    says: ["request/requested a deposit address for {account}", "为 {account} 申请充值地址"]
     flags: [action, rehearsed]
     fields:
       network: {type: u32, help: The number of the network.}
@@ -226,6 +233,7 @@ transactions:
   withdraw:
     help: Lock an amount and its fee, to be paid on the outside ledger.
     kind: 64
+    says: ["request/requested a withdrawal of {amount} to {destination}", "申请向{destination}提现 {amount}"]
     flags: [action, rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
@@ -235,6 +243,7 @@ transactions:
   withdraw_cancel:
     help: Cancel a withdrawal that has not started, as its owner or a governor. During a pause, the governors can end one that can never be mined.
     kind: 65
+    says: ["ask/asked to cancel withdrawal {number} of {owner}{flows}", "申请取消 {owner} 的提现 {number}{flows}"]
     summary: "abandon payout {number} of {owner}"
     flags: [action, rehearsed]
     fields:
@@ -243,6 +252,7 @@ transactions:
   withdraw_raise:
     help: Raise the fee limit of one's own withdrawal or sweep.
     kind: 66
+    says: ["raise/raised the fee limit of withdrawal {number} to {fee_max}", "将提现 {number} 的手续费上限提高到 {fee_max}"]
     flags: [action, rehearsed]
     fields:
       number: {type: u64, help: Its number.}
@@ -251,6 +261,7 @@ transactions:
   custody_sweep:
     help: Move a vault's funds into the newest vault, as a governor or an operator. The sender pays the fee.
     kind: 67
+    says: ["request/requested a sweep of {asset} from vault {vault}", "申请归集金库 {vault} 中的 {asset}"]
     flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
@@ -259,6 +270,7 @@ transactions:
   report_address:
     help: Report the deposit address of a slot, as an operator.
     kind: 68
+    says: ["report/reported a deposit address", "报告充值地址"]
     flags: [rehearsed]
     fields:
       network: {type: u32, help: The number of the network.}
@@ -268,6 +280,7 @@ transactions:
   report_deposit:
     help: Report a final deposit, as an operator.
     kind: 69
+    says: ["confirm/confirmed a deposit of {amount} for {account}", "确认 {account} 的一笔 {amount} 充值"]
     flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
@@ -279,6 +292,7 @@ transactions:
   deposit_release:
     help: Credit a deposit that a pause or the daily limit has delayed. Anybody may send it.
     kind: 70
+    says: ["release/released deposit {number} of {account}{flows}", "放行 {account} 的充值 {number}{flows}"]
     flags: [rehearsed]
     fields:
       account: {type: address, history: address, help: The account that it is for.}
@@ -289,6 +303,9 @@ transactions:
       debt from its own balance, and becomes its creditor. Anybody may do either.
     since: 4
     kind: 221
+    says:
+      act=collect: ["collect/collected the debt of deposit {number} from {account}", "向 {account} 追收充值 {number} 的欠款"]
+      act=cover: ["cover/covered the debt of deposit {number} of {account}{flows}", "代偿 {account} 的充值 {number} 的欠款{flows}"]
     flags: [rehearsed]
     fields:
       act: {type: u8, enum: debt_act, values: {collect: 1, cover: 2}, help: The action.}
@@ -297,6 +314,7 @@ transactions:
   payout_approve:
     help: Approve a payout at a fee rate, or raise that rate, as an operator.
     kind: 71
+    says: ["approve/approved payout {number} of {owner}", "批准 {owner} 的付款 {number}"]
     flags: [rehearsed]
     fields:
       owner: {type: address, help: Its owner.}
@@ -305,6 +323,7 @@ transactions:
   payout_sign:
     help: Sign a payout, as an operator of the vault that pays.
     kind: 72
+    says: ["sign/signed payout {number} of {owner}", "签署 {owner} 的付款 {number}"]
     flags: [rehearsed]
     fields:
       owner: {type: address, help: Its owner.}
@@ -314,6 +333,9 @@ transactions:
   report_payout:
     help: Report the final outcome of a payout, as an operator.
     kind: 73
+    says:
+      is_paid: ["report/reported that payout {number} of {owner} was paid", "报告 {owner} 的付款 {number} 已付出"]
+      else: ["report/reported that payout {number} of {owner} was not paid", "报告 {owner} 的付款 {number} 未付出"]
     flags: [rehearsed]
     fields:
       owner: {type: address, history: address, help: Its owner.}
@@ -325,6 +347,7 @@ transactions:
   report_progress:
     help: Record how far an operator has read an outside ledger.
     kind: 74
+    says: ["report/reported having read outside ledger {network} up to block {outside_height}", "报告外部账本 {network} 已读到区块 {outside_height}"]
     flags: [rehearsed]
     fields:
       network: {type: u32, help: The number of the network.}
@@ -335,6 +358,7 @@ transactions:
   report_audit:
     help: Report what the vaults lack of an asset, as an operator.
     kind: 75
+    says: ["report/reported that the vaults lack {missing}", "报告金库短缺 {missing}"]
     flags: [rehearsed]
     fields:
       asset: {type: hash, help: The id of the asset.}
@@ -343,6 +367,7 @@ transactions:
     help: Record that a restore may have undone payouts, as one operator or one governor. Nothing takes it back.
     since: 3
     kind: 76
+    says: ["report/reported a restore from a backup", "报告节点从备份恢复"]
     flags: [rehearsed]
     fields:
       network: {type: u32, help: The number of an operator's network. It does not matter for a governor.}
@@ -350,6 +375,9 @@ transactions:
     help: Report that an operator of a proposed vault can sign for it, or why not.
     since: 3
     kind: 170
+    says:
+      problem: ["report/reported a problem with a proposed vault", "报告拟设金库存在问题"]
+      else: ["confirm/confirmed a proposed vault", "确认拟设的金库"]
     flags: [rehearsed]
     fields:
       network: *network
@@ -360,6 +388,9 @@ transactions:
     help: Report that the outside ledger confirms the terms of a new asset, or why not, as an operator.
     since: 3
     kind: 171
+    says:
+      problem: ["report/reported a problem with a new outside asset", "报告新的外部资产存在问题"]
+      else: ["confirm/confirmed a new outside asset", "确认新的外部资产"]
     flags: [rehearsed]
     fields:
       asset: &asset_id {type: hash, help: The id of the asset.}
@@ -369,6 +400,7 @@ transactions:
     help: Report the deposit address of a slot together with one that takes plain transfers, as an operator.
     since: 3
     kind: 172
+    says: ["report/reported a pair of deposit addresses", "报告一对充值地址"]
     flags: [rehearsed]
     fields:
       named: {type: record, of: tx_report_address, help: The slot and its first address.}
@@ -377,6 +409,7 @@ transactions:
     help: Report final funds that cannot be credited, as an operator.
     since: 3
     kind: 173
+    says: ["report/reported a deposit that cannot be credited", "报告一笔无法入账的充值"]
     flags: [rehearsed]
     fields:
       network: *network
@@ -389,6 +422,7 @@ transactions:
     help: Approve the account that may claim stray funds without an owner, or a vault's surplus, as a governor.
     since: 3
     kind: 174
+    says: ["vote/voted to assign unclaimed outside funds to {account}", "投票赞成将无人认领的外部资金指派给 {account}"]
     summary: "let {account} claim stray deposit {number} of network {network} or, for number 0, {units} units of the surplus of vault {vault}"
     flags: [rehearsed]
     fields:
@@ -402,6 +436,9 @@ transactions:
     help: Credit one's stray deposit, or return it to an outside address. Anybody may credit one that has become an ordinary deposit.
     since: 3
     kind: 175
+    says:
+      destination: ["request/requested the return of stray deposit {number} to {destination}", "申请将待认领充值 {number} 退回{destination}"]
+      else: ["credit/credited stray deposit {number} to {account}{flows}", "将待认领充值 {number} 记入 {account}{flows}"]
     flags: [action, rehearsed]
     fields:
       network: *network
@@ -414,6 +451,7 @@ transactions:
     help: Say why a deposit or a payout is not final yet, as one operator. It moves no funds.
     since: 3
     kind: 176
+    says: ["report/reported the progress of a deposit or payout", "报告充值或付款的进展"]
     flags: [rehearsed]
     fields:
       network: *network
@@ -430,6 +468,7 @@ transactions:
     help: Quote the present outside fees of an asset with coins, as an operator.
     since: 3
     kind: 177
+    says: ["quote/quoted the outside fees of {asset}", "报告 {asset} 的外部手续费"]
     flags: [rehearsed]
     valid: p->costs.rate > 0
     fields:
@@ -439,6 +478,7 @@ transactions:
     help: Approve the next batch of withdrawals, or the merges that the first of them needs, as an operator.
     since: 3
     kind: 178
+    says: ["approve/approved a batch of withdrawals of {asset}", "批准一批 {asset} 提现"]
     flags: [rehearsed]
     fields:
       asset: *asset_id
@@ -448,6 +488,7 @@ transactions:
     help: Report that a batch is final, as an operator.
     since: 3
     kind: 179
+    says: ["report/reported that batch {number} of withdrawals is final", "报告批量提现 {number} 已最终确认"]
     flags: [rehearsed]
     fields:
       number: {type: u64, help: Its number.}
@@ -458,6 +499,7 @@ transactions:
     help: Report a final transaction that spent free coins, such as a payout that a restore has undone, as an operator. What it does not explain is a shortfall.
     since: 3
     kind: 180
+    says: ["report/reported an unplanned spend of {asset} from vault {vault}", "报告金库 {vault} 有一笔计划外的 {asset} 支出"]
     flags: [rehearsed]
     valid: p->coin_count > 0
     fields:
@@ -472,6 +514,7 @@ transactions:
     help: Add to the fee limit of anybody's payout. What the fee does not take goes to the payout's owner.
     since: 3
     kind: 181
+    says: ["add/added {amount} to the fee limit of payout {number} of {owner}", "为 {owner} 的付款 {number} 追加 {amount} 手续费上限"]
     flags: [action, rehearsed]
     fields:
       owner: {type: address, history: address, help: Its owner.}
@@ -482,6 +525,7 @@ transactions:
     help: Report what the vaults hold of an asset, as an operator.
     since: 3
     kind: 182
+    says: ["report/reported the vaults' balance of {asset}", "报告金库的 {asset} 余额"]
     flags: [rehearsed]
     fields:
       asset: *asset_id
@@ -492,6 +536,7 @@ transactions:
     help: Report that a reorganisation has removed a recent deposit, as an operator. It is taken back if its asset is paused and its account has the funds.
     since: 3
     kind: 183
+    says: ["report/reported that the outside ledger has undone deposit {number}", "报告充值 {number} 被外部账本回滚"]
     flags: [rehearsed]
     fields:
       network: *network

@@ -34,6 +34,7 @@ transactions:
       A validator's vote for the next decisions of another chain. This chain applies the longest prefix that a quorum of
       the subchain's validators has voted for. Nodes send it by themselves, and a valid one is free.
     kind: 230
+    says: ["relay/relayed decisions of {chain}", "转达{chain}的决定"]
     hooks: [admit, waive_fee]
     fields:
       chain: {type: hash, help: The id of the home chain.}

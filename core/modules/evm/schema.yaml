@@ -19,6 +19,11 @@ transactions:
   ethereum:
     help: Run a signed Ethereum transaction. It has an envelope of its own, of version 4.
     kind: 200
+    says:
+      act happened: ["deploy/deployed the contract {contract}{flows}", "部署合约 {contract}{flows}"]
+      act: ["deploy/deployed a contract{flows}", "部署合约{flows}"]
+      payee: ["send/sent {spent} to {payee}", "向 {payee} 转账 {spent}"]
+      else: ["send/sent an Ethereum transaction to {to}{flows}", "向 {to} 发送以太坊交易{flows}"]
     fits: vt_contract_fits
     hooks: [admit, needs, settle]
     flags: [metered]
@@ -32,12 +37,16 @@ transactions:
       Give an asset its ERC-20 contract, and collect what the sender's Ethereum address has received of it.
       Both also happen without this transaction, when the asset next moves and when the account next signs.
     kind: 201
+    says: ["give/gave {asset} its ERC-20 contract", "为 {asset} 创建 ERC-20 合约"]
     flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
   evm_deploy:
     help: Create an EVM contract for an account of any signature scheme. Its constructor sees that account as the sender.
     kind: 202
+    says:
+      happened: ["deploy/deployed the contract {contract}{flows}", "部署合约 {contract}{flows}"]
+      else: ["deploy/deployed a contract{flows}", "部署合约{flows}"]
     fits: vt_contract_fits
     hooks: [admit, needs]
     flags: [metered, pays_per_kib]

@@ -24,6 +24,9 @@ transactions:
       Buy or sell. The result is the quantity that traded at once. From rule version 3 on, an order in the direction
       of version 2 is converted if the pair's market has the other direction.
     kind: 54
+    says:
+      side=buy: ["place/placed an order to buy {quantity} with {quote}{flows}", "委托以 {quote} 买入 {quantity}{flows}"]
+      side=sell: ["place/placed an order to sell {quantity} for {quote}{flows}", "委托卖出 {quantity} 换取 {quote}{flows}"]
     fits: vt_contract_fits
     flags: [metered, action, callable, delegable]
     valid: p->type == VT_ORDER_PEGGED || p->spread == 0
@@ -46,6 +49,7 @@ transactions:
   order_cancel:
     help: Cancel one of the sender's orders, and take back its escrow.
     kind: 55
+    says: ["cancel/cancelled order {order_id}", "撤销委托 {order_id}"]
     flags: [action, callable, delegable]
     fields:
       id: {type: u64, json: order_id, help: The order's id.}
@@ -54,6 +58,7 @@ transactions:
       Buy an exact amount of one asset with another, and send it. It takes the cheaper of the direct market and the
       two markets of the token. The result is the amount that was spent.
     kind: 56
+    says: ["pay/paid {amount} to {to} through the exchange{flows}", "通过兑换向 {to} 支付 {amount}{flows}"]
     charge: vt_payment_charge
     fits: vt_contract_fits
     flags: [metered, action, callable, delegable, names_accounts]
@@ -70,6 +75,7 @@ transactions:
       The issuer of the base asset acts at once; governors act when enough of them have sent the same payload.
     since: 3
     kind: 113
+    says: ["vote/voted for the terms of the market of {base} and {quote}", "投票赞成 {base} 与 {quote} 市场的规则"]
     summary: "give the market of {base} in {quote} the tick {tick} and the minimum {minimum}"
     hooks: [admit]
     fields:

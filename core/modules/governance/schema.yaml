@@ -45,6 +45,12 @@ transactions:
       If the options begin with the lines `[chain]` and `rules = N`, they are an amendment instead, an INI
       text that sets the rule version and parameters. From rule version 2 on, governors pay no fee.
     kind: 4
+    says:
+      amendment: ["vote/voted for a change of the chain's rules", "投票赞成修改链的规则"]
+      to: ["vote/voted to switch the consensus to {to}", "投票赞成将共识切换为{to}"]
+      members: ["vote/voted for a new set of validators", "投票赞成新的验证者名单"]
+      at: ["vote/voted to end the epoch at block {at}", "投票赞成在区块 {at} 结束当前纪元"]
+      else: ["vote/voted to withdraw the pending switch", "投票赞成撤回待定的切换"]
     hooks: [admit, waive_fee]
     flags: [participant]
     valid: p->engine.len > 0 || p->options.len == 0
@@ -57,6 +63,7 @@ transactions:
   ready:
     help: Report that this validator can run the next epoch. It is free while it is awaited.
     kind: 5
+    says: ["report/reported being ready for the next epoch", "报告可以运行下一个纪元"]
     hooks: [waive_fee]
     flags: [participant]
     fields:
@@ -65,6 +72,10 @@ transactions:
     help: Vote on a proposal by its id, as a governor. An approval works like sending the proposal's own payload. It is free.
     since: 3
     kind: 108
+    says:
+      choice=approve: ["vote/voted for proposal {proposal}", "投票赞成提案 {proposal}"]
+      choice=against: ["vote/voted against proposal {proposal}", "投票反对提案 {proposal}"]
+      choice=withdraw: ["withdraw/withdrew a vote on proposal {proposal}", "撤回对提案 {proposal} 的投票"]
     hooks: [admit, waive_fee]
     flags: [participant]
     fields:
@@ -76,6 +87,7 @@ transactions:
       lack it find it expired.
     since: 4
     kind: 109
+    says: ["vote/voted for rule version {version}", "投票赞成规则版本 {version}"]
     hooks: [admit, waive_fee]
     flags: [participant, upgrades_rules]
     fields:

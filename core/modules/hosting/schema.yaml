@@ -34,12 +34,16 @@ transactions:
   data_node:
     help: Register the sender as a data node, change its address, or leave. Leaving forfeits the reward of the current period.
     kind: 40
+    says:
+      url: ["register/registered a data node at {url}", "注册数据节点{url}"]
+      else: ["resign/resigned as a data node", "退出数据节点"]
     hooks: [admit, needs]
     fields:
       url: {type: text, length: u8, max: VT_DATA_NODE_URL_MAX, check: vt_data_node_url_is_good, help: The http or https address of its API; empty to leave.}
   file_store:
     help: Ask for copies of a file, or change their number.
     kind: 41
+    says: ["order/ordered the storage of a file of {size} bytes{flows}", "申请存储一个 {size} 字节的文件{flows}"]
     flags: [action]
     fields:
       root: {type: hash, help: The file's root.}
@@ -52,6 +56,7 @@ transactions:
   file_rent:
     help: Add to the deposit of anybody's file. What is left when the file is erased goes to its owner.
     kind: 42
+    says: ["add/added {amount} to the deposit of the file {file}", "为文件 {file} 追加押金 {amount}"]
     flags: [action]
     fields:
       file: {type: hash, help: The file's id.}
@@ -59,12 +64,14 @@ transactions:
   file_erase:
     help: Tell the data nodes to delete a file, as its owner or subject. The owner gets the deposit back, less a period's rent for each copy that was proven in this period. Its hash stays on the chain.
     kind: 43
+    says: ["erase/erased the file {file}{flows}", "删除文件 {file}{flows}"]
     flags: [action]
     fields:
       file: {type: hash, help: The file's id.}
   file_proof:
     help: Answer this period's challenge for a file. The first answer takes a vacant copy. A valid answer needs no fee.
     kind: 44
+    says: ["prove/proved the storage of the file {file}", "提交文件 {file} 的存储证明"]
     hooks: [admit, waive_fee]
     fields:
       file: {type: hash, help: The file's id.}
@@ -73,12 +80,14 @@ transactions:
   period_end:
     help: Pay the rewards of a period and draw the next challenges. Only the chain's own timer sends it.
     kind: 45
+    says: ["end/ended storage period {number}", "结算存储周期 {number}"]
     permit: vt_period_end_permit
     fields:
       number: {type: u64, help: The period that ends.}
   reader_key:
     help: Publish the key to which others encrypt private files for the sender. A change of the sender's key deletes it.
     kind: 46
+    says: ["publish/published a key for reading private files", "发布用于读取私有文件的密钥"]
     flags: [action]
     fields:
       key: {type: hash, help: An X25519 public key.}
@@ -88,6 +97,9 @@ transactions:
       The owner of a file with a subject sends only the first grants of those two, which nobody can withdraw.
       Once such a reader's key has changed, the owner or that reader can replace its grant.
     kind: 47
+    says:
+      wrapped_key: ["let/let {reader} read the file {file}", "授权 {reader} 读取文件 {file}"]
+      else: ["end/ended the access of {reader} to the file {file}", "撤销 {reader} 对文件 {file} 的读取权限"]
     flags: [action, names_accounts]
     fields:
       file: {type: hash, help: The file's id.}

@@ -10,6 +10,7 @@ transactions:
   invoice_create:
     help: Ask for a payment to the sender.
     kind: 80
+    says: ["create/created the invoice {reference} for {amount}", "创建金额为 {amount} 的账单{reference}"]
     hooks: [admit]
     flags: [action]
     fields:
@@ -20,6 +21,7 @@ transactions:
   invoice_cancel:
     help: End one of the sender's open invoices.
     kind: 81
+    says: ["cancel/cancelled the invoice {reference}", "取消账单{reference}"]
     flags: [action]
     fields:
       reference: *reference
@@ -28,6 +30,7 @@ transactions:
       Pay an open invoice. The payer signs its asset and amount, too. If the limit names another asset, that is
       converted as by `pay`. The result is the amount that was spent.
     kind: 82
+    says: ["pay/paid {amount} to {to} for the invoice {reference}{flows}", "就账单{reference}向 {to} 支付 {amount}{flows}"]
     charge: vt_payment_charge
     fits: vt_contract_fits
     flags: [metered, action, delegable, names_accounts]

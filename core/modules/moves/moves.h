@@ -36,6 +36,11 @@ static inline int vt_move_is_send(const struct vt_tx_move *p)
 /* The id on this chain of an asset that another chain issues. */
 void vt_moved_asset(const struct vt_hash *chain, const struct vt_hash *asset,
                     struct vt_hash *out);
+/* Leaves `out` as it is if the state does not know the chain's name. */
+void vt_moved_chain_name(const struct vt_rules *rules,
+                         const struct vt_state *state,
+                         const struct vt_hash *chain,
+                         char out[VT_CHAIN_NAME_MAX + 1]);
 /* The keyless account that holds what is locked for a chain. */
 void vt_moved_escrow(const struct vt_hash *chain, struct vt_address *out);
 /* Returns 1 if an incoming transfer was completed; *asset, unless NULL, is then

@@ -89,12 +89,12 @@ static int find_chain(const struct vt_rules *rules,
     return 1;
 }
 
-/* Leaves `out` empty if the name is not known. The register accepts a subchain
- * that has the name of its parent, so such a name is never shown. */
-static void name_chain(const struct vt_rules *rules,
-                       const struct vt_state *state,
-                       const struct vt_hash *chain,
-                       char out[VT_CHAIN_NAME_MAX + 1])
+/* The register accepts a subchain that has the name of its parent, so such a
+ * name is never shown. */
+void vt_moved_chain_name(const struct vt_rules *rules,
+                         const struct vt_state *state,
+                         const struct vt_hash *chain,
+                         char out[VT_CHAIN_NAME_MAX + 1])
 {
     const char *parent =
         rules->is_subchain ? rules->parent_name : rules->chain_name;
@@ -245,7 +245,7 @@ static int trace(const struct vt_rules *rules, const struct vt_state *state,
     if (!is_forwarded) {
         out->origin_chain = source->chain;
     }
-    name_chain(rules, state, &out->origin_chain, out->origin_name);
+    vt_moved_chain_name(rules, state, &out->origin_chain, out->origin_name);
     out->is_origin_closed =
         !rules->is_subchain && has_closed(state, &out->origin_chain);
     reserved_ids(symbol, ids);

@@ -52,6 +52,12 @@ transactions:
       `send_any_key` is a `send` that arrives whichever key rules the recipient on the other chain.
       From rule version 4, the subchain's validators send the claims and returns, and their `show` is free.
     kind: 21
+    says:
+      act=show: ["ask/asked for an attestation of this chain's state for {chain}", "请求向{chain}证明本链的状态"]
+      act=vouch: ["attest/attested block {height} of {chain}", "证明{chain}的区块 {height}"]
+      act=claim: ["deliver/delivered transfer {number} from {chain}{flows}", "送达来自{chain}的转账 {number}{flows}"]
+      act=return: ["refund/refunded transfer {number} to {chain}{flows}", "退还发往{chain}的转账 {number}{flows}"]
+      else: ["start/started a transfer of {amount} to {to} on {chain}", "发起向{chain}上的 {to} 转账 {amount}"]
     hooks: [admit, waive_fee]
     flags: [names_accounts]
     fields:
@@ -74,6 +80,7 @@ transactions:
       as it arrives, without a fee and with the same deadline. If that send is refused or refunded, the parent sends the amount back here.
       The parent and the other subchain need rule version 4.
     kind: 215
+    says: ["start/started a transfer of {amount} to {to} on the subchain {name}", "发起向子链{name}上的 {to} 转账 {amount}"]
     since: 4
     hooks: [admit]
     flags: [names_accounts]
@@ -92,6 +99,7 @@ transactions:
       account that has replaced its key there, unless the same key rules it here. The first one for an asset with controls
       must prove that the issuer has approved this chain, even if it has revoked that since.
     kind: 150
+    says: ["copy/copied the controls of an asset from {chain}", "同步{chain}上一项资产的管控设置"]
     since: 3
     hooks: [admit, waive_fee]
     fields:
@@ -107,6 +115,9 @@ transactions:
       Let an asset with controls move from this chain to another, or stop further transfers there. Only its issuer may.
       The way back to the chain that an asset came from is always open.
     kind: 151
+    says:
+      act=approve: ["allow/allowed transfers of {asset} to {chain}", "允许 {asset} 转往{chain}"]
+      act=revoke: ["stop/stopped transfers of {asset} to {chain}", "禁止 {asset} 转往{chain}"]
     since: 3
     flags: [action, rehearsed]
     fields:
@@ -119,6 +130,7 @@ transactions:
       this chain knows, or with a recovery that the subchain's known governors signed and a quorum of the validators
       that it names. Nodes send it by themselves, and a valid one is free.
     kind: 96
+    says: ["report/reported the validators of {chain} in epoch {epoch}", "报告{chain}在纪元 {epoch} 的验证者"]
     since: 3
     hooks: [admit, waive_fee]
     valid: p->header.len > 0 || p->signatures.len == 0
@@ -135,6 +147,7 @@ transactions:
   appointment:
     help: A governor's vote to replace the validators that this chain knows for a subchain, when no succession can.
     kind: 97
+    says: ["vote/voted to appoint the validators of {chain}", "投票赞成指定{chain}的验证者"]
     summary: "accept these validators for epoch {epoch} of subchain {chain}, with the quorum {quorum}: {members}"
     since: 3
     hooks: [admit]
@@ -159,6 +172,17 @@ transactions:
       The governors of a subchain may likewise close its transfers with any chain to which it has sent funds, except its parent.
     since: 3
     kind: 90
+    says:
+      act=request: ["request/requested proof that {chain} still runs", "要求证明{chain}仍在运行"]
+      act=close: ["vote/voted to close {chain}", "投票赞成关闭{chain}"]
+      act=expire: ["end/ended the wait for {chain}", "结束对{chain}的等待"]
+      act=claim: ["claim/claimed the funds of {owner} from the exit of {chain}{flows}", "为 {owner} 领取其在{chain}上的资金{flows}"]
+      act=award: ["vote/voted to award {to} the funds of {owner} on {chain}", "投票赞成将 {owner} 在{chain}上的资金判给 {to}"]
+      act=cancel: ["vote/voted to cancel the exit of {chain}", "投票赞成取消{chain}的退出"]
+      act=extend: ["vote/voted to give {chain} more time before its exit", "投票赞成推迟{chain}的退出"]
+      act=award_move: ["vote/voted to award {to} transfer {number} from {chain}", "投票赞成将来自{chain}的转账 {number} 判给 {to}"]
+      act=release: ["vote/voted to release {amount} from the escrow of {chain} to {to}", "投票赞成从{chain}的托管中向 {to} 释放 {amount}"]
+      act=return_move: ["return/returned transfer {number} from {chain} to its sender{flows}", "将来自{chain}的转账 {number} 退还发送方{flows}"]
     hooks: [admit, waive_fee]
     fields:
       act: {type: u8, enum: exit_act, values: {request: 1, close: 2, expire: 3, claim: 4, award: 5, cancel: 6, extend: 7, award_move: 8, release: 9, return_move: 10}, help: The step.}

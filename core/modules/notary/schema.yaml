@@ -10,6 +10,7 @@ transactions:
   notarize:
     help: Record the hash of a document.
     kind: 32
+    says: ["notarise/notarised the document {hash}", "存证文档 {hash}"]
     flags: [action, delegable]
     hooks: [admit]
     fields:

@@ -34,6 +34,9 @@ transactions:
       Name the recipient of the funds of an account that may not transact. The decision applies when enough governors
       have sent the same payload, replaces an earlier one, and lasts for 90 days.
     kind: 131
+    says:
+      to: ["vote/voted to return the funds of {account} to {to}", "投票赞成将 {account} 的资金退还给 {to}"]
+      else: ["vote/voted to end the return of the funds of {account}", "投票赞成终止退还 {account} 的资金"]
     summary: "return the funds of {account} to {to}: {reason}"
     hooks: [admit]
     fields:
@@ -45,6 +48,9 @@ transactions:
       Carry out a part of such a decision, as a governor or as its recipient. `release` takes the exits of holds, which
       leads their funds back to the account, and skips those that have none now. `pay` sends a balance on.
     kind: 132
+    says:
+      act=release: ["release/released holds of {account}", "释放 {account} 被占用的资金"]
+      act=pay: ["return/returned funds of {account}{flows}", "退还 {account} 的资金{flows}"]
     flags: [rehearsed]
     fields:
       act: {type: u8, enum: return_act, values: {release: 1, pay: 2}, help: The step.}

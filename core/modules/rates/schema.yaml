@@ -25,6 +25,7 @@ transactions:
   feeders:
     help: Approve the feeders and the limits on rates. They apply as soon as enough governors have sent them.
     kind: 52
+    says: ["vote/voted for a new set of price feeders", "投票赞成新的报价方名单"]
     summary: "set the price feeders to {feeders}, with reports valid for {age_max_ms} ms and a pause of {pause_ms} ms after a jump of {jump_max} basis points"
     hooks: [admit]
     flags: [names_accounts]
@@ -36,6 +37,7 @@ transactions:
   report:
     help: Report prices as a feeder.
     kind: 53
+    says: ["report/reported prices", "报告价格"]
     hooks: [admit, needs]
     fields:
       time_ms: {type: u64, help: When the feeder read them.}

@@ -11,6 +11,9 @@ transactions:
   sponsor:
     help: Set the terms on which the sender pays the fees of the accounts that have a role. They replace earlier terms.
     kind: 38
+    says:
+      budget: ["offer/offered to pay up to {budget} of others' fees", "提供最多 {budget} 的手续费代付"]
+      else: ["stop/stopped paying others' fees", "停止代付手续费"]
     hooks: [admit]
     fields:
       budget: &budget {type: amount, format: gas, help: What is left to spend; 0 ends the sponsorship.}
@@ -22,6 +25,9 @@ transactions:
     help: The same for named accounts, besides those that have the role, or for anybody.
     since: 4
     kind: 220
+    says:
+      budget: ["offer/offered to pay up to {budget} of others' fees", "提供最多 {budget} 的手续费代付"]
+      else: ["stop/stopped paying others' fees", "停止代付手续费"]
     valid: p->anybody == (p->role.len == 0 && p->account_count == 0)
     fields:
       budget: *budget

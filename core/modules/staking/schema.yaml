@@ -46,6 +46,7 @@ transactions:
   stake:
     help: Lock tokens as stake.
     kind: 6
+    says: ["stake/staked {amount}", "质押 {amount}"]
     permit: vt_staking_permit
     fields:
       asset: {type: derived, format: hash, value: vt_asset_token, help: The id of the token.}
@@ -53,17 +54,26 @@ transactions:
   unstake:
     help: Start unbonding stake, and withdraw what has finished unbonding. From rule version 3 it also works once elections are off.
     kind: 7
+    says:
+      amount: ["start/started unbonding {amount}{flows}", "开始解除 {amount} 的质押{flows}"]
+      else: ["collect/collected unbonded stake{flows}", "领取已解除的质押{flows}"]
     permit: vt_staking_permit
     like: tx_stake
   vote:
     help: Choose the candidate that the sender's stake counts for.
     kind: 8
+    says:
+      candidate: ["vote/voted for the candidate {candidate}", "投票给候选人 {candidate}"]
+      else: ["withdraw/withdrew a vote for a candidate", "撤回对候选人的投票"]
     permit: vt_staking_permit
     fields:
       candidate: {type: address, format: optional_address, history: address, help: The candidate; all zero for none.}
   candidate:
     help: Register the signing key as a validator candidate, or resign.
     kind: 9
+    says:
+      stands: ["stand/stood as the validator candidate {name}", "以{name}的名义参选验证者"]
+      else: ["resign/resigned as a validator candidate", "退出验证者竞选"]
     permit: vt_staking_permit
     flags: [participant]
     fields:
@@ -72,6 +82,7 @@ transactions:
   evidence:
     help: Report two conflicting statements of a validator. New, valid evidence is free for validators.
     kind: 11
+    says: ["report/reported a validator's misbehaviour in epoch {epoch}", "举报验证者在纪元 {epoch} 的违规"]
     hooks: [waive_fee]
     flags: [participant, quotes_tx]
     fields:

@@ -16,6 +16,11 @@ transactions:
   subchain:
     help: Register a subchain, add or remove its non-validator nodes, or archive it.
     kind: 16
+    says:
+      act=register: ["register/registered the subchain {name}", "注册子链{name}"]
+      act=invite: ["invite/invited nodes to the subchain {name}", "邀请节点加入子链{name}"]
+      act=dismiss: ["dismiss/dismissed nodes from the subchain {name}", "将节点移出子链{name}"]
+      act=archive: ["ask/asked to archive the subchain {name}", "申请归档子链{name}"]
     flags: [pays_per_kib]
     valid: p->act == VT_SUBCHAIN_REGISTER || (p->guest_count == 0) == (p->act == VT_SUBCHAIN_ARCHIVE)
     fields:
@@ -33,6 +38,10 @@ transactions:
     help: Offer a subchain to a new owner, withdraw the offer, or accept it.
     since: 3
     kind: 135
+    says:
+      act=accept: ["take/took over the subchain {name}", "接管子链{name}"]
+      to: ["offer/offered the subchain {name} to {to}", "提议将子链{name}转让给 {to}"]
+      else: ["withdraw/withdrew the offer of the subchain {name}", "撤回子链{name}的转让提议"]
     flags: [rehearsed, names_accounts]
     fields:
       act: {type: u8, values: {offer: 1, accept: 2}, help: The step.}

@@ -5,6 +5,7 @@ Renders templates/ once, and templates/module/ once for each schema.
 """
 import json
 import sys
+from functools import partial
 from pathlib import Path
 
 import jinja2
@@ -14,6 +15,7 @@ import methods
 import model
 import optional
 import params
+import wording
 
 TEMPLATES = Path(__file__).parent / "templates"
 METHODS = Path(__file__).parents[2] / "api" / "methods.yaml"
@@ -36,12 +38,14 @@ def main(output: Path, version: str, *schemas: Path) -> None:
         lstrip_blocks=True, keep_trailing_newline=True,
         undefined=jinja2.StrictUndefined)
     environment.filters["quote"] = json.dumps
+    environment.filters["utf8_quote"] = partial(json.dumps, ensure_ascii=False)
     environment.globals["modules"] = modules
     environment.globals["commands"] = model.commands(COMMANDS, modules)
     environment.globals["optional"] = reservations
     environment.globals["sections"] = params.load(
         modules, [reserved.name for reserved in reservations])
     environment.globals["limits"] = model.limits(modules)
+    environment.globals["wordings"] = wording.load(modules)
     environment.globals.update(api=api, openrpc=api.document(version))
     for name in environment.list_templates(["j2"]):
         template, path = environment.get_template(name), Path(name)

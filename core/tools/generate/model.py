@@ -193,6 +193,7 @@ class Transaction(Record):
     fits: str = ""
     charge: str = ""
     summary: str = ""
+    says: list[str] | Spec = field(default_factory=list)  # wording.py checks it.
     flags: list[str] = field(default_factory=list)
     prefix = "tx_"
 

@@ -29,6 +29,17 @@ answers_as_recorded()
     echo "node$1: $(tail -n 1 out.txt)"
 }
 
+# outcomes_agree SOURCE KIND...: each outcome fits the journal, and these kinds have one.
+outcomes_agree()
+{
+    expect 0 python3 "$compat/outcomes.py" "$1"
+    shift
+    echo "${out%%:*}"
+    for kind; do
+        has "$out " " $kind "
+    done
+}
+
 # The file kinds lists those of the release's schemas. Two are in no block,
 # because only the ledger's timers send them, so their effects stand for them.
 has_every_kind()

@@ -29,6 +29,8 @@ for reason in transfer burn fee fee_refund reward issue contract timer_fee order
     payment invoice stake move deposit withdrawal rent use_fee; do
     has "$out" " $reason "
 done
+# shellcheck disable=SC2046 # Each kind is a word.
+outcomes_agree "$(api_of 1)" $(grep -vx -e wake -e period_end kinds)
 
 echo "== a new node executes every block"
 start_from "$current" 5

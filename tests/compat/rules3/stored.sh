@@ -17,11 +17,13 @@ open_fixture rules3
 
 echo "== the simulator's chains"
 replay_simulations
+outcomes_agree outcomes.jsonl ethereum exit key_accept checkout_refund stray_claim
 
 echo "== the data folder"
 start_from "$current" 1
 eventually 120 on_node 1 chain status branch || finish
 answers_as_recorded 1 ''
+outcomes_agree "$(api_of 1)" evm_deploy compound
 expect 0 vtchain account verify-statement statement.json --genesis "$net/main.ini"
 
 echo "== a new node executes every block"

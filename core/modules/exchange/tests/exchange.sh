@@ -46,6 +46,9 @@ expect 0 trade tx show "$sent" --json
 same "$(json '.tx | [.id, .order_id, .quantity, .price] | join(" ")')" "$sent 8 5 2.6" "an order as JSON"
 expect 0 trade exchange buy 4 TRD --with TGAS --price 2.7 --key bob --json
 same "$(json '.events[0].fields | .price + " " + .total')" "2.5 1000000000" "a trade"
+expect 0 trade tx show "$(json .id)"
+has "$out" "placed an order to buy 4 TRD with TGAS, spending 10 TGAS, receiving 4 TRD." \
+    "10 TGAS from escrow to vs1" "4 TRD from escrow" "(fee)"
 repeats trade exchange buy 1 TRD --with TGAS --price 2 --expires 1h --key bob
 repeats trade exchange buy 7 TRD --with TGAS --key bob
 same "$(json '[.traded, .symbol, .resting, .cancelled, .reason] | join(" ")')" "6 TRD 0 1 unfilled" \

@@ -161,6 +161,10 @@ restart_all
 eventually 60 last_is main gold returned
 newest_went main "$alice" BVC 'refunded sent@main refunded@main'
 has "$told" 'Transfer of 7 BVC from main to gold' 'It timed out' '已超时'
+expect 0 vtchain tx show "$(echo "$told" | jq -r '.steps[0].tx')"
+has "$out" 'started a transfer of 7 BVC to ' 'on the chain gold.' ': refunded. '
+expect 0 vtchain tx list "$alice"
+has "$(echo "$out" | grep 'started a transfer of 7 BVC')" ' refunded '
 
 echo "== the postings name the other party and chain"
 sent="to $bob_there on gold"

@@ -8,8 +8,11 @@
 #include "cli/commands.h"
 #include "cli/node.h"
 #include "cli/table.h"
+#include "cli/tx/outcome.h"
+#include "cli/tx/process.h"
 
 #include <stdio.h>
+#include <string.h>
 
 static int ask(struct vt_cli *cli, struct vt_json **out)
 {
@@ -36,25 +39,49 @@ static int ask(struct vt_cli *cli, struct vt_json **out)
     return vt_cli_call(cli, "tx.list", &m, 0, out);
 }
 
-/* "12.5 BVC", or nothing for what moves none. */
-static void put_amount(struct vt_table *table, const struct vt_json *row)
+/* The sentence of a transfer has all that its payments could tell. */
+static void put_payments(struct vt_table *table, const struct vt_json *row)
 {
-    const char *amount = vt_json_text_or(row, "tx.amount", NULL);
-    char text[160] = "";
+    const struct vt_json *outcome = vt_json_at(row, "outcome");
+    struct vt_buf line = VT_BUF_INIT(VT_PAYMENT_LINE_MAX);
 
-    if (amount != NULL) {
-        (void)snprintf(text, sizeof text, "%.80s %.70s", amount,
-                       vt_json_label(row, "tx.symbol"));
+    if (strcmp(vt_json_text_or(row, "tx.kind", ""), "transfer") == 0) {
+        return;
     }
-    vt_table_cell(table, text);
+    for (size_t i = 0; vt_cli_payment_line(outcome, i, &line); i++) {
+        for (size_t column = 1; column < table->column_count; column++) {
+            vt_table_cell(table, " ");
+        }
+        vt_table_cell(table, vt_buf_text(&line));
+    }
+    vt_buf_fini(&line);
 }
 
-static int print_rows(const struct vt_json *rows)
+/* A step of longer work has the result of the whole. */
+static void put_result(struct vt_cli *cli, struct vt_table *table,
+                       const struct vt_json *row)
 {
-    static const struct vt_column columns[] = {
-        {"TIME", "", 0}, {"HEIGHT", "", 1}, {"KIND", "", 0},  {"FROM", "", 0},
-        {"TO", "", 0},   {"AMOUNT", "", 1}, {"RESULT", "", 0}};
-    static const char *const plain[] = {"tx.kind", "tx.sender", "tx.to"};
+    struct vt_hash id;
+    struct vt_json *process =
+        vt_json_bool_or(row, "outcome.may_be_step", false) &&
+                vt_json_get_hash(row, "tx.id", &id, NULL) == VT_OK
+            ? vt_cli_tx_process(cli, &id, true)
+            : NULL;
+
+    vt_table_cell(table, process != NULL
+                             ? vt_cli_process_state(process)
+                             : vt_json_text_or(row, "receipt.code", ""));
+    vt_json_free(process);
+}
+
+static int print_rows(struct vt_cli *cli, const struct vt_json *rows)
+{
+    static const struct vt_column columns[] = {{"TIME", "", 0},
+                                               {"HEIGHT", "", 1},
+                                               {"KIND", "", 0},
+                                               {"RESULT", "", 0},
+                                               {"OUTCOME", "", 0}};
+    static const char *const paths[] = {"height", "tx.kind"};
     struct vt_table table;
     char text[128];
     int code;
@@ -65,14 +92,13 @@ static int print_rows(const struct vt_json *rows)
 
         vt_cli_date((int64_t)vt_json_u64_or(row, "time_ms", 0), text);
         vt_table_cell(&table, text);
-        vt_table_cell(&table, vt_json_shown(vt_json_at(row, "height"), text,
-                                            sizeof text));
-        for (size_t k = 0; k < 3; k++) {
-            vt_table_cell(&table, vt_json_shown(vt_json_at(row, plain[k]), text,
+        for (size_t k = 0; k < sizeof paths / sizeof *paths; k++) {
+            vt_table_cell(&table, vt_json_shown(vt_json_at(row, paths[k]), text,
                                                 sizeof text));
         }
-        put_amount(&table, row);
-        vt_table_cell(&table, vt_json_text_or(row, "receipt.code", ""));
+        put_result(cli, &table, row);
+        vt_table_cell(&table, vt_json_text_or(row, "outcome.says.en", ""));
+        put_payments(&table, row);
     }
     code = vt_table_print(&table, 1, stdout) == VT_OK ? VT_EXIT_OK
                                                       : VT_EXIT_FAILED;
@@ -98,7 +124,7 @@ static int vt_cmd_tx_list(struct vt_cli *cli)
     if (vt_json_count(rows) == 0) {
         (void)printf("no transactions\n");
     } else {
-        code = print_rows(rows);
+        code = print_rows(cli, rows);
     }
     if (next != NULL) {
         vt_cli_note(cli, "next page: --before %s", next);

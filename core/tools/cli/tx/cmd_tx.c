@@ -7,6 +7,8 @@
 #include "cli/commands.h"
 #include "cli/run.h"
 #include "cli/tx.h"
+#include "cli/tx/outcome.h"
+#include "cli/tx/process.h"
 #include "cli/tx_proof.h"
 #include "cli/tx_warnings.h"
 #include "modules/bank/bank.h"
@@ -90,6 +92,7 @@ static void print_tx(const struct vt_json *tx)
     const char *key = NULL;
     char text[512];
 
+    vt_cli_print_outcome(vt_json_at(tx, "outcome"), vt_json_at(tx, "process"));
     vt_cli_print_run(tx, vt_json_at(tx, "run"), VT_COLUMNS(fields));
     for (size_t i = 0; i < vt_json_count(decoded); i++) {
         const struct vt_json *value = vt_json_member(decoded, i, &key);
@@ -114,12 +117,13 @@ static int read_id(struct vt_cli *cli, struct vt_hash *id)
                      text, strlen(text));
 }
 
-/* tx.get with the id added: the method's answer has none. */
+/* tx.get with the id and the process added. */
 static int ask_tx(struct vt_cli *cli, const struct vt_hash *id,
                   uint64_t took_ms, struct vt_json **out)
 {
     struct vt_json_maker m;
     struct vt_json *answer = NULL;
+    struct vt_json *process;
     int code;
 
     vt_cli_chain_params(cli, &m);
@@ -131,6 +135,13 @@ static int ask_tx(struct vt_cli *cli, const struct vt_hash *id,
     vt_json_begin(&m);
     vt_json_put_hash(&m, "id", id);
     vt_json_put_members(&m, answer);
+    process = vt_json_bool_or(answer, "outcome.may_be_step", false)
+                  ? vt_cli_tx_process(cli, id, false)
+                  : NULL;
+    if (process != NULL) {
+        vt_json_put(&m, "process", process);
+    }
+    vt_json_free(process);
     if (took_ms != UINT64_MAX) {
         vt_json_put_u64(&m, "took_ms", took_ms);
     }
@@ -238,7 +249,7 @@ const struct vt_cli_command vt_cli_tx_send_commands[] = {
 
 const struct vt_cli_command vt_cli_tx_show_commands[] = {
     {.path = "tx show",
-     .summary = "show the status and receipt of a transaction",
+     .summary = "show the outcome and receipt of a transaction",
      .args = {ARG("ID", "64 hexadecimal digits")},
      .options = {CHAIN,
                  FLAG("proof",
