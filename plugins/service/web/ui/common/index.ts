@@ -13,6 +13,7 @@ export * from './language.js';
 export * from './liveness.js';
 export * from './node.js';
 export * from './notices.js';
+export * from './outcome.js';
 export * from './payment-links.js';
 export * from './process.js';
 export * from './query.js';

@@ -4,7 +4,7 @@ import { checkProof } from '@vtchain/client/errors';
 import {
   Address, Card, client, Facts, formatNumber, Hash, Heading, href, Loaded, Table, Time, useQuery,
 } from '../common/index.js';
-import { blockAt, PAGE_SIZE } from './data.js';
+import { blockAt, PAGE_SIZE, withOutcomes } from './data.js';
 import { useChain, useHeight } from './live.js';
 import {
   BlockLink, Pager, ProofMark, ProofNote, useNumericFrom, type ChainProps, type ViewProps,
@@ -65,7 +65,9 @@ export function Block({ chain, id }: ViewProps) {
       checkProof(height === which.height || id === which.id, t('otherBlock'));
       return height;
     });
-    return { block, verdict };
+    const rows = (block.txs as ApiTransaction[]).map((tx, i) =>
+      ({ height: Number(block.height), index: first + i, time_ms: block.time_ms, tx }));
+    return { block, verdict, rows: await withOutcomes(chain, rows, signal) };
   }, [chain, id, first], Math.min(useHeight(chain), which.height ?? 0));
   useRetry(query);
   const height = Number(query.data?.block.height ?? which.height ?? NaN);
@@ -77,12 +79,11 @@ export function Block({ chain, id }: ViewProps) {
       <Heading title={t('blockAt', { height: Number.isNaN(height) ? '' : formatNumber(height) })}>
         {step(height - 1, t('previous'))}{step(height + 1, t('next'))}
       </Heading>
-      <Loaded query={query}>{({ block, verdict }) => (
+      <Loaded query={query}>{({ block, verdict, rows }) => (
         <>
           <Header chain={chain} block={block} verdict={verdict} />
           <Card title={t('transactions')} actions={<ProofMark chain={chain} />} flush>
-            <TransactionTable chain={chain} inBlock rows={(block.txs as ApiTransaction[]).map(
-              (tx, i) => ({ height, index: first + i, time_ms: block.time_ms, tx }))} />
+            <TransactionTable chain={chain} inBlock rows={rows} />
             <Pager next={first + PAGE_SIZE < Number(block.tx_count) ? first + PAGE_SIZE : null} />
           </Card>
         </>

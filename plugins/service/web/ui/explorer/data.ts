@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {
   AccessError, InputError, UnavailableError,
-  type ApiBlockGetResult, type ApiRun, type ApiTransaction,
+  type ApiBlockGetResult, type ApiOutcome, type ApiRun, type ApiTransaction,
 } from '@vtchain/client';
 import { useEffect } from 'preact/hooks';
 import {
@@ -21,6 +21,7 @@ export interface TransactionRow {
   code?: string;
   tx: ApiTransaction;
   run?: ApiRun | null;
+  outcome?: ApiOutcome;
 }
 
 /** The items of each query; the service plugin's README describes them. */
@@ -106,6 +107,23 @@ export function useIndex<Q extends keyof IndexItems>(chain: string, query: Q, gi
   return usePage(chain, (signal) => askIndex(chain, query, given, signal), [query, given]);
 }
 
+/** Adds what blocks and the index do not have. */
+export async function withOutcomes(chain: string, rows: TransactionRow[], signal: AbortSignal) {
+  if (rows.length === 0) return rows;
+  const ids = rows.map(({ tx }) => tx.id);
+  const { items } = await client(chain).call('tx.outcomes', { ids }, { signal });
+  return rows.map((row, i) => ({ code: items[i]?.outcome?.code, ...row, ...items[i] }));
+}
+
+async function askTransactions(chain: string, given: Parameters, signal: AbortSignal) {
+  const page = await askIndex(chain, 'transactions', given, signal);
+  return { ...page, items: await withOutcomes(chain, page.items, signal) };
+}
+
+export function useTransactions(chain: string, given: Parameters) {
+  return usePage(chain, (signal) => askTransactions(chain, given, signal), given);
+}
+
 /** The transactions that name an account or an asset. Without an index, the node may have them. */
 export async function history(
   chain: string,
@@ -116,13 +134,13 @@ export async function history(
   // Only the node can cut transactions down to a customer's part.
   if ((await hasIndex(chain, signal)) && !isCustomer(await loadAccess(client(chain), signal))) {
     const parameters = { subject: Object.values(subject)[0], from, count };
-    return askIndex(chain, 'transactions', parameters, signal);
+    return askTransactions(chain, parameters, signal);
   }
   const params = { ...subject, before: from, count };
   const { txs, next } = await client(chain).call('tx.list', params, { signal });
-  const items = txs.map(({ height, index, time_ms, receipt, tx }) => ({
+  const items = txs.map(({ height, index, time_ms, receipt, tx, outcome }) => ({
     height: Number(height), index: Number(index), time_ms: Number(time_ms), tx,
-    code: receipt?.code,
+    code: receipt?.code, outcome,
   }));
   return { items, next };
 }

@@ -5,7 +5,7 @@ import {
   UserText,
 } from '../common/index.js';
 import { BlockTable } from './blocks.js';
-import { paged, useIndex, useLive, useStatus } from './data.js';
+import { paged, useLive, useStatus, useTransactions } from './data.js';
 import { chains } from './live.js';
 import { Indexed, Stat, type ChainProps } from './parts.js';
 import { t } from './strings.js';
@@ -19,7 +19,7 @@ const SUBCHAINS_MAX = 100;
 
 export function Overview({ chain }: ChainProps) {
   const status = useStatus(chain);
-  const recent = useIndex(chain, 'transactions', { count: RECENT });
+  const recent = useTransactions(chain, { count: RECENT });
   const more = (view: string) => <a href={href([chain, view])}>{t('viewAll')}</a>;
   return (
     <>

@@ -106,6 +106,7 @@ export const t = catalogue({
   to: ['To', '接收方'],
   amount: ['Amount', '金额'],
   result: ['Result', '结果'],
+  outcome: ['What happened', '发生了什么'],
   succeeded: ['Succeeded', '成功'],
   failed: ['Failed', '失败'],
   failedBecause: ['It failed: {reason}', '交易失败：{reason}'],

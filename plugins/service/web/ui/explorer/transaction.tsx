@@ -8,8 +8,8 @@ import { expires, isMetered } from '@vtchain/client/salt';
 import { useRef, useState } from 'preact/hooks';
 import {
   actionTitle, ActionView, Address, anchorOf, Badge, Card, client, Facts, formatNumber, Hash,
-  Heading, JsonValue, kindTitle, Loaded, Notice, receiptLabel, Table, Time, Units, useQuery,
-  UserText,
+  Heading, JsonValue, kindTitle, Loaded, Notice, Payments, Process, receiptLabel, Result, Sentence,
+  Table, Time, Units, useQuery, UserText,
 } from '../common/index.js';
 import { blockAt, orNull } from './data.js';
 import { EvmRun } from './evm-run.js';
@@ -66,7 +66,7 @@ export function Transaction({ chain, id, tab }: ViewProps) {
     <>
       <Heading title={t('transaction')} subtitle={<Hash value={id} full />} />
       <Loaded query={query}>{(found) => {
-        const { where, run } = found.answer;
+        const { where, run, outcome } = found.answer;
         const isEvm = run && isAlias(run.contract);
         if (where === 'unknown') {
           return <Notice tone="warning" title={t('unknownTx')}>{t('unknownTxHelp')}</Notice>;
@@ -74,6 +74,13 @@ export function Transaction({ chain, id, tab }: ViewProps) {
         return (
           <>
             <Failure answer={found.answer} />
+            {outcome?.may_be_step && <Process chain={chain} id={id} />}
+            {outcome && (
+              <Card title={t('outcome')} actions={<ProofMark chain={chain} />} flush>
+                <p class="inset"><Sentence outcome={outcome} /></p>
+                <Payments outcome={outcome} />
+              </Card>
+            )}
             <Details chain={chain} found={found} prefix={prefix} />
             {run && isEvm && <EvmRun chain={chain} run={run} action={found.decoded?.action} />}
             {run && !isEvm && (
@@ -102,7 +109,7 @@ function Failure({ answer: { receipt, run } }: { answer: ApiTxGetResult }) {
 }
 
 function Details({ chain, found, prefix }: ChainProps & { found: Found; prefix: 'vt' | 'vs' }) {
-  const { answer: { tx, height, index, receipt }, verdict, decoded, timeMs } = found;
+  const { answer: { tx, height, index, receipt, outcome }, verdict, decoded, timeMs } = found;
   if (!decoded) {
     return (
       <Card title={kindTitle(tx!.kind)} actions={<Badge tone="info">{t('waiting')}</Badge>}>
@@ -114,7 +121,9 @@ function Details({ chain, found, prefix }: ChainProps & { found: Found; prefix: 
   return (
     <Card title={actionTitle(action)} actions={<ProofMark chain={chain} verdict={verdict} />}>
       <Facts items={[
-        receipt && [t('result'), <ResultBadge code={receipt.code} />],
+        receipt && [t('result'), <Result chain={chain} id={tx!.id} outcome={outcome}>
+          <ResultBadge code={receipt.code} />
+        </Result>],
         [t('from'), <Address value={sender} full />],
         !!signer && [t('signer'), <Address value={signer} full />],
       ]} />

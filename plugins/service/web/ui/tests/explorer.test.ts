@@ -145,10 +145,11 @@ test('explorer: every view keeps markup as text and passes axe', async ({ page, 
   const views: [name: string, view: string, ...texts: string[]][] = [
     ['overview', 'overview', 'scratch', 'Several actions'],
     ['blocks', 'blocks', 'Proposer'],
-    ['block', `block/${made.height}`, 'Proven', markup('memo')],
-    ['transactions', 'transactions', markup('memo')],
+    ['block', `block/${made.height}`, 'Proven', markup('memo'), 'sent 3 BVC to', 'Succeeded'],
+    ['transactions', 'transactions', markup('memo'), 'failed to call'],
     ['payment', `tx/${made.paid}`, 'Proven', markup('memo')],
-    ['compound', `tx/${made.compound}`, 'Proven', markup('note'), 't\\u202er', '12,345 MARK'],
+    ['compound', `tx/${made.compound}`, 'Proven', markup('note'), 't\\u202er', '12,345 MARK',
+      'notarised the document', 'Supply of the asset'],
     ['call', `tx/${made.call}`, 'Proven', 'Noted', markup('value')],
     ['trace', `tx/${made.call}/trace`, 'emit', markup('key').slice(1)],
     ['failure', `tx/${made.failure}`, 'Proven', markup('error'), 'contract.js:'],
@@ -205,7 +206,7 @@ test('explorer: every view keeps markup as text and passes axe', async ({ page, 
   await page.getByRole('button', { name: '中文' }).click();
   await checkAccessibility(page);
   await open(page, network, `main/tx/${made.failure}`);
-  await shows(page, '交易失败：合约已回滚', '已验证');
+  await shows(page, '交易失败：合约已回滚', '已验证', '未能调用合约');
   await checkAccessibility(page);
 
   await falsify<ApiBalanceGetResult>(page, 'balance.get', (result) => {

@@ -63,7 +63,7 @@ test('solidity: the explorer decodes calls and verifies source', async ({ page, 
   await screenshots(page, 'solidity-revert');
   const token = `0x${'1000'.padStart(40, '0')}`;
   await show(await cast(token, 'transfer(address,uint256)', STRANGER, '77'));
-  await shows(page, 'transfer(address,uint256)', 'Transfer', KEY_ADDRESS);
+  await shows(page, 'transfer(address,uint256)', 'Transfer', KEY_ADDRESS, 'sent 0.00000077 BVC to');
 
   // The list has the contracts that a native key and an Ethereum key have created, and no calls.
   await show(await cast('--create', '0x60015ff3'));

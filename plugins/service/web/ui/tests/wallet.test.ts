@@ -255,9 +255,9 @@ test('wallet: markup stays text, and mistakes stop a payment', async (session) =
   );
   await page.getByLabel('Account', { exact: true }).selectOption({ label: 'carol' });
   await go(page, 'History');
-  for (const name of ['Statement', 'Transactions']) {
+  for (const [name, said] of [['Statement', ''], ['Transactions', 'sent 1 BVC to']]) {
     const table = page.getByRole('table', { name });
-    await table.getByRole('row', { name: `${MARKUP} ${MARKUP}` }).waitFor();
+    await table.getByRole('row', { name: `${MARKUP} ${said || MARKUP}` }).waitFor();
   }
 
   await go(page, 'Send');

@@ -4,16 +4,17 @@ import { AccessError, type ApiTxListResultTxsItem as Entry } from '@vtchain/clie
 import { useState } from 'preact/hooks';
 import {
   Badge,
+  BriefOutcome,
   Card,
   client,
   Heading,
   kindTitle,
   Loaded,
   receiptLabel,
+  Result,
   Table,
   Time,
   useQuery,
-  UserText,
   useStore,
 } from '../common/index.js';
 import { PageButtons, Statement } from '../common/statement.js';
@@ -23,24 +24,25 @@ import { t } from './strings.js';
 
 const PAGE = 25;
 
-function What({ chain, entry: { tx } }: { chain: Chain; entry: Entry }) {
+function What({ chain, entry: { tx, outcome } }: { chain: Chain; entry: Entry }) {
   return (
     <>
       <ExplorerLink chain={chain} id={tx.id}>
         {kindTitle(tx.kind, 'act' in tx ? tx.act : undefined)}
       </ExplorerLink>
-      {'memo' in tx && tx.memo && (
-        <div class="muted small">
-          <UserText text={tx.memo} />
-        </div>
+      {outcome && (
+        <div><BriefOutcome outcome={outcome} party={(other) => <Party address={other} />} /></div>
       )}
     </>
   );
 }
 
-function resultOf({ receipt }: Entry) {
+function resultOf(chain: Chain, { receipt, tx, outcome }: Entry) {
   if (!receipt) return null;
-  if (receipt.code === 'done') return <Badge tone="good">{t('succeeded')}</Badge>;
+  if (receipt.code === 'done') {
+    const badge = <Badge tone="good">{t('succeeded')}</Badge>;
+    return <Result chain={chain.name} id={tx.id} outcome={outcome}>{badge}</Result>;
+  }
   return (
     <>
       <Badge tone="danger">{t('failed')}</Badge>
@@ -73,8 +75,7 @@ function Transactions(props: { chain: Chain; address: string; hasNoStatement: bo
               columns={[
                 { title: t('time'), cell: ({ time_ms }) => <Time ms={time_ms} /> },
                 { title: t('transaction'), cell: (entry) => <What chain={chain} entry={entry} /> },
-                { title: t('signer'), cell: ({ tx }) => <Party address={tx.sender} /> },
-                { title: t('result'), cell: resultOf },
+                { title: t('result'), cell: (entry) => resultOf(chain, entry) },
               ]}
             />
           )}
