@@ -124,8 +124,13 @@ static void put_row(struct vt_light *light, const struct vt_tx_proven *p,
         vt_json_put_null(m, "receipt"); /* the next block proves it */
     }
     vt_show_tx(m, "tx", light->setup->rules, NULL, &p->tx);
-    vt_show_outcome(&(struct vt_describe){.json = m, .rules = light->setup->rules}, "outcome",
-       &(struct vt_tx_outcome){.tx = &p->tx, .receipt = p->is_executed ? &p->receipt : NULL, .gap = VT_GAP_LIGHT_NODE});
+    vt_show_outcome(
+        &(struct vt_describe){.json = m, .rules = light->setup->rules},
+        "outcome",
+        &(struct vt_tx_outcome){
+            .tx = &p->tx,
+            .receipt = p->is_executed ? &p->receipt : NULL,
+            .gap = VT_GAP_LIGHT_NODE});
     vt_json_close(m);
 }
 

@@ -239,8 +239,13 @@ void vt_light_tx_get(struct vt_light *light, const struct vt_json *params,
         } else {
             put_place(&m, light, &p.proven);
             vt_show_tx(&m, "tx", light->setup->rules, NULL, &p.proven.tx);
-    vt_show_outcome(&(struct vt_describe){.json = &m, .rules = light->setup->rules}, "outcome",
-       &(struct vt_tx_outcome){.tx = &p.proven.tx, .receipt = p.proven.is_executed ? &p.proven.receipt : NULL, .gap = VT_GAP_LIGHT_NODE});
+            vt_show_outcome(
+                &(struct vt_describe){.json = &m, .rules = light->setup->rules},
+                "outcome",
+                &(struct vt_tx_outcome){
+                    .tx = &p.proven.tx,
+                    .receipt = p.proven.is_executed ? &p.proven.receipt : NULL,
+                    .gap = VT_GAP_LIGHT_NODE});
         }
         vt_far_finish(out, &m);
     }

@@ -55,7 +55,9 @@ has_payment()
     eventually 120 chain_is "$1" ".first_height == 0 and .backfill == [] and
         (.retention.complete_from // 0) == 0 and .executed_height > $height + 30"
     expect 0 on_node "$1" tx show "$id" --json
-    same "$out" "$(cat tx.json)" "the payment at node$1"
+    # Blocks that are fetched afterwards come without their journal.
+    set -- "$1" 'del(.outcome.payments, .outcome.payments_unknown)'
+    same "$(echo "$out" | jq "$2")" "$(jq "$2" tx.json)" "the payment at node$1"
 }
 
 make_chain pbft 1 3
