@@ -19,6 +19,8 @@ trouble=
 # The operators stop first, and the outside nodes then save their blocks.
 stop()
 {
+    # `vtchain dev` answers the error with SIGTERM, which must not end this.
+    trap '' HUP INT TERM
     # Without --keep, the log is gone before anybody can read it.
     [ -n "$trouble" ] || trouble=$(grep . "$dir/setup.log" | tail -n 1 | tr -cd ' !#-[]-~')
     printf '{"error": {"message": "%s"}}\n' "$trouble" >&3 2>/dev/null || :
@@ -68,7 +70,7 @@ has_litecoin() { "$program" settlement history "$1" --keys "$keys" | grep 'LTC.*
 
 mine()
 {
-    trap - EXIT TERM
+    trap - EXIT HUP INT TERM
     while litecoin generatetoaddress 1 "$1" >/dev/null; do sleep 2; done
 }
 
@@ -165,7 +167,7 @@ make_market()
 
 exec 3>&1
 trap stop EXIT
-trap exit TERM INT
+trap exit HUP INT TERM
 trap : PIPE
 for tool in litecoind litecoin-cli anvil cast; do
     command -v $tool >/dev/null && continue
