@@ -275,6 +275,7 @@ methods:
       ready: bool The same as `/ready`.
       reason: text|null Why it is not ready.
       uptime_ms: number The time since it started.
+      site?: string The origin at which browsers find its pages, if it runs the web service.
       problems?: problem[] The problems that belong to no single chain.
       certificate|null:
         serial issuer: string The node certificate's serial number and CA.

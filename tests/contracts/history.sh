@@ -120,6 +120,7 @@ for address in $explorers; do
     has "$out" "transaction $first" "账本" "complete from block 0 to"
     same "$(grep -c '^block' out.txt)" 1 "the second page"
 done
+expect 0 vtchain contract history notes notes a
 refused 4 "not the cursor" "$@" --after '1&count=2'
 refused 4 "give them all" vtchain contract history notes notes --explorer "$explorer"
 refused 1 "must name a web service" vtchain contract history notes notes a --explorer "$api_1"

@@ -340,6 +340,38 @@ static void put_certificate(const struct vt_api_node *node,
     vt_json_close(m);
 }
 
+static const char *option_of(const struct vt_service_entry *service,
+                             const char *key)
+{
+    for (size_t i = 0; i < service->row_count; i++) {
+        if (strcmp(service->rows[i]->key, key) == 0) {
+            return service->rows[i]->value;
+        }
+    }
+    return "";
+}
+
+/* The plugin ABI has no way to ask the web service, so this reads its options.
+ */
+static void put_site(const struct vt_node_config *config,
+                     struct vt_json_maker *m)
+{
+    for (size_t i = 0; i < config->service_count; i++) {
+        const struct vt_service_entry *service = &config->services[i];
+        const char *origin = option_of(service, "origin");
+        const char *listen = option_of(service, "listen");
+        char site[256];
+
+        if (strcmp(service->plugin, "web") == 0) {
+            (void)snprintf(site, sizeof site, "http%s://%s",
+                           option_of(service, "certificate")[0] ? "s" : "",
+                           listen[0] != '\0' ? listen : "127.0.0.1:7217");
+            vt_json_put_text(m, "site", origin[0] != '\0' ? origin : site);
+            return;
+        }
+    }
+}
+
 void vt_compute_node_status(struct vt_answer *a, const struct vt_args *args)
 {
     struct vt_api_node *node = a->call->node;
@@ -359,6 +391,7 @@ void vt_compute_node_status(struct vt_answer *a, const struct vt_args *args)
     }
     vt_json_put_u64(m, "uptime_ms",
                     (vt_clock_mono_ns() - node->started_ns) / 1000000);
+    put_site(node->args.config, m);
     if (vt_caller_reads_all(caller)) { /* they may name peers */
         put_problems(m, VT_WHOLE_NODE, NULL);
     }

@@ -541,6 +541,18 @@ struct vt_json *vt_cli_peek_with(struct vt_cli *cli, const char *method,
     return answer;
 }
 
+void vt_cli_site(struct vt_cli *cli, char out[VT_CLI_SITE_SIZE])
+{
+    SCOPED_JSON node = NULL;
+
+    if (cli->exit_code == 0 &&
+        vt_cli_call(cli, "node.status", NULL, 0, &node) != 0) {
+        vt_cli_forget_error(cli);
+    }
+    (void)snprintf(out, VT_CLI_SITE_SIZE, "%s",
+                   vt_json_text_or(node, "site", "http://127.0.0.1:7217"));
+}
+
 int vt_cli_bad_answer(struct vt_cli *cli, const char *method,
                       const struct vt_err *err)
 {

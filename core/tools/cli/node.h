@@ -62,6 +62,10 @@ int vt_cli_call(struct vt_cli *cli, const char *method,
     vt_cli_peek_with(cli, method, VT_JSON_LIST(__VA_ARGS__))
 struct vt_json *vt_cli_peek_with(struct vt_cli *cli, const char *method,
                                  const struct vt_json_entry *params);
+/* Gives the origin of the node's pages, or else the web service's default. It
+ * sets no error. */
+#define VT_CLI_SITE_SIZE 256u
+void vt_cli_site(struct vt_cli *cli, char out[VT_CLI_SITE_SIZE]);
 /* vt_cli_call, but the list in the member `key` of the result is complete.
  * With "" the result itself is the list. */
 int vt_cli_call_all(struct vt_cli *cli, const char *method,

@@ -60,6 +60,18 @@ static int find_merchant(struct vt_cli *cli, struct vt_address *out)
         out);
 }
 
+static void put_page(struct vt_cli *cli, struct vt_buf *out)
+{
+    char site[VT_CLI_SITE_SIZE];
+
+    if (vt_cli_text(cli, "page")[0] != '\0') {
+        (void)vt_buf_printf(out, "%s", vt_cli_text(cli, "page"));
+    } else {
+        vt_cli_site(cli, site);
+        (void)vt_buf_printf(out, "%s/checkout/", site);
+    }
+}
+
 /* Messengers end a link at punctuation, so all but a few characters are
  * escaped. The part after # never reaches a server. */
 static void put_link(struct vt_cli *cli, const struct vt_address *merchant,
@@ -70,8 +82,8 @@ static void put_link(struct vt_cli *cli, const struct vt_address *merchant,
     char address[91] = "";
 
     (void)vt_address_format("vt", merchant, address);
-    (void)vt_buf_printf(out, "%s#/%s/%s/", vt_cli_text(cli, "page"),
-                        vt_cli_chain(cli), address);
+    put_page(cli, out);
+    (void)vt_buf_printf(out, "#/%s/%s/", vt_cli_chain(cli), address);
     for (const char *c = reference; *c != '\0'; c++) {
         (void)(strchr(plain, *c) != NULL
                    ? vt_buf_put(out, c, 1)
@@ -653,9 +665,9 @@ static int cmd_refund(struct vt_cli *cli)
 }
 
 #define PAGE                                                                   \
-    OPTION("page", VT_T_STRING, 0, "http://127.0.0.1:7217/checkout/",          \
-           "1..2000", "URL", VT_COMPLETE_NONE,                                 \
-           "the payment page that your customers use")
+    OPTION("page", VT_T_STRING, 0, "", "0..2000", "URL", VT_COMPLETE_NONE,     \
+           "the payment page that your customers use; that of the node's web " \
+           "service by default")
 #define MERCHANT_ARG ARG("MERCHANT", "an address, or the name of a key")
 #define REFERENCE_ARG ARG("REFERENCE", "the merchant's name for the checkout")
 

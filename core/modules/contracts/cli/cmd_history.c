@@ -35,9 +35,26 @@ static int write_path(struct vt_cli *cli, const struct vt_json *status,
     return out->failed == VT_OK ? 0 : vt_cli_no_memory(cli);
 }
 
-static int ask_index(struct vt_cli *cli, const char *path, struct vt_json **out)
+/* The token goes along, so a node can name only a port of this machine. */
+static const char *find_explorer(struct vt_cli *cli,
+                                 char site[VT_CLI_SITE_SIZE])
 {
-    const char *explorer = vt_cli_text(cli, "explorer");
+    static const char own[] = "http://127.0.0.1:";
+    const char *port = site + sizeof own - 1;
+
+    if (vt_cli_given(cli, "explorer")) {
+        return vt_cli_text(cli, "explorer");
+    }
+    vt_cli_site(cli, site);
+    return strncmp(site, own, sizeof own - 1) == 0 &&
+                   port[strspn(port, "0123456789")] == '\0'
+               ? site
+               : "127.0.0.1:7217";
+}
+
+static int ask_index(struct vt_cli *cli, const char *explorer, const char *path,
+                     struct vt_json **out)
+{
     SCOPED_BUF body = VT_BUF_INIT(ANSWER_MAX);
     struct vt_err err = VT_ERR_INIT;
     struct vt_client *client = NULL;
@@ -123,10 +140,12 @@ static int show_history(struct vt_cli *cli, const struct vt_json *contract,
     SCOPED_JSON status = NULL;
     SCOPED_JSON page = NULL;
     SCOPED_JSON shown = NULL;
+    char site[VT_CLI_SITE_SIZE];
+    const char *explorer = find_explorer(cli, site);
 
     if (vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0 ||
         write_path(cli, status, entry, &path) != 0 ||
-        ask_index(cli, vt_buf_text(&path), &page) != 0) {
+        ask_index(cli, explorer, vt_buf_text(&path), &page) != 0) {
         return cli->exit_code;
     }
     if (!vt_json_text_is(page, "chain_id",
@@ -134,7 +153,7 @@ static int show_history(struct vt_cli *cli, const struct vt_json *contract,
         return vt_cli_failed(cli,
                              "the index at %s belongs to another chain than "
                              "the node's; give the right --explorer",
-                             vt_cli_text(cli, "explorer"));
+                             explorer);
     }
     shown = vt_cli_object(
         cli, MEMBERS_OF(page),

@@ -83,9 +83,7 @@ accounts = ${this.network.address('bob')}
 
   /** Runs `vtchain checkout`, and returns the link that it prints. */
   async link(...words: string[]): Promise<string> {
-    const page = new URL('/checkout/', this.network.urls.explorer).href;
-    const options = ['--page', page, '--key', 'bob'];
-    return (await this.network.output('checkout', ...words, ...options)).trim();
+    return (await this.network.output('checkout', ...words, '--key', 'bob')).trim();
   }
 
   create(reference: string, price: string, ...options: string[]): Promise<string> {
