@@ -308,6 +308,7 @@ refused 1 "so the source differs" vtchain contract verify "$vault" vault
 has "$err" "contract.js: the packaged file differs from line"
 expect 0 vtchain contract deploy counter --json
 spare=$(json .contract)
+refused 1 "counter is deployed as" vtchain contract deploy counter --no-replace
 expect 0 vtchain contract deploy counter --json
 sold=$(json .contract)
 vtchain help contract --json | jq -r '.commands[] | select(.needs_node) | .example' |

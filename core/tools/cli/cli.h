@@ -252,6 +252,10 @@ void vt_cli_notice(const struct vt_cli *cli, const char *fmt, ...)
 /* Asks on stderr and reads the answer from stdin. Returns 0 for yes, or the
  * exit code of the error that nothing was sent. */
 int vt_cli_confirm(struct vt_cli *cli, const char *question);
+/* Comes before a command replaces what the user may not have meant. It says so,
+ * or with --no-replace fails with the code `would_replace`. */
+int vt_cli_announce_replacement(struct vt_cli *cli, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
 /* Only with --verbose. */
 void vt_cli_trace(const struct vt_cli *cli, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));

@@ -180,6 +180,22 @@ int vt_cli_confirm(struct vt_cli *cli, const char *question)
                                 "nothing was sent");
 }
 
+int vt_cli_announce_replacement(struct vt_cli *cli, const char *fmt, ...)
+{
+    char text[sizeof cli->message];
+    va_list args;
+
+    va_start(args, fmt);
+    (void)vsnprintf(text, sizeof text, fmt, args);
+    va_end(args);
+    if (vt_cli_flag(cli, "no_replace")) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "would_replace",
+                           "%s; nothing was sent", text);
+    }
+    vt_cli_note(cli, "note: %s", text);
+    return 0;
+}
+
 __attribute__((format(printf, 2, 0))) static void print_if(int is_shown,
                                                            const char *fmt,
                                                            va_list args)

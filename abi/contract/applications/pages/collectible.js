@@ -20,7 +20,7 @@ async function show(id) {
 
 page({
   heading: () => [
-    t('Collectibles', '数字藏品'),
+    vtchain.app.title,
     t('Each item is unique and has exactly one owner.', '每件藏品独一无二，且只有一位所有者。'),
   ],
   actions: () => form(t('Create an item', '创建藏品'), [

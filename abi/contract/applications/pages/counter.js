@@ -4,7 +4,7 @@ const counter = contract('counter');
 
 page({
   heading: () => [
-    t('A shared counter', '共享计数器'),
+    vtchain.app.title,
     t('Everybody sees the same number, and anybody can raise it.', '所有人看到同一个数字，任何人都可以增加它。'),
   ],
   actions: () => button(t('Add one', '加一'), () => counter.call('add', 1), 'main'),

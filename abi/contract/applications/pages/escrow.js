@@ -38,7 +38,7 @@ async function show(id) {
 
 page({
   heading: () => [
-    t('Escrow', '担保交易'),
+    vtchain.app.title,
     t('The contract holds the money until the buyer is content or the arbiter decides.', '款项由合约托管，直至买方确认或仲裁人裁决。'),
   ],
   actions: () => form(t('Open a deal', '发起交易'), [

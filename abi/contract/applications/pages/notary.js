@@ -29,7 +29,7 @@ function verdict({ name, entry }) {
 
 page({
   heading: () => [
-    t('Notary', '存证'),
+    vtchain.app.title,
     t('Only a fingerprint goes to the chain. The document stays with you.', '上链的只有文件指纹，文件本身始终留在您手中。'),
   ],
   actions() {

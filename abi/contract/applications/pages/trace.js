@@ -30,7 +30,7 @@ async function show(id) {
 
 page({
   heading: () => [
-    t('Supply-chain trace', '供应链溯源'),
+    vtchain.app.title,
     t('Whoever holds a batch records its next step. Nobody can change the past.', '每个环节由当前持有人记录，历史无法篡改。'),
   ],
   actions: () => form(t('Register a batch', '登记批次'), [{ label: t('Product', '产品') }, ...stepFields()],

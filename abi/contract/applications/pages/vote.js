@@ -21,7 +21,7 @@ async function show(id) {
 
 page({
   heading: () => [
-    t('Voting', '投票'),
+    vtchain.app.title,
     t('Each account has one vote, and everybody can check the count.', '每个账户一票，计票结果人人可查。'),
   ],
   actions: () => form(t('Start a poll', '发起投票'), [

@@ -23,6 +23,15 @@ for name in $templates; do
 done
 has "$(cat escrow/app.ini)" "release, refund, dispute"
 
+same "$(grep -L vtchain.app.title ./*/web/app.js)" "" "pages that ignore the title"
+
+echo "== a token has a symbol and a supply"
+mkdir -p tea/build
+expect 0 vtchain app new tea --template asset --symbol LEAF --supply '1 250.5'
+has "$(cat tea/app.ini)" "init = LEAF" "symbol   = LEAF" "supply   = 1250.5"
+expect 0 vtchain app new shares --template token --supply 40
+has "$(cat shares/app.ini)" "init = 40"
+
 echo "== an example is copied whole, with the kit and a new name"
 for name in auction lending; do
     example=$VT_TEST_SRC_DIR/configs/apps/$name
@@ -73,6 +82,9 @@ refused_with "have 272 values in all" '.records = [range(2) | {name: "r\(.)", fi
 refused 2 "there is no template 'shop'" vtchain app new bad --template shop
 refused 2 "only the templates counter and token" vtchain app new bad --template vote --language go
 refused 4 "start a comment" vtchain app new bad --title "Shop #1"
+refused 4 "a symbol has" vtchain app new bad --template asset --symbol 1UP
+refused 4 "supply '0.5'" vtchain app new bad --template token --supply 0.5
+refused 2 "only the template asset" vtchain app new bad --template token --symbol UP
 refused 4 "is not empty" vtchain app new vote --template vote
 [ ! -e bad ] || fail "a refusal left a folder"
 finish

@@ -7,6 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "base/typed.h"
 #include "base/utf8.h"
 #include "cli/dev/devnet.h"
 #include "cli/node.h"
@@ -17,6 +18,8 @@
 #include "modules/applications/cli/description.h"
 #include "modules/applications/cli/manifest.h"
 #include "modules/contracts/cli/sdk.h"
+#include "wire/names.h"
+#include "wire/tx.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -31,11 +34,29 @@ struct plan {
     const char *kind;           /* names the contract and the page */
     const struct vt_json *json; /* the template's entry, or the description */
     const char *title;
+    char symbol[VT_SYMBOL_MAX + 1]; /* "" unless it was chosen */
+    char supply[64];
     char example[PATH_MAX]; /* The folder to copy, or "". */
     int is_from_sdk;        /* Each language's SDK has the contract. */
     struct vt_bundle files;
     struct vt_err err;
 };
+
+/* Only a template with a supply has `decimals`. */
+static bool has_supply(const struct plan *p)
+{
+    return vt_json_at(p->json, "decimals") != NULL;
+}
+
+static unsigned decimals_of(const struct plan *p)
+{
+    return (unsigned)vt_json_u64_or(p->json, "decimals", 0);
+}
+
+static bool is_asset(const struct plan *p)
+{
+    return vt_json_at(p->json, "controls") != NULL;
+}
 
 /* The folder's name, as far as it fits the rule for names. */
 static void choose_name(const char *dir, const char *fallback,
@@ -104,16 +125,19 @@ static vt_status add_text(struct plan *p, const char *path, struct vt_buf *text)
     return status;
 }
 
-/* Follows the section of the contract. The symbol is the application's name, so
- * that a publisher's tokens usually differ. Publishing refuses a clash. */
-static void put_asset(const char *name, const char *controls,
+/* Follows the section of the contract. The default symbol is the application's
+ * name, so that a publisher's tokens usually differ. Publishing refuses a
+ * clash.
+ */
+static void put_asset(const struct plan *p, const char *name,
                       struct vt_buf *text)
 {
-    char symbol[VT_SYMBOL_MAX + 1] = "";
+    char named[VT_SYMBOL_MAX + 1] = "";
+    const char *symbol = p->symbol[0] != '\0' ? p->symbol : named;
 
     for (size_t len = 0; *name != '\0' && len < VT_SYMBOL_MAX; name++) {
         if (*name != '-') {
-            symbol[len++] = (char)toupper((unsigned char)*name);
+            named[len++] = (char)toupper((unsigned char)*name);
         }
     }
     (void)vt_buf_printf(
@@ -122,9 +146,10 @@ static void put_asset(const char *name, const char *controls,
         "init = %s\n\n"
         "; The first publication registers it. Controls can be given up later, "
         "but not added.\n"
-        "[asset]\nsymbol   = %s\ndecimals = 2\nsupply   = 1000000\n"
+        "[asset]\nsymbol   = %s\ndecimals = %u\nsupply   = %s\n"
         "controls = %s\n",
-        symbol, symbol, controls);
+        symbol, symbol, decimals_of(p), p->supply,
+        vt_json_text_or(p->json, "controls", ""));
 }
 
 static vt_status add_manifest(struct plan *p, const char *name)
@@ -150,8 +175,10 @@ static vt_status add_manifest(struct plan *p, const char *name)
         (void)vt_buf_printf(&text, "\n[contract.%s]\npath = contracts/%s\n",
                             p->kind, p->kind);
     }
-    if (vt_json_at(p->json, "controls") != NULL) {
-        put_asset(name, vt_json_text_or(p->json, "controls", ""), &text);
+    if (is_asset(p)) {
+        put_asset(p, name, &text);
+    } else if (has_supply(p)) {
+        (void)vt_buf_printf(&text, "; The supply.\ninit = %s\n", p->supply);
     }
     return add_text(p, VT_MANIFEST_FILE, &text);
 }
@@ -317,6 +344,49 @@ static int choose_title(struct plan *p)
     return 0;
 }
 
+static int choose_token(struct plan *p)
+{
+    struct vt_cli *cli = p->cli;
+    const char *symbol = vt_cli_text(cli, "symbol");
+    const char *supply = vt_cli_text(cli, "supply");
+    struct vt_amount units;
+
+    if ((vt_cli_given(cli, "symbol") && !is_asset(p)) ||
+        (vt_cli_given(cli, "supply") && !has_supply(p))) {
+        return vt_cli_usage(cli, "only the template asset takes --symbol, and "
+                                 "only asset and token take --supply");
+    }
+    if (strlen(symbol) > VT_SYMBOL_MAX ||
+        (symbol[0] != '\0' && !vt_symbol_is_good(vt_view_str(symbol)))) {
+        return vt_cli_bad_input(cli,
+                                "a symbol has 1 to %u of A-Z and 0-9, and "
+                                "starts with a letter",
+                                VT_SYMBOL_MAX);
+    }
+    if (vt_typed_amount(supply, decimals_of(p), &units, &p->err) != VT_OK) {
+        return vt_cli_bad_input(cli, "supply '%.60s': %s", supply, p->err.text);
+    }
+    (void)snprintf(p->symbol, sizeof p->symbol, "%s", symbol);
+    (void)vt_amount_format(units, decimals_of(p), p->supply);
+    return 0;
+}
+
+static void count_source(void *count, const char *name)
+{
+    *(size_t *)count += name[0] != '.' && strcmp(name, "build") != 0;
+}
+
+/* The folder `build` may stay, because its records let a publication that has
+ * failed go on with the asset and the contracts that it has made. */
+static int make_folder(struct vt_cli *cli, const char *dir)
+{
+    size_t count = 0;
+
+    return vt_dir_each(dir, "", count_source, &count) == 0 && count == 0
+               ? 0
+               : vt_project_make_folder(cli, dir);
+}
+
 static int create(struct plan *p, const struct vt_description *d)
 {
     struct vt_cli *cli = p->cli;
@@ -328,7 +398,8 @@ static int create(struct plan *p, const struct vt_description *d)
         return vt_cli_usage(
             cli, "only the templates counter and token take --language");
     }
-    if (choose_title(p) != 0 || vt_project_make_folder(cli, dir) != 0 ||
+    if (choose_title(p) != 0 || choose_token(p) != 0 ||
+        make_folder(cli, dir) != 0 ||
         (p->is_from_sdk && copy_from_sdk(p, dir) != 0)) {
         return cli->exit_code;
     }

@@ -14,6 +14,10 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+/* The record of the bundle that the folder has published last. */
+#define RECORD_SUBJECT "bundle"
+#define RECORD_KIND "publication"
+
 /* ---- the last transaction ------------------------------------------------ */
 
 static int by_bytes(const void *a, const void *b)
@@ -191,6 +195,43 @@ static int check_rights(const struct vt_release *r)
     return code;
 }
 
+/* A name alone does not tell an application's folder from a new one. */
+static int check_origin(const struct vt_release *r)
+{
+    char recorded[2 * VT_HASH_LEN + 1] = "";
+    char path[PATH_MAX];
+
+    if (r->mode == VT_RELEASE_ANY || vt_app_is(r->app, "unknown")) {
+        return 0;
+    }
+    if (vt_release_record_path(r, RECORD_SUBJECT, RECORD_KIND, path) != 0) {
+        return r->cli->exit_code;
+    }
+    (void)vt_file_head(path, recorded, sizeof recorded);
+    return vt_json_text_is(r->app, "version.bundle", recorded)
+               ? 0
+               : vt_cli_announce_replacement(
+                     r->cli,
+                     "chain %s has an application %s, and this folder did not "
+                     "publish its current version; an upgrade replaces its "
+                     "page and its contracts' code",
+                     vt_cli_chain(r->cli), r->manifest.name);
+}
+
+/* A folder that cannot keep the record only gets the note again. */
+static void record_origin(const struct vt_release *r)
+{
+    SCOPED_BUF text = VT_BUF_INIT(2 * VT_HASH_LEN + 2);
+    char id[2 * VT_HASH_LEN + 1];
+
+    vt_hex_encode(r->bundle.id.b, VT_HASH_LEN, id);
+    (void)vt_buf_printf(&text, "%s\n", id);
+    if (!r->is_dry &&
+        vt_release_write_record(r, RECORD_SUBJECT, RECORD_KIND, &text) != 0) {
+        vt_cli_forget_error(r->cli);
+    }
+}
+
 static int has_file(const struct vt_json *version, const char *which,
                     const struct vt_release_file *file)
 {
@@ -277,6 +318,7 @@ static int send_all(struct vt_release *r, struct vt_buf *payload)
         return r->cli->exit_code;
     }
     r->number = r->number != 0 ? r->number : count + 1;
+    record_origin(r);
     return 0;
 }
 
@@ -307,7 +349,8 @@ int vt_release_run(struct vt_release *r)
 
     if (vt_release_read_manifest(r->cli, r->dir, &r->manifest) != 0 ||
         read_chain(r) != 0 || check_rights(r) != 0 ||
-        vt_release_plan_asset(r) != 0 || vt_release_plan_contracts(r) != 0 ||
+        (!is_repeat && check_origin(r) != 0) || vt_release_plan_asset(r) != 0 ||
+        vt_release_plan_contracts(r) != 0 ||
         vt_release_plan_enrolment(r) != 0 || vt_release_pack(r) != 0 ||
         find_version(r) != 0) {
         return r->cli->exit_code;
@@ -316,6 +359,7 @@ int vt_release_run(struct vt_release *r)
         return repeat(r, &payload);
     }
     if (is_up_to_date(r)) {
+        record_origin(r);
         return 0;
     }
     kind = encode_last(r, &payload);

@@ -20,7 +20,9 @@
 #define RELEASE                                                                \
     STEPS, FLAG("dry_run", "show the costs, and send nothing"),                \
         FLAG("run_migrate", "run a contract's `migrate` although its "         \
-                            "deployed code has one too")
+                            "deployed code has one too"),                      \
+        FLAG("no_replace",                                                     \
+             "fail if the current version was not published from this folder")
 
 const struct vt_cli_command vt_cli_app_commands[] = {
     {.path = "app new",
@@ -36,6 +38,11 @@ const struct vt_cli_command vt_cli_app_commands[] = {
                       "generate it from this JSON description of records and "
                       "roles; - is standard input"),
                  STRING("title", "TEXT", "its display name"),
+                 STRING("symbol", "SYMBOL",
+                        "symbol of the template asset; the application's name "
+                        "by default"),
+                 TEXT("supply", "1000000", "AMOUNT", VT_COMPLETE_NONE,
+                      "what the publisher of an asset or a token gets"),
                  OPTION("language", VT_T_ENUM, 0, "javascript",
                         VT_SDK_LANGUAGES, "NAME", VT_COMPLETE_NONE,
                         "programming language of a counter or a token"),

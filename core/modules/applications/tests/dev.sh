@@ -90,7 +90,11 @@ refused 4 "\`decimals = 2\` and \`controls = freeze, clawback, pause\`" vtchain 
 sed -i 's/^decimals .*/decimals = 2/' airmiles/app.ini
 expect 0 vtchain app publish airmiles
 sed -i 's/^version .*/version = 1.0.1/' air-miles/app.ini
-expect 0 vtchain app upgrade air-miles
+cp -R air-miles other-miles
+expect 0 vtchain app upgrade air-miles --no-replace
+refused 1 "did not publish its current version" vtchain app upgrade other-miles --no-replace
+expect 0 vtchain app upgrade other-miles
+has "$err" "note: chain main has an application air-miles"
 expect 0 vtchain asset show "$miles" --json
 same "$(json '"\(.symbol) \(.supply) \(.controls | join(","))"')" \
     "AIRMILES 0 freeze,clawback,pause" "the asset after an upgrade"

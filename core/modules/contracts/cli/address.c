@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "cli/hooks.h"
 #include "cli/node.h"
+#include "cli/request_id.h"
 #include "modules/contracts/cli/commands.h"
 #include "modules/contracts/cli/sdk.h"
 #include "wire/tx.h"
@@ -52,22 +53,52 @@ void vt_cli_remember_contract(struct vt_cli *cli, const char *dir,
     }
 }
 
+/* Gives "" for a folder that was not deployed. */
+static int read_address(struct vt_cli *cli, const char *dir,
+                        char out[VT_BECH32_TEXT_MAX])
+{
+    SCOPED_BUF text = VT_BUF_INIT(PATH_MAX);
+    char path[PATH_MAX];
+
+    if (find_file(cli, dir, path) != 0) {
+        return cli->exit_code;
+    }
+    (void)vt_text_read(path, 0, &text, NULL);
+    (void)vt_text_fold(vt_buf_view(&text), out, VT_BECH32_TEXT_MAX);
+    out[strcspn(out, " ")] = '\0';
+    return 0;
+}
+
+int vt_cli_check_redeployment(struct vt_cli *cli)
+{
+    const char *dir = vt_cli_arg(cli, 0);
+    char address[VT_BECH32_TEXT_MAX] = "";
+
+    if (is_project(dir) && read_address(cli, dir, address) != 0) {
+        return cli->exit_code;
+    }
+    return address[0] == '\0' ||
+                   vt_cli_request_id_is_used(cli, vt_cli_chain(cli))
+               ? 0
+               : vt_cli_announce_replacement(
+                     cli,
+                     "%.200s is deployed as %s; a second contract starts "
+                     "without its data, and takes its place for this folder",
+                     dir, address);
+}
+
 int vt_cli_recall_contract(struct vt_cli *cli)
 {
     static char address[VT_BECH32_TEXT_MAX];
     const char *dir = vt_cli_arg(cli, 0);
     struct vt_address parsed;
-    SCOPED_BUF text = VT_BUF_INIT(PATH_MAX);
-    char path[PATH_MAX];
 
     if (vt_address_read(dir, &parsed, NULL) == VT_OK || !is_project(dir)) {
         return 0;
     }
-    if (find_file(cli, dir, path) != 0) {
+    if (read_address(cli, dir, address) != 0) {
         return cli->exit_code;
     }
-    (void)vt_text_read(path, 0, &text, NULL);
-    (void)vt_text_fold(vt_buf_view(&text), address, sizeof address);
     if (address[0] == '\0') {
         return vt_cli_bad_input(cli,
                                 "%s was not deployed to this chain %s: run "
@@ -75,7 +106,6 @@ int vt_cli_recall_contract(struct vt_cli *cli)
                                 "address",
                                 dir, vt_cli_chain(cli), dir);
     }
-    address[strcspn(address, " ")] = '\0';
     cli->args[0] = address;
     return 0;
 }

@@ -579,7 +579,9 @@ int vt_cmd_package_deploy(struct vt_cli *cli)
         return cli->exit_code;
     }
     return end(&j, begin(&j, cli, VT_INVOKE_DEPLOY) != 0 ||
-                           prepare(&j, 0, "init") != 0 || upload(&j) != 0
+                           prepare(&j, 0, "init") != 0 ||
+                           vt_cli_check_redeployment(cli) != 0 ||
+                           upload(&j) != 0
                        ? cli->exit_code
                        : send(&j, NULL));
 }

@@ -43,6 +43,8 @@ int vt_cmd_package_ask(struct vt_cli *cli, const struct vt_json *contract);
  * the command's chain. Remembering is a convenience, and cannot fail. */
 void vt_cli_remember_contract(struct vt_cli *cli, const char *dir,
                               const char *address);
+/* Announces it if the first argument is a folder that is deployed already. */
+int vt_cli_check_redeployment(struct vt_cli *cli);
 /* If the first argument is a folder, replaces it by that address. */
 int vt_cli_recall_contract(struct vt_cli *cli);
 

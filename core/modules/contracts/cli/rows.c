@@ -107,7 +107,9 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
                 "command is repeated. The deployer can upgrade the contract "
                 "until it is made immutable.",
      .args = {CODE, INPUT("the arguments of `init`")},
-     .options = {SENDING, RUNNING},
+     .options = {SENDING, RUNNING,
+                 FLAG("no_replace",
+                      "fail if the folder is deployed to this chain already")},
      .example = "vtchain contract deploy counter --chain gold --key alice",
      .run = vt_cmd_package_deploy,
      .flags = TAKES_INPUT},
@@ -176,8 +178,9 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
               WORDS("KEY", "all parts of the key")},
      .options = {CHAIN, COUNT("count", "50", "1..200", "changes on a page"),
                  STRING("after", "CURSOR", "continue after an earlier page"),
-                 TEXT("explorer", "127.0.0.1:7217", "URL", VT_COMPLETE_NONE,
-                      "address of the web service that reads the index"),
+                 STRING("explorer", "URL",
+                        "address of the web service that reads the index; the "
+                        "node's on 127.0.0.1 by default"),
                  KEYS, PLUGINS},
      .example =
          "vtchain contract history " EXAMPLE_CONTRACT " count --chain gold",
