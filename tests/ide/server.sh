@@ -150,6 +150,9 @@ for call in '"command": "key export", "args": ["alice"]' '"command": "contract"'
     '"command": "contract build", "args": [1]' \
     '"command": "contract new", "args": ["../outside/new"]' \
     '"command": "contract test", "args": [".", "a", "../outside/file"]' \
+    '"command": "npm install"' '"command": "npm install", "args": ["../outside"]' \
+    '"command": "npm install", "args": ["a", "--global"]' \
+    '"command": "npm install", "args": ["a", "../outside"]' \
     '"command": "app new", "options": {"describe": "../outside/file"}' \
     '"command": "app new", "options": {"describe": "alias "}'; do
     job 400 "{$call}"

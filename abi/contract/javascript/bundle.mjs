@@ -8,7 +8,7 @@
 // leaves the project's options in FOLDER/tsconfig.json.
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
-import { SourceMap } from 'node:module';
+import { isBuiltin, SourceMap } from 'node:module';
 import path from 'node:path';
 
 const [esbuild, entry, given] = process.argv.slice(2);
@@ -17,8 +17,9 @@ const output = path.join(folder, 'contract.js');
 const version = spawnSync(esbuild, ['--version'], { encoding: 'utf8' }).stdout?.trim();
 
 function adviceFor(message) {
-  if (message.startsWith('Could not resolve')) {
-    return ". Install it with npm; Node.js's own modules are not available.";
+  const [, name] = /^Could not resolve "((?:@[\w.-]+\/)?\w[\w.:-]*)/.exec(message) ?? [];
+  if (name) {
+    return isBuiltin(name) ? ". Node.js's own modules are not available." : `. Run: npm install ${name}`;
   }
   // The compiler has accepted the syntax of TypeScript already.
   return entry.endsWith('.ts') && /^(Expected|Unexpected) /.test(message)

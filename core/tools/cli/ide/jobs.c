@@ -15,6 +15,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <regex.h>
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -39,15 +40,15 @@ static const struct rule rules[] = {
     {{"contract", "new"}, 1, "language template", ""},
     {{"contract", "build"}, 1, "", ""},
     {{"contract", "test"}, ALL, "", ""},
-    {{"contract", "deploy"}, 1, "chain key value asset", ""},
-    {{"contract", "upgrade"}, 2, "chain key", ""},
+    {{"contract", "deploy"}, 1, "chain key value asset no-replace", ""},
+    {{"contract", "upgrade"}, 2, "chain key run-migrate", ""},
     {{"contract", "call"}, 1, "chain key value asset gas use-fee sponsor", ""},
     {{"contract", "query"}, 1, "chain key value asset", ""},
     {{"contract", "show"}, 1, "chain", ""},
-    {{"app", "new"}, 1, "template title list", "describe"},
+    {{"app", "new"}, 1, "template title symbol supply list", "describe"},
     {{"app", "prepare"}, 0, "chain consensus ui", ""},
-    {{"app", "publish"}, 1, "chain key", ""},
-    {{"app", "upgrade"}, 1, "chain key", ""},
+    {{"app", "publish"}, 1, "chain key no-replace", ""},
+    {{"app", "upgrade"}, 1, "chain key no-replace run-migrate", ""},
     {{"key", "list"}, 0, "", ""},
     {{"tx", "send"}, 0, "chain key memo sponsor", ""},
     {{"tx", "trace"}, 0, "chain", ""}};
@@ -183,12 +184,61 @@ static const struct rule *find_rule(const char *command)
     return NULL;
 }
 
+/* A name, perhaps with a scope and a version. Anything else, such as a path or
+ * a URL, would make npm fetch from another place than its registry. */
+static bool is_package(const char *word)
+{
+    regex_t form;
+    bool is_good = false;
+
+    if (regcomp(&form,
+                "^(@[a-z0-9][a-z0-9._-]*/)?[a-z0-9][a-z0-9._-]*"
+                "(@[a-z0-9][a-z0-9.-]*)?$",
+                REG_EXTENDED | REG_NOSUB) == 0) {
+        is_good = regexec(&form, word, 0, NULL, 0) == 0;
+        regfree(&form);
+    }
+    return is_good;
+}
+
+/* The arguments are a folder, and packages to add to those that it names. */
+static void compose_install(const struct vt_ide *ide,
+                            const struct vt_json *args,
+                            struct command_line *line)
+{
+    static const char *const words[] = {"npm",        "install",
+                                        "--json",     "--ignore-scripts",
+                                        "--no-audit", "--no-update-notifier"};
+    const char *dir = vt_json_text_or(vt_json_item(args, 0), "", "");
+    char prefix[VT_IDE_PATH_MAX + 4];
+
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+        add_word(line, words[i]);
+    }
+    check_path(ide, line, dir);
+    (void)snprintf(prefix, sizeof prefix, "./%s/", dir);
+    add_option(line, "prefix", prefix);
+    for (size_t i = 1; i < vt_json_count(args) && line->fault == NULL; i++) {
+        const char *package = vt_json_text_or(vt_json_item(args, i), "", "");
+
+        if (is_package(package)) {
+            add_word(line, package);
+        } else {
+            line->fault = "give the name of a package in npm's registry";
+        }
+    }
+}
+
 static void compose(const struct vt_ide *ide, const struct vt_json *call,
                     struct command_line *line)
 {
     const struct rule *rule = find_rule(vt_json_text_or(call, "command", ""));
     const struct vt_json *args = vt_json_at(call, "args");
 
+    if (vt_json_text_is(call, "command", "npm install")) {
+        compose_install(ide, args, line);
+        return;
+    }
     if (rule == NULL) {
         line->fault = "the IDE does not run this command";
         return;
@@ -225,7 +275,13 @@ static _Noreturn void run_child(int folder, int output, char *const *words)
     (void)signal(SIGPIPE, SIG_DFL);
     if (setsid() >= 0 && fchdir(folder) == 0 && nothing >= 0 &&
         dup2(nothing, STDIN_FILENO) >= 0 && dup2(output, STDOUT_FILENO) >= 0) {
-        (void)execv("/proc/self/exe", words);
+        const bool is_own = strcmp(words[0], "vtchain") == 0;
+
+        (void)execvp(is_own ? "/proc/self/exe" : words[0], words);
+        (void)dprintf(STDOUT_FILENO,
+                      "{\"error\": {\"code\": \"missing_tool\", \"message\": "
+                      "\"%s cannot be started; install it\"}}\n",
+                      words[0]);
     }
     _exit(127);
 }
@@ -293,9 +349,10 @@ static void reply_with_output(const struct vt_ide_job *job, int status)
         vt_web_reply(job->exchange, VT_WEB_OK, "application/json",
                      vt_buf_view(&output));
     } else {
-        vt_web_refuse(job->exchange, VT_WEB_FAILED, "no_answer",
-                      "the command crashed, ran for more than 10 minutes or "
-                      "printed more than 16 MiB; try it in a terminal");
+        vt_web_refuse(
+            job->exchange, VT_WEB_FAILED, "no_answer",
+            "the command crashed, ran for more than 10 minutes or "
+            "printed more than 16 MiB; check what it has done, and try again");
     }
     vt_buf_fini(&output);
 }

@@ -2,9 +2,10 @@
 // Building, testing and publishing. Each saves the open files first.
 import type { Interface } from '@vtchain/client';
 import { client, Store } from '../common/index.js';
-import { account, chain, CommandError, hasCode, run, signing } from './api.js';
+import { account, chain, CommandError, hasCode, run } from './api.js';
 import { nextVersion, parseManifest, type Manifest } from './manifest.js';
 import { join, placesIn, problemsOf, type Problem } from './problems.js';
+import { releaser } from './questions.js';
 import { panel, testResults, type TestResult } from './results.js';
 import { t } from './strings.js';
 import { active, entries, filePaths, open, problems, saveAll, textOf } from './workspace.js';
@@ -64,7 +65,8 @@ export async function test(dir: string): Promise<void> {
     if (!report.tests) show(problemsOf(error.details, dir, filePaths()));
     return report;
   });
-  if (!tests) return;
+  // The user may have gone to another project meanwhile.
+  if (!tests || !active.value?.path.startsWith(join(dir, ''))) return;
   problems.set(tests.flatMap((result) => failuresOf(result, dir)));
   testResults.set(tests);
   panel.set('tests');
@@ -103,7 +105,9 @@ export async function publishApplication(dir: string): Promise<void> {
   await saveAll();
   const { name, version, contracts } = await readManifest(dir);
   const status = await client(chain.value).call('app.status', { name });
-  const send = () => run(status.application ? 'app upgrade' : 'app publish', [dir], signing());
+  const values = { name, chain: chain.value, title: String(status.version?.title ?? name) };
+  const command = status.application ? 'app upgrade' : 'app publish';
+  const send = releaser(command, [dir], { topic: 'replace', values });
   try {
     await send().catch(async (error: unknown) => {
       if (hasCode(error, 'no_app_certificate') && account.value === DEVELOPER) {
@@ -118,9 +122,8 @@ export async function publishApplication(dir: string): Promise<void> {
     problems.set([]);
   } catch (error) {
     // Only the build of the broken contract tells which folder its messages refer to.
-    for (const path of hasCode(error, 'build_failed', 'bad_code') ? contracts.values() : []) {
-      if (!(await build(join(dir, path)))) break;
-    }
+    if (!hasCode(error, 'build_failed', 'bad_code', 'missing_tool')) throw error;
+    for (const path of contracts.values()) if (!(await build(join(dir, path)))) break;
     throw error;
   }
   releases.set(releases.value + 1);

@@ -34,19 +34,21 @@ export function hasCode(error: unknown, ...codes: string[]): error is CommandErr
   return error instanceof CommandError && codes.includes(error.details.code);
 }
 
-/** What the server printed. Unlike a session, it stays in one tab. */
-export const token = stored<string>('token', '', 'sessionStorage');
+/** The last secret that the server has accepted, for the next tab. */
+const lastToken = stored<string>('token', '');
+/** An open tab keeps its own, because a new server at this port may have another folder. */
+export const token = new Store(lastToken.value);
 setKeyring({ tokenFor: () => token.value });
 token.subscribe(reloadAll);
 
 export const chain = stored<string>('chain', 'main', 'sessionStorage');
 export const account = stored<string>('account', 'alice', 'sessionStorage');
-export const isServerGone = new Store(false);
+export const outage = new Store<'serverGone' | 'noSecret' | undefined>(undefined);
 
 async function request(path: string, init: RequestInit = {}): Promise<Response> {
   const headers = { Authorization: `Bearer ${token.value}`, ...init.headers };
   const response = await fetch(`/api/${path}`, { ...init, headers }).catch(() => undefined);
-  isServerGone.set(response === undefined || response.status === 401);
+  outage.set(!response ? 'serverGone' : response.status === 401 ? 'noSecret' : undefined);
   if (!response) throw new Error(t('serverGone'));
   if (response.ok) return response;
   const refusal = await response.json().catch(() => undefined) as { error: Failure } | undefined;
@@ -65,7 +67,9 @@ function route(root: Root, path: string): string {
 }
 
 export async function getSession(): Promise<Session> {
-  return (await request('session')).json();
+  const response = await request('session');
+  lastToken.set(token.value);
+  return response.json();
 }
 
 export async function list(root: Root = 'files') {
@@ -94,7 +98,9 @@ export async function run<T>(
   options: Record<string, string | undefined> = {},
 ): Promise<T> {
   const answer = await (await post('run', { command, args, options })).json();
-  if (answer.error?.code) throw new CommandError(answer.error);
+  // npm calls its message a summary.
+  const failure = { message: answer.error?.summary, ...answer.error };
+  if (failure.code || failure.summary) throw new CommandError(failure);
   return answer;
 }
 

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The panel of the application that the open file belongs to.
-import {
-  Badge, Button, client, ErrorNotice, UserText, useQuery, useStore, useTask,
-} from '../common/index.js';
+import { Badge, Button, client, UserText, useQuery, useStore, useTask } from '../common/index.js';
 import { publishApplication, readManifest, releases } from './actions.js';
 import { chain } from './api.js';
 import { ContractPanel } from './contract.js';
 import { useShortcut } from './keys.js';
 import { Preview } from './preview.js';
 import { join } from './problems.js';
+import { Failure } from './questions.js';
 import { t } from './strings.js';
 import { entries } from './workspace.js';
 
@@ -37,7 +36,7 @@ export function ApplicationPanel({ dir, contractDir }: { dir: string; contractDi
             {t(version ? 'publishVersion' : 'publish')}
           </Button>
         </div>
-        <ErrorNotice error={publisher.error ?? query.error} />
+        <Failure error={publisher.error ?? query.error} />
         {manifest && !version && <p class="muted">{t('notPublished', { chain: chain.value })}</p>}
         {manifest?.web && version && <Preview dir={dir} manifest={manifest} />}
       </section>

@@ -2,13 +2,14 @@
 // The panel of the contract that the open file belongs to.
 import { useState } from 'preact/hooks';
 import {
-  Address, Badge, Button, ContractForms, Dialog, ErrorNotice, formatNumber, isSolidity, MethodForm,
+  Address, Badge, Button, ContractForms, Dialog, formatNumber, isSolidity, MethodForm,
   UserText, useQuery, useStore, useTask, type FormCall, type FormMethod,
 } from '../common/index.js';
 import { build, deploymentOf, releases, test, type Deployed, type Package } from './actions.js';
-import { chain, run, signing } from './api.js';
+import { chain } from './api.js';
 import { callByForm, wordsOf } from './calls.js';
 import { useShortcut } from './keys.js';
+import { Failure, releaser } from './questions.js';
 import { t } from './strings.js';
 import { nameOf, problems } from './workspace.js';
 
@@ -23,7 +24,7 @@ interface Props {
 async function send(release: Release, dir: string, call?: FormCall): Promise<void> {
   const folders = release === 'deploy' ? [dir] : [dir, dir];
   const words = [...folders, ...wordsOf(call?.args ?? [])];
-  await run(`contract ${release}`, words, { ...signing(), value: call?.amount });
+  await releaser(`contract ${release}`, words, { topic: 'publishAgain' }, call?.amount)();
   releases.set(releases.value + 1);
 }
 
@@ -82,7 +83,7 @@ export function ContractPanel({ dir, isInApplication }: Props) {
         {!isInApplication && (
           <Button variant="primary" isBusy={publisher.isBusy} onClick={publish}
             title="Ctrl+Shift+Enter">
-            {t(canUpgrade ? 'upgrade' : 'publish')}
+            {t(canUpgrade ? 'upgrade' : deployed ? 'publishAgain' : 'publish')}
           </Button>
         )}
       </div>
@@ -91,7 +92,7 @@ export function ContractPanel({ dir, isInApplication }: Props) {
           {t('built', { size: formatNumber(built.size_bytes) })}
         </p>
       )}
-      <ErrorNotice error={builder.error ?? tester.error ?? publisher.error ?? query.error} />
+      <Failure error={builder.error ?? tester.error ?? publisher.error ?? query.error} />
       {deployed && <Deployment dir={dir} deployed={deployed} built={built} />}
       {canUpgrade && !isInApplication && (
         <button type="button" class="link small" onClick={() => publisher.run('deploy')}>

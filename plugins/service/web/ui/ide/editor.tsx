@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button, Dialog, Icon, Notice, UserText, useStore } from '../common/index.js';
 import { t } from './strings.js';
 import {
-  active, close, documents, nameOf, overwrite, reload, report, saveAll, trouble, type Document,
+  active, close, documents, nameOf, overwrite, reload, report, saveAll, type Document,
 } from './workspace.js';
 
 const LINE_ENDS = { '\n': 'LF', '\r\n': 'CRLF', '\r': 'CR' };
@@ -26,10 +26,7 @@ function Source({ document }: { document: Document }) {
 }
 
 function Conflict({ document }: { document: Document }) {
-  const settle = (choice: typeof reload) => () => {
-    trouble.set(undefined);
-    report(choice(document));
-  };
+  const settle = (choice: typeof reload) => () => report(choice(document));
   return (
     <Notice tone="warning" title={t(document.conflict ? 'changedOnDisk' : 'removedOnDisk')}>
       <div class="row">

@@ -2,16 +2,17 @@
 // The application factory: from a template or a description to a published application.
 import { useRef, useState } from 'preact/hooks';
 import {
-  Button, Card, client, ErrorNotice, Field, Form, Heading, href, Loaded, navigate, pick,
+  Button, Card, client, Field, Form, Heading, href, Loaded, navigate, pick, stored,
   useQuery, useStore, useTask,
 } from '../common/index.js';
 import { DEVELOPER, publishApplication, readManifest, releases } from './actions.js';
-import { account, chain, remove, run, write } from './api.js';
+import { account, chain, run, write } from './api.js';
 import { DescriptionForm, newDraft } from './describe.js';
 import { toDescription, type Draft } from './description.js';
 import { freeName } from './files.js';
+import { confirm, Failure } from './questions.js';
 import { t } from './strings.js';
-import { openProject, refresh } from './workspace.js';
+import { entries, openProject, parentOf, refresh, remove } from './workspace.js';
 
 type Label = { en: string; zh: string };
 
@@ -19,12 +20,17 @@ interface Template {
   name: string;
   title: Label;
   description: Label;
+  /** A token has the decimal places of its supply, and an asset has controls too. */
+  decimals?: number;
+  controls?: string;
 }
 
 interface Order {
   template: string;
   draft: Draft;
   title: string;
+  symbol?: string;
+  supply?: string;
   dir: string;
   chain: string;
   /** Set for a new subchain. */
@@ -38,10 +44,13 @@ const NEW_CHAIN = '';
 const NAME_PATTERN = '[a-z][a-z0-9\\-]{0,31}';
 const PROTOCOLS = ['pbft', 'raft', 'universal', 'dpos', 'pos', 'pow'] as const;
 
+/** The folder of a run that has failed, and what it was written from. It outlasts a reload. */
+const unfinished = stored<string>('unfinished', '[]', 'sessionStorage');
+
 const text = ({ en, zh }: Label) => pick([en, zh]);
 
-async function writeSource({ template, draft, title, dir }: Order): Promise<void> {
-  if (template !== DESCRIBED) return run('app new', [dir], { template, title });
+async function writeSource({ template, draft, title, symbol, supply, dir }: Order): Promise<void> {
+  if (template !== DESCRIBED) return run('app new', [dir], { template, title, symbol, supply });
   const describe = `.description-${crypto.randomUUID()}.json`;
   await write(describe, JSON.stringify(toDescription(title, draft)), '');
   await run('app new', [dir], { describe }).finally(() => remove(describe));
@@ -55,25 +64,38 @@ async function createChain({ chain, consensus, dir }: Order, done: Set<string>):
   await run('app prepare', [], { chain, ...(exists && done.has(chain) ? {} : creation) });
 }
 
-/** `done` holds the steps that have succeeded, so that a second try goes on after them. */
-async function produce(order: Order, done: Set<string>, onStage: (stage: Stage) => void) {
-  const { dir, consensus, template, draft, title } = order;
-  const step = async (stage: Stage, input: unknown, work: () => Promise<unknown>) => {
-    const key = JSON.stringify([stage, input]);
-    onStage(stage);
-    if (!done.has(key)) await work();
-    done.add(key);
-  };
-  await step('writingSource', [dir, template, draft, title], () => writeSource(order));
+/** Goes on with the folder of a failed run, or writes it anew. */
+async function provideSource(order: Order): Promise<void> {
+  const { dir, template, draft, title, symbol, supply } = order;
+  const source = JSON.stringify([dir, template, draft, title, symbol, supply]);
+  // The records in `build` say what the failed run has left on the chain.
+  const inside = entries.value.map(({ path }) => path)
+    .filter((path) => parentOf(path) === dir && path !== `${dir}/build`);
+  if (JSON.parse(unfinished.value)[0] === dir && inside.length > 0) {
+    if (source === unfinished.value) return;
+    await confirm({ topic: 'redo', values: { dir } });
+    for (const path of inside) await remove(path);
+  }
+  await writeSource(order);
+  unfinished.set(source);
   await refresh();
-  if (consensus) {
-    await step('creatingChain', order.chain, () => createChain(order, done));
+}
+
+/** `done` holds the chains that earlier tries have begun to create. */
+async function produce(order: Order, done: Set<string>, onStage: (stage: Stage) => void) {
+  onStage('writingSource');
+  await provideSource(order);
+  if (order.consensus) {
+    onStage('creatingChain');
+    await createChain(order, done);
     account.set(DEVELOPER);
     releases.set(releases.value + 1);
   }
   chain.set(order.chain);
-  await step('publishing', [dir, order.chain], () => publishApplication(dir));
-  await openProject(dir);
+  onStage('publishing');
+  await publishApplication(order.dir);
+  unfinished.set('[]');
+  await openProject(order.dir);
   navigate(href([]));
 }
 
@@ -102,10 +124,13 @@ function OrderForm({ templates, chains }: { templates: Template[]; chains: reado
   const order: Order = {
     template, draft, dir,
     title: typed.title ?? (chosen ? text(chosen.title) : t('registry')),
+    symbol: chosen?.controls
+      && (typed.symbol ?? dir.replaceAll('-', '').slice(0, 16)).toUpperCase(),
+    supply: chosen?.decimals === undefined ? undefined : typed.supply ?? '1000000',
     chain: isNew ? typed.chain ?? freeName(dir, chains) : target,
     consensus: isNew ? typed.consensus ?? PROTOCOLS[0] : undefined,
   };
-  const input = (key: 'title' | 'dir' | 'chain' | 'consensus') => ({
+  const input = (key: Exclude<keyof Order, 'draft'>) => ({
     value: order[key]!, required: true,
     onValue: (value: string) => setTyped((old) => ({ ...old, [key]: value })),
   });
@@ -132,6 +157,10 @@ function OrderForm({ templates, chains }: { templates: Template[]; chains: reado
         <div class="grid">
           <Field label={t('title')} maxLength={40} {...input('title')} />
           <Field label={t('name')} help={t('nameHelp')} pattern={NAME_PATTERN} {...input('dir')} />
+          {chosen?.controls && (
+            <Field label={t('symbol')} help={t('symbolHelp')} {...input('symbol')} />
+          )}
+          {order.supply !== undefined && <Field label={t('supply')} {...input('supply')} />}
           <Field label={t('runsOn')} value={target} onValue={setTarget}
             options={[...existing, [NEW_CHAIN, t('newChain')]]} />
           {isNew && <Field label={t('chainName')} pattern={NAME_PATTERN} {...input('chain')} />}
@@ -141,7 +170,7 @@ function OrderForm({ templates, chains }: { templates: Template[]; chains: reado
           )}
         </div>
       </Card>
-      <ErrorNotice error={task.error} />
+      <Failure error={task.error} />
       <div class="row end">
         <span class="muted" role="status">{task.isBusy && stage && t(stage)}</span>
         <Button type="submit" variant="primary" isBusy={task.isBusy}>{t('produce')}</Button>

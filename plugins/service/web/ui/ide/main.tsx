@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect } from 'preact/hooks';
 import {
-  client, CopyButton, Frame, href, Loading, navigate, Notice, route, start, useQuery,
+  client, CopyButton, ErrorNotice, Frame, href, Loading, navigate, Notice, route, start, useQuery,
   useRoute, useStore, type Store,
 } from '../common/index.js';
 import { releases } from './actions.js';
-import { account, chain, getSession, isServerGone, run, token } from './api.js';
+import { account, chain, getSession, outage, run, token } from './api.js';
 import { styleNonce } from './editor-setup.js';
 import { Factory } from './factory.js';
+import { Confirmation } from './questions.js';
 import { t } from './strings.js';
 import { Workbench } from './workbench.js';
 import { active, documents, openProject, refresh } from './workspace.js';
@@ -15,7 +16,7 @@ import './style.css';
 
 const SCAN_MS = 1500;
 
-/** The secret moves from the address to this tab's storage, so that no bookmark keeps it. */
+/** The secret moves from the address to the browser's storage, so that no bookmark keeps it. */
 function takeSecret(): void {
   const secret = route.value.query.get('secret');
   if (secret === null) return;
@@ -59,7 +60,7 @@ function Page() {
   const chains = useQuery(() => client().call('chain.list', {}), [], useStore(releases))
     .data?.map(({ name }) => name) ?? [];
   const keys = useQuery(() => run<{ name: string; address: string }[]>('key list'), []).data ?? [];
-  const signer = useStore(account);
+  const [lost, signer] = [useStore(outage), useStore(account)];
   const address = keys.find(({ name }) => name === signer)?.address;
   const tools = session && (
     <>
@@ -75,9 +76,9 @@ function Page() {
   );
   return (
     <Frame name={t('ide')} width="full" tools={tools}>
-      {(useStore(isServerGone) || Boolean(error)) && (
-        <Notice tone="danger" title={t('serverGone')}>{t('serverGoneHelp')}</Notice>
-      )}
+      {lost ? <Notice tone="danger" title={t(lost)}>{t(`${lost}Help`)}</Notice>
+        : <ErrorNotice error={error} />}
+      <Confirmation />
       {!session ? !error && <Loading />
         : isFactory ? <Factory chains={chains} /> : <Workbench folder={session.folder} />}
     </Frame>

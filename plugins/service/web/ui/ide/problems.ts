@@ -9,6 +9,8 @@ export interface Place {
 export interface Problem {
   message: string;
   place?: Place;
+  /** The arguments of the `npm install` that the message asks for: a folder, and packages. */
+  install?: string[];
 }
 
 export function join(dir: string, name: string): string {
@@ -41,11 +43,14 @@ export function problemsOf(
   dir: string,
   paths: readonly string[],
 ): Problem[] {
+  const npm = /run: npm install((?: [@\w-][@\w./-]*(?<!\.))*)/i.exec(failure.message);
+  const install = npm && [dir, ...npm[1]!.split(' ').filter((word) => /^[@\w]/.test(word))];
   const placed = (failure.output ?? [failure.message]).flatMap((line) => {
     const [first] = placesIn(line, dir, paths);
     if (!first) return [];
     const hasText = /^[^\s);]/.test(first.rest);
     return [{ place: first.place, message: hasText ? first.rest.replace(/^error: /, '') : line }];
   });
-  return placed.length > 0 ? placed : [{ message: failure.message }];
+  const found: Problem[] = placed.length > 0 ? placed : [{ message: failure.message }];
+  return install ? found.with(0, { ...found[0]!, install }) : found;
 }

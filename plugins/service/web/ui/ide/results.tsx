@@ -2,9 +2,10 @@
 // What the panel under the editor shows: problems, test results and the monitor's findings.
 import { useEffect, useState } from 'preact/hooks';
 import {
-  Address, Badge, Button, client, formatNumber, Loaded, Store, UserText, useQuery, useStore,
+  Address, Badge, Button, client, ErrorNotice, formatNumber, Loaded, Store, UserText, useQuery,
+  useStore, useTask,
 } from '../common/index.js';
-import { chain } from './api.js';
+import { chain, run } from './api.js';
 import { placesIn } from './problems.js';
 import { PlaceLink } from './search.js';
 import { t } from './strings.js';
@@ -41,13 +42,20 @@ export function Located({ text }: { text: string }) {
 
 export function Problems() {
   const found = useStore(problems);
+  const npm = useTask((args: string[]) => run('npm install', args).then(() => problems.set([])));
   if (found.length === 0) return <p class="empty">{t('noProblems')}</p>;
   return (
     <ul class="results">
-      {found.map(({ place, message }) => (
+      {found.map(({ place, message, install }) => (
         <li>
           <Badge tone="danger">{t('error')}</Badge>
-          <div>{place && <PlaceLink place={place} />} <UserText text={message} /></div>
+          <div>
+            {place && <PlaceLink place={place} />} <UserText text={message} />
+            {install && <ErrorNotice error={npm.error} />}
+          </div>
+          {install && (
+            <Button isBusy={npm.isBusy} onClick={() => npm.run(install)}>{t('install')}</Button>
+          )}
         </li>
       ))}
     </ul>

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // The main view: files, the editor with its results, and the panel of the open project.
-import { useEffect } from 'preact/hooks';
-import { Button, ErrorNotice, href, IconButton, useStore } from '../common/index.js';
+import { useEffect, useLayoutEffect } from 'preact/hooks';
+import { Button, href, IconButton, useStore } from '../common/index.js';
 import { ApplicationPanel } from './application.js';
 import { ContractPanel } from './contract.js';
 import { Debugger } from './debugger.js';
 import { Editor } from './editor.js';
 import { FileDialogs, FileTree, question } from './files.js';
 import { useShortcut } from './keys.js';
-import { Findings, panel, Problems, Tests } from './results.js';
+import { Failure } from './questions.js';
+import { Findings, panel, Problems, testResults, Tests } from './results.js';
 import { Search } from './search.js';
 import { t } from './strings.js';
 import {
-  active, documents, enclosing, entries, nameOf, problems, report, saveAll, trouble,
+  active, documents, enclosing, entries, isSettled, nameOf, problems, report, saveAll, trouble,
 } from './workspace.js';
 
 const panels = { problems: Problems, tests: Tests, debugger: Debugger, monitor: Findings };
@@ -56,9 +57,10 @@ function Welcome() {
 
 function Trouble() {
   const error = useStore(trouble);
-  return error ? (
+  useStore(documents);
+  return error && !isSettled(error) ? (
     <div class="trouble">
-      <ErrorNotice error={error} />
+      <Failure error={error} />
       <IconButton icon="close" label={t('dismiss')} onClick={() => trouble.set(undefined)} />
     </div>
   ) : null;
@@ -77,6 +79,8 @@ export function Workbench({ folder }: { folder: string }) {
   useStore(entries);
   const [application, contract] = ['app.ini', 'contract.ini']
     .map((marker) => shown && enclosing(shown.path, marker));
+  useLayoutEffect(() => () => testResults.set([]), [contract]);
+  useLayoutEffect(() => () => problems.set([]), [application ?? contract]);
   // A contract's panel saves and builds.
   useShortcut('s', () => contract ?? report(saveAll()));
   useShortcut('Shift+f', () => document.getElementById('search')!.focus());

@@ -44,6 +44,7 @@ export class Document {
   stamp?: string;
   /** The version on disk, '' for none, if the file changed there while it had unsaved edits. */
   conflict?: string;
+  refusal?: Error;
   saved: Text;
 
   constructor(public path: string, text: string, public format: Format, public version: string) {
@@ -83,6 +84,10 @@ export class Document {
     })));
   }
 }
+
+/** The error of a refused save is untrue once its conflict has ended. */
+export const isSettled = (error: unknown) => (error as Error)?.cause instanceof Document
+  && !documents.value.some(({ refusal, conflict }) => refusal === error && conflict !== undefined);
 
 problems.subscribe(() => documents.value.forEach((document) => document.showProblems()));
 for (const setting of [language, theme]) {
@@ -183,10 +188,9 @@ async function store(document: Document, version: string): Promise<void> {
     document.version = await api.write(document.path, bytes, version);
     Object.assign(document, { saved: text, conflict: undefined });
   } catch (error) {
-    const { path } = document;
     if (!api.hasCode(error, 'changed', 'exists')) throw error;
     active.set(document);
-    throw new Error(t('notSaved', { path }), { cause: error });
+    throw document.refusal = new Error(t('notSaved', { path: document.path }), { cause: document });
   } finally {
     await scan();
     notify();

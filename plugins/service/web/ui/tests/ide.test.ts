@@ -21,6 +21,9 @@ const button = (page: Page, name: string | RegExp) =>
 const click = (page: Page, name: string | RegExp) => button(page, name).first().click();
 const see = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
 
+const answer = (page: Page, question: string, name: string) =>
+  page.getByRole('dialog', { name: question }).getByRole('button', { name }).click();
+
 async function sandboxPolicy(page: string): Promise<string | null> {
   return (await fetch(new URL('sandbox.html', page))).headers.get('Content-Security-Policy');
 }
@@ -124,6 +127,22 @@ async function callAndStep(page: Page): Promise<void> {
     .getByText('at most 100').waitFor();
 }
 
+async function leaveNothingStale({ page, allowErrors }: Session, dir: string): Promise<void> {
+  allowErrors(/status of 409/);
+  await replaceSource(page, 'mine');
+  writeFileSync(`${dir}/counter/contract.js`, SOURCE);
+  await page.keyboard.press('Control+s');
+  await see(page, 'was not saved');
+  await click(page, 'Discard my changes');
+  await page.getByText('was not saved').waitFor({ state: 'detached' });
+
+  await click(page, 'Test');
+  await see(page, 'Passed');
+  await click(page, 'New contract');
+  await page.getByLabel('Folder').press('Enter');
+  await see(page, 'Run a contract’s tests to see them here.');
+}
+
 ideTest('write, break, mend, publish, call, step and upgrade', async (session, dir, url) => {
   const { page, network } = session;
   await page.goto(url);
@@ -141,6 +160,12 @@ ideTest('write, break, mend, publish, call, step and upgrade', async (session, d
   await click(page, 'Upgrade');
   await see(page, 'Version 2');
   assert.equal((await network.cli('contract', 'query', `${dir}/counter`, 'get')).result, 10);
+
+  await click(page, 'Publish as a new contract');
+  await answer(page, 'Publish a second contract?', 'Cancel');
+  await see(page, 'Nothing was sent.');
+  assert.equal((await network.cli('contract', 'show', `${dir}/counter`)).version, 2);
+  await leaveNothingStale(session, dir);
 });
 
 ideTest('files keep their form, and nothing is overwritten', async (session, dir, url) => {
@@ -179,10 +204,14 @@ ideTest('files keep their form, and nothing is overwritten', async (session, dir
   await see(page, 'Start a project');
   assert.deepEqual([path, `${dir}/notes/read.me`].filter(existsSync), []);
 
+  const second = await session.context.newPage();
+  await second.goto(page.url());
+  await see(second, 'Start a project');
+
   session.allowErrors(/status of 401/);
   const stranger = await session.newPage();
   await stranger.goto(page.url());
-  await see(stranger, 'open the whole address');
+  await see(stranger, 'This tab is not connected');
 });
 
 /** Counts the clicks on the IDE's own page from now on. A selection takes two. */
@@ -251,15 +280,71 @@ ideTest('the factory makes described records on a new subchain', async (session,
   await page.getByRole('heading', { name: /1\.0\.1$/ }).waitFor();
 });
 
-ideTest('the factory publishes a template on an existing chain', async ({ page }, _, url) => {
-  await page.goto(url);
-  await page.getByRole('link', { name: 'Application factory' }).click();
-  await page.getByLabel('Name', { exact: true }).fill('made-by-factory');
-  await click(page, 'Create and publish');
+ideTest('the factory retries, and asks before it replaces', async ({ page, network }, dir, url) => {
+  const name = 'made-by-factory';
   const app = page.frameLocator('iframe');
+  const order = async (title: string) => {
+    await page.getByRole('link', { name: 'Application factory' }).click();
+    await page.getByLabel('Title').fill(title);
+    await page.getByLabel('Name', { exact: true }).fill(name);
+    await click(page, 'Create and publish');
+  };
+  await page.goto(url);
+  await page.getByLabel('Account').selectOption('carol');
+  await order('First try');
+  await see(page, 'Choose an account that may publish');
+  await page.reload();
+  await page.getByLabel('Account').selectOption('alice');
+  await order('Visitors');
+  await answer(page, 'Replace the folder of the last try?', 'Replace');
+  await app.getByRole('heading', { name: 'Visitors' }).waitFor();
   await app.getByRole('button', { name: 'Add one' }).click();
   await app.locator('.figure', { hasText: '1' }).waitFor();
   await checkAccessibility(page);
+
+  await click(page, name);
+  await click(page, 'Delete');
+  await answer(page, 'Delete', 'Delete');
+  await order('Usurper');
+  await see(page, `“Visitors” (${name} on main)`);
+  await checkAccessibility(page);
+  await screenshots(page, 'ide-replace');
+  await answer(page, 'Replace the application?', 'Cancel');
+  await see(page, 'Nothing was sent.');
+  assert.equal((await network.client().call('app.status', { name })).version?.title, 'Visitors');
+  await click(page, 'Create and publish');
+  await answer(page, 'Replace the application?', 'Replace');
+  await app.getByRole('heading', { name: 'Usurper' }).waitFor();
+  assert.match(readFileSync(`${dir}/${name}/app.ini`, 'utf8'), /1\.0\.1/);
+});
+
+ideTest('the factory’s token has the chosen symbol and supply', async ({ page }, _, url) => {
+  await page.goto(url);
+  await page.getByRole('link', { name: 'Application factory' }).click();
+  await page.getByRole('radio', { name: 'Issue points or shares' }).click();
+  await page.getByLabel('Symbol').fill('tea');
+  await page.getByLabel('Supply', { exact: true }).fill('250.5');
+  await screenshots(page, 'ide-token');
+  await click(page, 'Create and publish');
+  await page.frameLocator('iframe').getByText(/^250\.50? TEA/).waitFor();
+});
+
+ideTest('missing packages are installed from the page', async ({ page, network }, dir, url) => {
+  await network.cli('contract', 'new', `${dir}/user`);
+  // A package in a folder needs no registry.
+  mkdirSync(`${dir}/local`);
+  writeFileSync(`${dir}/local/package.json`, '{"name": "local", "version": "1.0.0"}');
+  writeFileSync(`${dir}/local/index.js`, 'export const unused = 1;');
+  writeFileSync(`${dir}/user/package.json`, '{"dependencies": {"local": "file:../local"}}');
+  writeFileSync(`${dir}/user/contract.js`, `import { unused } from 'local';\n${SOURCE}`);
+  await page.goto(url);
+  await click(page, 'Build');
+  await button(page, 'Install with npm').waitFor();
+  await screenshots(page, 'ide-install');
+  await click(page, 'Install with npm');
+  await see(page, 'No problems');
+  await click(page, 'Build');
+  await see(page, 'Built without errors');
 });
 
 // The command and the plugin may share no code, so each has its own copy of the policy.

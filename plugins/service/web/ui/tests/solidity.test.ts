@@ -131,6 +131,13 @@ test('solidity: the IDE builds, tests, deploys and calls', async (session) => {
   await page.locator('details[open]').getByRole('button').first().click();
   await see(ethereumAddress(session.network.address('alice')));
   await screenshots(page, 'solidity-ide');
+  const deployed = () => session.network.cli('contract', 'show', 'projects/counter');
+  const first = await deployed();
+  await press(page, 'Publish as a new contract');
+  await page.getByRole('dialog', { name: 'Publish a second contract?' })
+    .getByRole('button', { name: 'Cancel' }).click();
+  await see('Nothing was sent.');
+  assert.equal((await deployed()).contract, first.contract);
   await page.locator('.cm-content').focus();
   await page.keyboard.press('Control+End');
   await page.keyboard.insertText('nonsense');
