@@ -5,6 +5,7 @@
  */
 #include "api/methods/rpc_account.h"
 #include "base/bytes.h"
+#include "ledger/ending.h"
 #include "ledger/rules.h"
 #include "modules/applications/applications.h"
 #include "modules/hosting/hosting.h"
@@ -32,6 +33,28 @@ static void put_bundle(struct vt_answer *a, const struct vt_app *app)
         vt_json_put_i64(&a->json, "rent_due_ms", due_ms);
         vt_json_put_i64(&a->json, "grace_end_ms",
                         due_ms + a->d.rules->fees.grace_ms);
+    }
+}
+
+static void put_paused(struct vt_answer *a, struct vt_ledger_store *store,
+                       const struct vt_app *app)
+{
+    struct vt_view list = app->version.contracts;
+    struct vt_address contract;
+    bool is_open = false;
+
+    while (vt_address_item_take(&list, &contract)) {
+        if (vt_address_standing(store, &contract) != VT_STANDING_PAUSED) {
+            continue;
+        }
+        if (!is_open) {
+            vt_json_open_array(&a->json, "paused");
+            is_open = true;
+        }
+        vt_describe_address(&a->d, nullptr, contract);
+    }
+    if (is_open) {
+        vt_json_close(&a->json);
     }
 }
 
@@ -64,5 +87,6 @@ void vt_compute_app_status(struct vt_answer *a, const struct vt_args *args)
     }
     if (state != VT_APP_RETIRED) {
         put_bundle(a, &app);
+        put_paused(a, store, &app);
     }
 }

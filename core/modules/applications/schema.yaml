@@ -182,6 +182,7 @@ api:
         offered_to?: address The account that may accept its ownership.
         version?: app_version Its current version, unless it is retired.
         bundle?: hosted_file The bundle of that version.
+        paused?: address[] The contracts of that version that are paused, if there are any. They answer only views.
         rent_due_ms? grace_end_ms?: integer When the bundle's deposit and its grace period end, if they ever do.
         height: number The height of the state that was read.
 

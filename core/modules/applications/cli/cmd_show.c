@@ -97,6 +97,9 @@ static void put_state(struct vt_json_maker *m, const struct vt_json *app)
         }
     }
     vt_json_expand(app, meaning, &why);
+    if (!vt_json_is_null(vt_json_at(app, "paused"))) {
+        vt_buf_printf(&why, "; a paused contract answers only views");
+    }
     vt_json_put_text(m, "state_text", vt_buf_text(&why));
     if (cure.len > 0) {
         vt_json_put_text(m, "cure", vt_buf_text(&cure));

@@ -189,6 +189,10 @@ owner=$(vtchain key address alice --keys "$net/keys")
     same "$(json '"\(.owner) \(.offered_to)"')" "$owner $holder" "the contract's offer"
     expect 0 vtchain contract accept-ownership "$counter" $heir
     refused 1 "only the contract's owner" vtchain contract pause "$counter" $signer
+    expect 0 vtchain contract pause "$counter" $heir
+    expect 0 vtchain app show my-shop --json
+    same "$(json '"\(.paused[0]) \(.state_text | test("paused"))"')" "$counter true" "the pause"
+    expect 0 vtchain contract resume "$counter" $heir
     expect 0 vtchain app transfer-ownership my-shop "$holder" $signer
     expect 0 vtchain app show my-shop --json
     same "$(json .offered_to)" "$holder" "the application's offer"
