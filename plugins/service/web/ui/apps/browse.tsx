@@ -2,8 +2,8 @@
 import { AccessError, type ApiAppStatusResult } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import {
-  Address, Button, Card, client, ErrorNotice, Facts, Field, Heading, href, Loaded, UserText,
-  useQuery,
+  Address, Button, Card, client, clock, ErrorNotice, Facts, Field, Heading, href, Loaded, useQuery,
+  UserText, useStore,
 } from '../common/index.js';
 import { Emblem, Price, StateBadge } from './parts.js';
 import { t } from './strings.js';
@@ -45,7 +45,7 @@ export function Browse() {
   const query = useQuery(async (signal) => {
     const chains = await client().call('chain.list', {}, { signal });
     return Promise.all(chains.map(({ name }) => loadShelf(name, pages, signal)));
-  }, [], pages);
+  }, [], `${pages} ${useStore(clock) >> 3}`);
   return (
     <>
       <Heading title={t('name')} subtitle={t('intro')} />
@@ -82,9 +82,7 @@ function Shelves({ shelves, filter }: { shelves: Shelf[]; filter: string }) {
   if (shown.length === 0) {
     return (
       <Card>
-        <p class="empty">
-          {filter ? t('noMatch') : <>{t('none')} {t('noneHelp')} <code>vtchain app new</code></>}
-        </p>
+        <p class="empty">{t(filter ? 'noMatch' : 'none')}</p>
       </Card>
     );
   }
@@ -102,7 +100,7 @@ function Shelves({ shelves, filter }: { shelves: Shelf[]; filter: string }) {
 }
 
 function Tile({ chain, status }: { chain: string; status: ApiAppStatusResult }) {
-  const { state, application, version } = status;
+  const { application, version } = status;
   const name = application?.name ?? '';
   return (
     <article class="card tile">
@@ -117,7 +115,7 @@ function Tile({ chain, status }: { chain: string; status: ApiAppStatusResult }) 
         [t('publisher'), application && <Address value={application.owner} />],
         [t('price'), version
           && <Price chain={chain} amount={version.use_fee} periodMs={+version.use_period_ms} />],
-        [t('state'), <StateBadge state={state} />],
+        [t('state'), <StateBadge {...status} />],
       ]} />
     </article>
   );

@@ -20,6 +20,7 @@ export interface Listener {
   onLive(isLive: boolean): void;
   /** The customer's private events are late, although the others arrive. */
   onDelay(isLate: boolean): void;
+  onAudience(audience: Audience): void;
 }
 
 /** Calls the listener until its signal. */
@@ -63,6 +64,7 @@ export const nodeFeed: Feed = async ({ chain, index, height }, listener) => {
     const attempt = new AbortController();
     try {
       const audience = await audienceOf(chain, signal);
+      listener.onAudience(audience);
       const streams = await plan(chain, contracts, audience, listener);
       const heights = streams.map(() => height);
       await Promise.all(streams.map((stream, i) => followEmissions({

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import { Contract } from '@vtchain/client';
 import {
-  Address, Button, Card, client, ContractForms, ErrorNotice, Heading, JsonValue, Loaded, Notice,
-  useQuery, useStore, useTask, UserText, type FormCall,
+  Address, Button, calmClock, Card, CertificateNotice, client, ContractForms, ErrorNotice, Heading,
+  JsonValue, Loaded, Notice, refresh, signedIn, useQuery, useStore, useTask, UserText,
+  type FormCall,
 } from '../common/index.js';
 import { proveRelease } from './application.js';
 import { Signing, type Wallet } from './signing.js';
@@ -14,15 +15,22 @@ interface FormsProps {
   signing: Signing;
 }
 
-/** A form for each method of a contract. */
+/** A form for each method of a contract, or for its views while it takes no calls. */
 export function Forms({ chain, address, signing }: FormsProps) {
   const query = useQuery(() => Contract.at(client(chain), address), [chain, address]);
+  const { status = 'active' } = useQuery(
+    (signal) => client(chain).call('contract.get', { address, count: 1 }, { signal }),
+    [chain, address], useStore(calmClock)).data ?? {};
+  const isPaused = status.startsWith('paused');
+  const offered = ({ description }: Contract) => (!isPaused ? description
+    : { ...description, methods: description.methods?.filter(({ view }) => view) });
   const account = useStore(signing.account);
   const send = async (contract: Contract, { method, args, amount }: FormCall) => {
     if (method.view) {
       return contract.view(method.name, args, { caller: signing.account.value || undefined });
     }
-    const { height, result } = await signing.call(contract, method.name, args, { amount });
+    const { height, result } =
+      await signing.call(contract, method.name, args, { amount }).finally(refresh);
     return (
       <Notice tone="good" title={t('confirmed', { height })}>
         {method.returns && <JsonValue value={result} />}
@@ -32,8 +40,9 @@ export function Forms({ chain, address, signing }: FormsProps) {
   const title = <>{t('contract')} <UserText text={query.data?.description.name} /></>;
   return (
     <Card title={title} actions={<Address value={address} full />}>
+      {isPaused && <Notice tone="warning">{t('contractPaused')}</Notice>}
       <Loaded query={query}>{(contract) => (
-        <ContractForms description={contract.description} sendLabel={t('sign')}
+        <ContractForms description={offered(contract)} sendLabel={t('sign')}
           chain={chain} address={address} caller={account || undefined}
           onCall={(call) => send(contract, call)} />
       )}</Loaded>
@@ -43,16 +52,21 @@ export function Forms({ chain, address, signing }: FormsProps) {
 
 export function Connection({ signing }: { signing: Signing }) {
   const account = useStore(signing.account);
-  const task = useTask(() => signing.connect());
+  const task = useTask(async () => void await (account ? signing.disconnect() : signing.connect()));
   return (
     <div class="row">
-      <ErrorNotice error={!account && task.error} />
+      <ErrorNotice error={(!account || signedIn.value) && task.error} />
       {account && <Address value={account} />}
-      <Button isBusy={task.isBusy} onClick={() => account ? signing.account.set('') : task.run()}>
+      <Button isBusy={task.isBusy} onClick={() => task.run()}>
         {t(account ? 'disconnect' : 'connect')}
       </Button>
     </div>
   );
+}
+
+export function AccountNotice({ signing }: { signing: Signing }) {
+  const address = useStore(signing.account);
+  return address ? <CertificateNotice chain={signing.chain} address={address} /> : null;
 }
 
 export function ContractView(props: { chain: string; address: string; wallet: Wallet }) {
@@ -70,7 +84,12 @@ export function ContractView(props: { chain: string; address: string; wallet: Wa
         {query.data && <Connection signing={query.data} />}
       </Heading>
       <Loaded query={query}>
-        {(signing) => <Forms chain={chain} address={address} signing={signing} />}
+        {(signing) => (
+          <>
+            <AccountNotice signing={signing} />
+            <Forms chain={chain} address={address} signing={signing} />
+          </>
+        )}
       </Loaded>
     </>
   );

@@ -7,10 +7,12 @@ import {
 import { messageOf } from '@vtchain/client/errors';
 import { encodeInput } from '@vtchain/client/interface';
 import { findRequestId } from '@vtchain/client/requests';
+import { signedIn } from '../common/access.js';
 import { assetInfo } from '../common/assets.js';
 import { isSameAddress, type Emission } from '../common/emissions.js';
 import { theme } from '../common/frame.js';
 import { language } from '../common/language.js';
+import { calmClock, refresh } from '../common/liveness.js';
 import { client } from '../common/node.js';
 import { Store } from '../common/store.js';
 import { formatNumber } from '../common/values.js';
@@ -24,6 +26,7 @@ import {
 } from './protocol.js';
 import { describeAsset, proveStorage, proveTransaction, quote } from './queries.js';
 import type { Signing } from './signing.js';
+import { Watch } from './watch.js';
 
 const RUNNING_MAX = 6;
 const WAITING_MAX = 1000;
@@ -58,6 +61,11 @@ export class Host {
   readonly isLive = new Store(true);
   /** Called when the page has another route. */
   onMoved?: (moved: Moved) => void;
+  /** Whether the page misses transactions of its contracts, as with the right `own`. */
+  isCustomer = signedIn.value !== '';
+  /** Everything up to this block has been announced. */
+  height: number;
+  readonly #watch = new Watch();
   readonly #contracts = new Map<string, Promise<Contract>>();
   readonly #waiting: Request[] = [];
   #running = 0;
@@ -69,12 +77,14 @@ export class Host {
     private readonly port: MessagePort,
     private readonly signal: AbortSignal,
   ) {
+    this.height = application.height;
     const changed = () => this.#post({ type: 'change', data: this.settings });
     for (const store of [language, theme, signing.account, this.isLive]) {
       signal.addEventListener('abort', store.subscribe(changed));
     }
     signal.addEventListener('abort', membershipOf(application).standing
       .subscribe((data) => this.#post({ type: 'enrolment', data })));
+    signal.addEventListener('abort', calmClock.subscribe(() => void this.#look()));
     signal.addEventListener('abort', () => port.close());
     port.onmessage = ({ data }) => this.#receive(Object(data) as Request & Moved);
   }
@@ -109,6 +119,18 @@ export class Host {
     this.#post({ type: 'transaction', data: { id, height } });
   }
 
+  async #look(): Promise<void> {
+    if (!(await this.#watch.hasChanged(this.signal))) return;
+    this.#post({ type: 'transaction', data: { id: null, height: this.height } });
+  }
+
+  /** Makes the page and the client show what the user's own transaction has done. */
+  async #follow<T extends { id: string; height: number }>(sent: Promise<T>): Promise<T> {
+    const { id, height } = await sent.finally(refresh);
+    if (this.isCustomer) this.#post({ type: 'transaction', data: { id, height } });
+    return sent;
+  }
+
   /** In the form in which this chain's contracts return addresses. */
   get #account(): string | null {
     const { value } = this.signing.account;
@@ -128,36 +150,37 @@ export class Host {
     enrol: (roles) => membershipOf(this.application).enrol(roles),
     enrolment: () => membershipOf(this.application).refresh(),
     ask: async (name, method, args) => {
-      const options = { caller: this.#account ?? undefined, signal: this.signal };
-      return (await this.#contract(name)).view(text(method, 'method'), argumentsOf(args), options);
+      const ask = async () => (await this.#contract(name)).view(text(method, 'method'),
+        argumentsOf(args), { caller: this.#account ?? undefined, signal: this.signal });
+      return this.isCustomer ? this.#watch.ask([name, method, args], ask) : ask();
     },
     call: async (name, method, args, options) => {
       refuseRequestId(options, 'call; leave it out, and let the contract refuse a repeat');
       const { amount, asset, sponsor, check } = Object(options) as Record<string, unknown>;
       const contract = await this.#contract(name);
-      return this.signing.call(contract, text(method, 'method'), argumentsOf(args), {
+      return this.#follow(this.signing.call(contract, text(method, 'method'), argumentsOf(args), {
         amount: amount === undefined || amount === null ? undefined
           : await this.#amount(amount, asset),
         asset: optional(asset, 'asset'),
         sponsor: optional(sponsor, 'sponsor'),
         check: check === true,
-      });
+      }));
     },
     transfer: async (to, amount, options) => {
       refuseRequestId(options, 'payment; leave it out');
       const { asset, memo, sponsor } = Object(options) as Record<string, unknown>;
-      return this.signing.transfer({
+      return this.#follow(this.signing.transfer({
         to: text(to, 'to'),
         amount: await this.#amount(amount, asset),
         asset: optional(asset, 'asset'),
         memo: optional(memo, 'memo'),
-      }, optional(sponsor, 'sponsor'));
+      }, optional(sponsor, 'sponsor')));
     },
-    balance: async (address, asset) => {
+    balance: (address, asset) => this.#watch.ask([address, asset], async () => {
       const id = optional(asset, 'asset');
       const whole = await this.#client.balance(text(address, 'address'), id);
       return (await this.#client.units(whole, id)).amount;
-    },
+    }),
     asset: (asset) => describeAsset(this.#client, optional(asset, 'asset') ?? TOKEN),
     quote: (units, asset, payWith) =>
       quote(this.#client, amountOf(units), text(asset, 'asset'), text(payWith, 'payWith')),

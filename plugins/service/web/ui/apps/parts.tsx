@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { GAS } from '@vtchain/client';
+import { GAS, type ApiAppStatusResult } from '@vtchain/client';
 import { Amount, Badge, formatDuration, useAsset } from '../common/index.js';
 import { stateLabel, t, type State } from './strings.js';
 
@@ -7,7 +7,8 @@ export function isRunning(state: State): boolean {
   return ['active', 'rent_warning', 'rent_grace'].includes(state);
 }
 
-export function StateBadge({ state }: { state: State }) {
+export function StateBadge({ state, paused }: Pick<ApiAppStatusResult, 'state' | 'paused'>) {
+  if (paused && isRunning(state)) return <Badge tone="danger">{t('paused')}</Badge>;
   const tone = state === 'active' ? 'good' : state === 'retired' ? 'neutral'
     : isRunning(state) ? 'warning' : 'danger';
   return <Badge tone={tone}>{stateLabel(state)}</Badge>;

@@ -3,21 +3,21 @@ import { formatAmount, GAS, UnavailableError, type ApiAppStatusResult } from '@v
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Bell } from '../common/bell.js';
 import {
-  Address, Badge, Button, Card, client, ErrorNotice, Facts, Hash, href, Icon, Loading, navigate,
-  Notice, reloadAll, setTitle, Tabs, useAsset, useQuery, useRoute, UserText, useStore,
+  Address, Badge, Button, calmClock, Card, client, clock, ErrorNotice, Facts, Hash, href, Icon,
+  Loading, navigate, Notice, reloadAll, setTitle, Tabs, useAsset, useQuery, useRoute, UserText,
+  useStore,
 } from '../common/index.js';
 import { Enrolment, EnrolmentCard } from '../enrol/form.js';
+import { membershipOf } from '../enrol/membership.js';
 import { withSponsor } from '../enrol/sponsor.js';
 import { openRelease, proveRelease, type Application, type Release } from './application.js';
-import { Connection, Forms } from './forms.js';
+import { AccountNotice, Connection, Forms } from './forms.js';
 import { useNotices } from './notices.js';
+import { OwnerCard } from './owner.js';
 import { Emblem, isRunning, Price, StateBadge } from './parts.js';
 import { Sandbox } from './sandbox.js';
 import { Signing, type Wallet } from './signing.js';
-import { stateLabel, t, type State } from './strings.js';
-
-/** A page asks for its state less often as it gets older, so that a crowd costs the node little. */
-const STATUS_MS = { min: 2000, max: 120_000, agePart: 1 / 4 };
+import { stateLabel, t } from './strings.js';
 
 interface RunProps {
   chain: string;
@@ -29,19 +29,7 @@ interface RunProps {
 
 /** The state depends on the time, so no event tells of every change. */
 function useStatus(chain: string, name: string, isLive: boolean): ApiAppStatusResult | undefined {
-  const [tick, setTick] = useState(0);
-  const opened = useMemo(() => performance.now(), []);
-  useEffect(() => {
-    const ask = () => document.hidden || setTick(tick + 1);
-    const age = isLive ? 0 : performance.now() - opened;
-    const { min, max, agePart } = STATUS_MS;
-    const timer = setTimeout(ask, Math.min(Math.max(min, age * agePart), max));
-    document.addEventListener('visibilitychange', ask);
-    return () => {
-      clearTimeout(timer);
-      document.removeEventListener('visibilitychange', ask);
-    };
-  }, [tick]);
+  const tick = useStore(isLive ? clock : calmClock);
   const load = (signal: AbortSignal) => client(chain).call('app.status', { name }, { signal });
   const { data, error } = useQuery(load, [chain, name], tick);
   // The chain may have become listed, and then the client must ask for a sign-in.
@@ -78,7 +66,7 @@ export function Run({ chain, name, wallet, showsDetails, isLive }: RunProps) {
           <Button onClick={() => setWanted(wanted + 1)}>{t('reload')}</Button>
         </Notice>
       )}
-      <Opened key={`${release.chainId}/${release.number}`} release={release} state={status.state}
+      <Opened key={`${release.chainId}/${release.number}`} release={release} status={status}
         wallet={wallet} showsDetails={showsDetails} />
     </>
   );
@@ -90,8 +78,28 @@ function addressOf(path: string[], query: URLSearchParams, route: string): strin
   return href(path, { live, view: route.slice(1) || undefined }).replaceAll('%2F', '/');
 }
 
-function Opened(props: { release: Release; state: State; wallet: Wallet; showsDetails: boolean }) {
-  const { release, state, showsDetails } = props;
+/** Says why the application does not work as usual. `onOpen` runs the page of a retired one. */
+function StateNotice({ status, onOpen }: { status: ApiAppStatusResult; onOpen?: () => void }) {
+  const { state, paused } = status;
+  if (isRunning(state)) {
+    return paused ? <Notice tone="warning" title={t('paused')}>{t('pausedHelp')}</Notice> : null;
+  }
+  return (
+    <Notice tone="warning" title={stateLabel(state)}>
+      <p>{t(state === 'retired' ? 'retired' : 'formsOnly')}</p>
+      {state === 'retired' && onOpen && <Button onClick={onOpen}>{t('openLast')}</Button>}
+    </Notice>
+  );
+}
+
+interface OpenedProps extends Pick<RunProps, 'wallet' | 'showsDetails'> {
+  release: Release;
+  status: ApiAppStatusResult;
+}
+
+function Opened(props: OpenedProps) {
+  const { release, status, showsDetails } = props;
+  const { state } = status;
   const { chain, name, version } = release;
   const loaded = useMemo<{ application?: Application }>(() => ({}), []);
   const wallet = useMemo(() => withSponsor(props.wallet, chain, loaded), []);
@@ -101,11 +109,15 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
   const route = query.get('view') ? `#${query.get('view')}` : '';
   const addressFor = (inner: string, withDetails: boolean) =>
     addressOf(withDetails ? [chain, name, 'about'] : [chain, name], query, inner);
-  const runs = isRunning(state);
+  // The owner may have retired it for a fault, so its page runs only if the user asks for that.
+  const [wantsLast, setWantsLast] = useState(false);
+  const runs = isRunning(state) || (state === 'retired' && wantsLast);
   const bundle = useQuery(async (signal): Promise<Application | undefined> =>
     application ?? (runs ? openRelease(release, signal) : undefined), [runs]);
   const application: Application | undefined = useLatest(bundle.data);
   loaded.application = application;
+  const membership = application && membershipOf(application);
+  useQuery(async () => membership?.refresh(), [!membership], useStore(calmClock));
   const hasPage = runs && application?.files.has('index.html');
   const isWaiting = runs && !application && !bundle.error;
   useEffect(() => setTitle(String(version.title)), []);
@@ -118,7 +130,7 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
             <h1><UserText text={version.title} /></h1>
             <p class="row muted small">
               {application && <Badge tone="good" icon="shield">{t('verified')}</Badge>}
-              {state !== 'active' && <StateBadge state={state} />}
+              {(state !== 'active' || status.paused) && <StateBadge {...status} />}
               <span>{chain}/{name}</span>
               <span class="price">· <ReleasePrice release={release} /></span>
             </p>
@@ -134,11 +146,8 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
         <Connection signing={signing} />
       </div>
       <ErrorNotice error={bundle.error} onRetry={bundle.reload} />
-      {!runs && (
-        <Notice tone="warning" title={stateLabel(state)}>
-          {t(state === 'retired' ? 'retired' : 'formsOnly')}
-        </Notice>
-      )}
+      <StateNotice status={status} onOpen={wantsLast ? undefined : () => setWantsLast(true)} />
+      {!membership?.terms && <AccountNotice signing={signing} />}
       {application && <Enrolment application={application} />}
       {hasPage && (
         <>
@@ -156,6 +165,8 @@ function Opened(props: { release: Release; state: State; wallet: Wallet; showsDe
       {isWaiting ? <Loading /> : (showsDetails || !hasPage) && (
         <>
           {application && <EnrolmentCard application={application} />}
+          <OwnerCard {...{ release, signing }} owner={status.application?.owner}
+            isRetired={state === 'retired'} />
           <Details release={release} />
           {version.contracts.map((address) =>
             <Forms key={address} chain={chain} address={address} signing={signing} />)}

@@ -51,7 +51,11 @@ export function Sandbox(props: SandboxProps) {
     feed(application, {
       signal, onDelay,
       onLive: (isLive) => host.isLive.set(isLive),
-      onHeight: (height) => latest.props.onHeight?.(height),
+      onAudience: ({ kind }) => void (host.isCustomer = kind === 'customer'),
+      onHeight(height) {
+        host.height = height;
+        latest.props.onHeight?.(height);
+      },
       async onEmission(emission) {
         await host.announce(emission);
         await latest.props.onEmission?.(emission);

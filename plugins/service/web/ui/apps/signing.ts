@@ -5,6 +5,7 @@ import {
 import { decodeValue } from '@vtchain/client/interface';
 import { signedIn } from '../common/access.js';
 import { client } from '../common/node.js';
+import { endSignIn } from '../common/sign-in.js';
 import { Store, stored } from '../common/store.js';
 import type { WalletLink } from '../common/wallet-link.js';
 import type { Release } from './application.js';
@@ -32,8 +33,10 @@ const accounts = new Map<string, Store<string>>();
 export function accountFor(chain: string, name: string): Store<string> {
   const key = `account.${chain}.${name}`;
   if (!accounts.has(key)) {
-    const account = signedIn.value
-      ? new Store(signedIn.value) : stored<string>(key, '', 'sessionStorage');
+    const connected = stored<string>(key, '', 'sessionStorage');
+    // The account must not come back when the sign-in has ended.
+    if (signedIn.value) connected.set('');
+    const account = signedIn.value ? new Store(signedIn.value) : connected;
     signedIn.subscribe((address) => account.set(address));
     accounts.set(key, account);
   }
@@ -62,6 +65,12 @@ export class Signing {
       this.account.set(signedIn.value || (await this.wallet.connect(this.#asker)).address);
     }
     return this.account.value;
+  }
+
+  /** A sign-in connects all applications, so it has to end too. */
+  async disconnect(): Promise<void> {
+    if (signedIn.value) await endSignIn();
+    this.account.set('');
   }
 
   /** Connects if it has to, and returns what every request tells the wallet. */

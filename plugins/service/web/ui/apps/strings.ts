@@ -16,7 +16,6 @@ export const t = catalogue({
   openContract: ['Open this contract', '打开该合约'],
   onChain: ['Chain {chain}', '链 {chain}'],
   none: ['No application has been published yet.', '尚未发布任何应用。'],
-  noneHelp: ['Make one in the IDE, or with this command:', '可在 IDE 中创建，或使用以下命令：'],
   noMatch: ['No application in this list matches.', '列表中没有匹配的应用。'],
   more: ['Show more', '显示更多'],
 
@@ -54,7 +53,19 @@ export const t = catalogue({
     'Its page does not run. You can still read its contracts and use the methods that always work.',
     '应用页面不会运行。您仍可查询其合约，并使用始终可用的方法。',
   ],
-  retired: ['Its page does not run, but its contracts still work.', '应用页面不再运行，但其合约仍可使用。'],
+  retired: [
+    'Its owner no longer looks after it, but its contracts still work, without a use fee. Open its '
+      + 'last page to finish what you have begun, or to take your funds out.',
+    '所有者已不再维护该应用，但其合约仍可使用，且不收使用费。您可以打开它最后的页面，办完未了事项或取回资金。',
+  ],
+  openLast: ['Open its last page', '打开最后的页面'],
+  paused: ['Paused', '已暂停'],
+  pausedHelp: [
+    'Its owner or the chain’s governors have paused a contract of this application. You can look, '
+      + 'but calls to that contract fail, and its funds stay where they are until it is resumed.',
+    '该应用的合约已被所有者或链的治理者暂停。您仍可查看，但对该合约的调用会失败，其中的资金在恢复之前保持不动。',
+  ],
+  contractPaused: ['This contract is paused, and answers only questions.', '该合约已暂停，仅可查询。'],
   delayed: [
     'Updates that concern only you are delayed. They catch up by themselves.',
     '仅与您有关的更新有所延迟，稍后会自动补上。',

@@ -21,6 +21,7 @@ export const controlText = catalogue({
   frozen: ['Frozen', '已冻结'],
   paused: ['Paused', '已暂停'],
   not_allowed: ['Not on the allowlist', '不在许可名单中'],
+  blocked: ['plus {amount} that cannot be spent', '另有 {amount} 无法动用'],
   transfers: ['Transfers', '转账'],
 });
 

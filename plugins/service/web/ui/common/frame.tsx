@@ -4,11 +4,11 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { brandName, config, loadConfig, setTitle } from './config.js';
 import { Button, IconButton, Tabs, type NavItem, type Parent } from './controls.js';
 import { language, locale } from './language.js';
-import { isStale } from './liveness.js';
+import { isStale, startClock } from './liveness.js';
 import { isAway } from './node.js';
 import { Notice } from './notices.js';
 import { useRoute } from './router.js';
-import { SessionSwitch } from './sign-in.js';
+import { SessionNotice, SessionSwitch } from './sign-in.js';
 import { stored, useStore } from './store.js';
 import { t } from './strings.js';
 import './style.css';
@@ -28,6 +28,7 @@ export function start(Page: FunctionComponent, { hasConfig = true } = {}): void 
     return <Page />;
   };
   const show = () => render(<Root />, document.body);
+  startClock();
   if (hasConfig) void loadConfig().then(show);
   else show();
 }
@@ -76,6 +77,7 @@ export function Frame({ name, nav, tools, width = 'normal', withToken, children 
       </header>
       <main ref={main} tabIndex={-1} class="stack">
         <Outage />
+        {withToken && <SessionNotice />}
         {children}
       </main>
     </div>

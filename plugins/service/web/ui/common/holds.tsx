@@ -3,10 +3,11 @@
 import {
   formatAmount, parseAmount, rpcCodes, RpcError, type ApiHold,
 } from '@vtchain/client';
+import type { ComponentChildren } from 'preact';
 import { AssetName } from './assets.js';
 import { catalogue, glossary } from './language.js';
 import { client } from './node.js';
-import { Amount, CopyButton, formatNumber, Hash, Time, UserText } from './values.js';
+import { Amount, formatNumber, Hash, Time, UserText } from './values.js';
 
 /** Views ask again every few seconds, so they read only the first pages. */
 const VIEW_PAGES_MAX = 4;
@@ -16,10 +17,7 @@ export const holdText = catalogue({
   held: ['plus {amount} held', '另有 {amount} 占用中'],
   heldNow: ['Held now', '当前占用'],
   none: ['Nothing is held.', '没有被占用的资金。'],
-  incomplete: [
-    'There may be more. “vtchain account holds” lists all.',
-    '可能还有更多。“vtchain account holds”会列出全部。',
-  ],
+  incomplete: ['There may be more than this list shows.', '实际占用的资金可能多于此处所列。'],
   unavailable: [
     'This node does not list held funds. That needs a full node.',
     '该节点不提供占用明细。此功能需要全节点。',
@@ -113,8 +111,14 @@ export function heldOf(holds: Holds | null | undefined, asset: string): string |
   return formatAmount(units, decimals);
 }
 
-function HoldItem({ chain, hold }: { chain: string; hold: ApiHold }) {
-  const { kind, id, to_chain: toChain, until_ms: ms, until_height: height, command } = hold;
+interface ListProps {
+  chain: string;
+  /** The button or link that ends a hold, for its owner. */
+  release?: (hold: ApiHold) => ComponentChildren;
+}
+
+function HoldItem({ chain, hold, release }: ListProps & { hold: ApiHold }) {
+  const { kind, id, to_chain: toChain, until_ms: ms, until_height: height } = hold;
   return (
     <li>
       <div class="row between">
@@ -129,23 +133,19 @@ function HoldItem({ chain, hold }: { chain: string; hold: ApiHold }) {
         {ms !== undefined && <> {holdText('until')} <Time ms={ms} /></>}
         {height !== undefined && <> {holdText('fromBlock', { height: formatNumber(height) })}</>}
       </p>
-      {command && (
-        <p class="small command">
-          <code><UserText text={command} /></code><CopyButton text={command} />
-        </p>
-      )}
+      {release?.(hold)}
     </li>
   );
 }
 
 /** The content of a flush card. */
-export function HoldList({ chain, holds }: { chain: string; holds: Holds | null }) {
+export function HoldList({ holds, ...shared }: ListProps & { holds: Holds | null }) {
   if (!holds) return <p class="empty">{holdText('unavailable')}</p>;
   const { items, isComplete } = holds;
   if (items.length === 0 && isComplete) return <p class="empty">{holdText('none')}</p>;
   return (
     <ul class="holds" aria-label={holdText('holds')}>
-      {items.map((hold) => <HoldItem chain={chain} hold={hold} />)}
+      {items.map((hold) => <HoldItem {...shared} hold={hold} />)}
       {!isComplete && <li class="muted small">{holdText('incomplete')}</li>}
     </ul>
   );

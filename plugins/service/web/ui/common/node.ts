@@ -21,8 +21,9 @@ export interface Keyring {
 
 /** The bearer token of the session that all tabs of the origin share; '' for none. */
 export const token = stored<string>('token', '');
+type Ending = 'expired' | 'revoked' | 'signedOut';
 /** How the last session ended. */
-export const ending = stored<'' | 'expired' | 'signedOut'>('ending', '');
+export const ending = stored<'' | Ending>('ending', '');
 export const isAway = new Store(false);
 /** Changes whenever earlier answers may be wrong: the node is back, or the token is new. */
 export const session = new Store(0);
@@ -50,7 +51,7 @@ export function beginSession(bearer: string): void {
   token.set(bearer);
 }
 
-export function endSession(how: 'expired' | 'signedOut'): void {
+export function endSession(how: Ending): void {
   ending.set(how);
   token.set('');
   // The next user of this browser must not find the notices of inbox.ts.
@@ -106,8 +107,9 @@ export const nodeFetch: Fetch = async (url, init) => {
     const bearer = shared || ((await keyring?.tokenFor(init.body)) ?? '');
     const response = await fetchWith(bearer, url, init);
     if (response.status !== UNAUTHORIZED || !bearer || attempt === ATTEMPTS_MAX) return response;
+    const isRevoked = /certificate was revoked/.test(await response.text().catch(() => ''));
     if (!shared) await keyring?.forget?.(bearer);
-    else if (shared === token.value) endSession('expired');
+    else if (shared === token.value) endSession(isRevoked ? 'revoked' : 'expired');
   }
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {
-  AccessError, ExecutionError, InputError, OutcomeUnknownError, ProofError, RejectedError,
-  rpcCodes, RpcError, UnavailableError,
+  AccessError, ContractError, ExecutionError, InputError, OutcomeUnknownError, ProofError,
+  RejectedError, rpcCodes, RpcError, UnavailableError,
 } from '@vtchain/client';
 import { messageOf } from '@vtchain/client/errors';
 import type { ComponentChildren } from 'preact';
@@ -9,7 +9,8 @@ import { Button, type Parent, type Tone } from './controls.js';
 import { Icon } from './icons.js';
 import { language } from './language.js';
 import type { Query } from './query.js';
-import { receiptLabel } from './receipts.js';
+import { receiptLabel, withoutCommands } from './receipts.js';
+import { refusalText } from './refusals.js';
 import { t } from './strings.js';
 import { UserText } from './values.js';
 
@@ -48,13 +49,18 @@ export function StaffNotice({ children }: Parent) {
   return <Notice title={t('needsStaff')}><p>{t('needsStaffHelp')}</p>{children}</Notice>;
 }
 
+function detailOf(error: unknown): string {
+  if (!(error instanceof ContractError)) return withoutCommands(messageOf(error));
+  return refusalText({ name: error.reason, message: error.message.slice(error.reason.length + 2) });
+}
+
 /** Shows nothing without an error. The title is translated; the detail is the error's own. */
 export function ErrorNotice({ error, onRetry }: { error: unknown; onRetry?: () => void }) {
   if (!error) return null;
   return (
     <Notice tone={isNotFound(error) ? 'warning' : 'danger'} title={errorTitle(error)}>
       {isRefusal(error) && language.value !== 'en' && <p>{receiptLabel(error.code)}</p>}
-      <p><UserText text={messageOf(error)} /></p>
+      <p><UserText text={detailOf(error)} /></p>
       {onRetry && <Button onClick={onRetry}>{t('retry')}</Button>}
     </Notice>
   );

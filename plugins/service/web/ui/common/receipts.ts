@@ -76,9 +76,9 @@ const chinese: Record<Code, string> = {
   not_controller: '发送方没有这项管控的角色',
   not_asset_owner: '只有该资产的发行方可以执行此操作',
   no_asset_offer: '发行方尚未提议由发送方接任',
-  not_issuing_chain: '资产的管控设置、角色和发行方只能在其发行链上更改；请用 --chain 指定该链',
+  not_issuing_chain: '资产的管控设置、角色和发行方只能在其发行链上更改',
   not_burnable: '只有账户在本链登记的资产才能在此销毁或赎回',
-  stopped_as_other: '该账户是以其地址的另一种形式被限制的；请使用 `vtchain asset decisions` 中列出的地址',
+  stopped_as_other: '该账户是以其地址的另一种形式被限制的；请使用作出限制时所用的地址',
   no_clawback_source: '不能从发行方或托管账户追回资产；追回未送达的付款时，请指明付款的合约',
   controlled_orders_full: '一个账户在受管控的资产上最多有 128 个挂单，请先撤销一个',
   not_governor: '只有治理者可以作此决定',
@@ -113,16 +113,16 @@ const chinese: Record<Code, string> = {
   no_chain: '此处未注册该链',
   not_owner: '只有子链的所有者可以更改',
   chain_archived: '该链已归档',
-  chain_closing: '该子链正在关闭或已关闭；见 `vtchain exit show`',
+  chain_closing: '该子链正在关闭或已关闭',
   exit_requested: '该子链已有退出请求在处理中',
   exit_unused: '从未有资产转入该子链',
-  exit_early: '退出流程尚未进行到这一步；见 `vtchain exit show`',
+  exit_early: '退出流程尚未进行到这一步',
   exit_paid: '该条目已经支付过',
   exit_bad_proof: '该证明未能表明退出状态根中有这笔资产',
-  exit_keyless: '该账户没有密钥；须由治理者用 `vtchain exit award` 指定收款方',
-  exit_no_request: '没有截止时间与此相符的退出请求；见 `vtchain exit show`',
-  exit_released: '领取期已过，治理者已开始发还该资产；请他们执行 `vtchain exit release`',
-  not_undelivered: '该合约未向此地址支付这么多款项，或此地址现已可以使用这笔款项；见 `vtchain account holds`',
+  exit_keyless: '该账户没有密钥；须由治理者指定收款方',
+  exit_no_request: '没有截止时间与此相符的退出请求',
+  exit_released: '领取期已过，治理者已开始发还该资产；请联系他们发还',
+  not_undelivered: '该合约未向此地址支付这么多款项，或此地址现已可以使用这笔款项',
   earlier_timer_waits: '该合约有更早的定时器因同一原因在等待；请重试那一个，本定时器会随后执行',
   controls_missing: '本链尚不知道该资产的管控设置；两条链都采用规则版本 4 后，验证者会转达这些设置',
   controls_outdated: '本链已有来自该状态或更晚状态的资产管控设置',
@@ -132,19 +132,19 @@ const chinese: Record<Code, string> = {
   key_not_published: '该账户在规则版本 3 下于主链更换了密钥；请用新密钥在主链发送任意一笔交易，本链即可获知',
   key_replaced_on_main:
     '收款方或管控人员在规则版本 3 下只在主链更换了密钥；' +
-    '其所有者可在主链再运行一次 `vtchain account rotate`，新密钥在本链同样生效',
+    '其所有者可在主链再更换一次密钥，新密钥在本链同样生效',
   relay_early: '该子链一次发来的决定过多；其验证者稍后会发送其余部分',
   parent_away: '本节点与父链失去联系的时间已超过 chain.parent_age_max；请在父链恢复后重试，或请本链的治理者放宽该限制',
   too_many_chains: '一种资产最多可批准 256 条链',
-  chain_not_approved: '该资产受管控，而发行方尚未批准目标链；请发行方运行 `vtchain asset approve-chain`',
-  move_too_long: '受管控资产的跨链转账必须在 7 天内结束；请缩短 --within',
-  exit_frozen: '该账户在子链上已被冻结；发行方用 `vtchain asset freeze` 在本链也冻结它之后才可领取',
-  other_key: '收款方已在来源链上更换密钥，而本链上控制该账户的是另一个密钥；收款方可在本链运行 `vtchain account rotate`，否则截止时间过后可退回这笔转账',
-  officer_key: '发行方或管控人员已在来源链上换了密钥，本链却仍由别的密钥控制；请在本链运行 `vtchain account rotate`，或把角色交给其他地址',
-  exit_other_key: '该账户已在子链上更换密钥；用 `vtchain account rotate` 让该密钥在本链也接管账户之后才可领取',
+  chain_not_approved: '该资产受管控，而发行方尚未批准目标链；请联系发行方',
+  move_too_long: '受管控资产的跨链转账必须在 7 天内结束；请缩短期限',
+  exit_frozen: '该账户在子链上已被冻结；发行方在本链也冻结它之后才可领取',
+  other_key: '收款方已在来源链上更换密钥，而本链上控制该账户的是另一个密钥；收款方可在本链更换密钥，否则截止时间过后可退回这笔转账',
+  officer_key: '发行方或管控人员已在来源链上换了密钥，本链却仍由别的密钥控制；请在本链更换密钥，或把角色交给其他地址',
+  exit_other_key: '该账户已在子链上更换密钥；让该密钥在本链也接管账户之后才可领取',
   exit_key_unproven:
     '该领取缺少密钥证明，或收款方因密钥不同或资产管控而无法收到这笔转账；' +
-    '收款方可在本链运行 `vtchain account rotate` 或联系发行方，发送方可用 `vtchain exit claim` 取回',
+    '收款方可在本链更换密钥或联系发行方，发送方可以取回',
   exit_has_key: '该账户有密钥，可自行领取资产',
   guests_full: '子链的节点名单已满',
   not_main: '只能在主链上注册链，也只有主链能终止它与子链之间的转账',
@@ -290,10 +290,15 @@ const chinese: Record<Code, string> = {
   not_action: '某个操作格式有误，或必须作为单独的交易发送',
 };
 
+/** The node's texts point to commands and options, for which a page's reader has no use. */
+export function withoutCommands(text: string): string {
+  const aside = /(?<!start),? (with|which) `vtchain [^`]*`( shows| prints)?/g;
+  const [first, ...rest] = text.replace(aside, '').split(/(?=; |: `vtchain )/);
+  return first + rest.filter((clause) => !/`vtchain | --[a-z]/.test(clause)).join('');
+}
+
 /** Explains the code of a receipt or a rejection, such as 'no_funds'. */
 export function receiptLabel(code: string): string {
   if (!Object.hasOwn(receiptTexts, code)) return code;
-  // A page's reader has no use for a pointer to a command.
-  const english = receiptTexts[code as Code].replace(/; see `[^`]*`$/, '');
-  return pick([english, chinese[code as Code] ?? code]);
+  return pick([withoutCommands(receiptTexts[code as Code]), chinese[code as Code] ?? code]);
 }

@@ -2,12 +2,13 @@
 // The ways to begin and to end the session that all pages of an origin share.
 import { Client, signOut } from '@vtchain/client';
 import { useState } from 'preact/hooks';
-import { loadAccess, useAccess, type Access } from './access.js';
+import { hasLostAccount, loadAccess, signedIn, useAccess, type Access } from './access.js';
 import { Button, Card, Dialog, Field, Form, IconButton } from './controls.js';
 import { catalogue } from './language.js';
+import { calmClock } from './liveness.js';
 import { beginSession, connectOptions, endSession, ending, fetchWith, token } from './node.js';
 import { ErrorNotice, Notice } from './notices.js';
-import { useTask } from './query.js';
+import { useQuery, useTask } from './query.js';
 import { useStore } from './store.js';
 import { Facts } from './tables.js';
 import { Address, Time, UserText } from './values.js';
@@ -25,6 +26,14 @@ const t = catalogue({
   asStaff: ['Sign in as staff', '员工登录'],
   withToken: ['Enter a token', '输入令牌'],
   expired: ['Your session has ended. Sign in again to go on.', '登录已失效，请重新登录以继续。'],
+  revoked: ['A registrar has revoked your account’s certificate.', '注册机构已吊销您账户的证书。'],
+  understood: ['I understand', '知道了'],
+  lostTitle: ['This key does not control the account', '此密钥已无权控制该账户'],
+  lost: [
+    'The key with which you signed in has been replaced, or has yet to take the account over. Sign '
+      + 'out, and sign in with the account’s present key.',
+    '您登录所用的密钥已被更换，或尚未接管该账户。请退出登录，再用账户现行的密钥登录。',
+  ],
   who: ['Signed in as', '登录身份'],
   until: ['Until', '有效期至'],
   everywhere: ['Signing out applies to all tabs of this site.', '退出登录对本站的所有标签页生效。'],
@@ -104,7 +113,7 @@ export function StaffButton({ access }: { access: Access }) {
 
 function Ways({ access }: { access?: Access }) {
   const [wantsToken, setWantsToken] = useState(false);
-  const hasExpired = useStore(ending) === 'expired';
+  const hasExpired = ['expired', 'revoked'].includes(useStore(ending));
   const isOffered = access && offersSignIn(access);
   return (
     <div class="stack">
@@ -118,15 +127,34 @@ function Ways({ access }: { access?: Access }) {
   );
 }
 
+/** Ends the session at the nodes, and then in all tabs. */
+export async function endSignIn(): Promise<void> {
+  const bearer = token.value;
+  const fetch = (url: string, init: RequestInit) => fetchWith(bearer, url, init);
+  // An operator's token is not this user's to end.
+  if (!bearer.startsWith('vtc_')) await signOut(bearer, { nodes: [location.origin], fetch });
+  endSession('signedOut');
+}
+
+/** Says on every view that the chain has ended the session, or has made it worthless. */
+export function SessionNotice() {
+  const account = useStore(signedIn);
+  const { data: isLost } = useQuery(async (signal) => account !== '' && hasLostAccount(signal),
+    [account], useStore(calmClock));
+  if (useStore(ending) === 'revoked') {
+    return (
+      <Notice tone="danger">
+        <p>{t('revoked')}</p>
+        <Button onClick={() => ending.set('')}>{t('understood')}</Button>
+      </Notice>
+    );
+  }
+  return isLost ? <Notice tone="danger" title={t('lostTitle')}>{t('lost')}</Notice> : null;
+}
+
 function Session({ access }: { access?: Access }) {
   const { account, principal, expires_ms: until } = access ?? {};
-  const task = useTask(async () => {
-    const bearer = token.value;
-    const fetch = (url: string, init: RequestInit) => fetchWith(bearer, url, init);
-    // An operator's token is not this user's to end.
-    if (!bearer.startsWith('vtc_')) await signOut(bearer, { nodes: [location.origin], fetch });
-    endSession('signedOut');
-  });
+  const task = useTask(endSignIn);
   return (
     <div class="stack">
       <Facts items={[

@@ -35,13 +35,12 @@ export const t = catalogue({
   badDay: ['“{day}” is not a date. Choose the day again.', '“{day}”不是有效日期，请重新选择。'],
   badPeriod: ['The last day must not be before the first.', '截止日期不能早于起始日期。'],
   tooLong: [
-    'The period has more than {max} entries. Choose a shorter one, or use ' +
-      '“vtchain account statement”.',
-    '该期间的明细超过 {max} 条。请缩短期间，或使用“vtchain account statement”。',
+    'The period has more than {max} entries. Choose a shorter one.',
+    '该期间的明细超过 {max} 条。请缩短期间。',
   ],
   noHolds: [
-    'Held funds are missing or incomplete. Try “vtchain account holds”.',
-    '占用中的资金未显示或不完整，请使用“vtchain account holds”。',
+    'Held funds are missing or incomplete. Try again later.',
+    '占用中的资金未显示或不完整，请稍后再试。',
   ],
   newerHolds: [
     'The balance has changed since it was read. Do not add the held funds to it.',

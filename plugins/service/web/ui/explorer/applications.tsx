@@ -12,9 +12,10 @@ import {
 import { PublishedSource } from './source.js';
 import { stateLabel, t } from './strings.js';
 
-function State({ state }: { state: ApiAppStatusResult['state'] }) {
+function State({ state, paused }: Pick<ApiAppStatusResult, 'state' | 'paused'>) {
   const isRunning = ['rent_warning', 'rent_grace', 'retired'].includes(state);
   const tone = state === 'active' ? 'good' : isRunning ? 'warning' : 'danger';
+  if (paused && tone !== 'danger') return <Badge tone="danger">{stateLabel('paused')}</Badge>;
   return <Badge tone={tone}>{stateLabel(state)}</Badge>;
 }
 
@@ -51,7 +52,7 @@ export function Applications({ chain }: ChainProps) {
           { title: t('version'), cell: ({ version }) => <UserText text={version?.label} /> },
           { title: t('publisher'), cell: ({ owner }) => <Address value={owner} /> },
           { title: t('price'), cell: ({ version }) => <Price chain={chain} version={version} /> },
-          { title: t('state'), cell: ({ state }) => <State state={state} /> },
+          { title: t('state'), cell: (row) => <State {...row} /> },
         ]} />
       </Card>
     </>
@@ -85,12 +86,12 @@ export function Application({ chain, id: name, tab }: ViewProps) {
 }
 
 function Details({ chain, status }: ChainProps & { status: ApiAppStatusResult }) {
-  const { state, application, version, bundle, rent_due_ms } = status;
+  const { application, version, bundle, rent_due_ms } = status;
   const { owner, certificate, earned } = application!;
   return (
     <Card title={t('details')} actions={<ProofMark chain={chain} />}>
       <Facts items={[
-        [t('state'), <State state={state} />],
+        [t('state'), <State {...status} />],
         [t('publisher'), <Address value={owner} full />],
         [t('certificate'), <Hash value={certificate} full />],
         version && [t('version'), <UserText text={version.label} />],

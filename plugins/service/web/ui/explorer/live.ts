@@ -4,13 +4,12 @@
 import { AccessError, type ApiChainSummary } from '@vtchain/client';
 import { faultOf } from '@vtchain/client/health';
 import {
-  client, isAway, route, session, setStale, Store, token, useStore,
+  client, clock, isAway, route, session, setStale, Store, token, useStore,
 } from '../common/index.js';
 
 const POLL_MS = 1000;
 /** Rows stand still for this long after the pointer has moved over them. */
 const HOLD_MS = 2000;
-const TICK_MS = 5000;
 /** Polls in a row that fail before the page says so. */
 const FAILURES_MAX = 3;
 
@@ -59,7 +58,7 @@ export async function follow(): Promise<never> {
   for (;;) {
     if (!isAway.value && (!chains.value.list || !isHeld())) {
       await poll();
-      ticks.set(Math.floor(performance.now() / TICK_MS));
+      ticks.set(clock.value);
     }
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }

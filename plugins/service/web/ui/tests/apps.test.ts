@@ -336,8 +336,9 @@ test('apps: an altered bundle or version is refused', async ({ page, network }) 
   await isRefused();
 });
 
-test('apps: a contract without a page gets forms', async ({ page, network }) => {
-  const { contracts } = await probe(network);
+test('apps: a contract without a page gets forms', async (session) => {
+  const { page, network, context } = session;
+  const [{ contracts }] = await Promise.all([probe(network), setUpWallet(session)]);
   const read = async () => {
     const form = page.locator('details', { has: page.getByText('get', { exact: true }) });
     await form.locator('summary').click();
@@ -353,10 +354,33 @@ test('apps: a contract without a page gets forms', async ({ page, network }) => 
 
   await page.goto(`${network.urls.apps}#/bazaar/probe`);
   await sandboxOf(page, 'window.facts?.name');
-  await network.cli('app', 'retire', 'probe', '--chain', 'bazaar', '--key', 'alice');
-  await page.getByText('Its page does not run').waitFor();
+  const manage = (act: string) => network.cli(
+    'contract', act, contracts.counter!.address, '--chain', 'bazaar', '--key', 'alice');
+  await manage('pause');
+  await page.getByText('have paused a contract of this application').waitFor();
+  await page.getByRole('link', { name: 'Details and contracts' }).click();
+  await page.getByText('This contract is paused').waitFor();
+  assert.deepEqual(await page.locator('.method code').allInnerTexts(), ['get']);
+  await screenshots(page, 'apps-paused');
+  await page.getByRole('link', { name: 'All applications' }).click();
+  await page.locator('.tile', { hasText: 'Probe' }).getByText('Paused').waitFor();
+  await manage('resume');
+
+  await page.goto(`${network.urls.apps}#/bazaar/probe/about`);
+  await press(page, 'Connect the wallet');
+  await approve(context);
+  await press(page, 'Retire the application');
+  assert.match(await approve(context), /Retire the application probe/);
+  await page.getByText('Its owner no longer looks after it').waitFor();
   assert.equal(await page.locator('iframe').count(), 0);
   await read();
   await checkAccessibility(page);
   await screenshots(page, 'apps-retired');
+  await press(page, 'Open its last page');
+  const frame = await sandboxOf(page, 'window.vtchain?.app.name');
+  assert.equal(await frame.evaluate('vtchain.ask("counter", "get").then(String)'), '1');
+  await press(page, 'Restore the application');
+  assert.match(await approve(context), /Run version \d of the application probe/);
+  await page.getByRole('button', { name: 'Retire the application' }).waitFor();
+  assert.equal(await page.getByText('Retired', { exact: true }).count(), 0);
 });

@@ -125,13 +125,17 @@ test('keys: a limited key keeps to its budget, and its address is not lost', asy
   const till = await fundedKey(network, 'till', '1');
   await openWallet(session, 'till');
   await useKeyFor(page, 'till', store, 'Store');
-  await go(page, 'Send');
+  for (const view of ['Overview', 'Receive', 'Send']) {
+    await go(page, view);
+    await page.getByText('key does not control Store').waitFor();
+  }
   await reviewPayment(page, till, '1');
   await refuses(page, 'this key may not sign for the account');
   await network.cli('account', 'limit', till, 'BVC=10', '--for', '1d',
     '--key', network.keyFile('store'));
   await reviewPayment(page, till, '6');
   await confirm(page, 'Pay 6 BVC');
+  await page.getByText('key does not control Store').waitFor({ state: 'detached' });
   await reviewPayment(page, till, '4.01');
   await refuses(page, "the amount exceeds this limited key's budget");
   await reviewPayment(page, till, '4');
@@ -227,6 +231,7 @@ test('keys: holders see the controls, a freeze and a pause', async (session) => 
   const row = page.getByRole('listitem').filter({ hasText: 'DEP' });
   await row.getByText('can: freeze accounts, take funds back, pause transfers').waitFor();
   await row.getByText('Frozen Court order 17').waitFor();
+  await row.getByText('0plus 70 that cannot be spent').waitFor();
   await look(page, 'frozen');
   await bank('unfreeze', holder, asset);
   await bank('pause', asset, '--reason', 'Incident 4');

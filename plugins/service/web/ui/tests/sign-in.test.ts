@@ -33,6 +33,12 @@ async function unlock(page: Page): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
+async function signInAs(page: Page, url: string, token: string): Promise<void> {
+  await page.goto(url);
+  await page.evaluate((text) => localStorage.setItem('vtchain.token', text), token.trim());
+  await page.reload();
+}
+
 async function signOut(page: Page): Promise<void> {
   await press(page, 'Your session');
   await press(page.getByRole('dialog'), 'Sign out');
@@ -77,6 +83,10 @@ test('a newcomer makes a wallet and uses an application', async (session, bank) 
   await app.getByRole('button', { name: 'Add one' }).click();
   await approve(context);
   await app.getByText(/Confirmed in block/).waitFor();
+  // She gets no event of either call, and the page still shows both.
+  await app.locator('.figure').getByText('1', { exact: true }).waitFor();
+  await network.cli('contract', 'call', bank.counter, 'add', '5', '--key', 'alice');
+  await app.locator('.figure').getByText('6', { exact: true }).waitFor();
   await look(wallet, 'answered');
 
   const explorer = await context.newPage();
@@ -109,8 +119,14 @@ test('a newcomer makes a wallet and uses an application', async (session, bank) 
   await press(page, 'Sign in with your wallet');
   await approve(context);
   await app.getByRole('button', { name: 'Add one' }).waitFor();
+  const second = await tokenOf(page);
+  await press(page, 'Disconnect');
+  await shows(page, 'Your wallet proves who you are');
+  await assert.rejects(verifySignIn(second, bank.site, { nodes: [bank.site] }), /signed out/);
   await Promise.all([wallet.waitForEvent('close'),
     wallet.getByRole('button', { name: /^Back to/ }).click().catch(() => undefined)]);
+  await page.reload();
+  await shows(page, 'Your wallet proves who you are');
 });
 
 test('the wallet needs only the right own', async ({ network, page, allowErrors }, bank) => {
@@ -173,6 +189,9 @@ test('a new key takes an account over, and the old one is out', async (session, 
   await assert.rejects(client.balance(key), AccessError);
   await network.pending('account', 'rotate', '--to', key, '--key', network.keyFile('retired'));
   assert.equal((await verifySignIn(token, bank.site, { nodes: [bank.node] })).address, account);
+  const [oldWallet, oldSite] = [await session.newPage(), await session.newPage()];
+  await openWallet({ network, page: oldWallet }, 'retired');
+  await signInAs(oldSite, network.urls.apps, token);
   await openWallet(session, 'successor');
   await useKeyFor(page, 'successor', account, 'Savings');
   await go(page, 'Keys');
@@ -180,6 +199,27 @@ test('a new key takes an account over, and the old one is out', async (session, 
   await confirm(page, 'Take over this account');
   await page.getByLabel('Guardians').waitFor();
   await assert.rejects(verifySignIn(token, bank.site, { nodes: [bank.node] }), AccessError);
+  await shows(oldWallet, 'key does not control retired');
+  await look(oldWallet, 'replaced-key');
+  await shows(oldSite, 'This key does not control the account');
+  await screenshots(oldSite, 'sign-in-replaced-key');
+});
+
+test('a revoked customer is told so', async (session, bank) => {
+  const { network, page, allowErrors } = session;
+  allowErrors(/status of 401/);
+  const address = await fundedKey(network, 'dismissed', '5');
+  await network.cli('certificates', 'enroll', address, 'customer', '--key', 'alice');
+  const key = await Key.parse(readFileSync(network.keyFile('dismissed'), 'utf8'));
+  const site = await session.newPage();
+  await signInAs(site, `${network.urls.apps}#/main/counter`, await signIn(key, bank.site));
+  await site.frameLocator('iframe').getByRole('button', { name: 'Add one' }).waitFor();
+  await openWallet(session, 'dismissed');
+  await network.cli('certificates', 'revoke', address, '--key', 'alice');
+  await shows(site, 'has revoked your account’s certificate');
+  await screenshots(site, 'sign-in-revoked');
+  await shows(page, 'certificate on main has been revoked');
+  await look(page, 'revoked');
 });
 
 test('a passkey asks once', async (session) => {
@@ -322,9 +362,7 @@ test('customers share the public events, and get only their own', async (session
   const open = async (key: string) => {
     const page = await session.newPage();
     const token = await network.output('access', 'sign-in', '--key', key, '--audience', bank.site);
-    await page.goto(network.urls.apps);
-    await page.evaluate((text) => localStorage.setItem('vtchain.token', text), token.trim());
-    await page.reload();
+    await signInAs(page, network.urls.apps, token);
     return { page, frame: await openSale(network, page) };
   };
   const [carol, dave] = [await open('carol'), await open('dave')];
@@ -354,9 +392,7 @@ test('an open page follows its chain when that becomes listed', async (session, 
   const carol = await session.newPage();
   const token =
     await network.output('access', 'sign-in', '--key', 'carol', '--audience', bank.site);
-  await carol.goto(network.urls.apps);
-  await carol.evaluate((text) => localStorage.setItem('vtchain.token', text), token.trim());
-  await carol.reload();
+  await signInAs(carol, network.urls.apps, token);
   const frames = [await openSale(network, guest), await openSale(network, carol)];
   await bid(network, 8);
   for (const frame of frames) await sees(frame, 'Bid8 Outbid8 .');

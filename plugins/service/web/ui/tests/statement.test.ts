@@ -9,7 +9,7 @@ import { loadKey } from '@vtchain/client/node';
 import type { Page } from 'playwright-core';
 import { card, falsify, open, pay, refuse, shows } from './explorer/helpers.js';
 import { checkAccessibility, screenshots, test, type Network } from './support/index.js';
-import { fundedKey, go, look, openWallet, press, save } from './wallet.js';
+import { confirm, fundedKey, go, look, openWallet, press, save } from './wallet.js';
 
 const FORMULA = '=HYPERLINK("x") <b>房租</b>';
 
@@ -92,7 +92,8 @@ test('statement: held funds in the wallet, the explorer and the download', async
 
   await openWallet(session, 'trader');
   await shows(page, 'plus 32.5 held');
-  await shows(holds, 'Order 7', 'vtchain exchange cancel 8 --chain main', 'Deadline');
+  await shows(holds, 'Order 7', 'Order 8', 'Deadline');
+  assert.doesNotMatch(await holds.innerText(), /vtchain/);
   await look(page, 'holds');
   await go(page, 'History');
   await shows(page, 'Held now32.5 BVC');
@@ -100,11 +101,16 @@ test('statement: held funds in the wallet, the explorer and the download', async
   assert.deepEqual(rows.map(({ reason, reference, balance }) => [reason, reference, balance]),
     [['held', '"order 7"', '30'], ['held', '"order 8"', '2.5']]);
 
+  await go(page, 'Overview');
+  await press(holds.getByRole('listitem').filter({ hasText: 'Order 8' }), 'Cancel the order');
+  await confirm(page, 'simulation succeeded');
+  await shows(page, 'plus 30 held');
+
   await open(page, network, `main/account/${trader}`);
   await shows(holds, 'Order 7');
   await checkAccessibility(page);
   await screenshots(page, 'explorer-holds');
-  for (const id of ['7', '8']) await network.cli('exchange', 'cancel', id, '--key', 'trader');
+  await network.cli('exchange', 'cancel', '7', '--key', 'trader');
   await shows(page, 'Nothing is held');
   await refuse(page, /^account\.holds$/, rpcCodes.elsewhere);
   await page.reload();

@@ -205,10 +205,14 @@ test('wallet: a pending payment survives reloads and outages, in every tab', asy
   await other.getByRole('dialog').getByText('An equal transaction is still pending').waitFor();
   await other.getByRole('button', { name: 'Send a second one' }).waitFor();
   await look(other, 'equal');
-  await press(other, 'Cancel');
 
   await network.restart();
   await listed(page, '777', 'Final').waitFor();
+  await other.getByRole('dialog').getByText('An equal transaction has just gone through').waitFor();
+  await other.getByRole('dialog').getByText(/1,222\.98.*445\.98/).first().waitFor();
+  await other.getByRole('button', { name: 'Send a second one' }).waitFor();
+  await look(other, 'equal-final');
+  await press(other, 'Cancel');
   await press(listed(other, '777', 'Final'), 'Remove from the list');
   await page.getByText('Your latest transactions').waitFor({ state: 'detached' });
   assert.equal(await network.client().balance(payee), '776.99223');

@@ -130,7 +130,7 @@ test('wallet: checks, a free send and claims when subchains close', async (sessi
   await press(page, 'Claim from gone');
   await row(/Unfinished transfer.* 4 .* Unclaimed/);
   await press(dialog, 'Claim');
-  await row(/Not paid.*account rotate/);
+  await row(/Not paid.*another key/);
   await page.keyboard.press('Escape');
 
   // A node that has dropped the subchain needs a file, here for an account that is only watched.

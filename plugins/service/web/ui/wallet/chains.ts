@@ -17,17 +17,13 @@ import {
 import { taggedHash } from '@vtchain/client/bytes';
 import { assetInfo, client, Store } from '../common/index.js';
 
-const REFRESH_MS = 3000;
+export { clock, refresh } from '../common/index.js';
+
 const BALANCE_PAGES_MAX = 16;
 const SCHEME_MULTISIG = 3;
 const SCHEME_MAX = 127;
 
 export type Chain = ApiChainSummary;
-
-/** Changes when the views should ask again. */
-export const clock = new Store(0);
-export const refresh = () => clock.set(clock.value + 1);
-setInterval(() => document.hidden || refresh(), REFRESH_MS);
 
 /** The origin of the explorer and the application client, once it is known. */
 export const pagesOrigin = new Store('');
@@ -70,13 +66,17 @@ export function voucherOf(source: string, asset: string): string {
   return toHex(taggedHash('VTC/movedasset/1', fromHex(source), fromHex(asset)));
 }
 
+/** `amount` is what the account can spend. What the issuer has restricted is in `blocked`. */
+export type Balance = ApiBalance & { blocked?: string };
+
 /** The token and the gas asset, and then all other assets that the account holds, by label. */
-export async function loadBalances(chain: string, address: string): Promise<ApiBalance[]> {
-  const balances: ApiBalance[] = [];
+export async function loadBalances(chain: string, address: string): Promise<Balance[]> {
+  const balances: Balance[] = [];
   let after: string | undefined;
   for (let pages = 0; pages === 0 || (after && pages < BALANCE_PAGES_MAX); pages++) {
     const page = await client(chain).call('account.get', { address, after, count: 1000 });
-    balances.push(...page.balances);
+    balances.push(...page.balances.map((balance) =>
+      (balance.restriction ? { ...balance, amount: '0', blocked: balance.amount } : balance)));
     after = page.next ?? undefined;
   }
   // The node leaves out what is zero.

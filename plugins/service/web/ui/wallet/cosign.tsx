@@ -9,6 +9,7 @@ import {
   schemeCodes,
   type MultisigFile,
 } from '@vtchain/client';
+import { useRef } from 'preact/hooks';
 import {
   Badge,
   Button,
@@ -23,12 +24,13 @@ import {
   useTask,
 } from '../common/index.js';
 import { keyAccounts, secretOf } from './accounts.js';
-import type { Chain } from './chains.js';
+import { clock, type Chain } from './chains.js';
 import { cosigning, startCosigning } from './cosign-session.js';
 import { send } from './delivery.js';
 import { draftOf } from './draft.js';
 import { loadEffects } from './effects.js';
 import { readText } from './input.js';
+import { useRepeated } from './live-review.js';
 import type { Collection } from './multisig.js';
 import { explain, FileField, Party, Problem, type ViewProps } from './parts.js';
 import { Progress, useSending } from './pending.js';
@@ -131,8 +133,12 @@ function Request(props: { collection: Collection; chain: Chain; chains: Chain[] 
   const { collection, chain, chains } = props;
   const { account: { policy }, id } = collection;
   const drafts = [draftOf(collection.unsigned, chain)];
-  const effects = useQuery(() => loadEffects(chain, drafts), [id]);
   const sending = useSending(id);
+  // Once it is sent, a new trial would show the effects of sending it a second time.
+  const [beat, unsentBeat] = [useStore(clock), useRef(0)];
+  if (!sending.entry && !sending.isBusy) unsentBeat.current = beat;
+  const effects = useQuery(() => loadEffects(chain, drafts), [id], unsentBeat.current);
+  const repeated = useRepeated(chain, drafts);
   const save = () => saveFile(`${id.slice(0, 8)}.tx`, collection.export());
   const submit = () => sending.run(() => send(chain, collection.signed(), effects.data));
   const { entry } = sending;
@@ -141,7 +147,7 @@ function Request(props: { collection: Collection; chain: Chain; chains: Chain[] 
     <div class="grid top">
       <Card title={t('review')}>
         <Loaded query={effects}>
-          {(data) => <Summary chain={chain} chains={chains} drafts={drafts} effects={data} />}
+          {(data) => <Summary {...{ chain, chains, drafts, repeated }} effects={data} />}
         </Loaded>
       </Card>
       <Card title={t('signatures', progress)}>

@@ -9,7 +9,7 @@ import { isParty, loadWords, type Words } from './call-wording.js';
 import { loadParameters, unlessRefused, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
 import { flowsOf, isTrade, orderOutcomeOf, resultOf, type OrderOutcome } from './gateway/flows.js';
-import { checkMoves } from './move-checks.js';
+import { checkMoves, controlRefusal } from './move-checks.js';
 import { loadDoubts, type Doubt } from './recipients.js';
 import { signerRefusal } from './signers.js';
 import { simulate, type Trial } from './simulate.js';
@@ -42,7 +42,7 @@ export interface Effects {
   changes: Change[];
   /** The part of a payment that does not arrive. */
   burnOf(sum: Sum): bigint;
-  /** Why the signing key may not do this, as when a limited key exceeds its budget. */
+  /** What no trial finds, as when a limited key exceeds its budget. */
   refusal?: ReceiptCode;
   willFail: boolean;
   /** Whether the sender has less of the gas asset than the fee alone. */
@@ -151,7 +151,8 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   spend(GAS, ownFee);
   // A node that does not say who may sign must not stop a payment.
   const refusal = await unlessRefused(
-    signerRefusal(chain, all[0]!, { actions, fee: ownFee, outflows }));
+    signerRefusal(chain, all[0]!, { actions, fee: ownFee, outflows }))
+    ?? await unlessRefused(controlRefusal(chain, sender, actions));
   const changes = await Promise.all(
     [...spent]
       .filter(([, units]) => units !== 0n)

@@ -19,6 +19,7 @@ import {
 } from '../common/index.js';
 import { refresh } from './chains.js';
 import { hasEscrow, loadClaims, settle, type Claim, type Exit } from './exits.js';
+import type { Ask } from './overview.js';
 import { FileField, fill, Party, Problem } from './parts.js';
 import { t } from './strings.js';
 
@@ -110,14 +111,18 @@ function ClaimDialog(props: { exit: Exit; address: string; onClose: () => void }
   );
 }
 
-function ExitNotice({ exit, onClaim }: { exit: Exit; onClaim: () => void }) {
+function ExitNotice({ exit, onClaim, ask }: { exit: Exit; onClaim: () => void; ask: Ask }) {
   const { phase } = exit;
   if (phase === 'open') return null;
   const names = { chain: exit.name, parent: exit.parent.name };
+  const request = { kind: 'exit', payload: { act: 'request', chain: exit.id } } as const;
   const time = <Time ms={phase === 'closing' ? exit.due_ms : exit.until_ms} />;
   return (
     <Notice tone="warning" title={t(`${phase}Title`, names)}>
       <p>{fill(t(exit.keeps_running ? 'cutOffHelp' : `${phase}Help`, names), { time })}</p>
+      {phase === 'archived' && ask && hasEscrow(exit) && (
+        <Button onClick={() => ask(exit.parent, request)}>{t('requestExit')}</Button>
+      )}
       {phase === 'closed' && (
         <div class="row between">
           <p>{fill(t('claimUntil'), { time: <Time ms={exit.release_ms} /> })}</p>
@@ -128,17 +133,16 @@ function ExitNotice({ exit, onClaim }: { exit: Exit; onClaim: () => void }) {
   );
 }
 
-export function ExitList(props: { exits: (Exit & { hasFunds: boolean })[]; address: string }) {
-  const { exits, address } = props;
+export function ExitList(
+  { exits, address, ask }: { exits: (Exit & { hasFunds: boolean })[]; address: string; ask: Ask },
+) {
   const [chosen, choose] = useState<Exit>();
   // The account may have been paid on these, or from them, which only the proofs can show.
   const others = exits.filter((one) => !one.hasFunds && one.phase === 'closed' && hasEscrow(one));
   return (
     <>
-      {exits.map(
-        (exit) =>
-          exit.hasFunds && <ExitNotice key={exit.id} exit={exit} onClaim={() => choose(exit)} />,
-      )}
+      {exits.map((exit) => exit.hasFunds
+        && <ExitNotice key={exit.id} exit={exit} onClaim={() => choose(exit)} ask={ask} />)}
       {others.length > 0 && (
         <Notice title={t('otherExits')}>
           <p>{t('otherExitsHelp')}</p>

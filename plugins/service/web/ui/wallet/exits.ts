@@ -76,7 +76,8 @@ async function hasFunds(exit: Exit, address: string, signal: AbortSignal): Promi
     loadBalances(exit.name, address),
     loadHolds(exit.name, address, signal),
   ]);
-  return balances.some(({ amount }) => Number(amount) > 0) || Boolean(holds?.items.length);
+  return balances.some(({ amount, blocked }) => Number(blocked ?? amount) > 0)
+    || Boolean(holds?.items.length);
 }
 
 /** The subchains that are not open, among those that the node runs and the newest others. */

@@ -53,10 +53,6 @@ function ChainWarnings({ chain, chains }: { chain: Chain; chains: Chain[] }) {
   const isNodeAway = useStore(isAway);
   const [objector, setObjector] = useState<Spender>();
   const answers = query.data ?? [];
-  const close = () => {
-    setObjector(undefined);
-    query.reload();
-  };
   return (
     <>
       {!isNodeAway && answers.some(({ status }) => status === 'rejected') && (
@@ -67,7 +63,8 @@ function ChainWarnings({ chain, chains }: { chain: Chain; chains: Chain[] }) {
           object={() => setObjector(spenders[i])} />
       ))}
       {objector && (
-        <ReviewDialog {...{ chain, chains }} account={objector} onClose={close}
+        <ReviewDialog {...{ chain, chains }} account={objector}
+          onClose={() => setObjector(undefined)}
           action={{ kind: 'recovery_cancel', payload: { key: NOBODY } }} />
       )}
     </>

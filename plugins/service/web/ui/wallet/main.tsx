@@ -35,6 +35,7 @@ import { SendView } from './send.js';
 import { SettingsView } from './settings.js';
 import { NeedsStaff, SignedIn, useReadable } from './sign-in.js';
 import { StakingView } from './staking.js';
+import { Standing } from './standing.js';
 import { t } from './strings.js';
 import { contents, hasWallet, lock, update, type Contents } from './vault.js';
 import { Unlock, Welcome } from './welcome.js';
@@ -125,6 +126,7 @@ function Unlocked({ wallet }: { wallet: Contents }) {
       tools={<Tools wallet={wallet} chains={chains.data ?? []} />}>
       <OutageWarning />
       <LagWarning chains={chains.data ?? []} />
+      {chains.data && <Standing account={account} chains={chains.data} />}
       <RecoveryWarnings chains={chains.data ?? []} />
       <PendingList chains={chains.data ?? []} />
       {/* Keys can be backed up without a node. */}

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Refuses a transfer between chains that would lose or strand its amount, as `move send` does.
-import { InputError, parseAddress, PASSKEY_SCHEME, type records } from '@vtchain/client';
+import {
+  InputError, parseAddress, PASSKEY_SCHEME, type ReceiptCode, type records,
+} from '@vtchain/client';
 import { client, type AnyAction } from '../common/index.js';
 import { canonical } from './accounts.js';
-import { isDeadAddress, loadChainList, unlessRefused, type Chain } from './chains.js';
+import { isDeadAddress, loadBalances, loadChainList, unlessRefused, type Chain } from './chains.js';
 import { loadExit } from './exits.js';
 import { acceptsPasskeys } from './passkey.js';
 import { ownerKey } from './signers.js';
@@ -51,6 +53,29 @@ async function checkMove(from: Chain, send: Send): Promise<void> {
   if (await unlessRefused(isNumberUsed(from, to))) {
     throw new InputError(t('numberUsed', { from: from.name, to: to.name }));
   }
+}
+
+const RESTRICTED = {
+  paused: 'transfers_paused', frozen: 'sender_frozen', not_allowed: 'sender_not_allowed',
+} as const;
+
+/** Why the issuer's controls would stop a transfer between chains, which no node simulates. */
+export async function controlRefusal(
+  chain: Chain, sender: string, actions: readonly AnyAction[],
+): Promise<ReceiptCode | undefined> {
+  const node = client(chain.name);
+  for (const action of actions) {
+    if (action.kind !== 'move' || !('to' in action.payload)) continue;
+    const { asset, chain: id } = action.payload;
+    const held = (await loadBalances(chain.name, sender)).find((one) => one.asset === asset);
+    if (held?.restriction) return RESTRICTED[held.restriction];
+    if (!held?.controls?.length) continue;
+    // An asset may always go back to where it came from.
+    if ((await node.call('asset.get', { asset })).source_chain === id) continue;
+    const { value } = await node.call('moves.destination', { asset, id });
+    if (!value?.approved) return 'chain_not_approved';
+  }
+  return undefined;
 }
 
 /** Throws in the page's language. A node that does not run the destination cannot check it. */

@@ -6,7 +6,7 @@ import { randomBytes } from '@noble/hashes/utils.js';
 import { fromHex, InputError, toHex, type SignedTransaction } from '@vtchain/client';
 import { concat, taggedHash, utf8 } from '@vtchain/client/bytes';
 import { messageOf } from '@vtchain/client/errors';
-import { Store, type AssetInfo } from '../common/index.js';
+import { refresh, Store, type AssetInfo } from '../common/index.js';
 import type { Chain } from './chains.js';
 import type { OrderOutcome } from './gateway/flows.js';
 import { t } from './strings.js';
@@ -106,7 +106,12 @@ async function readAll(key: string, table: IDBObjectStore): Promise<Entry[]> {
 export async function loadOutbox(): Promise<void> {
   const key = contents.value?.outboxKey;
   const entries = key ? await transact('readonly', (table) => readAll(key, table)) : [];
-  if (key === contents.value?.outboxKey) outbox.set(entries);
+  if (key !== contents.value?.outboxKey) return;
+  const pending = (list: readonly Entry[]) => list.filter(({ state }) => state === 'pending');
+  const hasSettled = pending(entries).length < pending(outbox.value).length;
+  outbox.set(entries);
+  // Another window may have learnt the outcome.
+  if (hasSettled) refresh();
 }
 
 /** Replaces the entries atomically. `edit` must return the same objects for those that it keeps. */

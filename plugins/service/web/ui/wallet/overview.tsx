@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // All assets of one account on all chains.
-import { GAS, TOKEN, UnavailableError } from '@vtchain/client';
+import { GAS, TOKEN, UnavailableError, type Action } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import {
   Address,
@@ -9,6 +9,7 @@ import {
   BalanceControls,
   Button,
   Card,
+  controlText,
   ErrorNotice,
   formatNumber,
   Heading,
@@ -28,6 +29,8 @@ import { clock, hasFaucet, loadBalances, type Chain } from './chains.js';
 import { ExitList } from './exit-list.js';
 import { loadExits, type Exit } from './exits.js';
 import { AssetId, type ViewProps } from './parts.js';
+import { Release } from './release.js';
+import { ReviewDialog } from './review.js';
 import { hasSection } from './sections.js';
 import { t } from './strings.js';
 import { TestFunds } from './test-funds.js';
@@ -50,7 +53,11 @@ export function AccountKind({ account }: { account: Account }) {
   return <Badge tone="info">{t('someOf', { threshold, count: keys.length })}</Badge>;
 }
 
-function Holdings({ chain, account, exit }: { chain: Chain; account: Account; exit?: Exit }) {
+/** Opens the review of an action. A watch-only account has none. */
+export type Ask = ((chain: Chain, action: Action) => void) | undefined;
+
+function Holdings(props: { chain: Chain; account: Account; exit?: Exit; ask: Ask }) {
+  const { chain, account, exit, ask } = props;
   const balances = useBalances(chain, account.address);
   const holds = useQuery((signal) => loadHolds(chain.name, account.address, signal),
     [chain.name, account.address], useStore(clock)).data;
@@ -69,7 +76,7 @@ function Holdings({ chain, account, exit }: { chain: Chain; account: Account; ex
       <Loaded query={balances}>
         {(rows) => (
           <ul class="holdings" aria-label={t('assetsOn', { chain: chain.name })}>
-            {rows.map(({ asset, amount, ...named }) => (
+            {rows.map(({ asset, amount, blocked, ...named }) => (
               <li key={asset}>
                 <a href={sendRoute(chain, asset)}>
                   <span class="coin" aria-hidden="true">
@@ -86,6 +93,11 @@ function Holdings({ chain, account, exit }: { chain: Chain; account: Account; ex
                   </span>
                   <span class="sums">
                     <Amount value={amount} />
+                    {blocked && (
+                      <span class="muted small">
+                        {controlText('blocked', { amount: formatNumber(blocked) })}
+                      </span>
+                    )}
                     {heldNote(asset)}
                   </span>
                 </a>
@@ -99,7 +111,9 @@ function Holdings({ chain, account, exit }: { chain: Chain; account: Account; ex
       {holds && (holds.items.length > 0 || !holds.isComplete) && (
         <>
           <h3 class="holds-title">{holdText('holds')}</h3>
-          <HoldList chain={chain.name} holds={holds} />
+          <HoldList chain={chain.name} holds={holds} release={(hold) => ask && (
+            <Release {...{ chain, hold }} owner={account.address} ask={(one) => ask(chain, one)} />
+          )} />
         </>
       )}
     </Card>
@@ -111,6 +125,9 @@ export function Overview({ account, chains }: ViewProps) {
   const token = useBalances(main, account.address).data?.[0];
   const hasTestFunds = useStore(hasFaucet);
   const [isFunding, setFunding] = useState(false);
+  const [asked, setAsked] = useState<{ chain: Chain; action: Action }>();
+  const ask: Ask = account.kind === 'watch' ? undefined
+    : (chain, action) => setAsked({ chain, action });
   // This takes a request for each subchain, so it follows the clock slowly.
   const { data: exits = [], error } = useQuery(
     (signal) => loadExits(chains, account.address, signal),
@@ -143,17 +160,21 @@ export function Overview({ account, chains }: ViewProps) {
         </div>
       </section>
       {!(error instanceof UnavailableError) && <ErrorNotice error={error} />}
-      <ExitList exits={exits} address={account.address} />
+      <ExitList exits={exits} address={account.address} ask={ask} />
       <div class="grid top chains">
         {chains.map((chain) => (
           <Holdings
             key={chain.id}
             chain={chain}
             account={account}
+            ask={ask}
             exit={exits.find(({ id }) => id === chain.id)}
           />
         ))}
       </div>
+      {asked && account.kind !== 'watch' && (
+        <ReviewDialog {...asked} {...{ chains, account }} onClose={() => setAsked(undefined)} />
+      )}
       {isFunding && (
         <TestFunds account={account} chains={chains} onClose={() => setFunding(false)} />
       )}

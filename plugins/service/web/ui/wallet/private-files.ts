@@ -59,7 +59,7 @@ export async function loadKeyedReview(
   const { wrapped_key: wrapped } = action.payload;
   const [real, standIn] = [toHex(wrapped), toHex(randomBytes(wrapped.length))];
   const payload = plain.payload.replace(real, standIn);
-  const { drafts, effects } = await loadReview(chain, account, [{ ...plain, payload }]);
+  const { drafts, ...review } = await loadReview(chain, account, [{ ...plain, payload }]);
   const bytes = fromHex(toHex(drafts[0]!.bytes).replace(standIn, real));
-  return { drafts: [{ ...drafts[0]!, ...draftOf(bytes, chain) }], effects };
+  return { ...review, drafts: [{ ...drafts[0]!, ...draftOf(bytes, chain) }] };
 }

@@ -27,10 +27,12 @@ import { sign } from './draft.js';
 import { fileFacts } from './file-wording.js';
 import { loadTerms, signInTo } from './keyring.js';
 import { answer, asked, lastAsker, type Asked } from './link.js';
+import { useLiveReview, useRepeated } from './live-review.js';
 import { fill, Problem } from './parts.js';
 import { findFile, loadKeyedReview, readFile } from './private-files.js';
-import { loadReview, useRenewal } from './review.js';
+import { loadReview } from './review.js';
 import { rememberSite, SignedIn } from './sign-in.js';
+import { Standing } from './standing.js';
 import { t } from './strings.js';
 import { Summary } from './summary.js';
 import { contents, useContents, type KeyAccount, type SoleAccount } from './vault.js';
@@ -102,14 +104,14 @@ interface SignProps {
 }
 
 function SignRequest({ which, request, account, chain, chains }: SignProps) {
-  const { data, error, reload } = useQuery(
+  const { data, error } = useLiveReview(
     () =>
       request.method === 'sign'
         ? loadReview(chain, account, request.transactions)
         : loadKeyedReview(chain, account as KeyAccount, request),
-    [account.address],
+    account.address,
   );
-  useRenewal(reload);
+  const repeated = useRepeated(chain, data?.drafts);
   const hasGasLimits = request.method === 'sign' && request.transactions.every((tx) => tx.gasLimit);
   const willFail = data?.effects.willFail;
   // With a gas limit of its own, a developer may want the failure and its trace on the chain.
@@ -125,7 +127,7 @@ function SignRequest({ which, request, account, chain, chains }: SignProps) {
     <>
       <Problem error={error} />
       {!error && (
-        <Card>{data ? <Summary chain={chain} chains={chains} {...data} /> : <Loading />}</Card>
+        <Card>{data ? <Summary {...{ chain, chains, repeated }} {...data} /> : <Loading />}</Card>
       )}
       <Decision
         key={data?.drafts[0]!.decoded.id}
@@ -250,19 +252,25 @@ function Request({ which, chains, readable }: ChainsProps & { which: Asked }) {
     />
   );
   if (isIdentity) {
-    return <IdentityRequest {...{ which, account, isAllowed }}>{choice}</IdentityRequest>;
+    return (
+      <IdentityRequest {...{ which, account, isAllowed }}>
+        <Standing account={account} chains={chains} />
+        {choice}
+      </IdentityRequest>
+    );
   }
   const chain = chains.find(({ name }) => name === request.chain);
   return (
     <>
       {choices.length > 1 && choice}
+      {chain && <Standing account={account} chains={[chain]} />}
       <SignedIn account={account} readable={readable?.filter((one) => one === chain)}>
         {!chain ? (
           refusal(t('unknownChain', { name: request.chain }))
         ) : request.method === 'read' ? (
           <FileRequest {...{ which, request, chain }} account={account as KeyAccount} />
         ) : (
-          <SignRequest {...{ which, request, account, chain, chains }} />
+          <SignRequest key={account.address} {...{ which, request, account, chain, chains }} />
         )}
       </SignedIn>
     </>

@@ -2,18 +2,19 @@
 // The dialog in which the user reviews, signs and sends one of the wallet's own transactions.
 import { compound, MultisigAccount, type Action } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { Button, Dialog, href, Loading, navigate, useQuery } from '../common/index.js';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { Button, Dialog, href, Loading, navigate } from '../common/index.js';
 import { encodeAction, type LinkTransaction } from '../common/wallet-link.js';
 import { signsAlone } from './accounts.js';
 import type { Chain } from './chains.js';
 import { checkSwitch } from './changes.js';
 import { startCosigning } from './cosign-session.js';
 import { checkPending, send } from './delivery.js';
-import { LIFETIME_MS, prepare, sign, type Spender } from './draft.js';
+import { prepare, sign, type Spender } from './draft.js';
 import { loadEffects } from './effects.js';
+import { useLiveReview, useRepeated, type Review } from './live-review.js';
 import { Problem } from './parts.js';
-import { Progress, useConflicts, useSending } from './pending.js';
+import { Progress, useSending } from './pending.js';
 import type { Doubt } from './recipients.js';
 import { findSponsors } from './sponsors.js';
 import { t } from './strings.js';
@@ -23,12 +24,15 @@ export async function loadReview(
   chain: Chain,
   account: Spender,
   list: readonly LinkTransaction[],
-) {
+): Promise<Review> {
   // The node's next nonce counts only the pending transactions that it has.
   await checkPending();
   const drafts = await prepare(chain, account, list);
-  await Promise.all(drafts.map(({ decoded }) => checkSwitch(chain, decoded)));
-  return { drafts, effects: await loadEffects(chain, drafts) };
+  const recheck = async () => {
+    await Promise.all(drafts.map(({ decoded }) => checkSwitch(chain, decoded)));
+    return loadEffects(chain, drafts);
+  };
+  return { drafts, effects: await recheck(), recheck };
 }
 
 /** A payment whose sender cannot pay the fee gets a sponsor, if one covers it. */
@@ -42,14 +46,6 @@ async function loadOwnReview(chain: Chain, account: Spender, action: Action) {
     if (sponsored.effects.fee <= feeMax) return sponsored;
   }
   return plain;
-}
-
-/** A request id expires, so a review that stays open needs a new one. */
-export function useRenewal(reload: () => unknown): void {
-  useEffect(() => {
-    const timer = setInterval(reload, LIFETIME_MS / 2);
-    return () => clearInterval(timer);
-  }, []);
 }
 
 /** It takes the focus from the button that the result has replaced. */
@@ -105,17 +101,12 @@ export function ReviewDialog({
   sequel,
   onClose,
 }: ReviewProps) {
-  const review = useQuery(async () => {
-    const loaded = await loadOwnReview(chain, account, action);
-    if (doubt) loaded.effects.doubts.push(doubt);
-    return loaded;
-  }, []);
-  // The review is built again when the node comes back, but what was signed must stay.
-  const signed = useRef<typeof review.data>(undefined);
-  useRenewal(() => signed.current || review.reload());
+  // The review goes on changing, but what was signed must stay.
+  const signed = useRef<Review>(undefined);
+  const review = useLiveReview(() => loadOwnReview(chain, account, action), '', !!signed.current);
   const data = signed.current ?? review.data;
   const sending = useSending(data?.drafts[0]!.decoded.id);
-  const { equal } = useConflicts(chain, data?.drafts ?? []);
+  const repeated = useRepeated(chain, data?.drafts);
   const { entry } = sending;
   const wasSent = entry ? ['pending', 'final'].includes(entry.state) : sending.isBusy;
   // A dialog that is dropped after sending closes too, as a full form invites a second payment.
@@ -155,14 +146,15 @@ export function ReviewDialog({
     startCosigning(new MultisigAccount(account.policy), draft.bytes);
     navigate(href(['cosign']));
   };
-  const label = account.kind === 'multisig' ? 'collect' : equal ? 'sendSecond' : 'signAndSend';
+  const label = account.kind === 'multisig' ? 'collect' : repeated ? 'sendSecond' : 'signAndSend';
   const canProceed = data && !data.effects.willFail;
   return (
     <Dialog title={t('review')} onClose={close}>
-      {data ? <Summary chain={chain} chains={chains} {...data} /> : !review.error && <Loading />}
+      {data ? <Summary {...{ chain, chains, doubt, repeated }} {...data} />
+        : !review.error && <Loading />}
       {data && note && <p class="muted small">{note}</p>}
-      <Problem error={sending.error ?? review.error} />
-      <div class="row end">
+      <div class="row end actions">
+        <Problem error={sending.error ?? review.error} />
         <Button onClick={close}>{t(sending.isBusy || sending.error ? 'close' : 'cancel')}</Button>
         <Button variant="primary" disabled={!canProceed} isBusy={sending.isBusy} onClick={proceed}>
           {t(label)}

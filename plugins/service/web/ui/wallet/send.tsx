@@ -5,6 +5,7 @@ import { utf8 } from '@vtchain/client/bytes';
 import { layouts } from '@vtchain/client/generated/records';
 import {
   assetInfo,
+  BalanceControls,
   Card,
   ErrorNotice,
   Field,
@@ -23,6 +24,7 @@ import { t as gateway } from './gateway/strings.js';
 import { fold, readAmount, readRecipient } from './input.js';
 import { MoveList, MoveSequel } from './move-list.js';
 import { loadLinks, MOVE_DEADLINE_MS } from './moves.js';
+import { useBalances } from './overview.js';
 import { ChainField, TaskForm, useChain, useFields, WatchOnly, type ViewProps } from './parts.js';
 import { doubtOfTyped, type Doubt } from './recipients.js';
 import { ReviewDialog, useReview } from './review.js';
@@ -76,6 +78,8 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
     payWith: '',
   });
   const held = listed.find(({ asset }) => asset === values.asset) ?? listed[0];
+  const { restriction, restriction_reason } =
+    useBalances(chain, account.address).data?.find(({ asset }) => asset === held?.asset) ?? {};
   // A destination that is unavailable stays chosen, or the payment would go to this chain.
   const target = values.target || chain.name;
   const [payment, setPayment] = useReview<Payment>(chain.id, target);
@@ -145,6 +149,7 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
             options={optionsOf(listed)}
           />
         </div>
+        <BalanceControls {...{ restriction, restriction_reason }} />
         {others.length > 0 && (
           <Field
             label={gateway('payWith')}

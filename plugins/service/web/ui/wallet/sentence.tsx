@@ -110,6 +110,17 @@ export function sentenceOf({ chain, chains, action }: Props): ComponentChildren 
       return !isSomebody(action.payload.candidate)
         ? t('sayNoVote')
         : fill(t('sayVote'), { candidate: <Party address={action.payload.candidate} /> });
+    case 'app_select': {
+      const { name, version } = action.payload;
+      return fill(t(version === 0 ? 'sayRetire' : 'saySelect'),
+        { name: <b><UserText text={name} /></b>, version });
+    }
+    case 'exit': {
+      const { act, chain: id } = action.payload;
+      if (act !== 'request') return undefined;
+      const name = chains.find((known) => known.id === id)?.name;
+      return fill(t('sayExitRequest'), { chain: <b>{name ?? <Hash value={id} />}</b> });
+    }
     case 'switch':
       return switchSentence(action.payload);
     case 'proposal_vote':

@@ -184,10 +184,7 @@ export const t = catalogue({
   chooseFile: ['Choose a file first.', '请先选择文件。'],
   fileNotText: ['{name} is not UTF-8 text. Save it as UTF-8.', '{name} 不是 UTF-8 文本，请另存为 UTF-8。'],
   fileTooLarge: ['{name} is larger than 4 MiB.', '{name} 超过 4 MiB。'],
-  notKeyFile: [
-    '{name} is not an intact key file. “vtchain key show” names a key’s file.',
-    '{name} 不是完好的密钥文件。可用“vtchain key show”查看密钥文件的位置。',
-  ],
+  notKeyFile: ['{name} is not an intact key file.', '{name} 不是完好的密钥文件。'],
   keyFilePassword: [
     'The password does not open {name}, or the file is damaged.',
     '无法打开 {name}：密码错误或文件已损坏。',
@@ -269,8 +266,8 @@ export const t = catalogue({
   // Transfers between chains
   moves: ['Transfers between chains', '跨链转账'],
   moreMoves: [
-    'Older transfers may be missing here. “vtchain account holds” lists all that are under way.',
-    '较早的转账可能未在此列出。“vtchain account holds”会列出所有进行中的转账。',
+    'Older transfers may be missing here. Those under way are among the held funds in Overview.',
+    '较早的转账可能未在此列出。进行中的转账见“总览”中占用中的资金。',
   ],
   route: ['Route', '路径'],
   moveNote: [
@@ -348,9 +345,10 @@ export const t = catalogue({
   ],
   archivedTitle: ['{chain} has stopped', '{chain} 链已停止'],
   archivedHelp: [
-    'If {parent} still has funds locked for it, “vtchain exit request {chain}” opens the claims.',
-    '若 {parent} 链上仍有为其锁定的资产，可用“vtchain exit request {chain}”开启领取。',
+    'If {parent} still has funds locked for it, anybody can ask to open the claims.',
+    '若 {parent} 链上仍有为其锁定的资产，任何人都可以申请开启领取。',
   ],
+  requestExit: ['Ask to open the claims', '申请开启领取'],
   claimUntil: [
     'From {time}, the governors may pay out what nobody has claimed.',
     '自 {time} 起，治理者可以处置无人领取的资产。',
@@ -377,26 +375,23 @@ export const t = catalogue({
   nothingToClaim: ['This account has nothing to claim.', '该账户没有可领取的资产。'],
   openProofs: ['Open a proof file', '打开证明文件'],
   needsProofFile: [
-    'This node does not have the last state of {chain}. Open a file of “vtchain exit save”, which '
-      + 'can also make one from an archive.',
-    '该节点没有 {chain} 链的最后状态。请打开“vtchain exit save”保存的文件；该命令也可以从归档生成此文件。',
+    'This node does not have the last state of {chain}. Ask its operator, or whoever keeps its '
+      + 'archive, for the proof file of your account, and open that here.',
+    '该节点没有 {chain} 链的最后状态。请向该链的运营方或归档保管方索取您账户的证明文件，再在此打开。',
   ],
   otherExitState: [
     'This node’s state of {chain} is not the confirmed one. Open a proof file instead.',
     '该节点上 {chain} 链的状态与已确认的状态不符。请改为打开证明文件。',
   ],
-  notProofFile: [
-    '{name} is damaged, or is not a file of “vtchain exit save”.',
-    '{name} 已损坏，或不是“vtchain exit save”保存的文件。',
-  ],
+  notProofFile: ['{name} is damaged, or is not a proof file.', '{name} 已损坏，或不是证明文件。'],
   outdatedProofs: [
     '{name} is for another chain or an earlier state. Only proofs for block {height} of {chain} '
-      + 'count. Save them again from a node or an archive.',
-    '{name} 属于其他链或较早的状态。只有 {chain} 链区块 {height} 的证明有效，请从节点或归档重新保存。',
+      + 'count. Ask the chain’s operator for a new file.',
+    '{name} 属于其他链或较早的状态。只有 {chain} 链区块 {height} 的证明有效，请向该链的运营方索取新文件。',
   ],
   noOwnProofs: [
-    '{name} has no proofs for this account. Name the account in “vtchain exit save”.',
-    '{name} 中没有该账户的证明。请在“vtchain exit save”中指定该账户。',
+    '{name} has no proofs for this account. Ask for a file that is made for its address.',
+    '{name} 中没有该账户的证明。请索取为该地址生成的文件。',
   ],
 
   // The review
@@ -410,6 +405,12 @@ export const t = catalogue({
   ],
   sayStake: ['Lock {amount} as stake.', '锁定 {amount} 作为质押。'],
   sayUnstake: ['Start withdrawing {amount} of your stake.', '开始解除 {amount} 的质押。'],
+  sayRetire: ['Retire the application {name}.', '将应用 {name} 下线。'],
+  saySelect: ['Run version {version} of the application {name}.', '启用应用 {name} 的第 {version} 版。'],
+  sayExitRequest: [
+    'Close {chain} and open its claims, unless its validators show in time that it runs.',
+    '除非 {chain} 链的验证者及时证明该链仍在运行，否则关闭该链并开启领取。',
+  ],
   sayCollect: ['Collect the stake that has finished unbonding.', '取回已过解锁期的质押。'],
   sayVote: ['Give the votes of your whole stake to {candidate}.', '将全部质押的票数投给 {candidate}。'],
   sayNoVote: ['Withdraw your vote.', '撤回投票。'],
@@ -641,8 +642,8 @@ export const t = catalogue({
 
   // Multi-signature
   cosignHelp: [
-    'Signers exchange files, from this wallet or from “vtchain tx sign”.',
-    '签名人之间通过文件协作，与“vtchain tx sign”的文件通用。',
+    'Signers pass a request to each other as a file.',
+    '签名人之间通过传递文件来协作签名。',
   ],
   cosignEmpty: [
     'Open a request that you received, or send from a multi-signature account to make one.',

@@ -15,6 +15,7 @@ import {
   Notice,
   OriginWarning,
   receiptLabel,
+  refusalText,
   Time,
   useAsset,
   useQuery,
@@ -34,9 +35,11 @@ import { fileWording } from './file-wording.js';
 import { isTrade } from './gateway/flows.js';
 import { wordingOf } from './gateway/wording.js';
 import { keyWording } from './key-wording.js';
+import { RepeatWarning } from './live-review.js';
+import type { Entry } from './outbox.js';
 import { AssetId, fill, Money, Party } from './parts.js';
 import { PendingWarning } from './pending.js';
-import { RecipientWarning } from './recipients.js';
+import { RecipientWarning, type Doubt } from './recipients.js';
 import { RawArguments, sentenceOf } from './sentence.js';
 import { t } from './strings.js';
 
@@ -198,7 +201,7 @@ function Prediction({ chain, effects, actions, isBatch }: PredictionProps) {
         ) : isShort ? (
           <Shortfall effects={effects} />
         ) : (
-          <UserText text={error ? `${error.name}: ${error.message}` : receiptLabel(trial!.code)} />
+          <UserText text={error ? refusalText(error) : receiptLabel(trial!.code)} />
         )}
       </Notice>
     );
@@ -257,8 +260,17 @@ function Details({ chain, drafts }: { chain: Chain; drafts: readonly Draft[] }) 
   );
 }
 
-export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effects }) {
-  const { chain, chains, drafts, effects } = props;
+interface SummaryProps extends Place {
+  drafts: readonly Draft[];
+  effects: Effects;
+  /** What only the form knows about the recipient. */
+  doubt?: Doubt;
+  repeated?: Entry;
+}
+
+export function Summary(props: SummaryProps) {
+  const { chain, chains, drafts, repeated } = props;
+  const effects = { ...props.effects, doubts: props.effects.doubts.concat(props.doubt ?? []) };
   const actions = drafts.flatMap(({ decoded }) => actionsOf(chain, decoded));
   // Code comes in many pieces, which would bury the one action that matters.
   const uploads = actions.flatMap((action) => (action.kind === 'upload' ? [action.payload] : []));
@@ -267,9 +279,12 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
   const fee =
     effects.fee > 0n ? <Money chain={chain} asset={GAS} units={effects.fee} /> : t('free');
   const hasRefund = drafts.some(({ decoded }) => isMetered(decoded)) && effects.fee > 0n;
+  const prediction = <Prediction {...{ chain, effects, actions }} isBatch={drafts.length > 1} />;
   return (
     <div class="stack summary">
+      {effects.willFail && prediction}
       <PendingWarning chain={chain} drafts={drafts} />
+      <RepeatWarning entry={repeated} />
       {effects.doubts.map((doubt) => <RecipientWarning {...doubt} />)}
       {effects.changes.map(({ info }) => info && <OriginWarning {...info} />)}
       {actions.length > drafts.length && drafts.length === 1 && (
@@ -300,7 +315,7 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
           ],
         ]}
       />
-      <Prediction chain={chain} effects={effects} actions={actions} isBatch={drafts.length > 1} />
+      {!effects.willFail && prediction}
       <Details chain={chain} drafts={drafts} />
     </div>
   );

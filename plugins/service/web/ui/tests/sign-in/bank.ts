@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Turns the development network into a bank's: listed chains, sign-in, a provider and a shop.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { Client } from '@vtchain/client';
 import { until, type Network } from '../support/index.js';
 import { CLIENT_ID, IdentityProvider, listen } from './provider.js';
@@ -34,6 +34,7 @@ genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = TIN\nto
   await network.cli('chain', 'create', 'market', '--genesis', 'market.ini', '--key', 'alice',
     '--validators', 'node1');
   await network.cli('app', 'new', 'counter', '--template', 'counter');
+  appendFileSync('counter/contracts/counter/contract.ini', '\n[customers]\nviews = get\n');
   await network.cli('app', 'prepare', '--chain', 'main');
   const { contracts } = await network.cli<{ contracts: { counter: { address: string } } }>(
     'app', 'publish', 'counter', '--chain', 'main', '--key', 'alice');
