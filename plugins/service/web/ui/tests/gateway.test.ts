@@ -57,6 +57,7 @@ test('gateway: orders, a conversion and a payment in another asset', async (sess
   await field(page, 'Type').selectOption('market');
   await field(page, 'Quantity (TRD)').fill('1');
   await press(page, 'Review');
+  await page.locator('.flows').getByText(/You receive\s*1 TRD from the market/).waitFor();
   await confirm(page, 'Buy 1 TRD for at most 0.505 TGAS each.');
 
   await go(page, 'Convert');

@@ -142,21 +142,22 @@ interface FlowsProps {
 /** What the node's simulation moved. No contract has a say in these words. */
 export function Flows({ chain, sender, trial, isBatch }: FlowsProps) {
   const { postings = [], postings_omitted: omitted } = trial;
-  const party = (name: string) => (isAccount(name) ? <Party address={name} /> : t('theChain'));
+  const party = (name: string, { reason }: Posting) => (isAccount(name) ? <Party address={name} />
+    : t(/^(order|trade)/.test(reason) ? 'theMarket' : 'theChain'));
   const line = (key: 'paidTo' | 'paidFrom' | 'paidBetween') => (posting: Posting) => (
     <div>
       {fill(t(posting.reason === 'burn' ? 'burned' : key), {
         amount: <b><Money chain={chain} asset={posting.asset} units={BigInt(posting.units)} /></b>,
-        from: party(posting.from),
-        to: party(posting.to),
+        from: party(posting.from, posting),
+        to: party(posting.to, posting),
       })}
     </div>
   );
   const paid = postings.filter(({ from }) => isParty(from, sender));
   const received = postings.filter(({ to }) => isParty(to, sender));
-  // A use fee is a part of the fee, which has its own line.
+  // A use fee is a part of the fee, which has its own line. A trade's other side is the market's.
   const others = postings.filter((one) =>
-    !paid.includes(one) && !received.includes(one) && one.reason !== 'use_fee');
+    !paid.includes(one) && !received.includes(one) && !['use_fee', 'trade'].includes(one.reason));
   const orNothing = (lines: ComponentChildren[]) =>
     (lines.length > 0 ? lines : omitted ? '…' : t('nothingNow'));
   return (

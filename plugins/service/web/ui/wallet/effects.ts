@@ -47,7 +47,7 @@ export interface Effects {
   willFail: boolean;
   /** Whether the sender has less of the gas asset than the fee alone. */
   lacksFee: boolean;
-  /** Whether a contract runs, and the trial's postings tell what it does with money. */
+  /** Whether a contract runs or an order trades, and the trial's postings tell what moves. */
   hasFlows: boolean;
   words: Words;
   doubts: Doubt[];
@@ -137,9 +137,10 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
       }
     }
   }
+  const isCall = actionsOf(chain, all[0]!).some(({ kind }) => kind === 'invoke');
   const hasFlows = trial?.code === 'done' && trial.postings !== undefined
-    && actionsOf(chain, all[0]!).some(({ kind }) => kind === 'invoke');
-  // Only the postings know what a contract pays back.
+    && (isCall || (isOrder && result > 0n));
+  // Only the postings know what a contract pays back, and at which prices an order trades.
   if (hasFlows && all.length === 1 && !trial.postings_omitted) {
     spent.clear();
     for (const { from, to, asset, units } of trial.postings!) {

@@ -19,6 +19,7 @@ export const t = catalogue({
   paidFrom: ['{amount} from {from}', '{amount}，来自 {from}'],
   paidBetween: ['{amount} from {from} to {to}', '{amount}，由 {from} 付给 {to}'],
   burned: ['{amount}, which is burned', '{amount}（销毁）'],
+  theMarket: ['the market', '市场'],
   theChain: ['the chain', '链'],
   omitted: [
     '{count} more payments are not shown, and some may be yours.',
