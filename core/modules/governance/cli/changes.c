@@ -111,9 +111,15 @@ static void note_changes(struct vt_cli *cli, const struct vt_json *description)
     }
 }
 
+static bool shows_notes(const struct vt_cli *cli)
+{
+    return !cli->quiet && !cli->json;
+}
+
 void vt_cli_preview_vote(struct vt_cli *cli, uint64_t id)
 {
-    SCOPED_JSON description = vt_cli_describe_proposal(cli, id);
+    SCOPED_JSON description =
+        shows_notes(cli) ? vt_cli_describe_proposal(cli, id) : nullptr;
 
     note_changes(cli, description);
 }
@@ -123,6 +129,9 @@ void vt_cli_preview_switch(struct vt_cli *cli, struct vt_view payload)
     SCOPED_JSON description = nullptr;
     struct vt_json_maker params;
 
+    if (!shows_notes(cli)) {
+        return;
+    }
     vt_cli_params(vt_cli_chain(cli), &params);
     vt_json_put_u64(&params, "kind", VT_TX_SWITCH);
     vt_json_put_hex(&params, "payload", payload);
