@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Governors propose and approve changes of a chain.
-import { InputError, type Action, type ApiParameter } from '@vtchain/client';
+import {
+  formatAddress, InputError, parseAddress, type Action, type ApiParameter,
+} from '@vtchain/client';
 import {
   Address,
   Badge,
@@ -216,7 +218,7 @@ function electionOf({ status, recorded }: Governance) {
 }
 
 function Board(props: Props) {
-  const { status, governors, needed, recorded, ask } = props;
+  const { chain, status, governors, needed, recorded, ask } = props;
   const isPending = recorded.some(({ state }) => state === 'open' || state === 'scheduled');
   const election = electionOf(props);
   return (
@@ -249,7 +251,7 @@ function Board(props: Props) {
                       <div>
                         <UserText text={name} />{' '}
                         <span class="muted">
-                          <Address value={address} />
+                          <Address value={formatAddress(parseAddress(address), prefixOf(chain))} />
                         </span>
                       </div>
                     )),
