@@ -11,6 +11,7 @@
 #include "ledger/module.h"
 #include "ledger/request.h"
 #include "modules/bank/bank.h"
+#include "modules/bank/namesakes.h"
 #include "net/forks.h"
 #include "net/problems.h"
 
@@ -40,6 +41,7 @@ void vt_api_chain_free(struct vt_api_chain *chain)
     for (size_t i = 0; vt_module_followers[i] != NULL; i++) {
         vt_module_followers[i]->forget(chain);
     }
+    vt_namesakes_forget(chain->name);
     vt_api_snap_fini(&chain->snap);
     vt_map_free(chain->waiters);
     vt_map_free(chain->assets_known);
@@ -68,6 +70,7 @@ static struct vt_api_chain *chain_new(struct vt_api_node *node,
     if (vt_random(seed, sizeof seed) == VT_OK) {
         chain->waiters = vt_map_new(VT_API_PLACE_LEN, VT_API_WAITERS_MAX, seed);
         chain->assets_known = vt_map_new(VT_HASH_LEN, KNOWN_ASSETS_MAX, seed);
+        vt_namesakes_seed(seed);
     }
     vt_buf_init(&chain->asset_ids, SIZE_MAX);
     if (chain->waiters == NULL || chain->assets_known == NULL) {
@@ -129,15 +132,22 @@ struct vt_api_chain *vt_api_chain_find(struct vt_api_node *node,
 
 /* ---- assets -------------------------------------------------------------- */
 
+/* Only this thread replaces the snapshot, so it reads that without the lock. */
 static void add_asset(struct vt_api_chain *chain, const struct vt_hash *id)
 {
+    bool is_new;
+
     (void)pthread_mutex_lock(&chain->lock);
-    if (vt_map_get(chain->assets_known, id->b) == NULL &&
-        vt_map_put(chain->assets_known, id->b, chain, NULL) == VT_OK) {
+    is_new = vt_map_get(chain->assets_known, id->b) == NULL &&
+             vt_map_put(chain->assets_known, id->b, chain, NULL) == VT_OK;
+    if (is_new) {
         (void)vt_buf_put(&chain->asset_ids, id, sizeof *id);
         chain->is_sorted = 0;
     }
     (void)pthread_mutex_unlock(&chain->lock);
+    if (is_new) {
+        vt_namesakes_note(chain->name, chain->snap.state, id);
+    }
 }
 
 size_t vt_api_first_assets(struct vt_api_chain *chain, struct vt_hash *out)

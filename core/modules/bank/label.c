@@ -7,10 +7,21 @@
 #include "base/bytes.h"
 #include "ledger/module.h"
 #include "modules/bank/bank.h"
+#include "modules/bank/namesakes.h"
 
 #include <stdio.h>
 
 #define KEY_SIZE 64
+
+static void append_id(const struct vt_hash *id, char text[VT_LABEL_SIZE])
+{
+    const size_t len = strlen(text);
+    char hex[2 * VT_HASH_LEN + 1];
+
+    vt_hex_encode(id->b, VT_HASH_LEN, hex);
+    (void)snprintf(text + len, VT_LABEL_SIZE - len, "#%.*s", VT_LABEL_ID_DIGITS,
+                   hex);
+}
 
 /* `out` is zero, except for its origin_keys. */
 static void make_label(const struct vt_rules *rules,
@@ -26,6 +37,10 @@ static void make_label(const struct vt_rules *rules,
         if (vt_ledger_modules[i].label_asset != NULL) {
             vt_ledger_modules[i].label_asset(rules, state, id, asset, out);
         }
+    }
+    if (state != NULL && strpbrk(out->text, "@#") == NULL &&
+        vt_has_namesake(rules->chain_name, state, id, asset)) {
+        append_id(id, out->text);
     }
 }
 
