@@ -498,12 +498,13 @@ static int is_repeated(struct sql_json subjects, struct sql_json subject)
 }
 
 /* A block that lacks only its postings has most of these rows already. */
+static const struct sql_insert into_history = {
+    "INSERT INTO history (height, tx_index, subject)", "iit",
+    "ON CONFLICT DO NOTHING"};
+
 static int store_history(struct sql_database *db, const struct sql_event *event,
                          struct sql_json list)
 {
-    static const struct sql_insert into = {
-        "INSERT INTO history (height, tx_index, subject)", "iit",
-        "ON CONFLICT DO NOTHING"};
     struct sql_json subject = {0};
     struct row row = {0};
     int ok = 1;
@@ -512,16 +513,67 @@ static int store_history(struct sql_database *db, const struct sql_event *event,
         if (!is_repeated(event->subjects, subject)) {
             add_position(&row, event);
             add_scalar(&row, subject);
-            ok = insert(db, &into, &row);
+            ok = insert(db, &into_history, &row);
         }
     }
     return ok;
 }
 
+/* The prefix keeps a user's text out of the history of an address or asset. */
+static int store_reference(struct sql_database *db,
+                           const struct sql_event *event, struct sql_json value)
+{
+    struct row row = {0};
+    char subject[KEY_MAX + 1];
+    char *text = sql_json_text(value, &row.is_out_of_memory);
+    const int len = text == NULL || text[0] == '\0'
+                        ? 0
+                        : snprintf(subject, sizeof subject, "ref:%s", text);
+
+    free(text);
+    if (len <= 0 || (size_t)len > KEY_MAX) {
+        return is_whole(db, &row);
+    }
+    for (char *c = subject; *c != '\0'; c++) {
+        *c = (char)(*c >= 'A' && *c <= 'Z' ? *c - 'A' + 'a' : *c);
+    }
+    add_position(&row, event);
+    add_copy(&row, subject, (size_t)len);
+    return insert(db, &into_history, &row);
+}
+
+/* Stores what people quote of a transaction or of an action. The same pass over
+ * the text finds the actions of a compound transaction. */
+static int store_references(struct sql_database *db,
+                            const struct sql_event *event,
+                            struct sql_json payload, struct sql_json *actions)
+{
+    struct sql_member m[] = {{.key = "memo"},
+                             {.key = "reference"},
+                             {.key = "terms"},
+                             {.key = "actions"}};
+
+    (void)sql_json_pick(payload, m, COUNT(m));
+    *actions = m[3].value;
+    return store_reference(db, event, m[0].value) &&
+           store_reference(db, event, m[1].value) &&
+           store_reference(db, event, sql_json_get(m[2].value, "reference"));
+}
+
 int sql_store_history(struct sql_rows *rows, const struct sql_event *event)
 {
-    return store_history(rows->db, event, event->subjects) &&
-           store_history(rows->db, event, event->accounts);
+    struct sql_json actions = {0};
+    struct sql_json item = {0};
+    struct sql_json none;
+    int ok = store_history(rows->db, event, event->subjects) &&
+             store_history(rows->db, event, event->accounts) &&
+             store_references(rows->db, event, event->tx, &actions);
+
+    while (ok && sql_json_next(actions, &item)) {
+        ok = store_references(rows->db, event, sql_json_get(item, "action"),
+                              &none);
+    }
+    return ok;
 }
 
 int sql_store_events(struct sql_rows *rows, const struct sql_event *event)

@@ -112,6 +112,7 @@ const struct web_statement web_statements[] = {
      ASSETS("lower(symbol)", "", "$1", "$2", "$3")},
     {"assets", {"p:symbol"}, "tt", asset_fields, ASSETS_BY("lower(symbol)")},
     {"assets", {"p:name"}, "tt", asset_fields, ASSETS_BY("lower(name)")},
+    {"assets", {"p:id"}, "tt", asset_fields, ASSETS_BY("id")},
     {"series", {"h:span_ms"}, "", series_fields, SERIES},
     {0}};
 

@@ -101,6 +101,14 @@ def posting_row(posting: Row) -> Row:
                    "amount units")}
 
 
+def reference_subjects(tx: Row) -> set[str]:
+    payloads = [tx, *(item["action"] or {} for item in tx.get("actions", []))]
+    texts = [text for p in payloads for text in (
+        p.get("memo"), p.get("reference"), p.get("terms", {}).get("reference"))]
+    subjects = (f"ref:{text}".encode().lower() for text in texts if text)
+    return {subject.decode() for subject in subjects if len(subject) <= 256}
+
+
 def history_rows(final: Row, assets: list[Row],
                  postings: list[Row]) -> list[Row]:
     tx = final["tx"]
@@ -115,6 +123,7 @@ def history_rows(final: Row, assets: list[Row],
         subjects |= {p["asset"] for p in postings if p["tx"] == tx["id"]}
     if tx["kind"] == "asset_register":
         subjects |= {a["id"] for a in assets if a["symbol"] == tx["symbol"]}
+    subjects |= reference_subjects(tx)
     return [{**place(final), "subject": subject}
             for subject in subjects - {None, *NATIVE, *NO_ADDRESSES}]
 

@@ -326,6 +326,13 @@ class SQLite(Case):
         self.assertCountEqual(symbols(name="GOLD. B"), ["GOAL", "GOLD"])
         self.assertEqual(symbols(name="铁"), ["IRON"])
         self.assertEqual(symbols(name="%"), [])
+        iron = self.items("assets", symbol="iron")[0]["id"]
+        self.assertEqual(symbols(id=iron[:8].upper()), ["IRON"])
+
+    def test_transactions_are_found_by_their_memo(self) -> None:
+        memo = '<b>"账本"</b>'
+        found = self.items("transactions", subject=f"ref:{memo}")
+        self.assertEqual([item["tx"]["memo"] for item in found], [memo])
 
     def test_a_series_ends_with_the_chains_totals(self) -> None:
         items = self.main.query("main/series", span_ms=10 ** 17,
