@@ -91,9 +91,7 @@ static vt_status refuse_ambiguous(const char *number, const char *mark,
     }
     if (*mark == '.' && places > (int)decimals) {
         return vt_err_set(err, VT_E_INVALID,
-                          "'%.40s' has too many decimal places; write %.*s%s "
-                          "if the point groups digits",
-                          number, whole, number, mark + 1);
+                          "'%.40s' has too many decimal places", number);
     }
     return vt_err_set(err, VT_E_INVALID,
                       "'%.40s' is ambiguous: write %.*s%s if the separator "

@@ -106,7 +106,7 @@ has "$err" "all digits"
 expect 0 vtchain asset register GLD --decimals 2 --key alice
 gold=$(vtchain key address alice)/GLD
 expect 4 vtchain asset issue "$bob" 1.001 "$gold" --key alice
-has "$err" "too many decimal places" "write 1001" "GLD has 2"
+has "$err" "too many decimal places" "GLD has 2"
 expect 4 vtchain asset issue "$bob" 1.250 "$gold" --key alice
 has "$err" ambiguous "write 1250" "or 1.25 if"
 expect 1 vtchain asset show GLD

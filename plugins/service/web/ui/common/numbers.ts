@@ -51,6 +51,8 @@ function checkMark(text: string, whole: string, fraction: string, rules: NumberR
   if (!fraction || !isAmbiguous) return;
   const [large, places] = [whole + fraction, fraction.replace(/0+$/, '')];
   if (places.length > decimals) {
+    // Whoever types 100.005 has most likely miscounted the places, and must not be sent to 100005.
+    if (text.includes('.')) return;
     refuse(rules, `Enter at most ${decimals} decimal places, or ${large} without a separator.`,
       `最多可输入 ${decimals} 位小数；如指 ${large}，请勿使用分隔符。`);
   }

@@ -44,6 +44,7 @@ test('wording: one reader takes what people type, and guesses nothing', async ()
     '1e3', '10²', '①', '0x10', '-1', '1.001', '5 BVC', '1.2.3', '9'.repeat(40)]) {
     assert.throws(() => readUnits(typed, rules), /Enter|amount/, typed);
   }
+  assert.throws(() => readUnits('100.005', rules), { message: 'Enter at most 2 decimal places.' });
   assert.throws(() => readUnits('15G', { ...rules, symbol: '5G' }));
   assert.equal(readNumber('−.50', { language: 'en' }), '-0.50');
   assert.throws(() => readNumber('1.5', { language: 'zh', decimals: 0 }), /请输入整数/);
