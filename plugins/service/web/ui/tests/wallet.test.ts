@@ -122,8 +122,16 @@ test('wallet: create, pay, prove the payment, and restore', async ({ network, pa
 
   const second = keyFromWords(words.join(' '), 1).address;
   await go(page, 'Address book');
-  await page.getByLabel('Name').fill('Landlord');
   await page.getByLabel('Address', { exact: true }).fill(` ${second.toUpperCase()} `);
+  const own = await page.getByLabel('Account', { exact: true }).locator('option').textContent();
+  for (const [name, refusal] of [
+    [' \u200b', 'not blank'], [own!.toUpperCase(), 'One of your accounts has this name'],
+  ] as const) {
+    await page.getByLabel('Name').fill(name);
+    await press(page, 'Save');
+    await page.getByText(refusal).waitFor();
+  }
+  await page.getByLabel('Name').fill('Landlord');
   await press(page, 'Save');
   await look(page, 'contacts');
 
@@ -131,7 +139,7 @@ test('wallet: create, pay, prove the payment, and restore', async ({ network, pa
   await go(page, 'Send');
   await page.getByText('Available: 999.99').waitFor();
   await page.getByLabel('Recipient').focus();
-  for (const text of ['Landlord', '１２０。５', '', 'Rent for March']) {
+  for (const text of ['landlord', '１２０。５', '', 'Rent for March']) {
     await page.keyboard.insertText(text);
     await page.keyboard.press('Tab');
   }

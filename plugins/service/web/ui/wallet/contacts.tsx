@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import { InputError } from '@vtchain/client';
-import { Address, Button, Card, Field, Heading, href, Table, UserText } from '../common/index.js';
-import { fold, readAddress } from './input.js';
+import {
+  Address, Button, Card, catalogue, Field, Heading, href, Table, UserText,
+} from '../common/index.js';
+import { canBeName, isSameName, readAddress } from './input.js';
 import { NameField, TaskForm, useFields } from './parts.js';
 import { hasSection } from './sections.js';
 import { t } from './strings.js';
@@ -9,12 +11,19 @@ import { update, useContents, type Contact } from './vault.js';
 
 const CONTACTS_MAX = 1000;
 
+const refusal = catalogue({
+  noName: ['Enter a name that is not blank and not an address.', '请输入名称，不能为空白或地址。'],
+  ownName: ['One of your accounts has this name.', '您的某个账户已使用此名称。'],
+});
+
 /** A known address gets the new name. A known name is refused, or payments would go astray. */
 function save(contact: Contact): void {
-  update(({ contacts }) => {
+  if (!canBeName(contact.name)) throw new InputError(refusal('noName'));
+  const hasName = ({ name }: Contact) => isSameName(name, contact.name);
+  update(({ accounts, contacts }) => {
     const others = contacts.filter(({ address }) => address !== contact.address);
-    if (others.some(({ name }) => fold(name) === fold(contact.name)))
-      throw new InputError(t('nameTaken'));
+    if (accounts.some(hasName)) throw new InputError(refusal('ownName'));
+    if (others.some(hasName)) throw new InputError(t('nameTaken'));
     if (others.length >= CONTACTS_MAX) throw new InputError(t('full', { max: CONTACTS_MAX }));
     return { contacts: [...others, contact].sort((a, b) => a.name.localeCompare(b.name)) };
   });

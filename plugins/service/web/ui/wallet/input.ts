@@ -16,6 +16,11 @@ export function fold(text: string): string {
   return text.normalize('NFKC').replace(/[\s\p{Cf}]/gu, '');
 }
 
+/** Names are the same if only their case, width or spaces differ. */
+export function isSameName(first: string, second: string): boolean {
+  return fold(first).toLowerCase() === fold(second).toLowerCase();
+}
+
 export function readAddress(text: string): string {
   try {
     return canonical(aliasOf(fold(text)).toLowerCase());
@@ -25,10 +30,15 @@ export function readAddress(text: string): string {
 }
 
 /** An address comes first, so that no name can stand for another one's address. */
+export function canBeName(text: string): boolean {
+  return /[^\p{Default_Ignorable_Code_Point}\p{Cc}]/u.test(fold(text))
+    && !/^(v[ts]1|0x)\w{40}$/i.test(fold(text));
+}
+
 function findNamed(text: string): Contact | undefined {
-  if (/^(v[ts]1|0x)\w{40}$/i.test(fold(text))) return undefined;
+  if (!canBeName(text)) return undefined;
   const { accounts, contacts } = contents.value!;
-  const named = [...contacts, ...accounts].filter(({ name }) => fold(name) === fold(text));
+  const named = [...contacts, ...accounts].filter(({ name }) => isSameName(name, text));
   if (new Set(named.map(({ address }) => address)).size > 1) throw new InputError(t('sameName'));
   return named.at(-1);
 }
