@@ -12,7 +12,7 @@ import { t } from './strings.js';
 import { Facts } from './tables.js';
 import { fieldLabel, kindLabel, termLabel } from './terms.js';
 import {
-  Address, Amount, Bytes, formatDuration, formatNumber, Hash, JsonValue, Time, UserText,
+  Address, Amount, Bytes, ChainName, formatDuration, formatNumber, Hash, JsonValue, Time, UserText,
 } from './values.js';
 
 export type AnyAction = DecodedTransaction['action'];
@@ -76,6 +76,10 @@ function fieldView(place: Place, field: Field, value: unknown): ComponentChildre
     case 'address':
       return addressView(field.name, value as string);
     case 'hash':
+      // A subchain has no name in the register before this transaction.
+      if (field.name === 'chain' && place.record !== 'tx_subchain') {
+        return <ChainName id={value as string} full />;
+      }
       return ['asset', 'base', 'quote'].includes(field.name)
         ? <AssetName chain={place.chain} asset={value as string} />
         : <Hash value={value as string} full />;

@@ -10,6 +10,8 @@ import { Amount, formatNumber, Hash, Links, UserText } from './values.js';
 
 /** How long it is assumed that the chain of a voucher has not closed. */
 const VOUCHER_CACHE_MS = 3000;
+/** How long it is assumed that an asset without a label has got no namesake. */
+const SYMBOL_CACHE_MS = 60_000;
 
 export interface NamedAsset {
   label?: string;
@@ -18,8 +20,8 @@ export interface NamedAsset {
 }
 
 /**
- * What people see in place of a symbol. It names the chain that a foreign asset comes from, and
- * says in the page's language if that chain has closed.
+ * What people see in place of a symbol. It tells look-alikes apart, names the chain that a foreign
+ * asset comes from, and says in the page's language if that chain has closed.
  */
 export function labelOf({ label, symbol, origin_closed }: NamedAsset): string {
   const name = label ?? symbol ?? '';
@@ -51,7 +53,7 @@ export interface AssetInfo {
   origin_closed?: boolean;
 }
 
-/** An asset's symbol and decimal places never change, but the chain of a voucher may close. */
+/** Symbols and decimal places never change, but a label may, and a voucher's chain may close. */
 const known = new Map<string, Promise<AssetInfo>>();
 /** The latest answers. Without them, an amount would first appear in smallest units. */
 const answered = new Map<string, AssetInfo>();
@@ -65,7 +67,9 @@ export function assetInfo(chain: string, asset: string): Promise<AssetInfo> {
   if (!known.has(key)) {
     const info = client(chain).call('asset.get', { asset }).then((found) => {
       const { label, symbol, decimals, origin_chain, origin_closed } = found;
-      if (origin_chain && !origin_closed) setTimeout(() => known.delete(key), VOUCHER_CACHE_MS);
+      const forget = () => known.delete(key);
+      if (origin_chain && !origin_closed) setTimeout(forget, VOUCHER_CACHE_MS);
+      else if (!label && asset !== TOKEN && asset !== GAS) setTimeout(forget, SYMBOL_CACHE_MS);
       const name = labelOf({ label, symbol });
       const answer = { symbol: name, decimals: Number(decimals), origin_closed };
       answered.set(key, answer);
@@ -98,10 +102,11 @@ export function AssetName({ chain, asset }: AssetProps) {
   const target = useContext(Links).asset?.(asset);
   if (!info) return <Hash value={asset} href={target} />;
   const symbol = <UserText text={info.symbol} />;
+  const needsId = asset !== TOKEN && asset !== GAS && !info.symbol.includes('#');
   return (
     <>
       {target ? <a href={target}>{symbol}</a> : symbol}
-      {asset !== TOKEN && asset !== GAS && <span class="muted"> <Hash value={asset} /></span>}
+      {needsId && <span class="muted"> <Hash value={asset} /></span>}
     </>
   );
 }

@@ -38,6 +38,7 @@ export const t = catalogue({
     'The issuer of outside assets. Its payouts are batches of withdrawals.',
     '外部资产的发行方，其名下的付款是批量提现。',
   ],
+  unknownChain: ['Unknown chain', '未知链'],
   unknownKind: ['Unknown kind {code}', '未知类型 {code}'],
 
   errorUnavailable: ['The node did not answer', '节点未应答'],

@@ -2,9 +2,11 @@
 import { toHex } from '@vtchain/client';
 import { createContext } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
+import { useAddressForm, useKnownChain } from './chain-names.js';
 import { IconButton } from './controls.js';
-import { locale } from './language.js';
+import { locale, pick } from './language.js';
 import { t } from './strings.js';
+import { systemAccounts } from './system-accounts.js';
 import { Facts } from './tables.js';
 
 const BYTES_SHOWN = 48;
@@ -55,9 +57,30 @@ export function Hash({ value, href, full }: HashProps) {
   );
 }
 
-export function Address({ value, href, full }: HashProps) {
+/** With `full`, the value follows its name. */
+function Named({ name, value, href, full }: HashProps & { name: string }) {
+  return (
+    <>
+      {href ? <a href={href} title={value}>{name}</a> : <span title={value}>{name}</span>}
+      {full && <span class="muted"> <Hash value={value} full /></span>}
+    </>
+  );
+}
+
+/** It has the form of the page's chain, and the ledger's own accounts have names. */
+export function Address({ value: given, href, full }: HashProps) {
+  const value = useAddressForm(given);
   const links = useContext(Links);
-  return <Hash value={value} href={href ?? links.address?.(value)} full={full} />;
+  const shown = { value, full, href: href ?? links.address?.(value) };
+  const name = systemAccounts.get(value);
+  return name ? <Named name={pick(name)} {...shown} /> : <Hash {...shown} />;
+}
+
+/** `name` is what an answer calls the chain, for when the node does not list it. */
+export function ChainName({ id, name, full }: { id: string; name?: string; full?: boolean }) {
+  const known = useKnownChain(id)?.name ?? name;
+  return known ? <Named name={known} value={id} full={full} />
+    : <>{t('unknownChain')} <Hash value={id} full={full} /></>;
 }
 
 /** Groups the digits of a decimal number without rounding it. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { GAS, TOKEN, type ApiAssetGetResult } from '@vtchain/client';
 import {
-  Address, Amount, Badge, Card, client, ControlFacts, controlText, Facts, Hash, Heading, href,
-  labelOf, Loaded, locale, OriginWarning, useAsset, UserText,
+  Address, Amount, Badge, Card, ChainName, client, ControlFacts, controlText, Facts, Hash, Heading,
+  href, labelOf, Loaded, locale, OriginWarning, useAsset, UserText,
 } from '../common/index.js';
 import { useIndex, useLive } from './data.js';
 import {
@@ -72,9 +72,8 @@ export function Asset({ chain, id, tab }: ViewProps) {
           <Card title={t('details')} actions={<ProofMark chain={chain} verdict={verdict} />}>
             <Facts items={[
               !!answer.name && [t('name'), <UserText text={answer.name} />],
-              !!answer.origin_chain && [t('originChain'), <>
-                <UserText text={answer.origin_name} /> <Hash value={answer.origin_chain} />
-              </>],
+              !!answer.origin_chain && [t('originChain'),
+                <ChainName id={answer.origin_chain} name={answer.origin_name} />],
               !!answer.issuer && [t('issuer'), <Address value={answer.issuer} full />],
               [t('supply'), <Amount value={answer.supply} symbol={labelOf(answer)} />],
               [t('supplyMax'), answer.supply_max === '0' ? t('unlimited')

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { FunctionComponent } from 'preact';
 import {
-  ErrorNotice, Frame, Heading, href, isAway, isCustomer, Links, Loading, navigate, Notice,
-  SignInCard, StaffNotice, start, useAccess, useRoute, useStore, type Access,
+  brandName, config, ErrorNotice, Frame, Heading, href, isAway, isCustomer, Links, Loading,
+  navigate, Notice, pick, SignInCard, StaffNotice, start, useAccess, useRoute, useStore,
+  type Access,
 } from '../common/index.js';
+import { systemAccounts } from '../common/system-accounts.js';
 import { Account, useAddress } from './account.js';
 import { Application, Applications } from './applications.js';
 import { Asset, Assets } from './assets.js';
@@ -68,7 +70,8 @@ function CustomerView({ name, account, ...props }: ViewProps & { name: string; a
 function Explorer() {
   const { list, error } = useStore(chains);
   const first = list?.find(({ parent }) => !parent) ?? list?.[0];
-  const [chain = first?.name ?? 'main', name = 'overview', id = '', tab] = useRoute().path;
+  const { path } = useRoute();
+  const [chain = first?.name ?? 'main', name = 'overview', id = '', tab] = path;
   const section = SECTIONS.find(([own, , item]) => name === own || name === item?.[0])?.[0];
   const { data: access, error: accessError } = useAccess(chain);
   const customer = isCustomer(access) && access!.account;
@@ -88,16 +91,20 @@ function Explorer() {
   const tools = (
     <><ChainChoice chain={chain} section={section} /><SearchBox chain={chain} /><Live /></>
   );
+  const systemName = name === 'account' && systemAccounts.get(id);
+  const isRefused = !chainId && Boolean(list || (error && !away));
+  if (isRefused && path.length === 0) return <Entrance access={access} error={error} />;
   return (
     <Frame name={t('explorer')} nav={nav} tools={tools} withToken>
       {chainId && !access && !accessError ? <Loading /> : chainId ? (
         <Links.Provider value={links}>
           <WrongChain chain={chain} />
+          {systemName && <Notice title={pick(systemName)}>{t('systemAccount')}</Notice>}
           {customer
             ? <CustomerView key={key} {...{ name, chain, id, tab }} account={customer} />
             : <Content key={key} chain={chain} id={id} tab={tab} />}
         </Links.Provider>
-      ) : list || (error && !away) ? <NoAccess {...{ chain, access, error }} /> : <Loading />}
+      ) : isRefused ? <NoAccess {...{ chain, access, error }} /> : <Loading />}
     </Frame>
   );
 }
@@ -120,6 +127,22 @@ function Live() {
       <span class={paused || away ? 'dot' : 'dot on'} />
       {t(paused ? 'paused' : away ? 'offline' : 'live')}
     </button>
+  );
+}
+
+/** The site's root address leads here if the visitor may see no chain yet. */
+function Entrance({ access, error }: { access?: Access; error?: unknown }) {
+  return (
+    <Frame name={t('explorer')} width="narrow" withToken>
+      <Heading title={t('welcome', { name: brandName() })} subtitle={t('welcomeHelp')} />
+      <ErrorNotice error={error} />
+      <SignInCard access={access} />
+      <div class="row">
+        <a class="button plain" href="/apps/">{t('applications')}</a>
+        {config.wallet_origin &&
+          <a class="button plain" href={`${config.wallet_origin}/wallet/`}>{t('openWallet')}</a>}
+      </div>
+    </Frame>
   );
 }
 

@@ -26,6 +26,10 @@ export const t = catalogue({
     'This node does not run it, or it is private and you need to sign in.',
     '该节点未运行此链，或此链为私有链，需要登录后访问。',
   ],
+  welcome: ['Welcome to {name}', '欢迎使用 {name}'],
+  welcomeHelp: ['Sign in to see your account and the chains.', '登录后即可查看您的账户和各条链。'],
+  openWallet: ['Open the wallet', '打开钱包'],
+  systemAccount: ['This account belongs to the ledger. Nobody has its key.', '该账户属于账本自身，无人持有其密钥。'],
   noProofRight: ['the node gives this proof only to staff.', '节点只向员工提供此证明。'],
   myAccount: ['My account', '我的账户'],
   noView: ['There is no such page', '页面不存在'],
@@ -394,7 +398,7 @@ export const t = catalogue({
     '元数据的哈希不同，因此注释和名称可能与部署者的不同。',
   ],
   search: ['Search', '搜索'],
-  searchHint: ['Address, transaction, block, asset or application', '地址、交易、区块、资产或应用'],
+  searchHint: ['Address, transaction, reference, asset or block', '地址、交易、订单号、资产或区块'],
   match: ['Match', '匹配项'],
   document: ['Notarised document', '存证文件'],
   noMatch: ['Nothing was found', '未找到结果'],
@@ -404,9 +408,10 @@ export const t = catalogue({
     '节点暂时无法打开某条链，其他链上没有匹配项。请稍后重试。',
   ],
   searchHelp: [
-    'Enter an address, a block height, the name of an asset, application or chain, or the ID '
-      + 'of a transaction, block, asset or notarised document.',
-    '请输入地址、区块高度，资产、应用或链的名称，或者交易、区块、资产、存证文件的标识。',
+    'Enter an address, a block height, the name of an asset, application or chain, a whole order '
+      + 'reference or memo, or the ID of a transaction, also an outside one, a block, an asset or '
+      + 'a notarised document.',
+    '请输入地址、区块高度，资产、应用或链的名称，完整的订单号或备注，或者交易（含外部交易）、区块、资产、存证文件的标识。',
   ],
   mistypedAddress: [
     'This looks like an address, but its checksum is wrong. Look for a typing error.',

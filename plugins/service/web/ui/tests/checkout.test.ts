@@ -151,6 +151,19 @@ function setDepth(network: Network, depth: number): Promise<unknown> {
     'settlement', 'network', 'litecoin-regtest', '--depth', String(depth), '--key', 'alice');
 }
 
+/** The explorer finds a checkout by its reference, and its payment by the outside id. */
+async function isFound(network: Network, page: Page, reference: string): Promise<void> {
+  const merchant = network.address('bob');
+  const { payments } = await network.client().call('checkout.get', { merchant, reference });
+  await network.indexed();
+  for (const text of [reference, payments[0]!.transaction]) {
+    await page.goto('about:blank');
+    await page.goto(`${network.urls.explorer}#/main/search?q=${encodeURIComponent(text)}`);
+    await page.locator('table a[href^="#/main/tx/"]').first().waitFor();
+  }
+  await page.close();
+}
+
 async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> {
   const shop = await shopOf(network);
   const [page, reference] = [await newPage(PHONE), '订单 #1/a'];
@@ -195,6 +208,7 @@ async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> 
   await sees(page, 'Sent', 'excess-refunded');
   assert.match(await shop.link('refund', reference, 'excess'), /^0.1 LTC to \w+: paid$/);
   assert.equal(await litecoin(network, 'getreceivedbyaddress', home), '0.10000000');
+  await isFound(network, await newPage(), reference);
   const back = page.getByRole('link', { name: 'Return to shop.example' });
   assert.equal(await back.getAttribute('href'), 'https://shop.example/thanks');
   await shop.heard(

@@ -79,7 +79,7 @@ test('a newcomer makes a wallet and uses an application', async (session, bank) 
   assert.equal(await page.frames()[1]!.evaluate('vtchain.account'), address);
   const known = 'JSON.stringify([vtchain, location.href, name, document.body.outerHTML])';
   assert.doesNotMatch(await page.frames()[1]!.evaluate<string>(known), /vts_/);
-  await network.cli('tx', 'send', address, '50', '--key', 'alice');
+  await network.cli('tx', 'send', address, '50', '--memo', 'Gift-1', '--key', 'alice');
   await app.getByRole('button', { name: 'Add one' }).click();
   await approve(context);
   await app.getByText(/Confirmed in block/).waitFor();
@@ -100,6 +100,8 @@ test('a newcomer makes a wallet and uses an application', async (session, bank) 
   await explorer.getByRole('heading', { name: 'Transaction', exact: true }).waitFor();
   await shows(explorer, 'Succeeded');
   await hasNoProblem(explorer);
+  await explorer.goto(`${network.urls.explorer}#/main/search?q=gift-1`);
+  await explorer.waitForURL(/#\/main\/tx\//);
   for (const view of ['blocks', `account/${network.address('alice')}`]) {
     await explorer.goto(`${network.urls.explorer}#/main/${view}`);
     await shows(explorer, 'This needs staff rights');

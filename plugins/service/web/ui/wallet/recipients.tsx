@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Warns of a recipient that may not get the money, or cannot give it back.
 import { parseAddress } from '@vtchain/client';
-import { Notice, UserText, type AnyAction } from '../common/index.js';
+import { Hash, Notice, UserText, type AnyAction } from '../common/index.js';
 import { canonical } from './accounts.js';
 import {
   applicationOf, isDeadAddress, loadChains, loadSchemes, unlessRefused, type Chain,
@@ -76,7 +76,8 @@ export function RecipientWarning({ kind, address, chain, application }: Doubt) {
   return (
     <Notice tone={tone} title={t('mayBeLost')}>
       {fill(t(kind), {
-        recipient: <Party address={address} />,
+        // This warning is about the form that was typed, which `Party` would change.
+        recipient: kind === 'otherChain' ? <Hash value={address} /> : <Party address={address} />,
         chain: <b>{chain}</b>,
         application: <b><UserText text={application} /></b>,
       })}
