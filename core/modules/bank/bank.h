@@ -120,6 +120,11 @@ uint32_t vt_bank_burn(struct vt_exec *x, const struct vt_address *from,
 /* What a token transfer of this amount burns. */
 struct vt_amount vt_economy_burn(const struct vt_rules *rules,
                                  struct vt_amount amount);
+/* Finds the least transfer of the token of which `net` arrives, which must be
+ * above zero. Returns false if no amount is large enough. */
+[[nodiscard]] bool vt_economy_gross(const struct vt_rules *rules,
+                                    struct vt_amount net,
+                                    struct vt_amount *out);
 /* The gas that a block mints. It is the difference of two points on the
  * emission curve, so the blocks add up to the supply exactly. */
 struct vt_amount vt_economy_emission(const struct vt_rules *rules,

@@ -19,6 +19,25 @@ struct vt_amount vt_economy_burn(const struct vt_rules *rules,
     return vt_amount_cmp(burn, amount) > 0 ? amount : burn;
 }
 
+bool vt_economy_gross(const struct vt_rules *rules, struct vt_amount net,
+                      struct vt_amount *out)
+{
+    const struct vt_amount one = vt_amount_u64(1);
+    const uint64_t kept = BURN_DENOMINATOR - rules->burn_rate;
+    const bool has_capped = vt_amount_add(net, rules->burn_max, out);
+    struct vt_amount gross;
+
+    /* The burn is rounded down, so it is enough to exceed one unit less. */
+    if (kept > 0 && vt_amount_sub(net, one, &gross) &&
+        vt_amount_mul_div(gross, BURN_DENOMINATOR, kept, &gross) &&
+        vt_amount_add(gross, one, &gross) &&
+        (!has_capped || vt_amount_cmp(gross, *out) < 0)) {
+        *out = gross;
+        return true;
+    }
+    return has_capped;
+}
+
 /* Whole intervals since genesis, at most all of them. */
 static uint64_t slot_at(const struct vt_rules *rules, int64_t time_ms)
 {

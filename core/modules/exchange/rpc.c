@@ -366,6 +366,20 @@ static uint32_t find_cheapest(struct vt_search *search,
     return code;
 }
 
+/* Without a conversion, the only cost is what a transfer of the token burns. */
+static uint32_t find_direct(const struct vt_rules *rules,
+                            const struct vt_hash *asset,
+                            struct vt_amount amount, struct vt_route *out)
+{
+    out->leg_count = 0;
+    out->cost = amount;
+    return !vt_amount_is_zero(amount) &&
+                   (!vt_hash_eq(asset, &vt_asset_token) ||
+                    vt_economy_gross(rules, amount, &out->cost))
+               ? VT_TX_DONE
+               : VT_TX_BAD_AMOUNT;
+}
+
 void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
 {
     const int64_t time_ms = vt_api_next_time_ms(args->snap);
@@ -395,7 +409,9 @@ void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
                            "'units' is not a whole amount");
         return;
     }
-    code = find_cheapest(&search, &from, &to, amount, &route);
+    code = vt_hash_eq(&from, &to)
+               ? find_direct(a->d.rules, &to, amount, &route)
+               : find_cheapest(&search, &from, &to, amount, &route);
     vt_json_put_text(&a->json, "code", vt_tx_code_name(code));
     vt_json_put_text(&a->json, "text",
                      explain_quote(&search, code, &from, &to));

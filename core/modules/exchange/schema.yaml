@@ -324,7 +324,7 @@ api:
         trades: trade[] The trades, newest first.
         height: *height
     exchange.quote:
-      help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `pay_with`. From rule version 3 on, it leaves out the orders of `caller`, the payer, unless the others are not enough.
+      help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `pay_with`. From rule version 3 on, it leaves out the orders of `caller`, the payer, unless the others are not enough. If both assets are the same, the cost is the least that a transfer or a call must send for `units` to arrive after the burn.
       compute: state
       params: asset units pay_with [caller]
       result:
