@@ -46,6 +46,9 @@ static const char *const setup[] = {
 #define COLUMNS "id, application, account, name, contact, roles, stage, reason"
 #define OWN " WHERE chain_id = ?1 AND application = ?2 AND account = ?3"
 #define CHOSEN " WHERE chain_id = ?1 AND id = ?2"
+#define NEW_ID                                                                 \
+    "max(CAST((julianday('now') - 2440587.5) * 86400000 AS INTEGER), "         \
+    "(SELECT coalesce(max(id), 0) + 1 FROM requests))"
 
 /* SQLite gives its other files the mode of this one. */
 static int create_file(struct sql_database *db)
@@ -147,8 +150,9 @@ static json_t *select_rows(struct sql_database *db, const char *statement,
 json_t *web_store_get(struct web_store *store, const struct web_store_args *a)
 {
     const char *const key[] = {a->chain_id, a->application, a->account};
-    json_t *rows =
-        select_rows(&store->db, "SELECT " COLUMNS " FROM requests" OWN, key, 3);
+    json_t *rows = select_rows(
+        &store->db, "SELECT " COLUMNS " FROM requests" OWN " AND name <> ''",
+        key, 3);
     json_t *answer =
         rows == NULL ? NULL
                      : json_pack("{s:O?}", "request", json_array_get(rows, 0));
@@ -204,9 +208,8 @@ json_t *web_store_apply(struct web_store *store, const struct web_store_args *a)
 {
     static const char statement[] =
         "INSERT INTO requests (id, chain_id, application, account, name, "
-        "contact, roles, source) VALUES (max(CAST((julianday('now') - "
-        "2440587.5) * 86400000 AS INTEGER), (SELECT coalesce(max(id), 0) + 1 "
-        "FROM requests)), ?1, ?2, ?3, ?4, ?5, ?6, ?7) "
+        "contact, roles, source) VALUES (" NEW_ID
+        ", ?1, ?2, ?3, ?4, ?5, ?6, ?7) "
         "ON CONFLICT (chain_id, application, account) DO UPDATE SET "
         "id = excluded.id, name = ?4, contact = ?5, roles = ?6, source = ?7, "
         "stage = 'open', reason = ''";
@@ -222,12 +225,19 @@ json_t *web_store_apply(struct web_store *store, const struct web_store_args *a)
                : NULL;
 }
 
+/* A member keeps her roles, so the registrars' list keeps her account. */
 json_t *web_store_withdraw(struct web_store *store,
                            const struct web_store_args *a)
 {
-    return SQL_RUN(&store->db, "DELETE FROM requests" OWN, a->chain_id,
-                   a->application, a->account) &&
-                   end_change(&store->db)
+    static const char anonymize[] =
+        "UPDATE requests SET id = " NEW_ID ", name = '', contact = '', "
+        "roles = '', source = 0, stage = 'filed', reason = ''" OWN
+        " AND name <> ''";
+    const char *const key[] = {a->chain_id, a->application, a->account};
+    struct sql_database *db = &store->db;
+
+    return sql_run(db, "DELETE FROM requests" OWN " AND NOT is_kept", key, 3) &&
+                   sql_run(db, anonymize, key, 3) && end_change(db)
                ? web_store_get(store, a)
                : NULL;
 }

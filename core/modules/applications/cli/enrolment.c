@@ -128,6 +128,25 @@ static int check_call(const struct vt_release *r)
                                   method->count);
 }
 
+static int check_status(const struct vt_release *r)
+{
+    const char *words = r->manifest.enrolment.status;
+    const struct vt_declaration *view = find_method(r, &words);
+    char word[WORD_SIZE];
+
+    return view != nullptr && (view->flags & VT_METHOD_VIEW) != 0 &&
+                   view->count == 1 &&
+                   view->members[0].type->kind == VT_TYPE_ADDRESS &&
+                   view->result != nullptr &&
+                   view->result->kind == VT_TYPE_RECORD &&
+                   vt_item_copy(&words, word, sizeof word) == 0
+               ? 0
+               : vt_cli_bad_input(r->cli,
+                                  PLACE "status: give a contract of this file, "
+                                        "and one of its views that takes an "
+                                        "address and returns a record");
+}
+
 static int find_sponsor(struct vt_release *r)
 {
     const char *name = r->manifest.enrolment.sponsor;
@@ -152,14 +171,15 @@ int vt_release_plan_enrolment(struct vt_release *r)
         check_roles(r->cli, "grants", e->grants, &grants) != 0) {
         return r->cli->exit_code;
     }
-    if (roles == 0 &&
-        (grants > 0 || e->sponsor[0] != '\0' || e->call[0] != '\0')) {
+    if (roles == 0 && (grants > 0 || e->sponsor[0] != '\0' ||
+                       e->call[0] != '\0' || e->status[0] != '\0')) {
         return vt_cli_bad_input(r->cli, PLACE "needs roles, the list of those "
                                               "for which a person can apply");
     }
     if (check_labels(r->cli, "labels", e->labels, roles) != 0 ||
         check_labels(r->cli, "labels_zh", e->labels_zh, roles) != 0 ||
-        find_sponsor(r) != 0) {
+        find_sponsor(r) != 0 ||
+        (e->status[0] != '\0' && check_status(r) != 0)) {
         return r->cli->exit_code;
     }
     return e->call[0] == '\0' ? 0 : check_call(r);
@@ -208,5 +228,6 @@ void vt_release_put_enrolment(const struct vt_release *r,
         vt_describe_address(&d, "sponsor", r->sponsor);
     }
     put_words(m, "call", e->call);
+    put_words(m, "status", e->status);
     vt_json_close(m);
 }

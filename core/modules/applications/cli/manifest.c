@@ -63,7 +63,9 @@ static const struct vt_setting enrolment_keys[] = {
     ENROLMENT_KEY(days, "days", VT_T_UINT, 0, "365", "1..36500",
                   "How long a certificate is valid."),
     ENROLMENT_KEY(sponsor, "sponsor", OPTIONAL, "Who pays members' fees."),
-    ENROLMENT_KEY(call, "call", OPTIONAL, "The call that approval makes.")};
+    ENROLMENT_KEY(call, "call", OPTIONAL, "The call that approval makes."),
+    VT_SETTING(struct vt_app_manifest, enrolment.status, "status", OPTIONAL,
+               "The view that describes a member.", "0.4")};
 
 #define CONTRACT_KEY(member, ...)                                              \
     VT_SETTING(struct vt_manifest_contract, member, __VA_ARGS__, "0.2")

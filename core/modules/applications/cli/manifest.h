@@ -21,7 +21,7 @@ struct vt_manifest_contract {
 
 /* `roles` is empty without this section. */
 struct vt_manifest_enrolment {
-    char *roles, *labels, *labels_zh, *grants, *sponsor, *call;
+    char *roles, *labels, *labels_zh, *grants, *sponsor, *call, *status;
     uint64_t days;
 };
 

@@ -201,6 +201,18 @@ class Routes(Case):
         modes = {path.stat().st_mode & 0o777 for path in stored_files()}
         self.assertEqual(modes, {0o600})
 
+    def test_a_member_who_withdraws_stays_listed_without_her_data(self) -> None:
+        self.done("alice", "file", id=self.apply("lina", name="third-marker")["id"])
+        request = self.apply("lina", name="third-marker", roles="seller")
+        self.assertIsNone(self.done("lina", "withdraw")["request"])
+        self.assertNotIn(b"third-marker", stored_bytes())
+        self.assertNotIn(b"lina@example.org", stored_bytes())
+        self.assertEqual([[member[key] for key in ("account", "name", "contact", "roles")]
+                          for member in self.listed(stage="filed")],
+                         [[request["account"], "", "", ""]])
+        self.assertEqual(self.post("alice", "file", id=request["id"]).status, 409)
+        self.assertEqual(self.apply("lina")["stage"], "open")
+
     def test_a_flood_displaces_only_itself(self) -> None:
         member = self.apply("wei", network="2001:db8::ffff")
         self.done("alice", "file", id=member["id"])

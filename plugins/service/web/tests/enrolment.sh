@@ -79,6 +79,7 @@ bad_section 'roles = a, b\nlabels = Only one' 'labels: give one label for each o
 bad_section 'roles = a\nsponsor = nobody' "sponsor: 'nobody'"
 bad_section 'roles = a\ncall = counter get' 'call: begin with'
 bad_section 'roles = a\ncall = counter add {account}' 'call: the method has 1 param'
+bad_section 'roles = a\nstatus = counter get' 'status: give a contract'
 printf '[enrolment]\nroles = buyer, seller\nlabels = A buyer , A seller\nsponsor = bob\n' |
     cat app.ini - >shop/app.ini
 expect 0 vtchain app publish shop --key alice

@@ -94,7 +94,7 @@ async function admission(chain: string, subject: Subject, request: Request, alia
 }
 
 /** The chain has the decision already, so a request that has changed since only stays open. */
-async function file(chain: string, { id }: Request): Promise<void> {
+export async function file(chain: string, { id }: Request): Promise<void> {
   await ask('file', chain, { id }).catch((error: unknown) => {
     if (!(error instanceof OutdatedError)) throw error;
   });
@@ -102,6 +102,7 @@ async function file(chain: string, { id }: Request): Promise<void> {
 
 export async function approve(desk: Desk, subject: Subject, request: Request, alias: string) {
   const { chain } = desk;
+  const { id, stage } = request;
   const { account, wallet } = desk.registrar!;
   const old = await certificateOf(chain, request.account);
   const actions: Action[] = [
@@ -116,14 +117,11 @@ export async function approve(desk: Desk, subject: Subject, request: Request, al
     const isSame = now.id === old.id && now.status === old.status
       && now.roles.join() === old.roles.join();
     if (!isSame) throw new InputError(t('rolesChanged'));
+    // Roles for a request that was withdrawn meanwhile would be on no list.
+    const { items } = await ask('list', chain, { stage, search: request.account, from: id });
+    if (items[0]?.id !== id) throw new OutdatedError(t('outdated'));
     await client(chain).submit(signed!);
     await client(chain).wait(signed!);
   }
-  await file(chain, request);
-}
-
-export async function revoke({ chain, registrar }: Desk, request: Request): Promise<void> {
-  const action: Action = { kind: 'account_revocation', payload: { account: request.account } };
-  await registrar!.wallet.send(client(chain), { chain, account: registrar!.account, action });
   await file(chain, request);
 }

@@ -6,12 +6,14 @@ import {
   useTask,
 } from '../common/index.js';
 import {
-  approve, isOffered, revoke, rolesAfter, warningsFor, type Desk, type Subject,
+  approve, file, isOffered, rolesAfter, warningsFor, type Desk, type Subject,
 } from './approval.js';
 import {
-  ask, certificateOf, roleLabel, rolesIn, standingOf, type Certificate, type Request,
+  ask, certificateOf, isMember, memberOf, roleLabel, rolesIn, standingOf,
+  type Certificate, type Member, type Request,
 } from './model.js';
 import { StandingBadge } from './parts.js';
+import { Revocation } from './revocation.js';
 import { t } from './strings.js';
 
 /** So many requests from one address are hardly one household's. */
@@ -26,32 +28,39 @@ interface CardProps {
 export function RequestCard({ desk, request, onChange }: CardProps) {
   const { id, application, account } = request;
   const about = useQuery(() => desk.subjectOf(application), [desk.chain, application]);
-  const known = useQuery(() => certificateOf(desk.chain, account), [id, request.stage]);
-  const [subject, certificate] = [about.data, known.data];
+  const subject = about.data;
+  const known = useQuery(() => Promise.all([
+    certificateOf(desk.chain, account),
+    subject ? memberOf(desk.chain, subject, account, desk.registrar?.account) : null,
+  ]), [id, request.stage, !subject]);
+  const [certificate, member] = known.data ?? [];
   const terms = subject?.terms;
+  const isErased = request.name === '';
+  const state = terms && certificate && (member?.isSuspended && isMember(terms, certificate)
+    ? 'suspended' : standingOf(terms, isErased ? null : request, certificate).state);
   const labels = rolesIn(request.roles).map((role) => (terms ? roleLabel(terms, role) : role));
   const changed = () => {
     known.reload();
     onChange();
   };
   return (
-    <Card title={<UserText text={request.name} />} actions={terms && certificate
-      && <StandingBadge state={standingOf(terms, request, certificate).state} />}>
+    <Card title={isErased ? t('erased') : <UserText text={request.name} />}
+      actions={state && <StandingBadge state={state} />}>
       <div class="stack">
         <Facts items={[
-          [t('contact'), <UserText text={request.contact} />],
+          !isErased && [t('contact'), <UserText text={request.contact} />],
           [t('application'), <><UserText text={subject?.title} /> <code>{application}</code></>],
-          [t('appliedAs'), <UserText text={labels.join(', ')} />],
+          !isErased && [t('appliedAs'), <UserText text={labels.join(', ')} />],
           [t('account'), <Address value={account} />],
           certificate?.status === 'valid'
             && [t('hasRoles'), <code>{certificate.roles.join(', ')}</code>],
-          [t('sent'), <Time ms={id} />],
+          [t(isErased ? 'erasedAt' : 'sent'), <Time ms={id} />],
           request.stage === 'declined' && [t('reason'), <UserText text={request.reason} />],
         ]} />
         <ErrorNotice error={about.error} onRetry={about.reload} />
         <ErrorNotice error={known.error} onRetry={known.reload} />
         {desk.registrar && <Decisions desk={desk} request={request} onChange={changed}
-          subject={subject} certificate={certificate} />}
+          subject={subject} certificate={certificate} member={member} />}
       </div>
     </Card>
   );
@@ -59,30 +68,44 @@ export function RequestCard({ desk, request, onChange }: CardProps) {
 
 type Choice = 'decline' | 'erase' | 'erase-similar';
 
+type DecisionProps =
+  CardProps & { subject?: Subject; certificate?: Certificate; member?: Member | null };
+
+/** An approval writes the public name again, so a name that may exist is never guessed. */
+function presentAlias({ request, subject, certificate, member }: DecisionProps) {
+  if (member?.name) return { value: member.name, help: t('aliasKept') };
+  const mayHaveOne = !member && subject?.terms && certificate
+    && (isMember(subject.terms, certificate) || !['none', 'valid'].includes(certificate.status));
+  return mayHaveOne ? { value: '', help: t('aliasUnknown') }
+    : { value: request.account.slice(-8), help: t('aliasHelp') };
+}
+
 /** Declining and erasing work also while the application cannot be loaded. */
-function Decisions(props: CardProps & { subject?: Subject; certificate?: Certificate }) {
+function Decisions(props: DecisionProps) {
   const { desk, request, subject, certificate, onChange } = props;
-  const [choice, setChoice] = useState<Choice>();
-  const [alias, setAlias] = useState(request.account.slice(-8));
-  const sign = useTask((work: () => Promise<void>) => {
+  const [choice, setChoice] = useState<Choice | 'revoke'>();
+  const [typed, setAlias] = useState<string>();
+  const present = presentAlias(props);
+  const alias = typed ?? present.value;
+  const sign = useTask(() => {
     desk.registrar!.wallet.open();
-    return work().finally(onChange);
+    return approve(desk, subject!, request, alias.trim()).finally(onChange);
   });
   const terms = subject && isOffered(subject, request) ? subject.terms : undefined;
   const isApproved = terms && certificate
     && standingOf(terms, request, certificate).state === 'approved';
-  const roles = terms && certificate && !(isApproved && request.stage === 'filed')
-    && rolesAfter(terms, request, certificate);
+  const roles = terms && certificate && request.name !== ''
+    && !(isApproved && request.stage === 'filed') && rolesAfter(terms, request, certificate);
   const similar = request.stage === 'filed' ? 0 : request.similar ?? 0;
   return (
     <>
-      <Form onSubmit={() => sign.run(() => approve(desk, subject!, request, alias.trim()))}>
+      <Form onSubmit={sign.run}>
         {subject && !terms && <Notice tone="danger">{t('notOffered')}</Notice>}
         {roles && (
           <>
             {warningsFor(desk, subject!, roles, certificate).map((warning) =>
               <Notice key={warning} tone="warning">{warning}</Notice>)}
-            {terms.call.includes('{alias}') && <Field label={t('alias')} help={t('aliasHelp')}
+            {terms.call.includes('{alias}') && <Field label={t('alias')} help={present.help}
               required maxLength={60} value={alias} onValue={setAlias} />}
             <p class="muted small">{t('willHave')} <code>{roles.join(', ')}</code></p>
           </>
@@ -93,10 +116,8 @@ function Decisions(props: CardProps & { subject?: Subject; certificate?: Certifi
             && <Button type="submit" variant="primary" isBusy={sign.isBusy}>{t('approve')}</Button>}
           {request.stage === 'open' && !isApproved
             && <Button onClick={() => setChoice('decline')}>{t('decline')}</Button>}
-          {isApproved && (
-            <Button variant="danger" isBusy={sign.isBusy && !roles}
-              onClick={() => sign.run(() => revoke(desk, request))}>{t('revoke')}</Button>
-          )}
+          {certificate?.status === 'valid'
+            && <Button variant="danger" onClick={() => setChoice('revoke')}>{t('revoke')}</Button>}
           <Button variant="quiet" onClick={() => setChoice('erase')}>{t('erase')}</Button>
           {similar >= SIMILAR_MIN && (
             <Button variant="quiet" onClick={() => setChoice('erase-similar')}>
@@ -105,7 +126,15 @@ function Decisions(props: CardProps & { subject?: Subject; certificate?: Certifi
           )}
         </div>
       </Form>
-      {choice && <Confirmation {...props} choice={choice} onClose={() => setChoice(undefined)} />}
+      {choice === 'revoke' ? (
+        <Revocation chain={desk.chain} account={request.account} signer={desk.registrar!.account}
+          onEnd={async (sent) => {
+            if (sent && isApproved) await file(desk.chain, request);
+            setChoice(undefined);
+            onChange();
+          }} />
+      ) : choice
+        && <Confirmation {...props} choice={choice} onClose={() => setChoice(undefined)} />}
     </>
   );
 }

@@ -10,7 +10,10 @@ import {
 } from '../common/index.js';
 import { membershipOf, type Membership } from './membership.js';
 import { roleLabel } from './model.js';
-import { missingSettings, StandingBadge, TONES, Unavailable, useTick } from './parts.js';
+import {
+  missingSettings, shownState, StandingBadge, TONES, Unavailable, useTick,
+} from './parts.js';
+import { Revocation } from './revocation.js';
 import { t } from './strings.js';
 import './enrol.css';
 
@@ -23,7 +26,8 @@ interface Props {
 /** Goes above the page of an application. */
 export function Enrolment({ application }: { application: Application }) {
   const membership = membershipOf(application);
-  const { state } = useStore(membership.standing);
+  const state = shownState(useStore(membership.standing));
+  const revocation = useStore(membership.revocation);
   const tick = useTick(state === 'waiting' ? POLL_MS : undefined);
   const query = useQuery(() => membership.refresh(), [useStore(membership.account)], tick);
   const roles = useStore(membership.form);
@@ -38,7 +42,7 @@ export function Enrolment({ application }: { application: Application }) {
           <StandingNotice membership={membership} />
           {state === 'approved'
             ? <IconButton icon="close" label={t('dismiss')} onClick={() => setSeen(state)} />
-            : <OpenButton membership={membership} />}
+            : state !== 'suspended' && <OpenButton membership={membership} />}
         </div>
       )}
       {roles && (
@@ -46,6 +50,8 @@ export function Enrolment({ application }: { application: Application }) {
           <Steps membership={membership} roles={roles} />
         </Dialog>
       )}
+      {revocation && <Revocation chain={membership.chain} account={revocation.account}
+        signer={membership.account.value} onEnd={revocation.end} />}
     </>
   );
 }
@@ -53,7 +59,7 @@ export function Enrolment({ application }: { application: Application }) {
 /** Among an application's details, where a member finds her data again. */
 export function EnrolmentCard({ application }: { application: Application }) {
   const membership = membershipOf(application);
-  const { state } = useStore(membership.standing);
+  const state = shownState(useStore(membership.standing));
   if (!membership.terms) return null;
   return (
     <Card title={t('name')} actions={<StandingBadge state={state} />}>
@@ -73,11 +79,12 @@ function OpenButton({ membership }: Props) {
 }
 
 function StandingNotice({ membership }: Props) {
-  const { state, reason } = useStore(membership.standing);
+  const standing = useStore(membership.standing);
+  const state = shownState(standing);
   if (state === 'none') return null;
   return (
     <Notice tone={TONES[state]} title={t(`${state}Text`)}>
-      {reason && <UserText text={reason} />}
+      {state === 'declined' && <UserText text={standing.reason} />}
     </Notice>
   );
 }
@@ -104,6 +111,7 @@ function RequestForm({ membership, roles: wanted }: Props & { roles: string[] })
   const [name, setName] = useState(request?.name ?? '');
   const [contact, setContact] = useState(request?.contact ?? '');
   const [roles, setRoles] = useState(wanted);
+  const [isWithdrawing, setWithdrawing] = useState(false);
   const task = useTask(async (work: () => Promise<void>) => {
     await work();
     membership.form.set(undefined);
@@ -113,6 +121,18 @@ function RequestForm({ membership, roles: wanted }: Props & { roles: string[] })
     membership.apply({ name: name.trim(), contact: contact.trim(), roles: chosen.join(',') });
   const choose = (role: string, isChosen: boolean) =>
     setRoles(isChosen ? [...roles, role] : roles.filter((other) => other !== role));
+  if (isWithdrawing) {
+    return (
+      <Form onSubmit={() => task.run(() => membership.withdraw())}>
+        <p>{t('withdrawHelp')}</p>
+        <ErrorNotice error={task.error} />
+        <div class="row end">
+          <Button onClick={() => setWithdrawing(false)}>{t('keep')}</Button>
+          <Button type="submit" variant="danger" isBusy={task.isBusy}>{t('eraseMine')}</Button>
+        </div>
+      </Form>
+    );
+  }
   return (
     <Form onSubmit={() => chosen.length > 0 && task.run(apply)}>
       <StandingNotice membership={membership} />
@@ -129,10 +149,10 @@ function RequestForm({ membership, roles: wanted }: Props & { roles: string[] })
         {chosen.length === 0 && <p class="field-error" role="alert">{t('chooseRole')}</p>}
       </fieldset>
       <p class="muted small">{t('privacy', { brand: brandName() })}</p>
+      {request && <p class="muted small">{t('replaces')}</p>}
       <ErrorNotice error={task.error} />
       <div class="row end">
-        {request
-          && <Button onClick={() => task.run(() => membership.withdraw())}>{t('withdraw')}</Button>}
+        {request && <Button onClick={() => setWithdrawing(true)}>{t('withdraw')}</Button>}
         <Button type="submit" variant="primary" isBusy={task.isBusy}>{t('apply')}</Button>
       </div>
     </Form>

@@ -10,9 +10,11 @@ import { loadSubject, type Desk, type Subject } from './approval.js';
 import { RequestCard } from './card.js';
 import { ask, type Stage } from './model.js';
 import { missingSettings, Unavailable, useTick } from './parts.js';
+import { Revocation } from './revocation.js';
 import { t } from './strings.js';
 
 const POLL_MS = 4000;
+const ADDRESS = /^v[ts]1[a-z0-9]{40}$/i;
 const STAGES: Stage[] = ['open', 'filed', 'declined'];
 
 /** Returns nothing if the caller may not see the requests. */
@@ -56,14 +58,29 @@ function List({ desk, stage, search }: { desk: Desk; stage: Stage; search: strin
 function Lists({ desk }: { desk: Desk }) {
   const { path } = useRoute();
   const stage = STAGES.find((known) => known === path[1]) ?? 'open';
-  const [search, setSearch] = useState('');
+  const [typed, setTyped] = useState('');
+  const search = typed.trim();
+  const [isRevoking, setRevoking] = useState(false);
+  const [last, setLast] = useState<number>();
   return (
     <>
       <Tabs label={t('lists')} items={STAGES.map((item) => (
         { href: href([desk.chain, item]), label: t(`${item}List`), isCurrent: item === stage }))} />
-      <Field label={t('search')} type="search" maxLength={200} value={search} onValue={setSearch} />
+      <Field label={t('search')} type="search" maxLength={200} value={typed} onValue={setTyped} />
       {!desk.registrar && <Notice>{t('readOnly')}</Notice>}
-      <List key={`${stage}/${search.trim()}`} desk={desk} stage={stage} search={search.trim()} />
+      {/* An account can have roles without a request. */}
+      {desk.registrar && ADDRESS.test(search) && (
+        <div class="row"><Button onClick={() => setRevoking(true)}>{t('anyAccount')}</Button></div>
+      )}
+      {last && <Notice tone="good">{t('revokedIn', { height: last })}</Notice>}
+      {isRevoking && (
+        <Revocation chain={desk.chain} account={search} signer={desk.registrar!.account}
+          onEnd={(sent) => {
+            setLast(sent?.height);
+            setRevoking(false);
+          }} />
+      )}
+      <List key={[stage, search, last].join()} desk={desk} stage={stage} search={search} />
     </>
   );
 }

@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // The user's standing in one application, for the application client.
-import { InputError } from '@vtchain/client';
+import { InputError, parseAddress } from '@vtchain/client';
 import type { Application } from '../apps/application.js';
-import type { Standing } from '../apps/protocol.js';
+import type { Index } from '../apps/protocol.js';
 import { accountFor } from '../apps/signing.js';
 import { client, config, loadAccess, signedIn, Store } from '../common/index.js';
-import { ask, certificateOf, standingOf, termsOf, type Request, type Terms } from './model.js';
+import {
+  ask, certificateOf, isMember, memberOf, standingOf, termsOf,
+  type FullStanding as Standing, type Request, type Terms,
+} from './model.js';
+import type { Sent } from './revocation.js';
 import { t } from './strings.js';
 
-const STRANGER: Standing = { state: 'none', roles: [], requested: [], reason: null };
+const STRANGER: Standing =
+  { state: 'none', roles: [], requested: [], reason: null, isSuspended: false };
 
 export class Membership {
   readonly standing = new Store(STRANGER);
@@ -16,20 +21,28 @@ export class Membership {
   readonly request = new Store<Request | null>(null);
   /** The roles with which the form is open. */
   readonly form = new Store<string[] | undefined>(undefined);
+  /** The page has asked a registrar to revoke this account, and waits for the end. */
+  readonly revocation = new Store<{ account: string; end(sent: Sent | null): void } | null>(null);
   readonly account: Store<string>;
+  readonly terms?: Terms;
+  readonly contracts: Index['contracts'];
   #started = 0;
   #shown = 0;
   #hasReopened = false;
 
-  constructor(readonly chain: string, readonly application: string, readonly terms?: Terms) {
+  constructor(readonly chain: string, readonly application: string, index: Index) {
+    this.terms = termsOf(index);
+    this.contracts = index.contracts;
     this.account = accountFor(chain, application);
     this.account.subscribe(() => this.#show(++this.#started, null, STRANGER));
   }
 
-  /** Opens the form, and returns the standing when it closes. */
-  async enrol(roles: unknown): Promise<Standing> {
+  /** Opens the form, and returns the standing when it closes; or opens a revocation. */
+  async enrol(roles: unknown): Promise<Standing | Sent | null> {
     const offered: unknown[] | undefined = this.terms?.roles;
     if (!offered) throw new InputError(t('noTerms'));
+    const { revoke } = Object(roles) as { revoke?: unknown };
+    if (typeof revoke === 'string') return this.#revoke(revoke);
     const chosen = [roles ?? offered[0]].flat();
     if (!chosen.every((role) => offered.includes(role))) {
       throw new InputError(`the roles for which one can apply are ${offered.join(', ')}`);
@@ -47,7 +60,11 @@ export class Membership {
     const turn = ++this.#started;
     // In this order a request that is filed comes with the roles of its approval.
     const request = await this.#loadRequest();
-    const standing = standingOf(terms, request, await certificateOf(chain, account));
+    const certificate = await certificateOf(chain, account);
+    const member = isMember(terms, certificate)
+      ? await memberOf(chain, this, account, account) : null;
+    const standing =
+      { ...standingOf(terms, request, certificate), isSuspended: member?.isSuspended ?? false };
     this.#show(turn, request, standing);
     // Two approvals at once can leave only the roles of one. The other must be reviewed again.
     if (request?.stage === 'filed' && standing.state === 'waiting' && !this.#hasReopened) {
@@ -65,6 +82,13 @@ export class Membership {
   async withdraw(): Promise<void> {
     await ask('withdraw', this.chain, { application: this.application });
     await this.refresh();
+  }
+
+  async #revoke(account: string): Promise<Sent | null> {
+    parseAddress(account);
+    if (this.revocation.value) return null;
+    return new Promise<Sent | null>((end) => this.revocation.set({ account, end }))
+      .finally(() => this.revocation.set(null));
   }
 
   async #loadRequest(): Promise<Request | null> {
@@ -91,6 +115,6 @@ const memberships = new Map<string, Membership>();
 /** Signing in starts the application afresh, and an open form must outlast that. */
 export function membershipOf({ chain, name, number, index }: Application): Membership {
   const key = `${chain}/${name}/${number}`;
-  if (!memberships.has(key)) memberships.set(key, new Membership(chain, name, termsOf(index)));
+  if (!memberships.has(key)) memberships.set(key, new Membership(chain, name, index));
   return memberships.get(key)!;
 }

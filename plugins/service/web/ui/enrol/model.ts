@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the customer's form and the registrar's page share: the terms of an application, the
 // requests in the web service, and the certificates on the chain.
-import { InputError, UnavailableError } from '@vtchain/client';
+import { Contract, InputError, UnavailableError } from '@vtchain/client';
 import type { Index, Standing } from '../apps/protocol.js';
 import { client, formatDuration, language, nodeFetch } from '../common/index.js';
 import { t } from './strings.js';
@@ -18,7 +18,18 @@ export interface Terms {
   sponsor?: string;
   /** A contract, a method and its arguments, or nothing. */
   call: string[];
+  /** A contract and its view that returns a `Member`, or nothing. */
+  status: string[];
 }
+
+/** What the application itself knows of an account. */
+export interface Member {
+  name: string;
+  isSuspended: boolean;
+}
+
+/** The chain gives the roles, and the application can suspend their use. */
+export type FullStanding = Standing & Pick<Member, 'isSuspended'>;
 
 export type Stage = 'open' | 'filed' | 'declined';
 
@@ -27,6 +38,7 @@ export interface Request {
   id: number;
   application: string;
   account: string;
+  /** Empty, like the contact and the roles, once a member has erased her request. */
   name: string;
   contact: string;
   roles: string;
@@ -66,6 +78,7 @@ export function termsOf(index: Index): Terms | undefined {
     days: Number(given.days) || 365,
     sponsor: typeof given.sponsor === 'string' ? given.sponsor : undefined,
     call: texts(given.call),
+    status: texts(given.status),
   };
 }
 
@@ -89,6 +102,28 @@ export async function certificateOf(chain: string, address: string): Promise<Cer
   };
 }
 
+/** Returns null if the application has no view for this, or does not tell the caller. */
+export async function memberOf(
+  chain: string,
+  { contracts, terms }: { contracts: Index['contracts']; terms?: Terms },
+  account: string,
+  caller?: string,
+): Promise<Member | null> {
+  const [contract = '', view = ''] = terms?.status ?? [];
+  if (!Object.hasOwn(contracts, contract)) return null;
+  try {
+    const found = await Contract.at(client(chain), contracts[contract]!.address);
+    const { name, isSuspended } = Object(await found.view(view, [account], { caller })) as Member;
+    return { name: typeof name === 'string' ? name : '', isSuspended: isSuspended === true };
+  } catch (error) {
+    if (error instanceof UnavailableError) throw error;
+    return null;
+  }
+}
+
+export const isMember = (terms: Terms, { roles }: Pick<Certificate, 'roles'>) =>
+  terms.roles.some((role) => roles.includes(role));
+
 /** Only the chain says who is approved. The request tells the other states apart. */
 export function standingOf(
   terms: Terms,
@@ -98,7 +133,7 @@ export function standingOf(
   const requested = rolesIn(request?.roles);
   const has = (role: string) => roles.includes(role);
   const isApproved = terms.grants.every(has)
-    && (request ? requested.every(has) : terms.roles.some(has));
+    && (request ? requested.every(has) : isMember(terms, { roles }));
   const ended = status === 'revoked' || status === 'expired' ? status : undefined;
   const state = isApproved ? 'approved'
     : !request ? ended ?? 'none'

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect, useState } from 'preact/hooks';
-import type { Standing } from '../apps/protocol.js';
 import { Badge, config, Notice } from '../common/index.js';
+import type { FullStanding } from './model.js';
 import { t } from './strings.js';
 
 export const TONES = {
   none: 'neutral', waiting: 'info', approved: 'good', declined: 'warning', revoked: 'danger',
-  expired: 'warning',
+  expired: 'warning', suspended: 'danger',
 } as const;
 
 /** A number that changes so often while the tab is visible, or without `ms` never. */
@@ -20,7 +20,9 @@ export function useTick(ms?: number): number {
   return tick;
 }
 
-export function StandingBadge({ state }: Pick<Standing, 'state'>) {
+export const shownState = (one: FullStanding) => (one.isSuspended ? 'suspended' : one.state);
+
+export function StandingBadge({ state }: { state: keyof typeof TONES }) {
   return <Badge tone={TONES[state]}>{t(state)}</Badge>;
 }
 

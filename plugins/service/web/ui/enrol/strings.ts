@@ -9,6 +9,7 @@ export const t = catalogue({
   declined: ['Declined', '已拒绝'],
   revoked: ['Revoked', '已吊销'],
   expired: ['Expired', '已过期'],
+  suspended: ['Suspended', '已暂停'],
   contact: ['Contact', '联系方式'],
   reason: ['Reason', '原因'],
   appliedAs: ['Applied as', '申请身份'],
@@ -46,9 +47,18 @@ export const t = catalogue({
   declinedText: ['Your request to join was declined.', '您的加入申请被拒绝。'],
   revokedText: ['Your certificate was revoked.', '您的证书已被吊销。'],
   expiredText: ['Your certificate has expired.', '您的证书已过期。'],
+  suspendedText: ['The operator has suspended you in this application.', '运营方已暂停您在此应用中的资格。'],
   details: ['Your request', '您的申请'],
   dismiss: ['Dismiss', '知道了'],
   withdraw: ['Withdraw and erase', '撤回并删除'],
+  withdrawHelp: [
+    'This withdraws your request, and erases your name and contact for ever. You keep any roles '
+      + 'and public name that you have, and a member’s address stays on the registrars’ list.',
+    '这将撤回您的申请，并永久删除您的姓名和联系方式。已获得的角色和公开名称不受影响，登记员的成员名单中会保留您的账户地址。',
+  ],
+  keep: ['Keep it', '保留'],
+  eraseMine: ['Erase for ever', '永久删除'],
+  replaces: ['This replaces your earlier request, but not your roles.', '这将替换原申请，已有角色不受影响。'],
   desk: ['For registrars: review requests', '登记员入口：审核申请'],
   noTerms: [
     'This application takes no requests to join: its app.ini has no [enrolment].',
@@ -107,14 +117,30 @@ export const t = catalogue({
     'It is written to the chain for ever. Use a real name only with the applicant’s consent.',
     '它将永久写入链上。只有征得申请人同意才可使用真实姓名。',
   ],
+  aliasKept: ['This is the account’s present name; another replaces it.', '这是现有名称，填写其他名称将替换它。'],
+  aliasUnknown: [
+    'It replaces any name that the account has, so enter that again. It is on the chain for ever.',
+    '它将替换该账户现有的名称，如需保留请重新填写。名称将永久写入链上。',
+  ],
   approve: ['Approve', '批准'],
   decline: ['Decline', '拒绝'],
   reasonHelp: ['The applicant sees it.', '申请人可以看到。'],
   revoke: ['Revoke all roles', '吊销全部角色'],
+  revokeHelp: [
+    'The account loses these roles in every application of this chain, and its sign-ins end. It '
+      + 'can send no transaction, not even a repayment, until it applies and is approved again.',
+    '该账户将失去在此链所有应用中的上述角色，登录也将失效。重新申请并获批之前，它无法发送任何交易，包括还款。',
+  ],
+  anyAccount: ['Show and revoke this account’s roles', '查看并吊销该账户的角色'],
+  noRoles: ['This account has no valid certificate.', '该账户没有有效证书。'],
+  revokedIn: ['The roles were revoked in block {height}.', '角色已在区块 {height} 中吊销。'],
+  erased: ['A member who has erased her name', '已删除姓名的成员'],
+  erasedAt: ['Erased', '删除时间'],
   erase: ['Erase', '删除'],
   eraseHelp: [
-    'This erases the request with its name and contact for ever. The account keeps its roles.',
-    '这将永久删除该申请及其姓名和联系方式。账户的角色不受影响。',
+    'This erases the request with its name and contact for ever. The account keeps its roles; to '
+      + 'revoke them later, you must search for its address.',
+    '这将永久删除该申请及其姓名和联系方式。账户的角色不受影响；日后如需吊销，须按地址搜索该账户。',
   ],
   'erase-similar': ['Erase all {count} from this network', '删除来自该网络的全部 {count} 条申请'],
   eraseSimilarHelp: [
@@ -136,11 +162,7 @@ export const t = catalogue({
       + 'to grants in the application’s app.ini.',
     '该账户仍将无法发送交易，因为这需要以下角色之一：{roles}。请将其加入应用 app.ini 的 grants。',
   ],
-  noOffer: [
-    'The application’s sponsor has no offer, so members pay their own fees. It makes one with '
-      + '“vtchain sponsor set”.',
-    '应用的代付方尚未设置代付，成员须自付手续费。代付方可用“vtchain sponsor set”进行设置。',
-  ],
+  noOffer: ['The sponsor has no offer, so members pay their own fees.', '代付方尚未设置代付，成员须自付手续费。'],
   otherOffer: [
     'The sponsor pays only for the role {role}, which this approval does not give.',
     '代付方只为角色 {role} 支付，而此次批准不授予该角色。',

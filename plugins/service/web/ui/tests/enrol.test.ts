@@ -20,12 +20,15 @@ const LOGO = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 60 30">
   <script>document.documentElement.setAttribute('ran', '')</script></svg>`;
 const CONTRACT = `import { chain, map } from 'vtchain';
   export default class Club {
-    static methods = { admit: '(account: address, alias: string)', greet: '() -> string' };
+    static types = { Member: { name: 'string?' } };
+    static methods = { admit: '(account: address, alias: string)', greet: '() -> string',
+      member: 'view (account: address) -> Member' };
     aliases = map('address', 'string');
     admit(account, alias) {
       if (!chain.roles(account).includes('buyer')) throw new Error('no buyer');
       this.aliases.set(account, alias);
     }
+    member(account) { return { name: this.aliases.get(account) }; }
     greet() { return 'Hello, ' + this.aliases.get(chain.caller); }
   }`;
 const PAGE = `<!doctype html><html lang="en"><title>Club</title>
@@ -61,12 +64,14 @@ async function publishClub(network: Network): Promise<void> {
   await network.cli('app', 'new', 'club', '--title', 'Club');
   writeFileSync('club/contracts/counter/contract.js', CONTRACT);
   rmSync('club/contracts/counter/wording.ini');
+  writeFileSync('club/contracts/counter/contract.ini',
+    '[contract]\nname = counter\nlanguage = javascript\n[customers]\nviews = member\n');
   writeFileSync('club/web/index.html', PAGE);
   writeFileSync('club/app.ini',
     readFileSync('club/app.ini', 'utf8').replace(/^amount.*/m, 'amount = 0.5'));
   appendFileSync('club/app.ini', `[enrolment]\nroles = buyer, seller\nlabels = Buyer, Seller
 labels_zh = 买家, 卖家\ngrants = customer\nsponsor = publisher
-call = counter admit {account} {alias}\n`);
+call = counter admit {account} {alias}\nstatus = counter member\n`);
   await network.cli('app', 'publish', 'club', ...AS_ALICE);
 }
 
@@ -242,13 +247,27 @@ test('enrol: from Apply to the first sponsored call', async (session) => {
   await page.reload();
   await isIn('waiting');
   await shows(desk, /also extends the account’s other roles.*: auditor\./);
+  await shows(desk, 'This is the account’s present name');
+  assert.equal(await desk.getByLabel('Public name').inputValue(), 'Member 7');
   await press(desk, 'Approve');
   await approve(desk.context());
   await isIn('approved');
 
   await desk.getByRole('link', { name: 'Members' }).click();
+  await press(page, 'Dismiss');
+  await app.getByRole('button', { name: 'Apply' }).click();
+  await press(page, 'Withdraw and erase');
+  await shows(page, /erases your name and contact for ever\. You keep any roles/);
+  await screenshots(page, 'enrol-withdraw');
+  await press(page, 'Erase for ever');
+  await desk.getByRole('heading', { name: 'A member who has erased her name' }).waitFor();
+  assert.doesNotMatch(await desk.innerText('main'), /李娜|555 0100/);
+  await screenshots(desk, 'enrol-erased');
   session.allowErrors(/status of 401/);
   await press(desk, 'Revoke all roles');
+  await shows(desk, 'loses these roles in every application');
+  await screenshots(desk, 'enrol-revoke');
+  await press(desk.getByRole('dialog'), 'Revoke all roles');
   await approve(desk.context());
   await desk.locator('.badge').getByText('Revoked').waitFor();
   await page.reload();
@@ -256,7 +275,16 @@ test('enrol: from Apply to the first sponsored call', async (session) => {
   await press(page, 'Sign in with your wallet');
   await approve(page.context());
   await isIn('revoked');
-  await press(page, 'Your request');
-  await press(page, 'Withdraw and erase');
+  await press(desk, 'Erase');
+  await press(desk.getByRole('dialog'), 'Erase');
   await shows(desk, 'There are no members');
+
+  // Bob has roles, but never sent a request.
+  await network.cli('certificates', 'enroll', 'bob', 'buyer', ...AS_ALICE);
+  await desk.getByLabel('Search').fill(network.address('bob'));
+  await press(desk, 'Show and revoke this account’s roles');
+  await press(desk.getByRole('dialog'), 'Revoke all roles');
+  await approve(desk.context());
+  await shows(desk, 'The roles were revoked');
+  assert.match(await network.output('permissions', 'show', 'bob', '--chain', 'trade'), /revoked/);
 });
