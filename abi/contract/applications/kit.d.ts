@@ -41,6 +41,7 @@ export interface Standing {
   roles: string[];
   requested: string[];
   reason: string | null;
+  isSuspended: boolean;
 }
 
 interface Notifications {
@@ -68,6 +69,7 @@ declare global {
     account: string | null;
     connect(): Promise<string>;
     enrol(roles?: string[]): Promise<Standing>;
+    enrol(request: { revoke: string }): Promise<Sent | null>;
     enrolment(): Promise<Standing>;
     ask(contract: string, method: string, args?: unknown[]): Promise<unknown>;
     call(
@@ -158,6 +160,9 @@ export function link(path: string, ...children: Child[]): HTMLElement;
 export function tabs(selected: string, ...pairs: string[][]): HTMLElement;
 export function toUnits(text: string, asset: AssetInfo): bigint;
 export function toWhole(units: bigint, asset: AssetInfo): string;
+export function fundsFor(
+  units: bigint, currency: string, asset?: string,
+): Promise<{ amount: string; asset: string }>;
 export function contract<Methods = UntypedMethods>(name: string): Contract<Methods>;
 export function button(label: string, work: () => unknown, className?: string): HTMLElement;
 export function form<const Fields extends readonly Field[]>(
@@ -179,4 +184,5 @@ export function page(parts: {
   actions?(): Child;
   body(): Promise<Child>;
   errors?(): Record<string, string>;
+  forget?(): void;
 }): void;

@@ -4,6 +4,7 @@
 const PAGE_SIZE = 12;
 const NOTICE_MS = 8000;
 const CLICK_MS = 1000;
+const MARGIN_SHARE = 100n;
 
 const main = /** @type {HTMLElement} */ (document.querySelector('main'));
 const shown = new Map();
@@ -47,11 +48,16 @@ export function card(title, badge, ...children) {
   return h('article', {}, h('header', {}, h('h2', {}, title), badge), children);
 }
 
-/** A table with a row of titles. It scrolls sideways if it has to. */
+/** A table with a row of titles. It scrolls sideways, but on a phone rows with buttons stack. */
 export function table(titles, rows) {
+  const cell = (content, i) => {
+    const element = h('td', {}, content);
+    element.dataset.title = titles[i]?.textContent ?? titles[i] ?? '';
+    return element;
+  };
   return h('div', { className: 'table', tabIndex: 0 }, h('table', {},
     h('thead', {}, h('tr', {}, titles.map((title) => h('th', {}, title)))),
-    h('tbody', {}, rows.map((cells) => h('tr', {}, cells.map((cell) => h('td', {}, cell)))))));
+    h('tbody', {}, rows.map((cells) => h('tr', {}, cells.map(cell))))));
 }
 
 /** The parts of the address after `#/`, such as ['car', '7']. */
@@ -72,6 +78,22 @@ export function toWhole(units, { decimals }) {
   const digits = String(units).padStart(decimals + 1, '0');
   const point = digits.length - decimals;
   return `${digits.slice(0, point)}.${digits.slice(point)}`.replace(/\.?0*$/, '');
+}
+
+/**
+ * Returns the `amount` and `asset` with which a call brings a contract `units` of `currency`. That
+ * is exact, with what the chain burns, unless the contract converts another asset. A margin then
+ * covers a change of price, as far as the user has it; the contract must return what is left.
+ */
+export async function fundsFor(units, currency, asset = currency) {
+  const price = await vtchain.quote(units, currency, asset);
+  let amount = price;
+  if (asset !== currency) {
+    const balance = await vtchain.balance(await vtchain.connect(), asset);
+    const wanted = price + price / MARGIN_SHARE + 1n;
+    amount = price <= balance && balance < wanted ? balance : wanted;
+  }
+  return { amount: toWhole(amount, await vtchain.asset(asset)), asset };
 }
 
 /** Gives the methods of a contract in app.ini: `shop.ask('get', 1)`, `shop.call('buy', 1)`. */
@@ -96,13 +118,22 @@ function notify(text, className = '') {
   noticeTimer = setTimeout(() => output.replaceChildren(), NOTICE_MS);
 }
 
-/** Runs one piece of work at a time for a button, and reports a transaction that it made. */
+/** Something has changed that no event of a contract has to announce. */
+function reload() {
+  current.forget?.();
+  return refresh();
+}
+
+/** Runs one piece of work at a time for a button, and shows the result of its transaction. */
 async function perform(element, work, onError) {
   if (element.ariaBusy === 'true') return;
   element.ariaBusy = 'true';
   try {
     const { height } = (await work()) ?? {};
-    if (height) notify(t(`Confirmed in block ${height}`, `已在区块 ${height} 中确认`));
+    if (height) {
+      notify(t(`Confirmed in block ${height}`, `已在区块 ${height} 中确认`));
+      reload();
+    }
   } catch (error) {
     onError(explain(error));
   }
@@ -255,6 +286,7 @@ export async function refresh() {
 /**
  * Starts the page, and keeps it current. `heading` returns the title and a sentence, `actions` the
  * buttons beside them, `body` a promise of the content, and `errors` a text for each error name.
+ * A page that keeps answers drops them in `forget`.
  */
 export function page(parts) {
   if (typeof vtchain === 'undefined') {
@@ -264,6 +296,10 @@ export function page(parts) {
   current = parts;
   vtchain.on('change', refresh);
   vtchain.on('transaction', refresh);
+  vtchain.on('enrolment', reload);
+  // An event that names the user may be her suspension, which the client then shows.
+  vtchain.on('event', ({ fields }) => Object.values(Object(fields)).includes(vtchain.account ?? '-')
+    && vtchain.enrolment().catch(console.warn));
   main.addEventListener('pointerdown', holdDrawing);
   addEventListener('hashchange', () => refresh().then(() => scrollTo(0, 0)));
   refresh();
