@@ -1,6 +1,6 @@
 // Keeps the contract's answers, and applies each bid to them from its event. Thousands may watch
 // one auction, and they would otherwise all ask the node after every bid.
-import { contract, refresh } from './kit.js';
+import { contract } from './kit.js';
 
 /** @import { Contract } from './kit.js' */
 /** @import CarAuction from '../contracts/auction/contract' */
@@ -34,7 +34,7 @@ function remembered(key, load) {
   return /** @type {Promise<T>} */ (answers.get(key) ?? keep(key, load()));
 }
 
-function forget() {
+export function forget() {
   answers.clear();
   bids.clear();
 }
@@ -85,10 +85,6 @@ if (typeof vtchain !== 'undefined') {
     isExplained = false;
   });
   vtchain.on('change', forget);
-  vtchain.on('enrolment', () => {
-    forget();
-    return refresh();
-  });
   // A certificate ends without an event of this contract.
   addEventListener('hashchange', forget);
 }

@@ -1,10 +1,12 @@
 // The frame of the application, and its routes. The kit draws it again after each transaction and
 // each timer of the contract.
+import { forget } from './answers.js';
 import { carList, carView, searchButton } from './cars.js';
 import { empty, house } from './house.js';
 import { button, h, page, route, t, tabs } from './kit.js';
 import { lotList, lotView } from './lots.js';
 import { operatorView } from './operator.js';
+import { ownSubmissions, submitButton } from './submissions.js';
 import { errorTexts, stateName } from './texts.js';
 
 /** @import { Child } from './kit.js' */
@@ -16,24 +18,23 @@ const STATES = /** @type {const} */ (['open', 'finished', 'void']);
 async function myView(me) {
   if (!me) return empty(t('Connect the wallet to see your cars and bids.', '连接钱包后可查看您的车辆和出价。'));
   const { account } = me;
-  const [cars, lots] = await Promise.all([
+  const [submitted, cars, lots] = await Promise.all([
+    ownSubmissions(account),
     carList(`cars/${account}`, (after) => house.ask('listCarsOf', account, after)),
     lotList(`lots/${account}`, (after) => house.ask('listAuctionsOf', account, after), true),
   ]);
-  const apply = me.name && !me.roles.includes('seller')
-    && button(t('Apply to sell', '申请成为卖方'), () => vtchain.enrol(['seller']));
+  const action = me.name && me.roles.includes('seller') ? !me.isSuspended && submitButton()
+    : button(t('Apply to sell', '申请成为卖方'), () => vtchain.enrol(['seller']));
   return [
-    h('header', {}, h('h2', {}, t('My cars', '我的车辆')), apply), cars,
+    h('header', {}, h('h2', {}, t('My cars', '我的车辆')), action), submitted, cars,
     h('h2', {}, t('My auctions', '我的拍卖')), lots,
   ];
 }
 
-/** Says why the user cannot take part, before they try. @param {Standing} me */
+/** Says why the user cannot take part. The client tells of a suspension. @param {Standing} me */
 function obstacle({ name, roles, isSuspended, isOperator }) {
-  const texts = errorTexts();
-  const text = isSuspended ? texts.Suspended
-    : !name ? t('To bid or sell, apply to the operator.', '出价或送拍前，请先向运营方申请。')
-      : roles.length === 0 && texts.NotCertified;
+  const text = name ? roles.length === 0 && errorTexts().NotCertified
+    : t('To bid or sell, apply to the operator.', '出价或送拍前，请先向运营方申请。');
   return !isOperator && text && h('p', { className: 'notice' }, text, ' ',
     !isSuspended && button(t('Apply', '申请加入'), () => vtchain.enrol(['bidder']), 'main'));
 }
@@ -74,4 +75,5 @@ page({
   ],
   body,
   errors: errorTexts,
+  forget,
 });

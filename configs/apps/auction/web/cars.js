@@ -1,7 +1,8 @@
 // The owner's views: lists of cars, and one car with its title.
 import { assetInfo, currencyOptions, empty, house, list, money, party } from './house.js';
 import { button, facts, faint, form, h, link, number, t, table, time, toUnits } from './kit.js';
-import { gallery, photo, upload } from './photos.js';
+import { gallery, photo } from './photos.js';
+import { carFields, carFrom } from './submissions.js';
 
 /** @import { CarFile, NamedTitle, Standing } from '../contracts/auction/model' */
 
@@ -38,17 +39,8 @@ async function sellButton(vin) {
 
 /** @param {CarFile} file */
 function editButton({ vin, car }) {
-  return form(t('Update the description', '更新车辆信息'), [
-    { label: t('Make and model', '品牌型号'), value: car.model },
-    { label: t('Year', '年份'), type: 'integer', value: car.year },
-    { label: t('Kilometres', '里程（公里）'), type: 'integer', value: car.kilometres },
-    { label: t('New photographs', '新照片'), type: 'images', optional: true },
-  ], async (model, year, kilometres, files) => house.call('describe', vin, {
-    model,
-    year: Number(year),
-    kilometres: Number(kilometres),
-    photos: files ? await upload(files) : car.photos,
-  }));
+  return form(t('Update the description', '更新车辆信息'), carFields(car),
+    async (...values) => house.call('describe', vin, await carFrom(values, car.photos)));
 }
 
 /** @param {CarFile} file */
@@ -90,18 +82,13 @@ async function historyTable(vin) {
 
 /** @param {string} vin */
 function proofCard(vin) {
-  const { chain, contracts } = vtchain.app;
-  const name = `title-${vin}.json`;
   const save = async () =>
-    vtchain.save(name, await vtchain.proveStorage('auction', 'titles', [vin]));
-  const command =
-    `vtchain contract verify-proof ${contracts.auction?.address} ${name} --genesis ${chain}.ini`;
+    vtchain.save(`title-${vin}.json`, await vtchain.proveStorage('auction', 'titles', [vin]));
   return h('article', {},
     h('h2', {}, t('Proof of title', '产权证明')),
     faint(t(
-      'It shows who owns this car today. With the chain’s genesis file, it verifies offline:',
-      '证明此车当前的所有人。任何持有本链创世文件的人都可以离线验证：')),
-    h('pre', {}, command),
+      'It shows who owns this car today. A bank or a buyer can verify it without this site.',
+      '证明此车当前的所有人。银行或买方无需依赖本站即可验证。')),
     h('footer', {}, button(t('Save the proof', '保存证明'), save)));
 }
 

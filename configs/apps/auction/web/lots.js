@@ -4,15 +4,13 @@ import {
   assetInfo, countdown, currencyOptions, empty, house, list, money, party,
 } from './house.js';
 import {
-  button, facts, faint, figure, form, h, link, number, t, table, tag, time, toUnits, toWhole,
+  button, facts, faint, figure, form, fundsFor, h, link, number, t, table, tag, time, toUnits,
+  toWhole,
 } from './kit.js';
 import { gallery, photo } from './photos.js';
 import { endingText, stateName } from './texts.js';
 
 /** @import { Auction, Lot, Standing } from '../contracts/auction/model' */
-
-/** The rate may move while the user signs. The contract returns what it does not need. */
-const SLIPPAGE_PER_MILLE = 5n;
 
 /** What the auction means to the user, who has taken part in it if `isInvolved`.
  * @param {Auction} auction @param {boolean} isInvolved */
@@ -61,12 +59,8 @@ export async function lotList(key, read, isInvolved = false) {
 
 /** @param {Lot} lot @param {bigint} price @param {string} asset */
 async function sendBid({ id, auction: { terms } }, price, asset) {
-  const cost = asset === terms.currency ? price
-    : await vtchain.quote(price, terms.currency, asset) * (1000n + SLIPPAGE_PER_MILLE) / 1000n;
-  const amount = toWhole(cost, await assetInfo(asset));
-  // Without a price, the bid is what arrives, also on a chain that burns a part of each payment.
-  const args = asset === terms.currency ? [id] : [id, price];
-  return vtchain.call('auction', 'bid', args, { amount, asset, check: true });
+  const funds = await fundsFor(price, terms.currency, asset);
+  return vtchain.call('auction', 'bid', [id, price], { ...funds, check: true });
 }
 
 /** @param {Lot} lot */

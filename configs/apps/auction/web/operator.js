@@ -2,7 +2,7 @@
 import { carList } from './cars.js';
 import { assetInfo, empty, house, list } from './house.js';
 import { button, faint, form, h, short, t, table } from './kit.js';
-import { upload } from './photos.js';
+import { allSubmissions, carFields, carFrom } from './submissions.js';
 import { roleName } from './texts.js';
 
 /** @import { Child } from './kit.js' */
@@ -18,17 +18,9 @@ function registerButton(owner, className = '') {
   return form(t('Register a car', '登记车辆'), [
     { label: t('VIN', '车架号') },
     { label: t('Owner’s account', '车主账户'), type: 'address', value: owner },
-    { label: t('Make and model', '品牌型号') },
-    { label: t('Year', '年份'), type: 'integer' },
-    { label: t('Kilometres', '里程（公里）'), type: 'integer' },
-    { label: t('Photographs', '照片'), type: 'images', optional: true },
-  ], async (vin, account, model, year, kilometres, files) =>
-    house.call('register', vin.toUpperCase(), account, {
-      model,
-      year: Number(year),
-      kilometres: Number(kilometres),
-      photos: files ? await upload(files) : [],
-    }), className);
+    ...carFields(),
+  ], async (vin, account, ...values) =>
+    house.call('register', vin.toUpperCase(), account, await carFrom(values)), className);
 }
 
 /** @param {Standing} standing */
@@ -40,6 +32,7 @@ function participantRow({ account, name, roles, isSuspended }) {
     name, short(account), roles.map(roleName).join(t(', ', '、')), status,
     h('footer', {},
       button(isSuspended ? t('Reinstate', '恢复') : t('Suspend', '暂停'), toggle),
+      roles.length > 0 && button(t('Revoke', '吊销'), () => vtchain.enrol({ revoke: account })),
       roles.includes('seller') && registerButton(account)),
   ];
 }
@@ -55,7 +48,10 @@ async function participants() {
   return [
     heading(t('Participants', '参与者'), form(t('Admit a participant', '准入参与者'), [
       { label: t('Account', '账户'), type: 'address' },
-      { label: t('Trading name', '商号'), hint: t('It is public for good.', '商号将永久公开。') },
+      {
+        label: t('Trading name', '商号'),
+        hint: t('It is public for good, and replaces any earlier one.', '商号将永久公开，并替换原有商号。'),
+      },
     ], (account, name) => house.call('admit', account, name), 'main')),
     faint(t(
       'Approving an application admits its account. Here you can rename it, or admit one that '
@@ -86,6 +82,7 @@ export function operatorView() {
     participants(),
     currencies(),
     heading(t('Cars', '车辆'), registerButton(undefined, 'main')),
+    allSubmissions(),
     carList('cars', (after) => house.ask('listCars', after)),
   ]);
 }

@@ -58,6 +58,9 @@ export default class CarAuction extends Cars {
   private Outbid = event<{ id: Int; bidder: Address; price: Amount; currency: Asset }>();
   private Refunded = event<{ id: Int; bidder: Address; amount: Amount }>();
   private Sold = event<{ id: Int; buyer: Address; price: Amount; ending: Ending }>();
+  // An event is a notice to one account, so the seller has her own.
+  private SellerPaid = event<{ id: Int; seller: Address; price: Amount; currency: Asset }>();
+  private Unsold = event<{ id: Int; seller: Address }>();
   private Voided = event<{ id: Int; ending: Ending }>();
   private CurrencyChanged = event<{ asset: Asset; isAccepted: boolean }>();
 
@@ -268,12 +271,14 @@ export default class CarAuction extends Cars {
     chain.transfer(seller, price, currency);
     this.end(id, auction, 'finished', ending);
     this.Sold.emit({ id, buyer, price, ending });
+    this.SellerPaid.emit({ id, seller, price, currency });
   }
 
   private abandon(id: Int, auction: Auction, ending: Ending): void {
     if (auction.best) this.refund(id, auction.best, auction.terms.currency);
     this.end(id, auction, 'void', ending);
     this.Voided.emit({ id, ending });
+    if (ending !== 'withdrawn') this.Unsold.emit({ id, seller: auction.seller });
   }
 
   private end(id: Int, auction: Auction, state: State, ending: Ending): void {

@@ -11,6 +11,8 @@ export class BadVin extends ContractError {}
 export class BadCar extends ContractError {}
 export class CarExists extends ContractError {}
 export class NoCar extends ContractError {}
+export class NoSubmission extends ContractError {}
+export class TooManySubmissions extends ContractError {}
 export class NotOwner extends ContractError {}
 export class OnSale extends ContractError {}
 

@@ -27,6 +27,14 @@ export interface Car {
   photos: Uint8Array[];
 }
 
+/** A car that its seller has asked the operator to register. */
+export interface Submission {
+  owner: Address;
+  vin: string;
+  car: Car;
+  ownerName?: string;
+}
+
 export interface Sale {
   auction: Int;
   price: Amount;

@@ -87,7 +87,7 @@ export class Participants {
     if (!this.isOperator(chain.caller)) throw new NotOperator('only the operator may do this');
   }
 
-  private requireInsight(): void {
+  protected requireInsight(): void {
     if (!NOBODY.test(chain.caller)) this.requireOperator();
   }
 

@@ -14,6 +14,7 @@ import { approve, openWallet, press } from './wallet.js';
 const test = appTests('auction');
 const MARKUP = '<img src=x onerror=alert(1)>';
 const VIN = 'L0SAMPLE100000005';
+const SECOND_VIN = 'W0SAMPLE999999999';
 const HERON = 'Heron 2.0 (invented · 虚构)';
 const AS_REGISTRAR = ['--chain', CHAIN, '--key', 'alice'];
 
@@ -133,6 +134,57 @@ async function holdShortAuction({ network }: Session): Promise<void> {
   });
 }
 
+/** Erin submits a car. Dave buys it while the token burns, and sends only what that needs. */
+async function submitAndSell({ network }: Session, alice: User, erin: User, dave: User) {
+  const burn = async (rate: number, cost: string) => {
+    await network.cli('chain', 'set', CHAIN, `economy.burn_rate=${rate}`, '--key', 'alice');
+    await until(`1,000 arrive of ${cost}`, async () => cost === (await network.client(CHAIN)
+      .call('exchange.quote', { asset: 'YUAN', units: '100000', pay_with: 'YUAN' })).cost);
+  };
+  const cents = async () =>
+    Math.round(100 * Number(await network.client(CHAIN).balance(network.address('dave'))));
+  await erin.openTab('Mine');
+  await erin.send('Submit a car', SECOND_VIN, 'Swift', '2020', '900');
+  await erin.sees(/Swift\s+Waits for the operator/);
+  await alice.openTab('Operator');
+  await alice.sees(/Swift\s+Waits for the operator/);
+  await alice.look('submitted');
+  await alice.press('Register');
+  await alice.approve();
+  await erin.sees(/^(?!.*Waits for).*Swift.*Sell at auction/s);
+  await erin.send('Sell at auction', 'YUAN', '1000', undefined, '100', '1000');
+  await burn(100_000, '1010.1');
+  const before = await cents();
+  await dave.openTab('Open');
+  await dave.follow('Swift');
+  await dave.send('Buy now');
+  await dave.sees(/You have won this car/);
+  assert.equal(before - await cents(), 101_010);
+  await burn(0, '1000');
+  await erin.page.getByRole('button', { name: /^Notices/ }).click();
+  await erin.page.getByText(/Your car has been sold in auction \d+ for 1,000 YUAN/).waitFor();
+  await erin.page.keyboard.press('Escape');
+}
+
+async function suspendAndRevoke(alice: User, erin: User): Promise<void> {
+  const row = alice.frame.getByRole('row', { name: MARKUP });
+  const notice = erin.page.getByText('The operator has suspended you');
+  const act = (name: string) => row.getByRole('button', { name, exact: true }).press('Enter');
+  await act('Suspend');
+  await alice.approve();
+  await row.getByText('Suspended').waitFor();
+  await notice.waitFor();
+  await erin.look('suspended');
+  await act('Reinstate');
+  await alice.approve();
+  await notice.waitFor({ state: 'detached' });
+  await erin.page.context().close();
+  await act('Revoke');
+  await press(alice.page.getByRole('dialog'), 'Revoke all roles');
+  await alice.approve();
+  await row.getByText('No valid certificate').waitFor();
+}
+
 test('auction: operator, seller and bidders take a car from registration to title', async (s) => {
   const { network } = s;
   const balance = (name: string) => network.client(CHAIN).balance(network.address(name));
@@ -184,6 +236,9 @@ test('auction: operator, seller and bidders take a car from registration to titl
   await holdShortAuction(s);
   await dave.sees(/My cars.*Stork.*My auctions.*777 YUAN.*You have won this car/s);
   await dave.look('mine');
+  await submitAndSell(s, alice, erin, dave);
+  await dave.openTab('Mine');
+  await suspendAndRevoke(alice, erin);
 
   // The revocation ends the sign-in of carol's wallet, which learns of that by a refusal.
   assert.deepEqual(s.errors, []);
