@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 import { auditorView } from './auditor.js';
 import { borrowerView, lenderList } from './borrower.js';
-import { button, faint, h, page, refresh, route, t, tabs } from './kit.js';
+import { button, faint, h, page, route, t, tabs } from './kit.js';
 import { lenderView } from './lender.js';
 import { operatorView } from './operator.js';
 import { empty } from './parts.js';
 import { providerView } from './provider.js';
-import { errors } from './texts.js';
+import { errors, roleNames } from './texts.js';
 import { loadWorld, world } from './world.js';
 
 /** @param {string} role */
@@ -33,9 +33,7 @@ async function body() {
   const held = isOperator ? ['operator', 'auditor', ...world.roles]
     : world.roles.filter((name) => name !== 'operator');
   const roles = [
-    ['borrower', t('Borrower', '借款人')], ['lender', t('Lender', '贷款人')],
-    ['provider', t('Provider', '征信机构')],
-    ...held.includes('auditor') ? [['auditor', t('Auditor', '审计员')]] : [],
+    ...Object.entries(roleNames()).filter(([name]) => name !== 'auditor' || held.includes(name)),
     ...isOperator ? [['operator', t('Operator', '运营')]] : [],
   ];
   const names = roles.map(([name]) => name);
@@ -53,5 +51,3 @@ page({
   body,
   errors,
 });
-// An approval changes the roles, but no contract.
-if (typeof vtchain !== 'undefined') vtchain.on('enrolment', refresh);

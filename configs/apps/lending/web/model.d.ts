@@ -71,6 +71,9 @@ export type Shelf = 'OPEN' | 'BORROWED' | 'LENT' | 'QUOTED';
 export interface Market {
   overview(): Overview;
   rolesOf(account: string): string[];
+  member(account: string): { roles: string[]; isSuspended: boolean };
+  borrowers(after: string | null): string[];
+  suspensions(after: string | null): string[];
   standing(borrower: string): Standing;
   lenders(after: string | null): Terms[];
   deal(id: bigint, time: bigint): Deal;
@@ -90,6 +93,7 @@ export interface Market {
   acceptAsset(asset: string): null;
   setRules(next: Rules): null;
   setScoring(scoring: string): null;
+  suspend(account: string, isSuspended: boolean): null;
 }
 
 export interface Records {

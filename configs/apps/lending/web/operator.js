@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The operator's forms: providers, assets, rules and the scorecard.
+// The operator's forms: participants, providers, assets, rules and the scorecard.
 /** @import { Provider } from './model.js' */
 import { button, card, facts, faint, form, h, short, t, table } from './kit.js';
+import { memberList } from './members.js';
 import { empty, section } from './parts.js';
 import {
   assetOptions, basisPoints, DAY_MS, market, marketAddress, percent, records, world,
@@ -84,5 +85,6 @@ export async function operatorView() {
     reader !== marketAddress() && connectCard(),
     h('div', { className: 'pair' }, assetCard(), rulesCard()),
     providerList(providers),
+    await memberList(providers),
   ];
 }

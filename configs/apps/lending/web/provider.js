@@ -59,7 +59,11 @@ async function requireReaders(borrower) {
 function attestForm(account, since, old) {
   const labels = columns();
   return form(t('Attest the figures', '出具信用记录'), [
-    { label: labels.name },
+    {
+      label: labels.name,
+      hint: old ? t('This erases the present record, and ends all grants to read it.',
+        '这将删除现有记录，并终止其全部查阅授权。') : undefined,
+    },
     { label: labels.id_number, hint: t('Compare both with the person’s papers.', '请核对本人证件。') },
     { label: labels.monthly_income, type: 'decimal' },
     { label: labels.months_employed, type: 'integer' },

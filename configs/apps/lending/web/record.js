@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A borrower's credit record: consent, bands, grants, and reading it.
 /** @import { Consent, Deal, Provider } from './model.js' */
-import { button, card, facts, faint, form, h, refresh, t } from './kit.js';
+import { button, card, facts, faint, form, h, t } from './kit.js';
 import { popUp } from './parts.js';
 import { bands, columns, reasons } from './texts.js';
 import { date, market, party, records, world } from './world.js';
@@ -12,9 +12,6 @@ export const hex = (bytes) =>
 
 /** @param {string} id */
 export const fileId = (id) => Uint8Array.from(id.match(/../g) ?? [], (pair) => parseInt(pair, 16));
-
-/** Grants and reader keys are not in a contract, so no notification draws the page again. */
-const redrawn = (/** @type {Promise<unknown>} */ sending) => sending.finally(refresh);
 
 /** @param {Uint8Array | null} file */
 async function read(file) {
@@ -36,8 +33,7 @@ export const recordButton = ({ request }) => readButton(() => market.ask('record
 /** Until an account has published a reader key, nobody can encrypt a record for it. */
 export async function readerKeyButton() {
   return vtchain.account && !(await vtchain.readerKey(vtchain.account))
-    && button(t('Turn on reading of records', '开通记录查阅'),
-      () => redrawn(vtchain.publishReaderKey()));
+    && button(t('Turn on reading of records', '开通记录查阅'), () => vtchain.publishReaderKey());
 }
 
 /** @param {Provider[]} providers */
@@ -65,11 +61,11 @@ async function sharing(me, provider, file) {
     { label: t('Or another account', '或其他账户'), type: 'address', optional: true },
   ], (lender, other) => {
     if (!lender === !other) throw new Error(t('Fill in one of the two.', '请填写其中一项。'));
-    return redrawn(vtchain.grant(file, String(lender ?? other)));
+    return vtchain.grant(file, String(lender ?? other));
   });
   return {
     list: readers.map((reader) => h('p', {}, t('Can read it: ', '可查阅：'), party(reader),
-      button(t('Revoke', '撤销授权'), () => redrawn(vtchain.revoke(file, reader)), 'link'))),
+      button(t('Revoke', '撤销授权'), () => vtchain.revoke(file, reader), 'link'))),
     buttons: [readButton(async () => fileId(file)), grant],
   };
 }

@@ -24,6 +24,14 @@ export const kinds = () => ({
 });
 
 /** @returns {Record<string, string>} */
+export const roleNames = () => ({
+  borrower: t('Borrower', '借款人'),
+  lender: t('Lender', '贷款人'),
+  provider: t('Provider', '征信机构'),
+  auditor: t('Auditor', '审计员'),
+});
+
+/** @returns {Record<string, string>} */
 export const reasons = () => ({
   base: t('Starting points', '基础分'),
   income: t('Monthly income', '月收入'),
@@ -61,6 +69,7 @@ export const columns = () => ({
 export const errors = () => ({
   NotCertified: t('This account has no valid certificate for that.', '该账户没有相应的有效证书。'),
   NotAllowed: t('This account may not do that now.', '该账户当前无权执行此操作。'),
+  AccountSuspended: t('The operator has suspended this account.', '该账户已被运营方暂停。'),
   NoRecord: t('No provider attests a current credit record of yours.', '尚无机构为您出具有效的信用记录。'),
   OverLimit: t('That exceeds your limit, or the highest annual rate of this market.',
     '超出可用额度，或超过本平台的年化利率上限。'),

@@ -2,7 +2,7 @@
 // The contracts, what every view needs from them, and amounts in both directions.
 /** @import { Contract } from './kit.js' */
 /** @import { Asset, Funds, Market, Records, Terms, World } from './model.js' */
-import { contract, short, t, toUnits, toWhole, who } from './kit.js';
+import { contract, fundsFor, short, t, toUnits, toWhole, who } from './kit.js';
 
 /** @type {Contract<Market>} */
 export const market = contract('market');
@@ -91,16 +91,10 @@ export function party(address) {
 }
 
 /**
- * Calls a method with funds that buy an amount of the currency. The margin covers a change of
- * price and what a transfer of the chain's token burns; the contract returns what it does not need.
+ * Calls a method with funds in the named asset that bring the market an amount of the currency.
  * @param {bigint} amount @param {string} name @param {string} method @param {unknown[]} args
  */
 export async function callWithFunds(amount, name, method, args) {
-  const asset = assetNamed(name);
-  const isExact = asset === world.currency && asset.name === asset.id;
-  const price = asset === world.currency
-    ? amount : await vtchain.quote(amount, world.currency.name, name);
-  const sent = isExact ? price : price + price / 100n + 1n;
-  return vtchain.call('market', method, args,
-    { amount: whole(sent, asset), asset: name, check: true });
+  const sent = await fundsFor(amount, world.currency.name, name);
+  return vtchain.call('market', method, args, { ...sent, check: true });
 }

@@ -42,6 +42,8 @@ public class Market {
     /** The limit less the principal that is owed or requested is available. */
     record Standing(Optional<Credit.Score> score, Amount available) {}
 
+    record Member(List<String> roles, boolean isSuspended) {}
+
     record Debt(Loan.Stored loan, Amount principal, Amount overdue, Amount payable,
             Amount payoff) {}
 
@@ -79,6 +81,7 @@ public class Market {
     private final StorageMap<Payer, Boolean> payers = new StorageMap<>();
     /** What a payout lost on its way because the currency burns, if it lost anything. */
     private final StorageMap<Long, Amount> burned = new StorageMap<>(Amount.ZERO);
+    private final StorageMap<Address, Boolean> suspended = new StorageMap<>();
     private final Vault vault = new Vault(held);
     private final Books books = new Books(accounts, lines, setup);
 
@@ -128,6 +131,17 @@ public class Market {
     public void setRules(Rules next) {
         next.check();
         configure(requireOperator(), next);
+    }
+
+    /** Keeps a borrower or a lender from new business, or ends that. Its loans go on. */
+    public void suspend(Address account, boolean isSuspended) {
+        requireOperator();
+        if (isSuspended) {
+            suspended.put(account, true);
+        } else {
+            suspended.remove(account);
+        }
+        Chain.emit(new Notices.Suspension(account, isSuspended));
     }
 
     // ---- lenders ----
@@ -241,7 +255,7 @@ public class Market {
     public void allowPayer(Address payer, boolean isAllowed) {
         Payer key = new Payer(Chain.caller(), payer);
         if (isAllowed) {
-            requireRole("borrower");
+            requireCertified("borrower");
             payers.put(key, true);
         } else if (payers.containsKey(key)) {
             payers.remove(key);
@@ -277,8 +291,7 @@ public class Market {
         if (Chain.time() < request.closes()) {
             throw new Refusal.NotAllowed("request " + id + " still takes quotes");
         }
-        boolean isCertified = Chain.roles(request.borrower()).contains("borrower");
-        int maxRate = isCertified ? request.maxRate() : NO_RATE;
+        int maxRate = isEligible(request.borrower(), "borrower") ? request.maxRate() : NO_RATE;
         quotes.find(id).ifPresent(list -> award(request, list, maxRate));
     }
 
@@ -314,6 +327,23 @@ public class Market {
     public List<String> rolesOf(Address account) {
         viewer().require(account);
         return Chain.roles(account);
+    }
+
+    @View
+    public Member member(Address account) {
+        return new Member(rolesOf(account), suspended.containsKey(account));
+    }
+
+    /** A page of those who have ever requested a loan, after this one. */
+    @View
+    public List<Address> borrowers(Optional<Address> after) {
+        return accountsIn(requested, after);
+    }
+
+    /** A page of the suspended accounts, after this one. */
+    @View
+    public List<Address> suspensions(Optional<Address> after) {
+        return accountsIn(suspended, after);
     }
 
     /** A borrower's score with its reasons, if a provider attests a record. */
@@ -407,6 +437,15 @@ public class Market {
         return Viewer.calling(setup.get().operator);
     }
 
+    private <V> List<Address> accountsIn(StorageMap<Address, V> map, Optional<Address> after) {
+        Viewer.check(viewer().seesAll());
+        List<Address> page = new ArrayList<>();
+        for (var entry : map.page(after.orElse(null), PAGE)) {
+            page.add(entry.getKey());
+        }
+        return page;
+    }
+
     /** Admits a request's borrower, the lender who has paid it out, and those who see all. */
     private void requireParty(long id) {
         Viewer viewer = viewer();
@@ -426,7 +465,7 @@ public class Market {
                 request.id(), request.borrower(), lender, amount, currency, arrived));
     }
 
-    /** Ends a request. A quote is passed over if its lender is revoked or its funds fall short. */
+    /** Ends a request. It passes over a quote whose lender is not eligible or lacks funds. */
     private Optional<Address> award(Request request, List<Quote> list, int maxRate) {
         long id = request.id();
         Address borrower = request.borrower();
@@ -435,7 +474,7 @@ public class Market {
         Optional<Address> winner = Optional.empty();
         for (Quote quote : list) {
             if (winner.isEmpty() && quote.cost().annualRate() <= maxRate
-                    && Chain.roles(quote.lender()).contains("lender")
+                    && isEligible(quote.lender(), "lender")
                     && vault.tryToPay(borrower, payout, quote.funds(), quote.lender())) {
                 winner = Optional.of(quote.lender());
                 loans.put(id, Loan.begin(request, quote, vault, books).stored());
@@ -526,9 +565,20 @@ public class Market {
         return current;
     }
 
-    private static Address requireRole(String role) {
+    private boolean isEligible(Address account, String role) {
+        return Chain.roles(account).contains(role) && !suspended.containsKey(account);
+    }
+
+    private static void requireCertified(String role) {
         if (!Chain.roles(Chain.caller()).contains(role)) {
             throw new Refusal.NotCertified(role);
+        }
+    }
+
+    private Address requireRole(String role) {
+        requireCertified(role);
+        if (suspended.containsKey(Chain.caller())) {
+            throw new Refusal.AccountSuspended();
         }
         return Chain.caller();
     }

@@ -38,6 +38,8 @@ final class Notices {
 
     record PayerAllowed(Address borrower, Address payer, boolean isAllowed) implements Event {}
 
+    record Suspension(Address account, boolean isSuspended) implements Event {}
+
     // All customers get the following, so they say nothing about a borrower.
 
     /** Tells lenders to read the open requests again. */

@@ -24,6 +24,12 @@ abstract class Refusal extends RuntimeException {
         }
     }
 
+    static class AccountSuspended extends Refusal {
+        AccountSuspended() {
+            super("the operator has suspended this account");
+        }
+    }
+
     static class NoRecord extends Refusal {
         NoRecord() {
             super("no listed provider attests a current record of this account");

@@ -156,7 +156,13 @@ async function borrow(network: Network, maria: User, pine: User): Promise<void> 
   assert.equal(await maria.frame.getByRole('link', { name: 'Auditor' }).count(), 0);
   await maria.look('borrower');
   await pine.look('lender');
-  await maria.sign(loan.getByRole('row', { name: /Pine/ }), 'Accept');
+  const quote = loan.getByRole('row', { name: /Pine/ });
+  const viewport = maria.page.viewportSize()!;
+  await maria.page.setViewportSize({ width: 360, height: 800 });
+  await until('the name and Accept fit a phone together', () =>
+    quote.evaluate((row) => innerWidth <= 360 && row.getBoundingClientRect().right <= innerWidth));
+  await maria.sign(quote, 'Accept');
+  await maria.page.setViewportSize(viewport);
   await maria.sees(loan, /Repaying.*To pay this month1,035\.30 DCNY/);
   await assert.rejects(invoke(network, 'call', 'market', 'accept', '5', '1500', '--key', 'maria'),
     /request 5 has been taken/);
@@ -181,6 +187,12 @@ async function repay(network: Network, maria: User): Promise<void> {
   await maria.use(loan, 'Show the plan');
   await maria.sees(maria.frame.getByRole('dialog'), /2,060\.00.*784\.1640\.000\.00824\.16/);
   await maria.use(maria.frame.getByRole('dialog'), 'Close');
+  // She keeps only what the rest of the debt costs.
+  const dollars = await holding(network, 'maria', 'DUSD');
+  const { cost } = await network.client('lending')
+    .call('exchange.quote', { asset: yuan, units: '400000', pay_with: dollars.id });
+  await network.cli('tx', 'send', await addressOf(network, 'lina'),
+    (dollars.cents / 100 - Number(cost)).toFixed(2), dollars.id, '--key', 'maria', ...CHAIN);
   await maria.submit(loan, 'Pay it off', { 'Pay with': 'DUSD' });
   await maria.sees(loan, /Repaid/);
   await maria.sees(maria.card('Your score'), /790.*Loans repaid here\+20/);
@@ -192,10 +204,14 @@ async function revoke(network: Network, pine: User): Promise<void> {
   const request = pine.card(/^#4/);
   await pine.submit(pine.frame, 'Publish terms', { Name: HOSTILE_NAME });
   await pine.sign(request, 'Withdraw the quote');
-  await request.getByRole('button', { name: 'Quote', exact: true }).waitFor();
+  // The page may lose the button once it learns of the revocation, but an open form stays.
+  await pine.use(request, 'Quote');
+  const dialog = pine.frame.getByRole('dialog', { name: 'Quote' });
+  await dialog.getByLabel('Fund it with').selectOption({ label: 'DUSD' });
   await network.cli('tx', 'revoke', `${folder(network)}/certificates/member-5/node.crt`,
     '--key', 'alice', ...CHAIN);
-  await pine.isRefused(request, 'Quote', { 'Fund it with': 'DUSD' }, /no valid certificate/);
+  await pine.use(dialog, 'Continue');
+  await pine.sees(dialog.getByRole('alert'), /no valid certificate/);
 }
 
 async function audit(auditor: User): Promise<void> {
@@ -263,6 +279,26 @@ test('lending: a borrower, a lender and an auditor, from consent to erasure', as
   await changeAndErase(network, maria);
 });
 
+async function supervise(network: Network, alice: User, bob: User): Promise<void> {
+  const members = alice.frame.getByRole('region', { name: 'Participants' });
+  const notice = bob.page.getByText('The operator has suspended you');
+  const wei = members.getByRole('row').filter({
+    has: alice.frame.getByTitle(await addressOf(network, 'wei')),
+  });
+  await alice.use(wei, 'Revoke');
+  await press(alice.page.getByRole('dialog'), 'Revoke all roles');
+  await approve(alice.page.context());
+  await alice.sees(wei, /No valid certificate/);
+  await alice.fill(members, 'Find an account', { Account: network.address('bob') });
+  await alice.sees(members, /Show all/);
+  await alice.sign(members, 'Suspend');
+  await alice.sees(members, /BorrowerSuspended/);
+  await notice.waitFor();
+  await alice.sign(members, 'Reinstate');
+  await alice.sees(members, /BorrowerActive/);
+  await notice.waitFor({ state: 'detached' });
+}
+
 test('lending: the operator lists a provider, whose staff attests and erases', async (session) => {
   const { network } = session;
   for (const [key, role] of [['dave', 'provider'], ['bob', 'borrower']] as const) {
@@ -276,9 +312,10 @@ test('lending: the operator lists a provider, whose staff attests and erases', a
   await alice.submit(alice.frame, 'Change the rules', { 'Late fee': '4.5' });
   await alice.sees(alice.card('Rules for new requests'), /Late fee4\.50 %/);
   await alice.look('operator');
-  await alice.page.context().close();
 
   const [dave, bob] = await Promise.all([User.open(session, 'dave'), User.open(session, 'bob')]);
+  await supervise(network, alice, bob);
+  await alice.page.context().close();
   const record = bob.card('Your credit record');
   await bob.submit(record, 'Give consent', { Provider: 'Town Bureau' });
   await dave.fill(dave.frame, 'Attest the figures', {
