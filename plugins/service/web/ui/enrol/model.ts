@@ -102,6 +102,8 @@ export async function certificateOf(chain: string, address: string): Promise<Cer
   };
 }
 
+const loaded = new Map<string, Contract>();
+
 /** Returns null if the application has no view for this, or does not tell the caller. */
 export async function memberOf(
   chain: string,
@@ -112,7 +114,9 @@ export async function memberOf(
   const [contract = '', view = ''] = terms?.status ?? [];
   if (!Object.hasOwn(contracts, contract)) return null;
   try {
-    const found = await Contract.at(client(chain), contracts[contract]!.address);
+    const { address } = contracts[contract]!;
+    const found = loaded.get(chain + address) ?? await Contract.at(client(chain), address);
+    loaded.set(chain + address, found);
     const { name, isSuspended } = Object(await found.view(view, [account], { caller })) as Member;
     return { name: typeof name === 'string' ? name : '', isSuspended: isSuspended === true };
   } catch (error) {

@@ -211,7 +211,10 @@ test('auction: operator, seller and bidders take a car from registration to titl
   await erin.sees(/1 bid.*Carol.*1,000 YUAN/s);
   const asked: string[] = [];
   erin.page.on('request', (request) => {
-    if (request.postData()?.includes('contract.')) asked.push(request.postData()!);
+    // The client asks for her standing by the clock, whatever is bid.
+    const body = request.postData() ?? '';
+    const isStanding = body.includes(Buffer.from('standing').toString('hex'));
+    if (body.includes('contract.') && !isStanding) asked.push(body);
   });
   assert.match(await dave.send('Place a bid', '2000', 'XLTC'), /XLTC/);
   await carol.sees(/2,000 YUAN.*您的出价已被超过，款项已退回/s);
