@@ -207,9 +207,10 @@ class Routes(Case):
         self.assertIsNone(self.done("lina", "withdraw")["request"])
         self.assertNotIn(b"third-marker", stored_bytes())
         self.assertNotIn(b"lina@example.org", stored_bytes())
-        self.assertEqual([[member[key] for key in ("account", "name", "contact", "roles")]
-                          for member in self.listed(stage="filed")],
-                         [[request["account"], "", "", ""]])
+        [member] = self.listed(stage="filed")
+        keys = "account", "name", "contact", "roles"
+        self.assertEqual([member[key] for key in keys],
+                         [request["account"], "", "", ""])
         self.assertEqual(self.post("alice", "file", id=request["id"]).status, 409)
         self.assertEqual(self.apply("lina")["stage"], "open")
 
