@@ -9,10 +9,10 @@
  */
 #include "light/inside.h"
 
-#include "api/outcome/outcome.h"
 #include <vt/signature.h>
 
 #include "api/cursors.h"
+#include "api/outcome/outcome.h"
 #include "base/status.h"
 #include "ledger/address.h"
 #include "ledger/rules.h"

@@ -4,12 +4,12 @@
  */
 #include "api/outcome/sentence.h"
 
+#include <vt/signature.h>
+
 #include "base/bytes.h"
 #include "ledger/address.h"
 #include "ledger/rules.h"
 #include "modules/moves/moves.h"
-
-#include <vt/signature.h>
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -129,7 +129,7 @@ static void put_account(struct writer *w, const struct vt_json *fields,
 static void put_hash(struct writer *w, const struct vt_json *fields,
                      const char *path)
 {
-    (void)vt_buf_printf(w->out, "%.*s…", HASH_DIGITS,
+    (void)vt_buf_printf(w->out, "%.*s", HASH_DIGITS,
                         vt_json_text_or(fields, path, ""));
 }
 

@@ -193,7 +193,7 @@ class Transaction(Record):
     fits: str = ""
     charge: str = ""
     summary: str = ""
-    says: list[str] | Spec = field(default_factory=list)  # wording.py checks it.
+    says: list[str] | Spec | None = None  # wording.py checks it.
     flags: list[str] = field(default_factory=list)
     prefix = "tx_"
 
@@ -455,8 +455,9 @@ class Module:
         self.api: Spec = sections.pop("api", {})
         self.params: Spec = sections.pop("params", {})
         self.node: list[str] = sections.pop("node", [])
-        if not set(self.node) <= {"settings", "service", "monitor", "follower", "process"}:
-            raise SchemaError("node lists some of settings, service, monitor, follower, process")
+        parts = ("settings", "service", "monitor", "follower", "process")
+        if not set(self.node) <= set(parts):
+            raise SchemaError(f"node lists some of {', '.join(parts)}")
         self.limits: dict[str, int] = sections.pop("limits", {})
 
         def section(make: Callable[..., T], key: str) -> list[T]:

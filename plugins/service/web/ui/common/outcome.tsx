@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows the node's account of what a transaction did.
-import type { ApiOutcome, ApiPayment } from '@vtchain/client';
+import { GAS, TOKEN, type ApiOutcome, type ApiPayment } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
+import { useContext } from 'preact/hooks';
 import { labelOf } from './assets.js';
 import { catalogue, language } from './language.js';
 import { ProcessBadge, type ProcessProps } from './process.js';
 import { partyLabel, reasonLabel } from './statement-strings.js';
 import { Table } from './tables.js';
-import { Address, Amount, formatNumber, UserText } from './values.js';
+import { Address, Amount, formatNumber, Links, UserText } from './values.js';
 
 const PAYMENTS_LISTED = 3;
 const REFERENCE_LISTED = 80;
@@ -38,8 +39,12 @@ function Party({ name, party }: Pick<Props, 'party'> & { name: string }) {
   return <>{party?.(name) ?? <Address value={name} />}</>;
 }
 
+/** Anybody can register any symbol, so an issued asset leads to its page. */
 function Sum({ payment }: { payment: ApiPayment }) {
-  return <Amount value={payment.amount} symbol={labelOf(payment)} />;
+  const { amount, asset } = payment;
+  const target = useContext(Links).asset?.(asset);
+  const sum = <Amount value={amount} symbol={labelOf(payment)} />;
+  return target && asset !== TOKEN && asset !== GAS ? <a href={target}>{sum}</a> : sum;
 }
 
 /** The children tell the receipt's result. A step of longer work shows that work's state. */
