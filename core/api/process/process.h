@@ -42,7 +42,7 @@ struct vt_process_tx {
     struct vt_view postings; /* empty if the node has no journal of it */
 };
 
-/* Returns false, having said nothing, if `t` is no part of the module's work.
+/* Returns false if `t` is no part of the module's work.
  */
 typedef bool vt_process_describer(struct vt_process *p,
                                   const struct vt_process_chain *chain,
@@ -62,7 +62,7 @@ const struct vt_process_chain *vt_process_chain(struct vt_process *p,
 
 /* ---- its transactions ---------------------------------------------------- */
 
-#define VT_PROCESS_KEY_MAX 256u
+#define VT_PROCESS_KEY_MAX 640u
 #define VT_PROCESS_FOUND_MAX 48u
 
 /* A search among the successful transactions that concern an account. */

@@ -5,6 +5,7 @@ help: >-
 since: 3
 uses: [bank, governance, staking, compound, subchains, moves, permissions]
 hooks: [authorize, spend, identify]
+node: [process]
 limits: {VT_GUARDIANS_MAX: 16, VT_LIMITED_KEYS_MAX: 16, VT_BUDGETS_MAX: 8, VT_RECOVERY_DELAY_MIN_MS: 1000,
   VT_RECOVERY_DELAY_MAX_MS: 31536000000}
 

@@ -6,6 +6,7 @@ help: >-
 since: 3
 uses: [bank, contracts, custody, permissions, rates]
 hooks: [arrived, screen]
+node: [process]
 limits:
   VT_CHECKOUT_REFERENCE_MAX: 64
   VT_CHECKOUT_CURRENCY_MAX: 12

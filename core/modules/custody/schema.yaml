@@ -6,7 +6,7 @@ help: >-
 since: 2
 uses: [bank, governance]
 hooks: [holds, list_holds, invariants, check_rules, take_exit]
-node: [monitor]
+node: [monitor, process]
 limits:
   VT_NETWORKS_MAX: 32
   VT_VAULTS_MAX: 64

@@ -8,6 +8,7 @@ help: >-
 ledger: log
 uses: [bank]
 hooks: [screen, end_block, check_rules, invariants]
+node: [process]
 limits:
   VT_SWITCH_ENGINE_MAX: 32
   VT_SWITCH_OPTIONS_MAX: 16384

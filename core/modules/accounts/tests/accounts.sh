@@ -50,6 +50,7 @@ sign_by()
 nodes=1
 make_net
 sed -i 's/^signatures .*/signatures = schnorr, ed25519/' "$net/chains/main.ini"
+sed -i 's/^roles .*/&, coordinator/' "$net/node1/node.ini"
 rm -rf "$net/node1/data"
 mkdir -p "$XDG_DATA_HOME/vtchain"
 cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
@@ -193,8 +194,21 @@ same "$(keys_of saver .offered)" null "the offer to a key that a subchain lacks"
 
 # A recovery, to a key of another scheme.
 expect 0 vtchain account guardians bob --delay 1s --key spare
-expect 0 vtchain account recover "$carol" edwards --key bob
+# went TRANSACTION: the state and the steps of its recovery.
+went()
+{
+    vtchain rpc tx.process "{\"chain\": \"main\", \"id\": \"$1\"}" |
+        jq -r '.process | [.type, .state, .steps[].step] | join(" ")'
+}
+expect 0 vtchain account recover "$carol" edwards --key bob --json
+stopped=$(json .id)
+expect 0 vtchain account guardians bob --delay 1s --key spare
+expect 0 vtchain account recover "$carol" edwards --key bob --json
+approval=$(json .id)
+same "$(went "$approval")" 'recovery under_way approved' 'a recovery that waits'
 until_true 20 vtchain account accept --account "$carol" --key edwards
+same "$(went "$approval")" 'recovery done approved taken_over' 'a finished recovery'
+same "$(went "$stopped")" 'recovery failed approved stopped' 'an earlier one with the same key'
 refused not_signer tx send "$bob" 1 --key spare
 expect 0 vtchain tx send "$bob" 1 --key edwards
 expect 0 vtchain move send "$bob" 1 --to-chain silver --key edwards

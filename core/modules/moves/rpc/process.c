@@ -491,8 +491,8 @@ static enum fate follow(struct journey *j, const struct leg *leg)
         j->last = claim;
         vt_process_step(j->p, (struct vt_process_step){
                                   .name = "arrived",
-                                  .text = VT_SAY("{amount} arrived on {to}",
-                                                 "{amount} 已到达 {to}"),
+                                  .text = VT_SAY("Credited {amount} on {to}",
+                                                 "已在 {to} 入账 {amount}"),
                                   .chain = there,
                                   .tx = claim,
                                   .height = height,

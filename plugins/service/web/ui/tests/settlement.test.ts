@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { formatAmount } from '@vtchain/client';
 import type { Locator, Page } from 'playwright-core';
 import { PATIENCE_MS, test, type Session } from './support/index.js';
+import { newestProcess } from './support/process.js';
 import { confirm, editAnswers, go, look, openWallet, press } from './wallet.js';
 
 /** The first of anvil's funded accounts, and an address that it has never seen. */
@@ -134,6 +135,12 @@ async function paymentAcrossLedgers(session: Session): Promise<void> {
   assert.equal(await cast('balance', FRESH), '50000000000000000');
   assert.equal(await litecoin('getreceivedbyaddress', home), '1.50000000');
   await look(bob, 'withdrawn');
+  for (const address of [network.address('bob'), network.address('carol')]) {
+    assert.match(await newestProcess(network, address, 'report_deposit'),
+      /^deposit done paid_in( confirmed){2,} credited$/);
+    assert.equal(await newestProcess(network, address, 'withdraw'),
+      'withdrawal done requested paid_out');
+  }
 
   await go(bob, 'Reserves');
   await bob.getByText('Fully backed').nth(1).waitFor();

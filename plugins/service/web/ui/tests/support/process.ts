@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+import assert from 'node:assert/strict';
+import { Client } from '@vtchain/client';
+import type { Network } from './network.js';
+
+/**
+ * The type, the state and the steps of the work that an account's newest transaction of a kind
+ * belongs to. The transactions of its steps must give the same answer.
+ */
+export async function newestProcess(network: Network, address: string, kind: string) {
+  // The last node keeps the history.
+  const node = new Client({ nodes: [network.nodes.at(-1)!.api], chain: 'main' });
+  const { txs } = await node.call('tx.list', { address });
+  const { id } = txs.find(({ tx }) => tx.kind === kind)!.tx;
+  const { process } = await node.call('tx.process', { id });
+  for (const { tx } of process!.steps) {
+    if (tx) assert.deepEqual((await node.call('tx.process', { id: tx })).process, process);
+  }
+  const steps = process!.steps.map(({ step, tx, outside }) => (tx || outside ? step : `${step}?`));
+  return [process!.type, process!.state, ...steps].join(' ');
+}
