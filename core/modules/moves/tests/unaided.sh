@@ -55,8 +55,7 @@ references()
 # process CHAIN TRANSACTION: what node 2 says about the transfer.
 process()
 {
-    curl -s -H 'Content-Type: application/json' "$(api_of 2)/rpc" -d "$(jq -n --arg chain "$1" --arg id "$2" \
-        '{jsonrpc: "2.0", id: 1, method: "tx.process", params: {$chain, $id}}')" | jq -c .result.process
+    vtchain rpc tx.process "{\"chain\": \"$1\", \"id\": \"$2\"}" | jq -c .process
 }
 
 # newest_went CHAIN ADDRESS ASSET STORY: the account's newest transfer has this state and these
@@ -165,6 +164,14 @@ expect 0 vtchain tx show "$(echo "$told" | jq -r '.steps[0].tx')"
 has "$out" 'started a transfer of 7 BVC to ' 'on the chain gold.' ': refunded. '
 expect 0 vtchain tx list "$alice"
 has "$(echo "$out" | grep 'started a transfer of 7 BVC')" ' refunded '
+refunded=$(echo "$told" | jq -r '.steps[0].tx')
+expect 0 vtchain tx export "$alice"
+same "$(echo "$out" | grep ",move,.*,$bob_there," | cut -d, -f6 | xargs)" 'done refunded' 'the exported sends'
+vtchain tx show "$refunded" --proof >refunded.json
+expect 1 vtchain tx verify refunded.json --genesis "$net/main.ini"
+has "$err" 'may have been refunded'
+expect 0 vtchain tx verify refunded.json --genesis "$net/main.ini" --inclusion-only
+has "$out" 'does not show whether the amount has arrived'
 
 echo "== the postings name the other party and chain"
 sent="to $bob_there on gold"
@@ -188,9 +195,12 @@ same "$(references silver "$bob" GLD@gold)" "transfer 0 from $alice_there on gol
 newest_went silver "$bob" GLD@gold 'done sent@gold arrived@main passed_on@main arrived@silver'
 # Carol has no role on the parent, which therefore sends her amount back.
 require vtchain chain set gold permissions.transact=anybody --key alice
+vote=$(vtchain tx list "$alice" --chain gold --json | jq -r 'first(.txs[].tx | select(.kind == "switch")).id')
 require vtchain tx send "$carol" 5 GLG --chain gold --key alice
 require vtchain tx send "$carol" 5 GLD --chain gold --key alice
 eventually 60 vtchain tx send "$bob" 1 --chain gold --key carol
+same "$(process gold "$vote" | jq -r '[.type, .state, (.steps[] | .step, .tx)] | join(" ")')" \
+    "proposal done proposed $vote" 'the process of a proposal'
 expect 1 vtchain move send "$bob" 2 --asset GLD --chain gold --to-chain silver --key carol --timeout 60s
 has "$err" 'main has refused to send the amount on' 'back to your account on gold'
 eventually 60 last_is main gold arrived

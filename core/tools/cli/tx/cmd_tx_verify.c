@@ -11,6 +11,7 @@
 #include "cli/plugins.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "cli/tx/process.h"
 #include "cli/tx_proof.h"
 #include "json/json_file.h"
 
@@ -77,6 +78,18 @@ static void put_receipt(struct vt_json_maker *m,
     }
 }
 
+/* Whether the receipt proves only the beginning of what was signed. */
+static bool may_be_refunded(const struct vt_json *tx)
+{
+    bool may = vt_cli_may_be_refunded(tx);
+
+    for (size_t i = 0; i < vt_json_count(vt_json_at(tx, "actions")); i++) {
+        may |= vt_cli_may_be_refunded(
+            vt_json_at(vt_json_item(vt_json_at(tx, "actions"), i), "action"));
+    }
+    return may;
+}
+
 static void print_proven(const struct vt_json *made)
 {
     static const struct vt_column fields[] = {
@@ -88,6 +101,13 @@ static void print_proven(const struct vt_json *made)
         {"fee", "receipt.fee", 0},      {"burned", "receipt.burned", 0}};
 
     (void)vt_table_fields(made, VT_COLUMNS(fields), stdout);
+    if (may_be_refunded(vt_json_at(made, "tx"))) {
+        (void)puts("\nThe proof does not show whether the amount has arrived "
+                   "or was refunded.");
+    } else if (vt_json_text_is(made, "tx.kind", "move") &&
+               vt_json_text_is(made, "tx.act", "return")) {
+        (void)puts("\nThis is the refund of a transfer that has not arrived.");
+    }
     (void)puts("\nwhat was signed:");
     vt_cli_tx_members(vt_json_at(made, "tx"), stdout);
 }
@@ -111,7 +131,19 @@ static int answer(struct vt_cli *cli, const struct vt_setup *setup,
     put_receipt(&m, proven, setup->rules);
     vt_describe_tx(&(struct vt_describe){.json = &m, .rules = setup->rules},
                    "tx", &proven->tx);
-    return vt_cli_show(cli, vt_cli_made(cli, &m), print_proven);
+    struct vt_json *made = vt_cli_made(cli, &m);
+
+    if (!vt_cli_flag(cli, "inclusion_only") &&
+        may_be_refunded(vt_json_at(made, "tx"))) {
+        vt_json_free(made);
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "arrival_unproven",
+                           "%s: the proof shows only that the amount has left, "
+                           "so it may have been refunded; verify the last step "
+                           "that `vtchain tx show ID` lists, or only this one "
+                           "with --inclusion-only",
+                           vt_cli_arg(cli, 0));
+    }
+    return vt_cli_show(cli, made, print_proven);
 }
 
 static int verify(struct vt_cli *cli, const struct vt_json *proof,

@@ -18,6 +18,15 @@ struct vt_json *vt_cli_tx_process(struct vt_cli *cli, const struct vt_hash *id,
     return vt_json_is_null(process) ? nullptr : vt_json_hold(process);
 }
 
+bool vt_cli_may_be_refunded(const struct vt_json *action)
+{
+    return vt_json_text_is(action, "kind", "move")
+               ? vt_json_text_is(action, "act", "send") ||
+                     vt_json_text_is(action, "act", "send_any_key")
+               : vt_json_text_is(action, "kind", "move_onward") ||
+                     vt_json_text_is(action, "kind", "withdraw");
+}
+
 const char *vt_cli_process_state(const struct vt_json *process)
 {
     const char *state = vt_json_text_or(process, "state", "");

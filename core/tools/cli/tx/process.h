@@ -13,6 +13,9 @@
  * steps. */
 struct vt_json *vt_cli_tx_process(struct vt_cli *cli, const struct vt_hash *id,
                                   bool is_brief);
+/* Whether a transaction or an action, as JSON, sends an amount to another chain
+ * or ledger, from which it may come back. */
+bool vt_cli_may_be_refunded(const struct vt_json *action);
 /* "under way", "unconfirmed", "done", "refunded" or "failed". */
 const char *vt_cli_process_state(const struct vt_json *process);
 /* Prints an empty line, the state and the timeline. NULL prints nothing. */

@@ -9,6 +9,7 @@
 #include "base/utf8.h"
 #include "cli/fetch.h"
 #include "cli/table.h"
+#include "cli/tx/process.h"
 #include "modules/bank/bank.h"
 
 #include <errno.h>
@@ -385,6 +386,25 @@ static int write_action(struct vt_export *e, const struct vt_json *action,
     return is_read ? 0 : vt_cli_no_memory(e->cli);
 }
 
+/* A receipt says only that the amount has left, and it may have come back. */
+static void put_result(struct vt_export *e, const struct vt_json *tx,
+                       const struct vt_json *action, const char *code)
+{
+    struct vt_hash id;
+
+    if (strcmp(code, "done") != 0 || !vt_cli_may_be_refunded(action) ||
+        vt_json_get_hash(tx, "id", &id, nullptr) != VT_OK) {
+        vt_csv_put_word(&e->writer, code);
+        return;
+    }
+    SCOPED_JSON process = vt_cli_tx_process(e->cli, &id, true);
+
+    vt_csv_put_word(&e->writer,
+                    vt_json_bool_or(process, "uncertain", false)
+                        ? "unconfirmed"
+                        : vt_json_text_or(process, "state", "unconfirmed"));
+}
+
 static int write_rows(void *ctx, size_t index, const struct vt_json *answer)
 {
     struct vt_export *e = ctx;
@@ -411,7 +431,8 @@ static int write_rows(void *ctx, size_t index, const struct vt_json *answer)
         vt_csv_put_u64(w, position);
         vt_csv_put_word(w, vt_json_text_or(tx, "id", ""));
         vt_csv_put_word(w, vt_json_text_or(action, "kind", ""));
-        vt_csv_put_word(w, vt_json_text_or(answer, "receipt.code", "unknown"));
+        put_result(e, tx, action,
+                   vt_json_text_or(answer, "receipt.code", "unknown"));
         vt_csv_put_word(w, vt_json_text_or(tx, "sender", ""));
         code = write_action(e, action, &funds, costs);
         vt_csv_put_word(w, vt_json_text_or(tx, "sponsor", ""));
