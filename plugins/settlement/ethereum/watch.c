@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * watch.c - a transfer of ETH leaves no log, so the balances of all slots are
- * read in turn. Transfer logs only tell which to read first.
+ * read in turn. Transfer logs only tell which to read first, and the newest
+ * blocks which transaction has paid.
  */
 #include "watch.h"
 
@@ -34,6 +35,7 @@ struct funds {
     int is_unlisted;
     uint64_t read_in; /* the call that read the amount; 0 after a hint */
     uint8_t amount_be[32], transaction[32];
+    uint8_t traced_be[32]; /* the amount of ETH whose payment was searched */
 };
 
 struct watched {
@@ -507,6 +509,86 @@ static vt_status read_stale(struct vt_ad *ad, struct vt_err *err)
     return status;
 }
 
+/* ---- the payments of ETH ------------------------------------------------- */
+
+static bool is_untraced(const struct funds *one)
+{
+    return is_same(one->token, ether) && !eth_fits(one->amount_be, 0) &&
+           memcmp(one->traced_be, one->amount_be, 32) != 0;
+}
+
+/* Returns true if the block has a transaction that pays these funds. */
+static bool find_payment(const struct eth_watch *w, const json_t *transactions,
+                         struct funds *one)
+{
+    const struct watched *vault = find_vault(w, one->vault);
+    uint8_t address[ETH_ADDRESS];
+    uint8_t to[ETH_ADDRESS];
+    uint8_t value[32];
+
+    eth_plain_address(&vault->plain, one->slot, address);
+    for (size_t i = json_array_size(transactions); i-- > 0;) {
+        const json_t *tx = json_array_get(transactions, i);
+
+        if (eth_read_data(json_string_value(json_object_get(tx, "to")), to,
+                          sizeof to) &&
+            is_same(to, address) &&
+            eth_read_quantity(json_string_value(json_object_get(tx, "value")),
+                              value) &&
+            !eth_fits(value, 0)) {
+            return eth_read_data(json_string_value(json_object_get(tx, "hash")),
+                                 one->transaction, sizeof one->transaction);
+        }
+    }
+    return false;
+}
+
+/* Returns false if no older block need be read. */
+static bool trace_in_block(struct vt_ad *ad, uint64_t height)
+{
+    struct vt_err ignored = {.size = sizeof ignored};
+    json_t *block = nullptr;
+    bool goes_on = false;
+
+    (void)outside_call(&ad->rpc, "eth_getBlockByNumber",
+                       json_pack("[o, b]", eth_json_quantity(height), 1),
+                       &block, &ignored);
+    const json_t *transactions = json_object_get(block, "transactions");
+
+    for (size_t i = 0; i < ad->watch->count && transactions != nullptr; i++) {
+        struct funds *one = &ad->watch->funds[i];
+
+        if (is_untraced(one) && find_payment(ad->watch, transactions, one)) {
+            memcpy(one->traced_be, one->amount_be, 32);
+        }
+        goes_on |= is_untraced(one);
+    }
+    json_decref(block);
+    return goes_on;
+}
+
+/* A payer knows only the hash of her own transaction, so the newest blocks are
+ * searched for it, once for each new balance. A failure does no harm. */
+static void trace_payments(struct vt_ad *ad)
+{
+    struct vt_err ignored = {.size = sizeof ignored};
+    struct eth_watch *w = ad->watch;
+    bool goes_on = false;
+    uint64_t tip = 0;
+
+    for (size_t i = 0; i < w->count; i++) {
+        goes_on |= is_untraced(&w->funds[i]);
+    }
+    goes_on = goes_on && eth_ask_u64(ad, "eth_blockNumber", json_array(), &tip,
+                                     &ignored) == VT_OK;
+    for (uint64_t i = 0; goes_on && i < least(tip, BUSY_BLOCKS); i++) {
+        goes_on = trace_in_block(ad, tip - i);
+    }
+    for (size_t i = 0; i < w->count; i++) {
+        memcpy(w->funds[i].traced_be, w->funds[i].amount_be, 32);
+    }
+}
+
 static vt_status report(const struct funds *one, eth_put_event put, void *ctx)
 {
     char token[ETH_ADDRESS_TEXT] = "";
@@ -569,6 +651,9 @@ vt_status eth_watch(struct vt_ad *ad, const struct vt_ad_scan *scan,
         return no_memory(err);
     }
     status = search(ad, scan, tokens, err);
+    if (status == VT_OK) {
+        trace_payments(ad);
+    }
     for (size_t i = 0; i < ad->watch->count && status == VT_OK; i++) {
         status = report(&ad->watch->funds[i], put, ctx);
     }

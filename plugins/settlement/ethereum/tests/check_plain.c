@@ -321,6 +321,30 @@ START_TEST(a_payout_says_why_it_waits_and_a_raise_lifts_the_cap)
 }
 END_TEST
 
+START_TEST(uncollected_ether_names_the_transaction_of_its_payer)
+{
+    static const char own[] = "0x"
+                              "abababababababababababababababab"
+                              "abababababababababababababababab";
+    static const char form[] = "{s:s?, s:s, s:s}";
+
+    node.balance = ETHER;
+    node.holdings[11][0] = 7;
+    node.transactions = json_pack(
+        "[o, o, o]",
+        json_pack(form, "to", address_of(11).plain, "value", "0x7", "hash",
+                  own),
+        json_pack(form, "to", address_of(11).plain, "value", "0x0", "hash", ""),
+        json_pack(form, "to", nullptr, "value", "0x7", "hash", ""));
+    expect_pending(1);
+    ck_assert_str_eq(events.last_reference, own);
+    json_decref(node.transactions);
+    node.transactions = nullptr;
+    expect_pending(1);
+    ck_assert_str_eq(events.last_reference, own);
+}
+END_TEST
+
 void add_plain_tests(TCase *tcase)
 {
     tcase_add_test(tcase, a_basic_vault_keeps_its_ids_and_has_no_plain_address);
@@ -331,6 +355,7 @@ void add_plain_tests(TCase *tcase)
     tcase_add_test(tcase, new_and_hinted_slots_come_first_and_all_get_a_turn);
     tcase_add_test(tcase,
                    a_collection_is_sent_once_and_only_for_funds_that_move);
+    tcase_add_test(tcase, uncollected_ether_names_the_transaction_of_its_payer);
     tcase_add_test(tcase, a_slot_that_needs_more_gas_is_collected_by_itself);
     tcase_add_loop_test(
         tcase, the_signed_gas_and_the_fee_follow_the_price_of_new_state, 0, 3);

@@ -48,9 +48,10 @@ static json_t *get_block(uint64_t height)
     simulated_block(height, hash);
     return result(height > node.height
                       ? json_null()
-                      : json_pack("{s:o, s:o}", "number",
+                      : json_pack("{s:o, s:o, s:O*}", "number",
                                   eth_json_quantity(height), "hash",
-                                  eth_json_data(hash, sizeof hash)));
+                                  eth_json_data(hash, sizeof hash),
+                                  "transactions", node.transactions));
 }
 
 static json_t *get_logs(const json_t *filter)

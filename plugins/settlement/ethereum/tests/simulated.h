@@ -23,6 +23,7 @@ struct simulated {
     const char *refusal; /* of every transaction, or NULL */
     json_t *logs;        /* the answer to every request for logs */
     json_t *transaction, *trace; /* of every log; NULL if refused */
+    json_t *transactions;        /* of every block; the same */
     json_t *receipt;             /* the same */
     json_t *block_receipts;      /* of block 101; the same */
     json_t *balances;        /* by address: before block 101, and from it on */

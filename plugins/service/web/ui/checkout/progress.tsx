@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { Amount, Badge, Card, Hash } from '../common/index.js';
+import { Amount, Badge, Card, Hash, stored } from '../common/index.js';
 import { addsUpSmallPayments, type Answer, type Asset } from './request.js';
 import { t } from './strings.js';
 
@@ -29,6 +29,27 @@ function PaymentState({ payment, assets }: { payment: Payment; assets: Asset[] }
   );
 }
 
+const ownHashes = stored<string>('checkout.hashes', '{}', 'sessionStorage');
+
+/**
+ * On Ethereum the operators move a payment into their vault, and the chain then keeps only their
+ * transaction. So the page remembers the customer's, which it knows by the time of its sighting.
+ */
+function Transaction({ payment, assets }: { payment: Payment; assets: Asset[] }) {
+  const { symbol, amount, seen_ms, confirmations, transaction } = payment;
+  const asset = assets.find((one) => one.symbol === symbol);
+  const isCollected = asset?.identity.startsWith('eip155:') && confirmations !== 0;
+  const key = `${asset?.address} ${seen_ms} ${amount}`;
+  const known = JSON.parse(ownHashes.value) as Record<string, string>;
+  const own = isCollected ? known[key] : transaction;
+  if (own && own !== known[key]) ownHashes.set(JSON.stringify({ ...known, [key]: own }));
+  return own || transaction ? (
+    <p class="muted small">
+      {t(own ? 'ownTransaction' : 'collection')} <Hash value={own || transaction} full />
+    </p>
+  ) : null;
+}
+
 export function Payments({ payments, assets }: { payments: Payment[]; assets: Asset[] }) {
   if (payments.length === 0) return null;
   return (
@@ -44,8 +65,7 @@ export function Payments({ payments, assets }: { payments: Payment[]; assets: As
                 <PaymentState payment={payment} assets={assets} />
               </span>
             </div>
-            {payment.transaction
-              && <p class="muted small"><Hash value={payment.transaction} full /></p>}
+            <Transaction payment={payment} assets={assets} />
             {flawOf(payment, assets) && <p class="muted small">{flawOf(payment, assets)}</p>}
           </li>
         ))}

@@ -74,6 +74,8 @@ export const t = catalogue({
 
   payments: ['Your payments', '您的付款'],
   unknownToken: ['An asset that the shop does not accept', '商户不接受的资产'],
+  ownTransaction: ['Your transaction', '您的交易'],
+  collection: ['Moved into the shop’s vault by the transaction', '转入商户金库的归集交易'],
   late: ['Late', '超时'],
   confirmations: ['{count} of {depth} confirmations', '已确认 {count}/{depth}'],
   finalising: ['Becoming final', '等待最终确认'],

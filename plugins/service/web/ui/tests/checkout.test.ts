@@ -16,6 +16,7 @@ import { recipientIn } from '../common/payment-links.js';
 import {
   checkAccessibility, CONNECTION_ERRORS, screenshots, test, until, type Network, type Session,
 } from './support/index.js';
+import { newestProcess } from './support/process.js';
 
 /** The first of anvil's funded accounts, and an address that it has never seen. */
 const FUNDED = '0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266';
@@ -226,6 +227,10 @@ async function paidAndRefunded({ network, page }: Session): Promise<void> {
   assert.equal(await payEther(network, page), '49000000000000000');
   await sees(page, 'Paid', 'paid');
   assert.equal(await page.getByRole('listitem').count(), 1);
+  // The page has the customer's hash only if it has met the payment before its collection.
+  const shown = await page.getByRole('listitem').innerText();
+  const sender = await cast(network, 'tx', /0x\w{64}/.exec(shown)![0], 'from');
+  assert.match(shown, sender === FUNDED ? /Your transaction/ : /Moved into the shop’s vault/);
   await assert.rejects(shop.link('refund', 'order-2', 'all', '--to', FRESH),
     /outside fee, by default about 0.0003 ETH.*--deduct-fee/);
   await shop.link('refund', 'order-2', 'all', '--to', FRESH, '--deduct-fee');
@@ -235,6 +240,11 @@ async function paidAndRefunded({ network, page }: Session): Promise<void> {
     /not left to refund/);
   await shop.heard(
     'order-2', 'open', 'paid', 'refund sending', 'refunding', 'refund paid', 'refunded');
+  await until('the node tells the steps', async () => {
+    assert.equal(await newestProcess(network, network.address('bob'), 'checkout_refund'),
+      'checkout refunded created received refunding refunded');
+    return true;
+  });
 }
 
 async function paidInTwoAssets({ network, page }: Session): Promise<void> {
