@@ -30,6 +30,8 @@ async function allowPasskeys(network: Network): Promise<void> {
   await network.cli('chain', 'set', 'main', `chain.signatures=${await listed()}, passkey`,
     '--at', '+100', '--key', 'alice');
   await until('the chain has passkeys', async () => (await listed()).includes('passkey'));
+  // The wallet asks another node, which may be some blocks behind.
+  await network.indexed();
 }
 
 async function shownAddress(page: Page): Promise<string> {
@@ -59,6 +61,7 @@ if (PAYMENTS === 0) {
     await network.cli('tx', 'send', phone, '1000', '--key', 'alice');
     const shop = await fundedKey(network, 'shop', '1');
     const before = Number(await node.balance(shop));
+    await network.indexed();
 
     await go(page, 'Send');
     await reviewPayment(page, shop, '1');
@@ -111,6 +114,7 @@ if (PAYMENTS === 0) {
     await addAccount(page, 'passkey', 'Phone', nothing);
     const phone = await shownAddress(page);
     await network.cli('tx', 'send', phone, '100', '--key', 'alice');
+    await network.indexed();
 
     await go(page, 'Keys');
     const warning = page.getByText('needs guardians that are passkeys of localhost too');
@@ -132,6 +136,8 @@ if (PAYMENTS === 0) {
     await refuses(page, 'The chain branch does not accept passkeys');
     await reviewMove(page, 'main', 'branch', 'BVC', bob);
     await confirm(page, 'Move 10 BVC', 'It has arrived on branch');
+    // Until the list has been read again, it offers to complete this one too.
+    await page.getByRole('row', { name: /main → branch.*Arrived/ }).waitFor();
 
     // This transfer is left undelivered.
     await refuse(page, /^move\.proof$/, rpcCodes.denied);
@@ -146,7 +152,9 @@ if (PAYMENTS === 0) {
     await reviewAttestation(page, 'Complete');
     await dialog.getByText(phone).first().waitFor();
     await confirm(page, 'Ask the validators', 'It has arrived on branch');
-    assert.equal(await network.client('branch').balance(bob, 'BVC@main'), '20');
+    // The wallet's node may have the claim's block before the one that is asked here.
+    await until('bob has both transfers', async () =>
+      (await network.client('branch').balance(bob, 'BVC@main')) === '20');
 
     const payload = toHex(encodePayload({ kind: 'reader_key', payload: { key: '09'.repeat(32) } }));
     const transactions = [{ kind: kinds.reader_key.code, payload }];
