@@ -161,6 +161,21 @@ export function referenceOf(entry: StatementEntry): string | undefined {
   return hex ? `0x${hex}` : reference;
 }
 
+/** The references of core/modules/moves/references.c. */
+const MOVE =
+  /^(refund of )?(?:transfer (\d+) (?:to|from)|(exit of|release from)) (?:(\w+) on )?(.+)$/;
+
+/**
+ * Who is at the other end of a transfer between chains. Its posting goes to an escrow or to the
+ * supply, so only its reference tells, from rule version 4 on.
+ */
+export function farEndOf({ reason, reference = '' }: StatementEntry) {
+  const found = reason === 'move' ? MOVE.exec(reference) : null;
+  if (!found) return undefined;
+  const [, refund, number = '', exit, party = '', chain = ''] = found;
+  return { reason: refund ? 'move_refund' : exit ? 'move_exit' : reason, number, party, chain };
+}
+
 /** The file of `vtchain account statement --format csv`. */
 export function statementCsv(selection: Selection, data: StatementData): string {
   const { from_ms, to_ms } = periodOf(selection);

@@ -7,7 +7,7 @@ import { Badge, Card, type Tone } from './controls.js';
 import { catalogue, pick } from './language.js';
 import { client } from './node.js';
 import { ErrorNotice } from './notices.js';
-import { useQuery, type Query } from './query.js';
+import { useQuery } from './query.js';
 import { href } from './router.js';
 import { Address, Hash, Time, UserText } from './values.js';
 import './process.css';
@@ -36,7 +36,7 @@ export const processText = ({ en, zh }: Work['text']) => pick([en, zh]);
 export const processTone = ({ state }: Work) => TONES[state];
 export const processLabel = (work: Work) => t(work.uncertain ? 'uncertain' : work.state);
 
-export async function loadProcess(chain: string, id: string, brief = false, signal?: AbortSignal) {
+async function loadProcess(chain: string, id: string, brief: boolean, signal: AbortSignal) {
   try {
     return (await client(chain).call('tx.process', { id, brief }, { signal })).process;
   } catch (error) {
@@ -55,8 +55,9 @@ export interface ProcessProps {
  * The work that a transaction belongs to, or null if it stands alone. The next step may come on
  * another chain or with the clock, so it is asked for again until it has ended.
  */
-export function useProcess(chain: string, id?: string, brief = false): Query<Work | null> {
-  const load = async (signal: AbortSignal) => (id ? loadProcess(chain, id, brief, signal) : null);
+export function useProcess(chain: string, id?: string, brief = false) {
+  const load = async (signal: AbortSignal) =>
+    id === undefined ? undefined : loadProcess(chain, id, brief, signal);
   const query = useQuery(load, [chain, id, brief]);
   const isOpen = query.data?.state === 'under_way' || query.error !== undefined;
   useEffect(() => {
@@ -80,6 +81,27 @@ export function ProcessBadge(props: ProcessProps & { children?: ComponentChildre
   return data ? <StateBadge work={data} /> : <>{data === null && props.children}</>;
 }
 
+interface Listed {
+  tx: { kind: string; asset?: unknown; coin?: unknown; owner?: unknown; number?: unknown };
+  receipt?: { code: string } | null;
+}
+
+/**
+ * Each operator reports a deposit or a payout, and the reports after the deciding one fail. Of a
+ * list that begins with the newest, this keeps only that one, or the latest so far.
+ */
+export function withoutRepeatedReports<T extends Listed>(rows: readonly T[]): T[] {
+  const subjectOf = ({ tx: { kind, asset, coin, owner, number } }: T) =>
+    kind === 'report_deposit' ? `${asset} ${coin}`
+      : kind === 'report_payout' ? `${owner} ${number}` : undefined;
+  const decidingOf = (subject: string) =>
+    rows.find((row) => subjectOf(row) === subject && row.receipt?.code === 'done');
+  return rows.filter((row) => {
+    const subject = subjectOf(row);
+    return subject === undefined || decidingOf(subject) === row;
+  });
+}
+
 interface StepsProps {
   work: Work;
   /** The transaction that the page is about. */
@@ -90,6 +112,8 @@ interface StepsProps {
 
 export function Steps({ work, id, explorer = '' }: StepsProps) {
   const link = (...path: string[]) => `${explorer}${href(path)}`;
+  // The wallet's window must stay, because it may still be delivering the transfer.
+  const target = explorer ? '_blank' : undefined;
   return (
     <ol class="process" aria-label={t('steps')}>
       {work.steps.map(({ text, chain, tx, time_ms, account, outside }) => (
@@ -97,9 +121,10 @@ export function Steps({ work, id, explorer = '' }: StepsProps) {
           <UserText text={processText(text)} />
           <div class="row muted small">
             {time_ms !== undefined && <Time ms={time_ms} />}
-            {account && <Address value={account} href={chain && link(chain, 'account', account)} />}
+            {account && (explorer || !chain ? <Address value={account} />
+              : <Address value={account} href={link(chain, 'account', account)} />)}
             {chain && tx && (tx === id ? <span>{t('here')}</span>
-              : <span>{chain} <Hash value={tx} href={link(chain, 'tx', tx)} /></span>)}
+              : <a href={link(chain, 'tx', tx)} target={target}>{chain} <Hash value={tx} /></a>)}
             {outside && <span>{t('outside')} <Hash value={outside} full /></span>}
           </div>
         </li>

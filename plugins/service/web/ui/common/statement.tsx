@@ -7,10 +7,11 @@ import { labelOf, type NamedAsset } from './assets.js';
 import { Button, Card, Field } from './controls.js';
 import { heldOf, holdText } from './holds.js';
 import {
-  gapOf, loadPostedAssets, loadStatementPage, loadWholeStatement, referenceOf, statementCsv,
-  type PostedAsset, type Selection, type StatementData, type StatementEntry,
+  farEndOf, gapOf, loadPostedAssets, loadStatementPage, loadWholeStatement, referenceOf,
+  statementCsv, type PostedAsset, type Selection, type StatementData, type StatementEntry,
 } from './journal.js';
 import { ErrorNotice, Loaded, Notice } from './notices.js';
+import { ProcessBadge } from './process.js';
 import { useQuery, useTask } from './query.js';
 import { href, navigate, useRoute } from './router.js';
 import { saveFile } from './save.js';
@@ -37,16 +38,40 @@ interface StatementProps extends Renderers {
   children: (isUnavailable: boolean) => ComponentChildren;
 }
 
-function Entries(props: Renderers & { entries: readonly StatementEntry[]; isPaper?: boolean }) {
-  const { entries, party, link, isPaper = false } = props;
-  const reason = (entry: StatementEntry, reference = referenceOf(entry)) => (
-    <>
-      {entry.tx && !isPaper ? link(entry.tx, reasonLabel(entry.reason)) : reasonLabel(entry.reason)}
-      {reference && <div class="muted small"><UserText text={reference} /></div>}
-    </>
-  );
-  const other = ({ counterparty }: StatementEntry) =>
-    /^v[ts]1/.test(counterparty) ? party(counterparty, isPaper) : partyLabel(counterparty);
+interface EntriesProps extends Renderers {
+  selection: Selection;
+  entries: readonly StatementEntry[];
+  isPaper?: boolean;
+}
+
+/** What leaves for these reasons may still come back. */
+const REVOCABLE = ['move', 'withdrawal'];
+
+function Entries({ selection: { chain }, entries, party, link, isPaper = false }: EntriesProps) {
+  const reason = (entry: StatementEntry) => {
+    const { tx, amount } = entry;
+    const far = farEndOf(entry);
+    const label = reasonLabel(far?.reason ?? entry.reason);
+    const reference = far ? far.number && t('moveNumber', far) : referenceOf(entry);
+    const hasState = amount.startsWith('-') && REVOCABLE.includes(entry.reason);
+    return (
+      <>
+        {tx && !isPaper ? link(tx, label) : label}
+        {tx && !isPaper && hasState && <> <ProcessBadge chain={chain} id={tx} /></>}
+        {reference && <div class="muted small"><UserText text={reference} /></div>}
+      </>
+    );
+  };
+  const other = (entry: StatementEntry) => {
+    const { counterparty, reason } = entry;
+    const far = farEndOf(entry);
+    if (far) {
+      const place = <div class="muted small"><UserText text={t('onChain', far)} /></div>;
+      return <>{far.party && party(far.party, isPaper)}{place}</>;
+    }
+    if (reason === 'move') return t('otherChain');
+    return /^v[ts]1/.test(counterparty) ? party(counterparty, isPaper) : partyLabel(counterparty);
+  };
   const signed = ({ amount }: StatementEntry) => amount.startsWith('-')
     ? <Amount value={amount.replace('-', '−')} />
     : <span class="credit"><Amount value={`+${amount}`} /></span>;
@@ -91,11 +116,17 @@ function assetLabel(named: NamedAsset & { asset: string }, digits: number) {
   return asset === TOKEN || asset === GAS ? label : `${label} (${asset.slice(0, digits)})`;
 }
 
-/** It is invisible on the screen. While it exists, the browser prints nothing else. */
+/** It is invisible on the screen. Until it is printed, the browser prints nothing else. */
 function Printout(props: Renderers & { selection: Selection; data: StatementData }) {
   const { selection: { chain, firstDay, lastDay }, data, party } = props;
-  useEffect(() => print(), [data]);
-  return (
+  const [printed, setPrinted] = useState<StatementData>();
+  useEffect(() => {
+    const end = () => setPrinted(data);
+    addEventListener('afterprint', end);
+    print();
+    return () => removeEventListener('afterprint', end);
+  }, [data]);
+  return printed === data ? null : (
     <article class="printout">
       <h1>{t('statement')}</h1>
       <Facts items={[

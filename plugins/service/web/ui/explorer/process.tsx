@@ -1,2 +1,2 @@
 // SPDX-License-Identifier: Apache-2.0
-export { Process, ProcessBadge, useProcess } from '../common/index.js';
+export { Process, ProcessBadge, useProcess, withoutRepeatedReports } from '../common/index.js';

@@ -159,6 +159,8 @@ test('statement: periods, pages, assets and paper in the explorer', async (sessi
     new RegExp(`^\\s*Statement\\s+Account\\s+${payee}[^]*${asset}[^]*${timeZone}[^]*4\\.65\\s*$`));
   await screenshots(page, 'explorer-paper');
   await page.emulateMedia({ media: 'screen' });
+  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+  await page.locator('.printout').waitFor({ state: 'detached' });
 
   // Days are those of the browser's time zone, and the last one counts in full.
   const { entries } = await client.call('account.statement', { address: payee, asset });

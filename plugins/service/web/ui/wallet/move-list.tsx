@@ -19,7 +19,7 @@ import {
 import { signsAlone } from './accounts.js';
 import { clock, refresh, type Chain } from './chains.js';
 import {
-  attestationRequest, findMove, finishMove, isOver, loadMoves, type Move, type MoveState,
+  attestationRequest, finishMove, finishSent, isOver, loadMoves, type Move, type MoveState,
 } from './moves.js';
 import { Party, Problem } from './parts.js';
 import { CloseButton, ReviewDialog } from './review.js';
@@ -81,10 +81,7 @@ function Outcome({ from, destination, state, error }: OutcomeProps) {
 
 /** Finishes a transfer that the wallet has just sent. */
 export function MoveSequel({ from, destination, sender, deadline }: SequelProps) {
-  const result = useFinish(async () => {
-    const move = await findMove(from, destination, sender, deadline);
-    return move ? finishMove(move, sender) : 'pending';
-  });
+  const result = useFinish(() => finishSent(from, destination, sender, deadline));
   return <Outcome {...{ from, destination }} {...result} />;
 }
 

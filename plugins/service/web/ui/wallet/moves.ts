@@ -91,7 +91,7 @@ async function loadRecent(from: Chain, destination: Chain, address: string) {
 }
 
 /** The deadline tells a transfer that was just sent from the sender's others. */
-export async function findMove(from: Chain, destination: Chain, sender: string, deadline: number) {
+async function findMove(from: Chain, destination: Chain, sender: string, deadline: number) {
   const row = (await loadRecent(from, destination, sender)).findLast(
     (each) => Number(each.until_ms) === deadline && canonical(each.sender) === sender,
   );
@@ -211,4 +211,10 @@ export async function finishMove(start: Move, address: string, timeoutMs = FINIS
     move = await reload(move);
   }
   return move.state;
+}
+
+/** The same for a transfer that the wallet has sent. */
+export async function finishSent(from: Chain, destination: Chain, sender: string, untilMs: number) {
+  const move = await findMove(from, destination, sender, untilMs);
+  return move ? finishMove(move, sender) : 'pending';
 }

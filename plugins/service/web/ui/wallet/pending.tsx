@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows the outbox: the progress of one transaction, the list above every view, and the warnings.
 import { decodeTransaction, type DecodedTransaction } from '@vtchain/client';
-import { useLayoutEffect } from 'preact/hooks';
+import { useEffect, useLayoutEffect } from 'preact/hooks';
 import {
   actionTitle,
   Badge,
@@ -11,20 +11,28 @@ import {
   formatNumber,
   language,
   Notice,
+  processText,
+  processTone,
   receiptLabel,
+  StateBadge,
+  Steps,
   Store,
   StoredAssets,
   Time,
   UserText,
+  useProcess,
   useStore,
   useTask,
   type AnyAction,
+  type Tone,
+  type Work,
 } from '../common/index.js';
-import { clock, prefixOf, type Chain } from './chains.js';
+import { clock, pagesOrigin, prefixOf, refresh, type Chain } from './chains.js';
 import { isOld, needsConsent, resend } from './delivery.js';
 import { actionsOf, type Draft } from './draft.js';
 import { outcomeFacts } from './gateway/outcome.js';
 import { wordingOf } from './gateway/wording.js';
+import { finishSent } from './moves.js';
 import { changeEntry, outbox, removeEntry, type Entry } from './outbox.js';
 import { ExplorerLink, fill, Party, Problem } from './parts.js';
 import { sentenceOf } from './sentence.js';
@@ -86,6 +94,29 @@ function BlockLink({ entry: { id, executedId = id, chain, height } }: { entry: E
   return <ExplorerLink chain={chain} id={executedId}>{t('inExplorer')}</ExplorerLink>;
 }
 
+/** The work that a final transaction is a step of, and a tone that is green only at its end. */
+function useWork(entry: Entry, isBrief: boolean): { work?: Work | null; tone: Tone } {
+  const { id, executedId = id, chain, state } = entry;
+  const work = useProcess(chain.name, state === 'final' ? executedId : undefined, isBrief).data;
+  if (state !== 'final') return { tone: LOOKS[state].tone };
+  if (work) return { work, tone: processTone(work) };
+  // A node that cannot tell about a transfer between chains says nothing either.
+  return { tone: work === null && decode(entry).action.kind !== 'move' ? 'good' : 'info' };
+}
+
+/** Goes on with a transfer between chains whose window was closed before it had arrived. */
+function useDelivery(entry: Entry, chains: Chain[], work?: Work | null) {
+  const { sender, action } = decode(entry);
+  const move = action.kind === 'move' && 'until_ms' in action.payload ? action.payload : undefined;
+  const destination = chains.find(({ id }) => id === move?.chain);
+  const task = useTask(() =>
+    finishSent(entry.chain, destination!, sender, Number(move!.until_ms)).finally(refresh));
+  const isDue = destination !== undefined && work?.state === 'under_way';
+  // An attempt that has given up is repeated at every fourth tick.
+  useEffect(() => void (isDue && task.run()), [isDue, useStore(clock) >> 2]);
+  return isDue ? task.error : undefined;
+}
+
 /** An outcome counts as seen when the user leaves this notice. A reload or a lock keeps it. */
 export function Progress({ entry, isStep }: { entry: Entry; isStep?: boolean }) {
   const { id, state, height } = entry;
@@ -98,11 +129,16 @@ export function Progress({ entry, isStep }: { entry: Entry; isStep?: boolean }) 
       else release();
     };
   }, [id]);
-  const { tone, label } = LOOKS[state];
-  const title = state === 'final' ? t('final', { height: formatNumber(height!) }) : t(label);
+  const { work, tone } = useWork(entry, false);
+  const explorer = `${useStore(pagesOrigin)}/explorer/`;
+  const title =
+    state === 'final' ? t('final', { height: formatNumber(height!) }) : t(LOOKS[state].label);
+  // The sequel of a step tells how far the work has come.
   const isUnderWay = state === 'pending' || (isStep && state === 'final');
   return (
     <Notice tone={isUnderWay ? 'info' : tone} title={title}>
+      {work && !isStep && <p><UserText text={processText(work.text)} /></p>}
+      {work && work.steps.length > 1 && <Steps work={work} id={id} explorer={explorer} />}
       {state !== 'final' && <Explanation entry={entry} />}
       {state === 'pending' && <p><span class="spinner" /> {t('pendingKept')}</p>}
       <OrderFacts entry={entry} />
@@ -128,6 +164,8 @@ function Sentences({ entry, chains }: { entry: Entry; chains: Chain[] }) {
 function Row({ entry, chains }: { entry: Entry; chains: Chain[] }) {
   const { id, chain, state, signedMs, handedTo } = entry;
   const task = useTask((work: () => Promise<unknown>) => work());
+  const { work, tone } = useWork(entry, true);
+  const deliveryError = useDelivery(entry, chains, work);
   const isPending = state === 'pending';
   const isStuck = isPending && !handedTo && needsConsent(entry);
   const dismiss = () => task.run(() => (isPending ? removeEntry(id) : markSeen(id)));
@@ -139,14 +177,14 @@ function Row({ entry, chains }: { entry: Entry; chains: Chain[] }) {
           <p>
             <Party address={decode(entry).sender} /> · {chain.name} · <Time ms={signedMs} />
           </p>
-          <Explanation entry={entry} />
+          {work ? <p><UserText text={processText(work.text)} /></p> : <Explanation entry={entry} />}
           {isStuck && <p>{t('pendingOld')}</p>}
           <BlockLink entry={entry} />
         </div>
-        <Problem error={task.error} />
+        <Problem error={task.error ?? deliveryError} />
       </div>
       <div class="row">
-        <Badge tone={LOOKS[state].tone}>{t(LOOKS[state].label)}</Badge>
+        {work ? <StateBadge work={work} /> : <Badge tone={tone}>{t(LOOKS[state].label)}</Badge>}
         {isStuck && chains.some((served) => served.id === chain.id) && (
           <Button onClick={() => task.run(() => resend(entry))}>{t('sendAgain')}</Button>
         )}
