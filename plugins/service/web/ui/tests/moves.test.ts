@@ -98,4 +98,13 @@ test('moves: a transfer is not green before its end, and a refund says so', asyn
   await sent.getByText('Refunded').waitFor();
   await rows.filter({ hasText: '−10' }).getByText('Done').waitFor();
   await look(page, 'move-statement');
+
+  // Both transactions of the transfer tell the same story.
+  await sent.getByRole('link', { name: 'Transfer between chains' }).click();
+  const steps = page.getByRole('list', { name: 'Steps' }).getByRole('listitem');
+  await steps.filter({ hasText: 'Refunded 3 BVC on main' }).getByRole('link', { name: /^main / })
+    .click();
+  await steps.filter({ hasText: /Refunded 3 BVC on main.*this transaction/ }).waitFor();
+  await page.getByText('It timed out before it reached manual').waitFor();
+  await look(page, 'move-refunded');
 });

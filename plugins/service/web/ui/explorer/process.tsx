@@ -1,2 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-export { Process, ProcessBadge, useProcess, withoutRepeatedReports } from '../common/index.js';
