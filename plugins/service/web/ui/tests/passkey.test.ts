@@ -30,8 +30,6 @@ async function allowPasskeys(network: Network): Promise<void> {
   await network.cli('chain', 'set', 'main', `chain.signatures=${await listed()}, passkey`,
     '--at', '+100', '--key', 'alice');
   await until('the chain has passkeys', async () => (await listed()).includes('passkey'));
-  // The wallet asks another node, which may be some blocks behind.
-  await network.indexed();
 }
 
 async function shownAddress(page: Page): Promise<string> {
@@ -61,7 +59,6 @@ if (PAYMENTS === 0) {
     await network.cli('tx', 'send', phone, '1000', '--key', 'alice');
     const shop = await fundedKey(network, 'shop', '1');
     const before = Number(await node.balance(shop));
-    await network.indexed();
 
     await go(page, 'Send');
     await reviewPayment(page, shop, '1');
@@ -114,7 +111,6 @@ if (PAYMENTS === 0) {
     await addAccount(page, 'passkey', 'Phone', nothing);
     const phone = await shownAddress(page);
     await network.cli('tx', 'send', phone, '100', '--key', 'alice');
-    await network.indexed();
 
     await go(page, 'Keys');
     const warning = page.getByText('needs guardians that are passkeys of localhost too');
@@ -152,7 +148,7 @@ if (PAYMENTS === 0) {
     await reviewAttestation(page, 'Complete');
     await dialog.getByText(phone).first().waitFor();
     await confirm(page, 'Ask the validators', 'It has arrived on branch');
-    // The wallet's node may have the claim's block before the one that is asked here.
+    // After a slow answer, either side may have changed to a node that lags.
     await until('bob has both transfers', async () =>
       (await network.client('branch').balance(bob, 'BVC@main')) === '20');
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from 'node:assert/strict';
-import { Client } from '@vtchain/client';
 import type { Network } from './network.js';
 
 /**
@@ -8,8 +7,7 @@ import type { Network } from './network.js';
  * belongs to. The transactions of its steps must give the same answer.
  */
 export async function newestProcess(network: Network, address: string, kind: string) {
-  // The last node keeps the history.
-  const node = new Client({ nodes: [network.nodes.at(-1)!.api], chain: 'main' });
+  const node = network.client();
   const { txs } = await node.call('tx.list', { address });
   const { id } = txs.find(({ tx }) => tx.kind === kind)!.tx;
   const { process } = await node.call('tx.process', { id });
