@@ -259,11 +259,12 @@ def check_what_she_sees():
                 if name == "contract" for event in data["events"]]
         assert sorted(seen) == expected, (query, seen)
     for account, sees in ((EVE, True), (BOB, False)):
-        sent = next(row["tx"]["id"] for row in result(STAFF, "tx.list", address=account)["txs"]
-                    if row["tx"].get("act") == "send")
+        rows = result(STAFF, "tx.list", address=account)["txs"]
+        sent = next(row["tx"]["id"] for row in rows if row["tx"].get("act") == "send")
         work = result(STAFF, "tx.process", id=sent)["process"]
         assert work["state"] == "done", work
-        assert result(EVES, "tx.process", id=sent)["process"] == (work if sees else None)
+        hers = result(EVES, "tx.process", id=sent)["process"]
+        assert hers == (work if sees else None), hers
     assert result(EVES, "tx.waiting", address=EVE, id=GOLD) == {"tx": None}
     assert is_denied(EVES, "permissions.get", address=BOB)
     assert "account" in result(sign_in("alice"), "permissions.get", address=BOB)
