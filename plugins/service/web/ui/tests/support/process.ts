@@ -12,7 +12,10 @@ export async function newestProcess(network: Network, address: string, kind: str
   const { id } = txs.find(({ tx }) => tx.kind === kind)!.tx;
   const { process } = await node.call('tx.process', { id });
   for (const { tx } of process!.steps) {
-    if (tx) assert.deepEqual((await node.call('tx.process', { id: tx })).process, process);
+    const other = tx ? (await node.call('tx.process', { id: tx })).process! : process!;
+    // The report of a batch belongs to several withdrawals.
+    if (other.title.en.startsWith('Joint payout')) assert.equal(other.state, process!.state);
+    else assert.deepEqual(other, process);
   }
   const steps = process!.steps.map(({ step, tx, outside }) => (tx || outside ? step : `${step}?`));
   return [process!.type, process!.state, ...steps].join(' ');
