@@ -13,6 +13,7 @@ import {
   ask,
   confirm,
   decline,
+  editAnswers,
   go,
   look,
   openWallet,
@@ -152,6 +153,7 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   await press(page, 'Approve');
   const dialog = page.getByRole('dialog');
   await dialog.getByText(/consensus\.window\s*\d+ → 8/).waitFor();
+  assert.match(await dialog.locator('pre').first().innerText(), /window = 8/);
   await confirm(page, 'Switch the consensus to PBFT after block 100,000.');
   assert.equal((await status()).switch?.phase, 'scheduled');
 
@@ -174,6 +176,11 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   };
   await review('economy.burn_rate', '101');
   await page.getByText('Enter 0 % to 100 %').waitFor();
+  const restore = await editAnswers<{ amendment: string }>(page, 'proposal.draft',
+    (draft) => ({ ...draft, amendment: `${draft.amendment}[chain]\napprovals=1\n` }));
+  await review('chain.tx_max', '32 KiB');
+  await page.getByText('does not change just chain.tx_max').waitFor();
+  await restore();
   await review('chain.tx_max', '1 KiB');
   await isRefused('at least 4096 bytes');
   await review('chain.tx_max', '32 KiB', '1');

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a proposal changes, and which others it ends. The node describes the very bytes that are
-// signed, so the wallet reads no INI text.
+// What a proposal changes, and which others it ends. Nothing proves the node's description, so a
+// switch is also shown as it is signed.
 import {
   encodePayload, fromHex, InputError, kinds, toHex,
   type Action, type ApiParameterPhrase, type ApiParameterReading, type ApiProposalDescribeResult,
@@ -95,14 +95,15 @@ function Described({ chain, action }: { chain: Chain; action: Action }) {
     : { kind: kinds[action.kind].code, payload: toHex(encodePayload(action)) };
   const { data, error } = useQuery(() => client(chain.name).call('proposal.describe', subject),
     [chain.id, JSON.stringify(subject)], page?.moment ?? tick);
-  if (data) return <Description {...data} chain={chain} action={action} />;
-  if (!error) return <Loading />;
-  if (action.kind !== 'switch') return null;
+  const description = data ? <Description {...data} chain={chain} action={action} />
+    : error ? null : <Loading />;
+  if (action.kind !== 'switch') return description;
+  const options = new TextDecoder().decode(action.payload.options);
   return (
     <>
-      <Notice tone="warning">{t('notDescribed')}</Notice>
-      <pre><UserText text={new TextDecoder().decode(action.payload.options)} /></pre>
-      <ActionView chain={chain.name} action={action} />
+      {description ?? <Notice tone="warning">{t('notDescribed')}</Notice>}
+      {options && <pre><UserText text={options} /></pre>}
+      <ActionView chain={chain.name} action={action} prefix={prefixOf(chain)} />
     </>
   );
 }

@@ -12,10 +12,20 @@ import {
   type Prefix,
 } from '@vtchain/client';
 import { utf8 } from '@vtchain/client/bytes';
-import { client, decodeAction, language } from '../common/index.js';
+import { catalogue, client, decodeAction, language } from '../common/index.js';
 import { foldTyped, readNumber } from '../common/numbers.js';
 import { canonical } from './accounts.js';
 import { phrase } from './changes.js';
+
+const t = catalogue({
+  wrongDraft: [
+    'The node wrote a proposal that does not change just {name}, so it was not used.',
+    '节点起草的提案并非只修改 {name}，因此未被采用。',
+  ],
+});
+
+/** The rule version, and then one section with one key. */
+const AMENDMENT = /^\[chain\]\nrules = \d+\n\[(.+)\]\n([^=\n]+)=.*\n$/;
 
 export interface RecordedProposal extends ApiGovernorsProposal {
   /** Undefined if the ledger has dropped the payload, or this wallet cannot read it. */
@@ -48,6 +58,8 @@ export async function amendmentOf(chain: string, parameter: ApiParameter, typed:
     : readNumber(typed, { language: language.value, decimals: Number(decimals), symbol });
   const draft = await client(chain).call('proposal.draft', { parameter: name, value });
   if (draft.amendment === undefined) throw new InputError(phrase(draft.advice!));
+  const changed = AMENDMENT.exec(draft.amendment)?.slice(1).join('.');
+  if (changed !== name) throw new InputError(t('wrongDraft', { name }));
   return draft.amendment;
 }
 
