@@ -34,8 +34,11 @@ export function hasCode(error: unknown, ...codes: string[]): error is CommandErr
   return error instanceof CommandError && codes.includes(error.details.code);
 }
 
-/** The last secret that the server has accepted, for the next tab. */
-const lastToken = stored<string>('token', '');
+/**
+ * The last secret that the server has accepted, for the next tab. It is kept apart from a node's
+ * session token, which any tab erases after a refusal.
+ */
+const lastToken = stored<string>('ide.secret', '');
 /** An open tab keeps its own, because a new server at this port may have another folder. */
 export const token = new Store(lastToken.value);
 setKeyring({ tokenFor: () => token.value });

@@ -325,6 +325,7 @@ ideTest('the factory’s token has the chosen symbol and supply', async ({ page 
   await page.getByLabel('Symbol').fill('tea');
   await page.getByLabel('Supply', { exact: true }).fill('250.5');
   await screenshots(page, 'ide-token');
+  assert.equal(await page.evaluate(() => localStorage.getItem('vtchain.token')), null);
   await click(page, 'Create and publish');
   await page.frameLocator('iframe').getByText(/^250\.50? TEA/).waitFor();
 });
