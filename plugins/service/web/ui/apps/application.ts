@@ -34,11 +34,15 @@ export interface Application extends Release {
   files: Files;
 }
 
-/** Proves the current version, or the last one of a retired application. */
+/**
+ * Proves the current version. The ledger does not keep which one a retired application ran last,
+ * so then it proves the `chosen` one, or else the newest.
+ */
 export async function proveRelease(
   chain: string,
   name: string,
   signal?: AbortSignal,
+  chosen?: number,
 ): Promise<Release> {
   const { light, chainId, isPinned } = await anchorOf(chain);
   // A proof is a block behind the state, which matters just after a publication.
@@ -52,7 +56,7 @@ export async function proveRelease(
       });
     if (!claim && !value) throw new InputError(t('noApplication', { chain, name }));
     if (value && header && value.current === Number(claim?.current)) {
-      const number = value.current || value.versions;
+      const number = value.current || (chosen ?? value.versions);
       const key = { version: BigInt(number), name };
       const { value: version } = await light.lookup('applications.version', key, { signal });
       checkProof(version !== null, t('wrongIndex'));

@@ -12,14 +12,15 @@ const t = catalogue({
   retire: ['Retire the application', '下线应用'],
   retireHelp: [
     'Retiring stops its page and ends its use fee. Its contracts keep running, and '
-      + 'their users can still finish on its last page. You can restore it later, unless one of '
+      + 'their users can still finish on its page. You can restore it later, unless one of '
       + 'its contracts is immutable.',
-    '下线后，应用页面不再自动运行，也不再收取使用费。合约继续运行，用户仍可在最后的页面办完未了事项。除非其中有不可变合约，否则日后可以恢复。',
+    '下线后，应用页面不再自动运行，也不再收取使用费。合约继续运行，用户仍可在其页面办完未了事项。除非其中有不可变合约，否则日后可以恢复。',
   ],
-  restore: ['Restore the application', '恢复应用'],
+  restore: ['Restore version {number}', '恢复第 {number} 版'],
   restoreHelp: [
-    'Restoring runs version {label} again, with its use fee. The contracts keep their code.',
-    '恢复后将重新运行 {label} 版并收取其使用费，合约保持现有代码不变。',
+    'Restoring runs version {number} ({label}) again, with its use fee. The contracts keep their '
+      + 'code.',
+    '恢复后将重新运行第 {number} 版（{label}）并收取其使用费，合约保持现有代码不变。',
   ],
 });
 
@@ -43,11 +44,11 @@ export function OwnerCard({ release, owner, isRetired, signing }: OwnerProps) {
   return !isSameAddress(owner, useStore(signing.account)) ? null : (
     <Card title={t('title')}>
       <div class="stack">
-        <p>{t(`${step}Help`, { label: String(label) })}</p>
+        <p>{t(`${step}Help`, { number, label: String(label) })}</p>
         <ErrorNotice error={task.error} />
         <div class="row">
           <Button variant={isRetired ? 'primary' : 'danger'} isBusy={task.isBusy}
-            onClick={() => task.run()}>{t(step)}</Button>
+            onClick={() => task.run()}>{t(step, { number })}</Button>
         </div>
       </div>
     </Card>

@@ -3,9 +3,9 @@ import { formatAmount, GAS, UnavailableError, type ApiAppStatusResult } from '@v
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Bell } from '../common/bell.js';
 import {
-  Address, Badge, Button, calmClock, Card, client, clock, ErrorNotice, Facts, Hash, href, Icon,
-  Loading, navigate, Notice, reloadAll, setTitle, Tabs, useAsset, useQuery, useRoute, UserText,
-  useStore,
+  Address, Badge, Button, calmClock, Card, client, clock, ErrorNotice, Facts, Field, Hash, href,
+  Icon, Loading, navigate, Notice, reloadAll, setTitle, Tabs, useAsset, useQuery, useRoute,
+  UserText, useStore,
 } from '../common/index.js';
 import { Enrolment, EnrolmentCard } from '../enrol/form.js';
 import { membershipOf } from '../enrol/membership.js';
@@ -49,7 +49,13 @@ export function Run({ chain, name, wallet, showsDetails, isLive }: RunProps) {
   const status = useStatus(chain, name, isLive);
   const current = Number(status?.application?.current);
   const [wanted, setWanted] = useState(0);
-  const proof = useQuery((signal) => proveRelease(chain, name, signal), [chain, name], wanted);
+  const [chosen, setChosen] = useState<number>();
+  const proof = useQuery(
+    (signal) => proveRelease(chain, name, signal, chosen), [chain, name, chosen], wanted);
+  const choose = (number: number) => {
+    setChosen(number);
+    setWanted(wanted + 1);
+  };
   const latest = useLatest(proof.data);
   // A reconnection proves the version again, which must not restart the page.
   const release = useMemo(() => latest, [latest?.chainId, latest?.number, latest?.isPinned]);
@@ -67,7 +73,7 @@ export function Run({ chain, name, wallet, showsDetails, isLive }: RunProps) {
         </Notice>
       )}
       <Opened key={`${release.chainId}/${release.number}`} release={release} status={status}
-        wallet={wallet} showsDetails={showsDetails} />
+        wallet={wallet} showsDetails={showsDetails} onChoose={choose} />
     </>
   );
 }
@@ -79,15 +85,24 @@ function addressOf(path: string[], query: URLSearchParams, route: string): strin
 }
 
 /** Says why the application does not work as usual. `onOpen` runs the page of a retired one. */
-function StateNotice({ status, onOpen }: { status: ApiAppStatusResult; onOpen?: () => void }) {
-  const { state, paused } = status;
+function StateNotice(props: OpenedProps & { onOpen?: () => void }) {
+  const { status: { state, paused, application }, release: { number }, onChoose, onOpen } = props;
   if (isRunning(state)) {
     return paused ? <Notice tone="warning" title={t('paused')}>{t('pausedHelp')}</Notice> : null;
   }
+  const versions = Array.from({ length: Number(application?.versions) }, (_, i) => String(i + 1));
   return (
     <Notice tone="warning" title={stateLabel(state)}>
       <p>{t(state === 'retired' ? 'retired' : 'formsOnly')}</p>
-      {state === 'retired' && onOpen && <Button onClick={onOpen}>{t('openLast')}</Button>}
+      {state === 'retired' && (
+        <div class="stack">
+          {versions.length > 1 && (
+            <Field label={t('chooseVersion')} options={versions.map((one) => [one, one] as const)}
+              value={String(number)} onValue={(value) => onChoose(Number(value))} />
+          )}
+          {onOpen && <div><Button onClick={onOpen}>{t('openVersion', { number })}</Button></div>}
+        </div>
+      )}
     </Notice>
   );
 }
@@ -95,6 +110,8 @@ function StateNotice({ status, onOpen }: { status: ApiAppStatusResult; onOpen?: 
 interface OpenedProps extends Pick<RunProps, 'wallet' | 'showsDetails'> {
   release: Release;
   status: ApiAppStatusResult;
+  /** Chooses the version of a retired application. */
+  onChoose: (number: number) => void;
 }
 
 function Opened(props: OpenedProps) {
@@ -146,7 +163,7 @@ function Opened(props: OpenedProps) {
         <Connection signing={signing} />
       </div>
       <ErrorNotice error={bundle.error} onRetry={bundle.reload} />
-      <StateNotice status={status} onOpen={wantsLast ? undefined : () => setWantsLast(true)} />
+      <StateNotice {...props} onOpen={wantsLast ? undefined : () => setWantsLast(true)} />
       {!membership?.terms && <AccountNotice signing={signing} />}
       {application && <Enrolment application={application} />}
       {hasPage && (

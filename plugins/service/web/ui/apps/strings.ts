@@ -55,10 +55,11 @@ export const t = catalogue({
   ],
   retired: [
     'Its owner no longer looks after it, but its contracts still work, without a use fee. Open its '
-      + 'last page to finish what you have begun, or to take your funds out.',
-    '所有者已不再维护该应用，但其合约仍可使用，且不收使用费。您可以打开它最后的页面，办完未了事项或取回资金。',
+      + 'page to finish what you have begun, or to take your funds out.',
+    '所有者已不再维护该应用，但其合约仍可使用，且不收使用费。您可以打开它的页面，办完未了事项或取回资金。',
   ],
-  openLast: ['Open its last page', '打开最后的页面'],
+  chooseVersion: ['Version to use', '要使用的版本'],
+  openVersion: ['Open the page of version {number}', '打开第 {number} 版的页面'],
   paused: ['Paused', '已暂停'],
   pausedHelp: [
     'Its owner or the chain’s governors have paused a contract of this application. You can look, '

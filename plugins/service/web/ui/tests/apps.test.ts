@@ -366,9 +366,13 @@ test('apps: a contract without a page gets forms', async (session) => {
   await page.locator('.tile', { hasText: 'Probe' }).getByText('Paused').waitFor();
   await manage('resume');
 
+  edit('probe/app.ini', /^version.*/m, 'version = 1.1.0');
+  await network.cli('app', 'upgrade', 'probe', '--chain', 'bazaar', '--key', 'alice');
   await page.goto(`${network.urls.apps}#/bazaar/probe/about`);
   await press(page, 'Connect the wallet');
   await approve(context);
+  await page.getByRole('button', { name: 'Disconnect' }).waitFor();
+  await page.reload();
   await press(page, 'Retire the application');
   assert.match(await approve(context), /Retire the application probe/);
   await page.getByText('Its owner no longer looks after it').waitFor();
@@ -376,11 +380,17 @@ test('apps: a contract without a page gets forms', async (session) => {
   await read();
   await checkAccessibility(page);
   await screenshots(page, 'apps-retired');
-  await press(page, 'Open its last page');
+  await page.getByRole('button', { name: 'Restore version 2' }).waitFor();
+  await page.getByLabel('Version to use').selectOption('1');
+  await press(page, 'Open the page of version 1');
   const frame = await sandboxOf(page, 'window.vtchain?.app.name');
   assert.equal(await frame.evaluate('vtchain.ask("counter", "get").then(String)'), '1');
-  await press(page, 'Restore the application');
-  assert.match(await approve(context), /Run version \d of the application probe/);
+  await press(page, 'Restore version 1');
+  assert.match(await approve(context), /Run version 1 of the application probe/);
   await page.getByRole('button', { name: 'Retire the application' }).waitFor();
   assert.equal(await page.getByText('Retired', { exact: true }).count(), 0);
+  await press(page, 'Disconnect');
+  await page.getByRole('button', { name: 'Connect the wallet' }).waitFor();
+  await page.reload();
+  await page.getByRole('button', { name: 'Connect the wallet' }).waitFor();
 });
