@@ -25,18 +25,22 @@ export interface CallOptions {
 }
 
 const accounts = new Map<string, Store<string>>();
+/** The accounts that were connected without a sign-in, as JSON, so that they outlast a reload. */
+const connected = stored<string>('accounts', '{}', 'sessionStorage');
+const remembered = () => JSON.parse(connected.value) as Record<string, string>;
+
+// No account must come back when a sign-in has ended.
+if (signedIn.value) connected.set('{}');
+signedIn.subscribe(() => connected.set('{}'));
 
 /**
  * The account that the user has connected to an application in this tab, or ''. The node runs a
  * customer's views as the account that has signed in, so that one is connected to all.
  */
 export function accountFor(chain: string, name: string): Store<string> {
-  const key = `account.${chain}.${name}`;
+  const key = `${chain}/${name}`;
   if (!accounts.has(key)) {
-    const connected = stored<string>(key, '', 'sessionStorage');
-    // The account must not come back when the sign-in has ended.
-    if (signedIn.value) connected.set('');
-    const account = signedIn.value ? new Store(signedIn.value) : connected;
+    const account = new Store(signedIn.value || (remembered()[key] ?? ''));
     signedIn.subscribe((address) => account.set(address));
     accounts.set(key, account);
   }
@@ -63,6 +67,7 @@ export class Signing {
   async connect(): Promise<string> {
     if (!this.account.value) {
       this.account.set(signedIn.value || (await this.wallet.connect(this.#asker)).address);
+      if (!signedIn.value) this.#remember(this.account.value);
     }
     return this.account.value;
   }
@@ -71,6 +76,12 @@ export class Signing {
   async disconnect(): Promise<void> {
     if (signedIn.value) await endSignIn();
     this.account.set('');
+    this.#remember(undefined);
+  }
+
+  #remember(address: string | undefined): void {
+    const key = `${this.chain}/${this.release?.name ?? ''}`;
+    connected.set(JSON.stringify({ ...remembered(), [key]: address }));
   }
 
   /** Connects if it has to, and returns what every request tells the wallet. */
