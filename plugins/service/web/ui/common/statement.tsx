@@ -157,7 +157,7 @@ function Period(props: Renderers & { selection: Selection; refresh: unknown }) {
   const saving = useTask(async () => {
     const data = await loadWholeStatement(selection, CSV_ENTRIES_MAX, controller.signal);
     const { chain, address, firstDay, lastDay } = selection;
-    const name = [chain, address, data.symbol, firstDay, lastDay].filter(Boolean).join('-');
+    const name = [chain, address, labelOf(data), firstDay, lastDay].filter(Boolean).join('-');
     saveFile(`${name}.csv`, statementCsv(selection, data), 'text/csv');
   });
   return (
