@@ -51,7 +51,7 @@ export function Enrolment({ application }: { application: Application }) {
         </Dialog>
       )}
       {revocation && <Revocation chain={membership.chain} account={revocation.account}
-        signer={membership.account.value} onEnd={revocation.end} />}
+        signer={membership.account.value} asker={membership} onEnd={revocation.end} />}
     </>
   );
 }

@@ -3,10 +3,11 @@
 import type { Outcome } from '@vtchain/client';
 import { isSameAddress } from '../common/emissions.js';
 import {
-  Address, Button, client, Dialog, ErrorNotice, Facts, Form, Loaded, Notice, useQuery, useTask,
+  Address, Button, client, Dialog, ErrorNotice, Facts, Form, Loaded, Notice, useQuery, UserText,
+  useTask,
 } from '../common/index.js';
 import { findWallet } from '../common/wallet-link.js';
-import { certificateOf } from './model.js';
+import { certificateOf, isMember, type Terms } from './model.js';
 import { t } from './strings.js';
 
 export type Sent = Pick<Outcome, 'id' | 'height'>;
@@ -16,10 +17,13 @@ interface Props {
   account: string;
   /** The user, who may be no registrar. */
   signer: string;
+  /** The application whose page asks. It may ask only about its own members. */
+  asker?: { application: string; terms?: Terms };
   onEnd: (sent: Sent | null) => unknown;
 }
 
-export function Revocation({ chain, account, signer, onEnd }: Props) {
+export function Revocation({ chain, account, signer, asker, onEnd }: Props) {
+  const application = asker && `${chain}/${asker.application}`;
   const query = useQuery(async () => {
     const { registrars } = await client(chain).call('chain.registrars', {});
     const isRegistrar = registrars.some((registrar) => isSameAddress(signer, registrar));
@@ -29,15 +33,18 @@ export function Revocation({ chain, account, signer, onEnd }: Props) {
     const action = { kind: 'account_revocation', payload: { account } } as const;
     const wallet = findWallet();
     wallet.open();
-    const { id, height } = await wallet.send(client(chain), { chain, account: signer, action });
+    const request = { application, chain, account: signer, action };
+    const { id, height } = await wallet.send(client(chain), request);
     await onEnd({ id, height });
   });
   return (
     <Dialog title={t('revoke')} onClose={() => task.isBusy || onEnd(null)}>
       <Loaded query={query}>{({ roles }) => !roles ? <Notice>{t('readOnly')}</Notice>
-        : roles.length === 0 ? <Notice>{t('noRoles')}</Notice> : (
+        : roles.length === 0 ? <Notice>{t('noRoles')}</Notice>
+        : asker?.terms && !isMember(asker.terms, { roles }) ? <Notice>{t('noMember')}</Notice> : (
           <Form onSubmit={task.run}>
             <Facts items={[
+              !!application && [t('askedBy'), <UserText text={application} />],
               [t('account'), <Address value={account} full />],
               [t('hasRoles'), <code>{roles.join(', ')}</code>],
             ]} />

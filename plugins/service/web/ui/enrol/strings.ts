@@ -133,6 +133,11 @@ export const t = catalogue({
   ],
   anyAccount: ['Show and revoke this account’s roles', '查看并吊销该账户的角色'],
   noRoles: ['This account has no valid certificate.', '该账户没有有效证书。'],
+  askedBy: ['Requested by the application', '发起请求的应用'],
+  noMember: [
+    'This account is not a member of this application. Revoke it on the registrar’s page.',
+    '该账户不是此应用的成员。请在登记员页面吊销。',
+  ],
   revokedIn: ['The roles were revoked in block {height}.', '角色已在区块 {height} 中吊销。'],
   erased: ['A member who has erased her name', '已删除姓名的成员'],
   erasedAt: ['Erased', '删除时间'],

@@ -286,8 +286,9 @@ async function supervise(network: Network, alice: User, bob: User): Promise<void
     has: alice.frame.getByTitle(await addressOf(network, 'wei')),
   });
   await alice.use(wei, 'Revoke');
+  await alice.page.getByRole('dialog').getByText('lending/lending').waitFor();
   await press(alice.page.getByRole('dialog'), 'Revoke all roles');
-  await approve(alice.page.context());
+  assert.match(await approve(alice.page.context()), /lending\/lending/);
   await alice.sees(wei, /No valid certificate/);
   await alice.fill(members, 'Find an account', { Account: network.address('bob') });
   await alice.sees(members, /Show all/);
