@@ -83,19 +83,22 @@ export function ProcessBadge(props: ProcessProps & { children?: ComponentChildre
 
 interface Listed {
   tx: { kind: string; asset?: unknown; coin?: unknown; owner?: unknown; number?: unknown };
+  code?: string;
   receipt?: { code: string } | null;
 }
 
 /**
  * Each operator reports a deposit or a payout, and the reports after the deciding one fail. Of a
- * list that begins with the newest, this keeps only that one, or the latest so far.
+ * list that begins with the newest, this keeps only that one, or else the latest.
  */
 export function withoutRepeatedReports<T extends Listed>(rows: readonly T[]): T[] {
   const subjectOf = ({ tx: { kind, asset, coin, owner, number } }: T) =>
     kind === 'report_deposit' ? `${asset} ${coin}`
       : kind === 'report_payout' ? `${owner} ${number}` : undefined;
-  const decidingOf = (subject: string) =>
-    rows.find((row) => subjectOf(row) === subject && row.receipt?.code === 'done');
+  const decidingOf = (subject: string) => {
+    const reports = rows.filter((row) => subjectOf(row) === subject);
+    return reports.find((row) => (row.receipt ?? row).code === 'done') ?? reports[0];
+  };
   return rows.filter((row) => {
     const subject = subjectOf(row);
     return subject === undefined || decidingOf(subject) === row;

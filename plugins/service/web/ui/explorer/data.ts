@@ -5,7 +5,8 @@ import {
 } from '@vtchain/client';
 import { useEffect } from 'preact/hooks';
 import {
-  client, isCustomer, isNotFound, loadAccess, nodeFetch, session, useQuery, type Query,
+  client, isCustomer, isNotFound, loadAccess, nodeFetch, session, useQuery,
+  withoutRepeatedReports, type Query,
 } from '../common/index.js';
 import { useHeight } from './live.js';
 
@@ -134,7 +135,8 @@ export async function history(
   // Only the node can cut transactions down to a customer's part.
   if ((await hasIndex(chain, signal)) && !isCustomer(await loadAccess(client(chain), signal))) {
     const parameters = { subject: Object.values(subject)[0], from, count };
-    return askTransactions(chain, parameters, signal);
+    const page = await askTransactions(chain, parameters, signal);
+    return { ...page, items: withoutRepeatedReports(page.items) };
   }
   const params = { ...subject, before: from, count };
   const { txs, next } = await client(chain).call('tx.list', params, { signal });
@@ -142,7 +144,7 @@ export async function history(
     height: Number(height), index: Number(index), time_ms: Number(time_ms), tx,
     code: receipt?.code, outcome,
   }));
-  return { items, next };
+  return { items: withoutRepeatedReports(items), next };
 }
 
 /** A block without its transactions, or null if the node does not have it. */

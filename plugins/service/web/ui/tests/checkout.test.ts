@@ -162,6 +162,16 @@ async function isFound(network: Network, page: Page, reference: string): Promise
     await page.goto(`${network.urls.explorer}#/main/search?q=${encodeURIComponent(text)}`);
     await page.locator('table a[href^="#/main/tx/"]').first().waitFor();
   }
+  // Each operator reports a deposit, but the merchant's history has one row for it.
+  const { txs } = await network.client().call('tx.list', { address: merchant });
+  const reports = txs.map(({ tx }) => tx).filter((tx) => tx.kind === 'report_deposit');
+  const deposits = new Set(reports.map((tx) => 'coin' in tx && tx.coin));
+  assert.ok(reports.length > deposits.size);
+  await page.goto('about:blank');
+  await page.goto(`${network.urls.explorer}#/main/account/${merchant}`);
+  const rows = page.getByRole('row').filter({ hasText: 'confirmed a deposit' });
+  await rows.first().waitFor();
+  assert.equal(await rows.count(), deposits.size);
   await page.close();
 }
 

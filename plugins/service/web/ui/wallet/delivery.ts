@@ -11,7 +11,7 @@ import {
 import { hasBlocksFrom } from '@vtchain/client/delivery';
 import { messageOf } from '@vtchain/client/errors';
 import { expires } from '@vtchain/client/salt';
-import { client, isAway } from '../common/index.js';
+import { client, isAway, refusalText } from '../common/index.js';
 import { clock, refresh, type Chain } from './chains.js';
 import type { Effects } from './effects.js';
 import { orderOutcomeOf } from './gateway/flows.js';
@@ -68,7 +68,7 @@ async function takeReceipt(id: string, answer: Partial<ApiTxSubmitResult>): Prom
   const { receipt, run } = answer;
   if (!receipt) return false;
   const height = Number(answer.height);
-  const text = run?.error ? `${run.error.name}: ${run.error.message}` : receipt.text;
+  const text = run?.error ? refusalText(run.error) : receipt.text;
   const isOrder = outbox.value.some((entry) => entry.id === id && entry.order);
   const order = isOrder ? orderOutcomeOf(run) : undefined;
   const failure = { state: 'failed', reason: { code: receipt.code, text } } as const;

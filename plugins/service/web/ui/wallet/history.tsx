@@ -16,6 +16,7 @@ import {
   Time,
   useQuery,
   useStore,
+  withoutRepeatedReports,
 } from '../common/index.js';
 import { PageButtons, Statement } from '../common/statement.js';
 import { clock, type Chain } from './chains.js';
@@ -69,7 +70,7 @@ function Transactions(props: { chain: Chain; address: string; hasNoStatement: bo
           {({ txs }) => (
             <Table
               label={t('transactions')}
-              rows={txs}
+              rows={withoutRepeatedReports(txs)}
               rowKey={({ tx }) => tx.id}
               empty={t('noHistory')}
               columns={[
