@@ -11,6 +11,7 @@
 #include "base/status.h"
 #include "chain/params.h"
 #include "chain/plugin_names.h"
+#include "chain/terms.h"
 #include "ledger/rules.h"
 #include "modules/contracts/machines.h"
 #include "modules/governance/amendment.h"
@@ -65,6 +66,25 @@ static vt_status check_sizes(const struct vt_chain_config *before,
                           after->tx_max_bytes);
     }
     return VT_OK;
+}
+
+vt_status vt_switch_check_values(const struct vt_chain_config *config,
+                                 struct vt_view payload, struct vt_err *err)
+{
+    struct vt_chain_config *after = nullptr;
+    struct vt_tx_switch p;
+    vt_status status;
+
+    if (vt_tx_switch_decode(payload, &p) != VT_OK ||
+        vt_amendment_version(&p) == 0) {
+        return VT_OK;
+    }
+    status = vt_chain_config_amend(config, p.options, &after, err);
+    if (status == VT_OK) {
+        status = check_sizes(config, after, err);
+    }
+    vt_chain_config_free(after);
+    return status;
 }
 
 static vt_status check_machines(const struct vt_machines *before,

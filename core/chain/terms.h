@@ -18,5 +18,9 @@ struct vt_epoch_terms vt_chain_terms(const struct vt_chain *chain,
  * describes, and otherwise the reason. */
 vt_status vt_chain_try_switch(const struct vt_chain *chain,
                               struct vt_view payload, struct vt_err *err);
+/* The part of that for an amendment's values and sizes. It only parses
+ * text, and loads no plugin. Any other switch passes. Thread: any. */
+vt_status vt_switch_check_values(const struct vt_chain_config *config,
+                                 struct vt_view payload, struct vt_err *err);
 
 #endif

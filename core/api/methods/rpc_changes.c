@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/terms.h"
+#include "modules/accounts/accounts.h"
 #include "modules/certificates/certificates.h"
 #include "modules/channels/channels.h"
 #include "modules/governance/amendment.h"
@@ -227,23 +228,69 @@ void vt_compute_proposal_draft(struct vt_answer *a, const struct vt_args *args)
     vt_buf_fini(&text);
 }
 
-/* These are the two checks with which the mempool admits a switch. */
-void vt_compute_proposal_check(struct vt_answer *a, const struct vt_args *args)
+/* These are the two checks with which the mempool admits a switch. Without
+ * `tries_epoch`, the second is reduced to what needs no plugin. */
+static void check(struct vt_answer *a, const struct vt_args *args,
+                  bool tries_epoch)
 {
     const struct vt_tx tx = {.kind = VT_TX_SWITCH,
                              .sender = args->caller,
                              .payload = vt_buf_view(&args->payload)};
+    const struct vt_chain *chain = args->chain->chain;
     struct vt_err err = VT_ERR_INIT;
     struct vt_polling polling;
     uint64_t height;
-    struct vt_state *state = begin(a, args->chain->chain, &height, &polling);
+    struct vt_state *state = begin(a, chain, &height, &polling);
     uint32_t code = vt_switch_check(&polling, height + 1, &tx);
 
     if (code == VT_TX_DONE &&
-        vt_chain_try_switch(args->chain->chain, tx.payload, &err) != VT_OK) {
+        (tries_epoch
+             ? vt_chain_try_switch(chain, tx.payload, &err)
+             : vt_switch_check_values(vt_chain_terms(chain, UINT64_MAX).config,
+                                      tx.payload, &err)) != VT_OK) {
         code = VT_TX_SWITCH_UNABLE;
         vt_describe_text(&a->d, "problem", vt_view_str(err.text));
     }
     vt_json_put_text(&a->json, "code", vt_tx_code_name(code));
     vt_state_unref(state);
+}
+
+static void check_rules(struct vt_answer *a, const struct vt_args *args)
+{
+    check(a, args, false);
+}
+
+static void check_and_try(struct vt_answer *a, const struct vt_args *args)
+{
+    check(a, args, true);
+}
+
+/* A trial loads plugins and starts sandboxes on the chain's thread. Nobody
+ * signs the parameter `caller`, so naming a governor is not enough. */
+static bool may_try_epoch(const struct vt_caller *who,
+                          const struct vt_args *args)
+{
+    struct vt_snap snap;
+    bool is_governor;
+
+    if (who->is_trusted || vt_caller_is_granted(who, args->chain->name)) {
+        return true;
+    }
+    vt_api_snap(args->chain, &snap);
+    is_governor = who->is_signed_in && snap.state != nullptr &&
+                  vt_address_eq(&who->sign_in.account, &args->caller) &&
+                  vt_key_owns(snap.state, &who->sign_in.signer, &args->caller);
+    vt_api_snap_fini(&snap);
+    return is_governor;
+}
+
+void vt_rpc_proposal_check(struct vt_call *call, struct vt_args *args)
+{
+    static const struct vt_computed rules = {.compute = check_rules,
+                                             .place = VT_ON_BLOCKS};
+    static const struct vt_computed trial = {.compute = check_and_try,
+                                             .place = VT_ON_BLOCKS};
+
+    vt_answer_call(call, args,
+                   may_try_epoch(&call->batch->caller, args) ? &trial : &rules);
 }

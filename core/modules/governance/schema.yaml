@@ -261,7 +261,7 @@ api:
         Says what a proposal changes and which others it ends. Give its id, or else the `kind` and `payload` of a
         transaction, which need not have been sent. An unknown id has no changes. For another kind than a switch, only
         a payload that has been proposed has rivals.
-      compute: chain
+      compute: blocks
       params: "[proposal] [kind] [payload]"
       result:
         changes[]:
@@ -286,9 +286,11 @@ api:
         advice?: parameter_phrase What to enter instead.
         height: number The height of the state that was read.
     proposal.check:
-      help: Checks whether this node would accept the `payload` of a switch or an amendment from `caller`. It sends nothing.
+      help: >-
+        Checks whether this node would accept the `payload` of a switch or an amendment from `caller`. It sends nothing.
+        It tries the next epoch only for a local client, the holder of a grant for the chain, or `caller` herself if she
+        is signed in. For others it checks the sender, the height, and an amendment's values and sizes.
       access: submit
-      compute: chain
       params: caller payload
       result:
         code: name The receipt code with which it would refuse, or `done`.
