@@ -11,31 +11,49 @@
 #include "modules/compound/compound.h"
 
 #define PAGE 32u
-#define ROWS_MAX 1024u /* that one search reads in each direction */
-#define FIRST_SPAN 16u /* blocks */
+#define ROWS_MAX 1024u  /* that one search reads in each direction */
+#define FIRST_SPAN 16u  /* blocks */
+#define REJECTS_MAX 16u /* matches that their postings rule out */
+
+/* The postings of the block that was read last. It starts zeroed. */
+struct journal {
+    uint64_t height;
+    struct vt_buf list;
+};
 
 struct run {
     struct vt_chain *chain;
     struct vt_process_query *query;
     uint32_t rows_left;
     bool is_past_end; /* It has met a block after `to_ms`. */
+    uint32_t rejects;
+    struct journal journal;
     vt_status failed;
 };
 
-vt_status vt_process_tx_copy(const struct vt_chain *chain,
-                             const struct vt_process_tx *t, uint32_t index,
-                             struct vt_process_tx *out)
+static struct vt_view postings_at(const struct vt_chain *chain, uint64_t height,
+                                  struct journal *kept)
+{
+    if (chain != nullptr && height != kept->height) {
+        kept->height = height;
+        vt_buf_fini(&kept->list);
+        vt_buf_init(&kept->list, VT_POSTINGS_MAX);
+        if (vt_chain_postings(chain, height, &kept->list) != VT_OK) {
+            vt_buf_clear(&kept->list);
+        }
+    }
+    return vt_buf_view(&kept->list);
+}
+
+static vt_status copy_tx(const struct vt_process_tx *t, uint32_t index,
+                         struct vt_view block_postings,
+                         struct vt_process_tx *out)
 {
     const struct vt_posting_origin origin = {VT_POSTED_BY_TRANSACTION, index};
-    struct vt_buf block = VT_BUF_INIT(VT_POSTINGS_MAX);
     struct vt_buf bytes = VT_BUF_INIT(VT_POSTINGS_MAX);
-    struct vt_posting_reader reader = {};
+    struct vt_posting_reader reader = {.rest = block_postings};
     uint8_t *copy;
 
-    if (chain != nullptr &&
-        vt_chain_postings(chain, t->height, &block) == VT_OK) {
-        reader.rest = vt_buf_view(&block);
-    }
     (void)vt_buf_put(&bytes, t->tx.raw.ptr, t->tx.raw.len);
     while (vt_posting_next_of(&reader, origin)) {
         vt_posting_put(&bytes, &reader.posting);
@@ -48,9 +66,20 @@ vt_status vt_process_tx_copy(const struct vt_chain *chain,
         out->postings =
             vt_view_of(copy + t->tx.raw.len, bytes.len - t->tx.raw.len);
     }
-    vt_buf_fini(&block);
     vt_buf_fini(&bytes);
     return copy != nullptr ? VT_OK : VT_E_NOMEM;
+}
+
+vt_status vt_process_tx_copy(const struct vt_chain *chain,
+                             const struct vt_process_tx *t, uint32_t index,
+                             struct vt_process_tx *out)
+{
+    struct journal journal = {};
+    const vt_status status =
+        copy_tx(t, index, postings_at(chain, t->height, &journal), out);
+
+    vt_buf_fini(&journal.list);
+    return status;
 }
 
 void vt_process_tx_fini(struct vt_process_tx *t)
@@ -77,7 +106,7 @@ bool vt_process_next_action(const struct vt_process_tx *t, struct vt_view *rest,
 
 static bool goes_on(const struct run *r)
 {
-    return r->failed == VT_OK && r->rows_left > 0 &&
+    return r->failed == VT_OK && r->rows_left > 0 && r->rejects < REJECTS_MAX &&
            r->query->count < r->query->search.enough;
 }
 
@@ -104,11 +133,14 @@ static void consider(struct run *r, const struct vt_process_tx *t,
             continue;
         }
         action.has_succeeded = true;
-        r->failed = vt_process_tx_copy(r->chain, &action, index, copy);
+        r->failed =
+            copy_tx(&action, index,
+                    postings_at(r->chain, t->height, &r->journal), copy);
         if (r->failed == VT_OK && q->search.matches(copy, q->key)) {
             q->count++;
         } else {
             vt_process_tx_fini(copy);
+            r->rejects++;
         }
     }
 }
@@ -222,5 +254,6 @@ vt_status vt_process_answer(struct vt_chain *chain,
     if (!s->looks_back && !s->looks_ahead) {
         read_block(&r);
     }
+    vt_buf_fini(&r.journal.list);
     return r.failed;
 }

@@ -22,7 +22,16 @@ struct leg {
     struct vt_onward onward; /* zero for a plain transfer */
 };
 
-enum fate { UNKNOWN, PENDING, OVERDUE, ARRIVED, RETURNED };
+enum fate {
+    UNKNOWN,
+    PENDING,
+    OVERDUE,
+    ARRIVED,
+    RETURNED,
+    /* The destination has paid it, but the source is closed. */
+    PAID_TO_SENDER,
+    PAYEE_UNKNOWN
+};
 
 struct journey {
     struct vt_process *p;
@@ -34,11 +43,22 @@ struct journey {
 /* ---- transactions -------------------------------------------------------- */
 
 /* Returns false unless the transaction is a move. A `move_onward` gives the
- * send of its first leg. */
+ * send of its first leg, and a `return_move` the claim that it replaces,
+ * without a height. */
 static bool read_move(const struct vt_tx *tx, struct vt_tx_move *out)
 {
     struct vt_tx_move_onward p;
+    struct vt_tx_exit back;
 
+    if (tx->kind == VT_TX_EXIT &&
+        vt_tx_exit_decode(tx->payload, &back) == VT_OK &&
+        back.act == VT_EXIT_RETURN_MOVE) {
+        *out = (struct vt_tx_move){.act = VT_MOVE_CLAIM,
+                                   .chain = back.chain,
+                                   .number = back.number,
+                                   .proof = back.proof};
+        return true;
+    }
     if (tx->kind == VT_TX_MOVE_ONWARD &&
         vt_tx_move_onward_decode(tx->payload, &p) == VT_OK) {
         *out = (struct vt_tx_move){.act = VT_MOVE_SEND,
@@ -182,6 +202,52 @@ static enum fate fate_of(const struct journey *j, const struct leg *leg,
         return ARRIVED;
     }
     return there->time_ms > leg->moved.until_ms ? OVERDUE : PENDING;
+}
+
+/* Every attested subchain has an `exit_root` entry, so the phase decides. */
+static bool is_source_closed(const struct vt_process_chain *there,
+                             const struct leg *leg)
+{
+    struct vt_exit_status status;
+
+    return vt_exit_status_load(there->store, &leg->source, &status) &&
+           status.phase == VT_EXIT_CLOSED;
+}
+
+static enum fate fate_by_payee(const struct leg *leg,
+                               const struct vt_address *payee)
+{
+    if (vt_address_eq(payee, &leg->moved.sender) &&
+        !vt_address_eq(payee, &leg->moved.to)) {
+        return PAID_TO_SENDER;
+    }
+    return vt_address_may_be_same(payee, &leg->moved.to) ? ARRIVED
+                                                         : PAYEE_UNKNOWN;
+}
+
+/* An exit may pay somebody else than the recipient (exit_claim.c), which only
+ * the postings show. Those of a compound transaction must agree. */
+static enum fate fate_after_exit(const struct leg *leg,
+                                 const struct vt_process_tx *claim)
+{
+    struct vt_view list =
+        claim != nullptr ? claim->postings : (struct vt_view){};
+    enum fate fate = UNKNOWN;
+    struct vt_posting posting;
+    struct vt_address escrow;
+
+    vt_moved_escrow(&leg->source, &escrow);
+    while (vt_posting_take(&list, &posting)) {
+        if (posting.cause.reason == VT_REASON_MOVE &&
+            vt_amount_cmp(posting.amount, leg->moved.amount) == 0 &&
+            (posting.from.kind == VT_PARTY_SUPPLY ||
+             vt_party_is(&posting.from, &escrow))) {
+            const enum fate told = fate_by_payee(leg, &posting.to.address);
+
+            fate = fate == UNKNOWN || fate == told ? told : PAYEE_UNKNOWN;
+        }
+    }
+    return fate == UNKNOWN ? PAYEE_UNKNOWN : fate;
 }
 
 /* Reads a sender's transfers to one chain, newest first. */
@@ -466,7 +532,7 @@ static uint64_t latest_send(const struct journey *j, const struct leg *leg,
     if (source == j->here) {
         return j->asked->height;
     }
-    if (claim != nullptr && read_move(&claim->tx, &p)) {
+    if (claim != nullptr && read_move(&claim->tx, &p) && p.height != 0) {
         return p.height;
     }
     return source != nullptr ? source->status->executed_height : 0;
@@ -477,13 +543,18 @@ static enum fate follow(struct journey *j, const struct leg *leg)
     const struct vt_process_chain *there =
         vt_process_chain(j->p, &leg->destination);
     uint64_t height = 0;
-    const enum fate fate = fate_of(j, leg, &height);
+    enum fate fate = fate_of(j, leg, &height);
+    const bool is_closed = fate == ARRIVED && is_source_closed(there, leg);
     const struct vt_process_tx *claim =
         fate != ARRIVED
             ? nullptr
             : find_step(j, there, leg, VT_MOVE_CLAIM,
-                        (struct vt_process_search){.height = height});
+                        (struct vt_process_search){.height = height,
+                                                   .decides_state = is_closed});
 
+    if (is_closed) {
+        fate = fate_after_exit(leg, claim);
+    }
     set_chain(j, "from", &leg->source, (struct vt_view){});
     set_chain(j, "to", &leg->destination, (struct vt_view){});
     add_send(j, leg, latest_send(j, leg, claim));
@@ -497,6 +568,14 @@ static enum fate follow(struct journey *j, const struct leg *leg)
                                   .tx = claim,
                                   .height = height,
                                   .account = &leg->moved.to});
+    } else if (fate == PAID_TO_SENDER) {
+        vt_process_step(j->p, (struct vt_process_step){
+                                  .name = "refunded",
+                                  .text = VT_SAY("Refunded {amount} on {to}",
+                                                 "已在 {to} 退还 {amount}"),
+                                  .chain = there,
+                                  .tx = claim,
+                                  .account = &leg->moved.sender});
     } else if (fate == RETURNED) {
         add_refund(j, leg);
     }
@@ -511,6 +590,19 @@ static void conclude(struct vt_process *p, enum fate fate, bool is_way_back)
             VT_SAY("It was sent, but this node cannot show whether it has "
                    "arrived on {to}.",
                    "已发出，但此节点无法显示它是否已到达 {to}。"));
+    } else if (fate == PAYEE_UNKNOWN) {
+        vt_process_conclude(
+            p, VT_PROCESS_UNCERTAIN,
+            VT_SAY("It was paid out on {to}, but {from} is closed, and this "
+                   "node cannot show that its recipient got it.",
+                   "已在 {to} 付出，但 {from} "
+                   "已关闭，此节点无法显示收款方是否收到。"));
+    } else if (fate == PAID_TO_SENDER) {
+        vt_process_conclude(
+            p, VT_PROCESS_REFUNDED,
+            VT_SAY("Its recipient could not get it when {from} was closed, so "
+                   "it was refunded on {to}.",
+                   "{from} 关闭后收款方无法收款，已在 {to} 退款。"));
     } else if (fate == OVERDUE) {
         vt_process_conclude(
             p, VT_PROCESS_UNDER_WAY,

@@ -33,6 +33,14 @@ owns()
         jq -r '[.balances[] | select(.symbol == "BVC").amount][0] // 0'
 }
 
+# newest_transfer ASSET: prints the state of Alice's transfer to the parent, its last step and payee.
+newest_transfer()
+{
+    claim=$(vtchain account statement "$alice" --asset "$1" --json | jq -r '.entries | last.tx')
+    vtchain rpc tx.process "{\"chain\": \"main\", \"id\": \"$claim\"}" |
+        jq -r '.process | [.state, (.steps | last | .step, .account)] | join(" ")'
+}
+
 # create NAME N GUESTS: a subchain that node N validates.
 create()
 {
@@ -53,6 +61,10 @@ set_option "$net/main.ini" exits wind_down 2s
 for n in 1 2 3; do
     set_option "$net/node$n/node.ini" subchains accept auto
 done
+set_option "$net/node1/node.ini" node roles 'consensus, data, coordinator'
+require vtchain ca issue node1 --ca "$net/ca" --unencrypted-key --out "$work/issued" \
+    --roles 'consensus, data, coordinator'
+wear 1 "$work/issued/node1"
 set_option "$net/node3/node.ini" archive folder "$work/archive"
 printf '%s\n' '[chain]' 'name = gold' 'consensus = pbft' 'rules = 4' 'switch_freeze = 16' \
     "genesis_time = $(($(date +%s) - 60))000" '[exits]' 'attest_every = 1s' \
@@ -150,11 +162,19 @@ expect 0 exit_is '.escrow == [.escrow[0] + {locked: "507", claimed: "507", left:
 printf '%s\n' '[consensus.pbft]' 'heartbeat = 200ms' >>gold.ini
 create silver 1 ''
 require vtchain move send "$dave" 30 --to-chain silver --key alice --timeout 60s
+require env PYTHONPATH="$VT_TEST_BUILD_DIR/client-built/python" "$VT_TEST_PYTHON" -B \
+    "$VT_TEST_SRC_DIR/core/modules/moves/tests/traffic.py" \
+    "$VTCHAIN_NODE" "$XDG_DATA_HOME/vtchain/keys" strand silver main
 expect 0 vtchain chain archive silver --key alice
 has "$err" '30 BVC are locked' 'vtchain exit claim silver'
 eventually 60 logged 1 'subchain silver does not run here any more'
 expect 0 vtchain exit claim silver dave --data "$net/node1/node.ini" --key dave
 same "$(owns "$dave")" 150 'after the wind-down'
+
+# Alice's withdrawal to a dead address is paid to her, unlike the one that gold completed.
+expect 0 vtchain exit claim silver alice --data "$net/node1/node.ini" --key alice
+same "$(newest_transfer GLD@silver)" "refunded refunded $alice" 'a withdrawal that pays its sender'
+same "$(newest_transfer GLD@gold)" "done arrived $alice" 'a withdrawal before the exit'
 
 # A subchain that has lost its data lacks the state that the parent accepted.
 grep -v -e consensus.pbft -e heartbeat gold.ini >idle.ini

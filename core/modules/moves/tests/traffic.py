@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""traffic.py NODE KEYS send|miss|claim|relay|imitate SOURCE DESTINATION [MORE] -
-the transfers of busy.sh that the command line would complete by itself."""
+"""traffic.py NODE KEYS ACTION SOURCE DESTINATION [MORE] - the transfers of
+busy.sh and exit.sh that the command line would complete by itself."""
 import sys
 import time
 from pathlib import Path
@@ -29,6 +29,11 @@ def send():
     while not Path("load.stop").exists():
         send_one("carol", 3600)
         time.sleep(0.03)
+
+
+def strand():
+    """Sends a transfer that neither arrives nor times out."""
+    send_one("alice", 3600, KEYLESS)
 
 
 def miss():
@@ -88,4 +93,4 @@ def imitate():
 
 
 {"send": send, "miss": miss, "claim": claim, "relay": relay,
- "imitate": imitate}[ACTION]()
+ "imitate": imitate, "strand": strand}[ACTION]()
