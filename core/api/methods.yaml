@@ -249,7 +249,7 @@ types:
       amount: decimal The fee paid. A simulation has none.
     payments: payment[]|null Its postings but those of the fee; up to 256. A list or an event has the first 16, and then only the sender's.
     payments_omitted?: number The number of further payments.
-    payments_unknown?: (light_node|no_journal|pruned) Why `payments` is null.
+    payments_unknown?: (light_node|no_journal|pruned|page_limit) Why `payments` is null. With `page_limit`, `tx.get` has them.
   posting:
     number: number The position among the block's postings.
     origin: (transaction|timer|block) What caused the posting.

@@ -55,16 +55,22 @@ static void insert_row(struct list_hop *l, struct vt_history_row *row)
     l->rows[at] = *row;
 }
 
-/* It goes from the oldest row on, which is the journal's order. */
+/* The newest block comes first, because the reader may stop early. The rows of
+ * one block are read from the oldest on, which is the journal's order. */
 static void read_postings(struct list_hop *l)
 {
     struct vt_journal_reader journal = {.chain = l->hop.chain};
 
-    for (size_t i = l->count; i > 0 && l->status == VT_OK; i--) {
-        const struct vt_history_place at = l->rows[i - 1].at;
+    for (size_t first = 0, end = 0; first < l->count; first = end) {
+        const uint64_t height = l->rows[first].at.height;
 
-        l->status = vt_journal_read_tx(&journal, at.height, at.index,
-                                       &l->postings[i - 1]);
+        while (end < l->count && l->rows[end].at.height == height) {
+            end++;
+        }
+        for (size_t i = end; i > first && l->status == VT_OK; i--) {
+            l->status = vt_journal_read_tx(
+                &journal, height, l->rows[i - 1].at.index, &l->postings[i - 1]);
+        }
     }
     vt_journal_reader_fini(&journal);
 }

@@ -7,6 +7,8 @@
 #include "api/show_posting.h"
 #include "chain/stored.h"
 
+#define SPENT_MAX ((size_t)32 << 20) /* bytes */
+
 /* Advances `rest` past the postings of the transaction. */
 static vt_status take_tx(struct vt_view *rest, uint32_t index,
                          struct vt_tx_postings *out)
@@ -41,10 +43,17 @@ vt_status vt_journal_read_tx(struct vt_journal_reader *reader, uint64_t height,
                              uint32_t index, struct vt_tx_postings *out)
 {
     const bool is_new = height != reader->height;
-    const vt_status status = is_new ? read_block(reader, height) : VT_OK;
+    vt_status status = VT_OK;
 
     if (is_new || index < reader->next_index) {
+        if (reader->spent >= SPENT_MAX) {
+            vt_buf_clear(&out->list);
+            out->gap = VT_GAP_PAGE_LIMIT;
+            return VT_OK;
+        }
+        status = is_new ? read_block(reader, height) : VT_OK;
         reader->unread = vt_buf_view(&reader->list);
+        reader->spent += reader->unread.len;
     }
     reader->next_index = index + 1;
     out->gap = reader->gap;

@@ -302,7 +302,8 @@ void vt_show_outcome(const struct vt_describe *d, const char *key,
 {
     static const char *const gaps[] = {[VT_GAP_LIGHT_NODE] = "light_node",
                                        [VT_GAP_NO_JOURNAL] = "no_journal",
-                                       [VT_GAP_PRUNED] = "pruned"};
+                                       [VT_GAP_PRUNED] = "pruned",
+                                       [VT_GAP_PAGE_LIMIT] = "page_limit"};
     struct payments p = {.d = d, .index = outcome->index};
 
     if (outcome->gap == VT_GAP_NONE) {

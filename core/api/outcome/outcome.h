@@ -30,7 +30,8 @@ enum vt_journal_gap {
     VT_GAP_NONE,
     VT_GAP_LIGHT_NODE,
     VT_GAP_NO_JOURNAL,
-    VT_GAP_PRUNED
+    VT_GAP_PRUNED,
+    VT_GAP_PAGE_LIMIT /* Other rows have used up what one call may read. */
 };
 
 struct vt_tx_outcome {

@@ -11,6 +11,8 @@
 static const char *gap_text(const char *gap)
 {
     return strcmp(gap, "light_node") == 0 ? "a light node cannot prove them"
+           : strcmp(gap, "page_limit") == 0
+               ? "the list is too large; see `vtchain tx show`"
            : strcmp(gap, "pruned") == 0
                ? "this node's journal does not reach back to that block"
                : "this node keeps no journal";

@@ -26,6 +26,7 @@ const t = catalogue({
   light_node: ['A light node cannot prove what was paid.', '轻节点无法证明资金往来。'],
   no_journal: ['This node keeps no record of what was paid.', '此节点不保存资金往来记录。'],
   pruned: ['This node’s record of payments begins later.', '此节点的资金往来记录不含该区块。'],
+  page_limit: ['Open the transaction to see what was paid.', '请打开该交易查看资金往来。'],
 });
 
 interface Props {
