@@ -82,7 +82,7 @@ export function ProcessBadge(props: ProcessProps & { children?: ComponentChildre
 }
 
 interface Listed {
-  tx: { kind: string; asset?: unknown; coin?: unknown; owner?: unknown; number?: unknown };
+  tx: { kind: unknown; asset?: unknown; coin?: unknown; owner?: unknown; number?: unknown };
   code?: string;
   receipt?: { code: string } | null;
 }
