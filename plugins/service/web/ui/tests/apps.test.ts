@@ -380,7 +380,8 @@ test('apps: a contract without a page gets forms', async (session) => {
   await read();
   await checkAccessibility(page);
   await screenshots(page, 'apps-retired');
-  await page.getByRole('button', { name: 'Restore version 2' }).waitFor();
+  // Another test may have published a version too.
+  await page.getByRole('button', { name: /^Restore version [23]$/ }).waitFor();
   await page.getByLabel('Version to use').selectOption('1');
   await press(page, 'Open the page of version 1');
   const frame = await sandboxOf(page, 'window.vtchain?.app.name');
