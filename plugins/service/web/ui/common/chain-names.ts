@@ -59,10 +59,11 @@ function chainOf({ path, query }: Route): string | undefined {
 /** Both prefixes name the same account, so a page gives every address that of its chain. */
 export function useAddressForm(address: string): string {
   const prefix = useKnownChain(chainOf(useRoute()))?.prefix;
+  // Whoever has typed an Ethereum address can compare only that form.
+  if (!prefix || address.startsWith('0x')) return address;
   try {
-    return prefix ? formatAddress(parseAddress(address), prefix) : address;
+    return formatAddress(parseAddress(address), prefix);
   } catch {
-    // An Ethereum address has only one form.
     return address;
   }
 }
