@@ -281,6 +281,7 @@ static void describe_node(const struct vt_devnet *net,
     vt_doc_set(ini, "plugins", "validate", "off");
     vt_doc_set(ini, "plugins", "cache", "on");
     vt_doc_set(ini, "subchains", "accept", "auto");
+    vt_doc_set(ini, "subchains", "max", "32");
     vt_devnet_web_sign_in(net, ini);
 }
 
