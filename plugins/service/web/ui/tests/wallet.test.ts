@@ -169,7 +169,7 @@ test('wallet: create, pay, prove the payment, and restore', async ({ network, pa
   await page.getByRole('row', { name: /Rent for March.*Landlord.*−120\.498795/ }).waitFor();
   await look(page, 'history');
   await page.goto(proof!);
-  await page.getByText('Rent for March').waitFor();
+  await page.getByText('Rent for March').first().waitFor();
   await page.getByText('Proven', { exact: true }).first().waitFor();
 
   const other = await newPage();
