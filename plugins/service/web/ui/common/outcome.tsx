@@ -60,10 +60,10 @@ export function Sentence({ outcome, party }: Props) {
   return <span>{pieces}</span>;
 }
 
-/** For a row of a list. The sentence of a lone transfer needs only its memo. */
+/** For a row of a list. The sentence says all of a lone transfer of a redeemable asset. */
 export function BriefOutcome({ outcome, party }: Props) {
   const all = (outcome.payments ?? []).filter(({ reason }) => reason !== 'burn');
-  const isSaid = all.length === 1 && all[0]!.reason === 'transfer';
+  const isSaid = all.length === 1 && all[0]!.reason === 'transfer' && !all[0]!.origin_closed;
   const count = all.length + Number(outcome.payments_omitted ?? 0) - PAYMENTS_LISTED;
   const cut = (text = '') => [...text].length > REFERENCE_LISTED
     ? `${[...text].slice(0, REFERENCE_LISTED).join('')}…` : text;
