@@ -3,8 +3,8 @@
  * prepaid.c - see prepaid.h.
  *
  * A pass may also have calls and time that the publisher was paid for at once.
- * Those are used first. A suspension can begin without any transaction, so a
- * timer looks at the application once a day while prepaid time is left.
+ * Those are used first. While prepaid time is left, a timer settles it once a
+ * day, and when the application's rent or certificate runs out.
  *
  * A refund goes to the payer, or users could cash their sponsor's budget. So
  * the account and one sponsor each have a record. The sponsor's part of the
@@ -127,17 +127,14 @@ static void earn(struct vt_exec *x, struct vt_app *app, uint64_t *covered,
     distribute(x, app, earned);
 }
 
-struct rest {
-    uint64_t calls, time_ms;
-};
-
 static uint64_t minus(uint64_t a, uint64_t b)
 {
     return a > b ? a - b : 0;
 }
 
-/* What is left of the pass up to the end of this record's part. */
-static struct rest rest_of(struct vt_exec *x, const struct vt_prepaid_use *use)
+/* The pass without the part that is used after this record's. */
+static struct vt_app_pass pass_through(struct vt_exec *x,
+                                       const struct vt_prepaid_use *use)
 {
     const struct vt_prepaid_use later =
         is_sponsored(use) ? load(x, &use->account, &use->account, use->name)
@@ -145,9 +142,44 @@ static struct rest rest_of(struct vt_exec *x, const struct vt_prepaid_use *use)
     struct vt_app_pass pass;
 
     vt_app_pass_load(x->store, &use->account, use->name, &pass);
-    return (struct rest){
-        minus(pass.calls, later.calls),
-        minus(minus(pass.until_ms, (uint64_t)x->block.time_ms), later.time_ms)};
+    pass.calls = minus(pass.calls, later.calls);
+    pass.until_ms = minus(pass.until_ms, later.time_ms);
+    return pass;
+}
+
+static uint64_t now_of(const struct vt_exec *x)
+{
+    return (uint64_t)x->block.time_ms;
+}
+
+static bool runs_at(struct vt_exec *x, struct vt_view name, uint64_t time_ms)
+{
+    struct vt_app app;
+
+    return vt_app_find(x->store, x->rules, name, (int64_t)time_ms, &app) <
+               VT_APP_RENT_UNPAID &&
+           !vt_app_has_only_retired_contracts(x, &app);
+}
+
+/* Returns the first time of this span at which the application does not run,
+ * or the span's end. A stop that a transaction caused has left no time in the
+ * state, so it counts from the span's start. */
+static uint64_t stop_ms(struct vt_exec *x, struct vt_view name,
+                        uint64_t from_ms, uint64_t to_ms)
+{
+    if (runs_at(x, name, to_ms)) {
+        return to_ms;
+    }
+    while (from_ms < to_ms) {
+        const uint64_t middle_ms = from_ms + (to_ms - from_ms) / 2;
+
+        if (runs_at(x, name, middle_ms)) {
+            from_ms = middle_ms + 1;
+        } else {
+            to_ms = middle_ms;
+        }
+    }
+    return to_ms;
 }
 
 /* Timers are free, so one purchase must not bring them for ever: beyond a year
@@ -160,6 +192,16 @@ static uint64_t interval_ms(uint64_t left_ms)
         return left_ms / days_in_year;
     }
     return left_ms < VT_DAY_MS ? left_ms : VT_DAY_MS;
+}
+
+/* An owner who pays the rent by the second must not bring a free timer for each
+ * payment and user, so none is due within ten minutes for that reason. */
+static uint64_t due_ms(struct vt_exec *x, struct vt_view name, uint64_t left_ms)
+{
+    constexpr uint64_t soonest_ms = VT_DAY_MS / 24 / 6;
+    const uint64_t now_ms = now_of(x);
+
+    return stop_ms(x, name, now_ms + soonest_ms, now_ms + interval_ms(left_ms));
 }
 
 /* Replaces its timer with one for the next settlement. */
@@ -176,7 +218,7 @@ static void set_timer(struct vt_exec *x, struct vt_prepaid_use *use,
     if (use->time_ms > 0) {
         vt_store_fail(x->store, vt_tx_app_refund_encode(&id, &payload));
         timer.payload = vt_buf_view(&payload);
-        timer.due_ms = (uint64_t)x->block.time_ms + interval_ms(left_ms);
+        timer.due_ms = due_ms(x, use->name, left_ms);
         vt_timer_add(x, &timer);
     }
     use->timer_ms = timer.due_ms;
@@ -190,17 +232,19 @@ static void collect(struct vt_exec *x, struct vt_app *app,
                     const struct vt_address *account)
 {
     struct vt_prepaid_use use = load(x, payer, account, app->entry.name);
-    struct rest rest;
+    struct vt_app_pass part;
+    uint64_t left_ms;
 
     if (is_used_up(&use)) {
         return;
     }
-    rest = rest_of(x, &use);
-    if (rest.calls >= use.calls && rest.time_ms >= use.time_ms) {
+    part = pass_through(x, &use);
+    left_ms = minus(part.until_ms, now_of(x));
+    if (part.calls >= use.calls && left_ms >= use.time_ms) {
         return;
     }
-    earn(x, app, &use.calls, &use.call_funds, rest.calls);
-    earn(x, app, &use.time_ms, &use.time_funds, rest.time_ms);
+    earn(x, app, &use.calls, &use.call_funds, part.calls);
+    earn(x, app, &use.time_ms, &use.time_funds, left_ms);
     if (use.time_ms == 0) {
         set_timer(x, &use, 0);
     }
@@ -249,7 +293,8 @@ uint32_t vt_prepaid_buy(struct vt_exec *x, struct vt_app *app,
         use.time_ms += bought_ms;
         use.time_funds = vt_amount_add_or_max(use.time_funds, price);
     }
-    set_timer(x, &use, rest_of(x, &use).time_ms + bought_ms);
+    set_timer(x, &use,
+              minus(pass_through(x, &use).until_ms, now_of(x)) + bought_ms);
     save(x, &use);
     return VT_TX_DONE;
 }
@@ -267,36 +312,45 @@ static struct vt_amount give_up(uint64_t *covered, struct vt_amount *funds,
     return refund;
 }
 
-/* It is unknown when the application stopped, so the publisher then earns
- * nothing for the time since the last settlement. */
+/* Pays the publisher for the record's time, which ends at `end_ms`, up to now
+ * or up to the stop of the application. */
+static void earn_time(struct vt_exec *x, struct vt_prepaid_use *use,
+                      uint64_t end_ms)
+{
+    const uint64_t settled_ms = minus(end_ms, use->time_ms);
+    struct vt_app app;
+
+    (void)vt_app_find(x->store, x->rules, use->name, x->block.time_ms, &app);
+    earn(x, &app, &use->time_ms, &use->time_funds,
+         minus(end_ms, stop_ms(x, use->name, settled_ms, now_of(x))));
+}
+
 static uint32_t settle(struct vt_exec *x, const struct vt_address *payer,
                        const struct vt_hash *id, int is_timer)
 {
     struct vt_amount refund = {0, 0};
     struct vt_prepaid_use use;
     struct vt_app_pass pass;
-    struct vt_app app;
-    struct rest rest;
+    struct vt_app_pass part;
+    uint64_t left_ms;
 
     if (!vt_prepaid_use_load(x->store, payer, id, &use)) {
         return VT_TX_NOTHING_TO_REFUND;
     }
     vt_app_pass_load(x->store, &use.account, use.name, &pass);
-    rest = rest_of(x, &use);
-    if (vt_app_find(x->store, x->rules, use.name, x->block.time_ms, &app) >=
-            VT_APP_RENT_UNPAID ||
-        vt_app_has_only_retired_contracts(x, &app)) {
-        refund = give_up(&use.time_ms, &use.time_funds, rest.time_ms,
-                         &pass.until_ms);
-    } else {
-        earn(x, &app, &use.time_ms, &use.time_funds, rest.time_ms);
+    part = pass_through(x, &use);
+    left_ms = minus(part.until_ms, now_of(x));
+    earn_time(x, &use, part.until_ms);
+    if (!runs_at(x, use.name, now_of(x))) {
+        refund =
+            give_up(&use.time_ms, &use.time_funds, left_ms, &pass.until_ms);
     }
     if (!is_timer) {
         refund =
             vt_amount_add_or_max(refund, give_up(&use.calls, &use.call_funds,
-                                                 rest.calls, &pass.calls));
+                                                 part.calls, &pass.calls));
     }
-    set_timer(x, &use, rest.time_ms);
+    set_timer(x, &use, left_ms);
     save(x, &use);
     if (vt_amount_is_zero(refund)) {
         return is_timer ? VT_TX_DONE : VT_TX_NOTHING_TO_REFUND;

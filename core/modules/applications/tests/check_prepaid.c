@@ -218,6 +218,37 @@ START_TEST(the_rest_of_a_period_is_refunded_in_a_suspension)
 }
 END_TEST
 
+static void expire_certificate_in(uint64_t ms)
+{
+    const struct vt_hash id = {{OWNER, 1}};
+
+    DONE(submit(
+        PROPOSER, VT_TX_CERTIFICATE,
+        &(struct vt_tx_certificate){.state = VT_CERTIFICATE_GOOD,
+                                    .id = id,
+                                    .not_after_ms = 1000000 + h.box.height + ms,
+                                    .roles = VT_ROLE_APPLICATION,
+                                    .name = vt_view_str("name")}));
+    DONE(submit(PROPOSER, VT_TX_PARTICIPANT,
+                &(struct vt_tx_participant){h.box.people[OWNER], id,
+                                            vt_view_str("member")}));
+}
+
+/* The first run has a block at that moment, and the second has none for long.
+ */
+START_TEST(time_is_divided_where_the_certificate_expires)
+{
+    begin_selling(1000, 10 * DAY);
+    expire_certificate_in(2 * DAY + DAY / 2 + DAY / 200);
+    buy(1, 1000, NULL);
+    wait_ms(2 * DAY);
+    expect_paid(1000, 200);
+    wait_ms(_i == 0 ? DAY / 2 + DAY / 100 : 20 * DAY);
+    expect_paid(250, 250);
+    end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -237,6 +268,8 @@ int main(void)
     tcase_set_timeout(loops, 60);
     tcase_add_loop_test(loops, the_rest_of_a_period_is_refunded_in_a_suspension,
                         0, 2);
+    tcase_add_loop_test(loops, time_is_divided_where_the_certificate_expires, 0,
+                        2);
     suite_add_tcase(suite, loops);
     return vt_suite_run(suite);
 }
