@@ -8,6 +8,7 @@ are those of the first node, less what it needed without them.
 import argparse
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -15,6 +16,7 @@ import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from pathlib import Path
 
 from networks import (Failed, Tool, call, cpu_seconds, say, status,
                       stop_process, wait_for)
@@ -50,9 +52,8 @@ class Nodes:
         self.api: str = self.nodes[0]["api"]
         self.processes: list[subprocess.Popen[bytes]] = []
         for node in self.nodes:
-            path = f"{folder}/{node['name']}/node.ini"
-            with open(path, "a", encoding="utf-8") as ini:
-                ini.write(f"[subchains]\nmax = {count}\n")
+            ini = Path(folder, node["name"], "node.ini")
+            ini.write_text(re.sub(r"(?m)^max *=.*", f"max = {count}", ini.read_text()))
 
     def start(self, which: slice = slice(None)) -> None:
         for node in self.nodes[which]:

@@ -43,7 +43,7 @@ is_open()
 }
 
 start_single_node
-printf '[subchains]\nmax = %s\n' "$count" >>"$net/node1/node.ini"
+sed -i "s/^max  *=.*/max = $count/" "$net/node1/node.ini"
 restart_with 256:2048
 ready 1
 threads=$(awk '/^Threads/ { print $2 }' "/proc/$(pid_of 1)/status")
