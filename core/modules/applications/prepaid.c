@@ -13,6 +13,7 @@
 #include "modules/applications/prepaid.h"
 
 #include "base/bytes.h"
+#include "ledger/ending.h"
 #include "ledger/timer.h"
 #include "modules/bank/bank.h"
 #include "modules/hosting/hosting.h"
@@ -22,7 +23,8 @@
 static const struct vt_hold_kind prepaid = {
     "prepaid_use", VT_HOLD_BY_HASH, "app refund {id}",
     "It goes to the publisher as it is used. Its owner can take back unused "
-    "calls, and unused time if the application is suspended or retired."};
+    "calls, and unused time if the application is suspended, paused or "
+    "retired."};
 
 static_assert(VT_APP_NAME_MAX <= VT_HASH_LEN, "a hold's id has the name");
 
@@ -152,13 +154,27 @@ static uint64_t now_of(const struct vt_exec *x)
     return (uint64_t)x->block.time_ms;
 }
 
+static bool takes_calls(struct vt_exec *x, const struct vt_app *app)
+{
+    struct vt_view list = app->version.contracts;
+    struct vt_address contract;
+
+    while (vt_address_item_take(&list, &contract)) {
+        if (vt_exec_check_recipient(x, &contract) == VT_TX_DONE &&
+            vt_address_standing(x->store, &contract) != VT_STANDING_PAUSED) {
+            return true;
+        }
+    }
+    return app->version.contract_count == 0;
+}
+
 static bool runs_at(struct vt_exec *x, struct vt_view name, uint64_t time_ms)
 {
     struct vt_app app;
 
     return vt_app_find(x->store, x->rules, name, (int64_t)time_ms, &app) <
                VT_APP_RENT_UNPAID &&
-           !vt_app_has_only_retired_contracts(x, &app);
+           takes_calls(x, &app);
 }
 
 /* Returns the first time of this span at which the application does not run,
@@ -325,38 +341,62 @@ static void earn_time(struct vt_exec *x, struct vt_prepaid_use *use,
          minus(end_ms, stop_ms(x, use->name, settled_ms, now_of(x))));
 }
 
-static uint32_t settle(struct vt_exec *x, const struct vt_address *payer,
-                       const struct vt_hash *id, int is_timer)
+/* Settles one payer's time, and also refunds its calls if it has asked. Returns
+ * what it has refunded. */
+static struct vt_amount settle_part(struct vt_exec *x,
+                                    struct vt_prepaid_use use, bool has_asked)
 {
+    const struct vt_app_pass part = pass_through(x, &use);
+    const uint64_t left_ms = minus(part.until_ms, now_of(x));
     struct vt_amount refund = {0, 0};
-    struct vt_prepaid_use use;
     struct vt_app_pass pass;
-    struct vt_app_pass part;
-    uint64_t left_ms;
 
-    if (!vt_prepaid_use_load(x->store, payer, id, &use)) {
-        return VT_TX_NOTHING_TO_REFUND;
+    if (is_used_up(&use)) {
+        return refund;
     }
     vt_app_pass_load(x->store, &use.account, use.name, &pass);
-    part = pass_through(x, &use);
-    left_ms = minus(part.until_ms, now_of(x));
     earn_time(x, &use, part.until_ms);
     if (!runs_at(x, use.name, now_of(x))) {
         refund =
             give_up(&use.time_ms, &use.time_funds, left_ms, &pass.until_ms);
     }
-    if (!is_timer) {
+    if (has_asked) {
         refund =
             vt_amount_add_or_max(refund, give_up(&use.calls, &use.call_funds,
                                                  part.calls, &pass.calls));
     }
     set_timer(x, &use, left_ms);
     save(x, &use);
-    if (vt_amount_is_zero(refund)) {
-        return is_timer ? VT_TX_DONE : VT_TX_NOTHING_TO_REFUND;
+    if (!vt_amount_is_zero(refund)) {
+        vt_app_pass_save(x->store, &use.account, use.name, &pass);
+        (void)vt_bank_credit(x, &use.payer, &vt_asset_gas, refund,
+                             VT_CAUSE(USE_FEE));
     }
-    vt_app_pass_save(x->store, &use.account, use.name, &pass);
-    return vt_bank_credit(x, payer, &vt_asset_gas, refund, VT_CAUSE(USE_FEE));
+    return refund;
+}
+
+/* Where one part of a pass lies depends on the other, so both are settled
+ * together, in the order of their use. */
+static uint32_t settle(struct vt_exec *x, const struct vt_address *payer,
+                       const struct vt_hash *id, bool is_timer)
+{
+    struct vt_amount sponsors = {0, 0};
+    struct vt_prepaid_use use;
+    struct vt_address sponsor;
+    struct vt_amount own;
+
+    if (!vt_prepaid_use_load(x->store, payer, id, &use)) {
+        return VT_TX_NOTHING_TO_REFUND;
+    }
+    if (vt_pass_sponsor_load(x->store, &use.account, use.name, &sponsor)) {
+        sponsors = settle_part(x, load(x, &sponsor, &use.account, use.name),
+                               !is_timer && is_sponsored(&use));
+    }
+    own = settle_part(x, load(x, &use.account, &use.account, use.name),
+                      !is_timer && !is_sponsored(&use));
+    return !is_timer && vt_amount_is_zero(is_sponsored(&use) ? sponsors : own)
+               ? VT_TX_NOTHING_TO_REFUND
+               : VT_TX_DONE;
 }
 
 /* Every signed transaction has a scheme. */
@@ -408,6 +448,6 @@ uint32_t vt_applications_take_exit(struct vt_exec *x,
     (void)number;
     return x->rules->version >= VT_RULES_PREPAID_USE &&
                    vt_view_eq(kind, vt_view_str(prepaid.name))
-               ? settle(x, &as_owner->sender, hash, 0)
+               ? settle(x, &as_owner->sender, hash, false)
                : VT_TX_DONE;
 }

@@ -23,8 +23,4 @@ uint32_t vt_prepaid_buy(struct vt_exec *x, struct vt_app *app,
 void vt_prepaid_collect(struct vt_exec *x, struct vt_app *app,
                         const struct vt_address *account);
 
-/* use.c: whether it has contracts, and none of them can be called again. */
-int vt_app_has_only_retired_contracts(struct vt_exec *x,
-                                      const struct vt_app *app);
-
 #endif

@@ -53,7 +53,7 @@ transactions:
       fee_max: {type: amount, format: gas, help: The most that the sender will pay for all of them.}
   app_refund:
     help: >-
-      Take back what the sender has paid, for itself or as a sponsor, for unused calls, and for unused time if the application is suspended or retired.
+      Take back what the sender has paid, for itself or as a sponsor, for unused calls, and for unused time if the application is suspended, paused or retired.
       As a daily timer, it pays the publisher for the time that has passed, or else refunds the rest of the time.
     since: 4
     kind: 222
@@ -200,7 +200,7 @@ commands:
   app refund:
     send: app_refund
     help: take back what you have prepaid for an application
-    details: Unused calls come back at any time, and unused time while the application is suspended or retired.
+    details: Unused calls come back at any time, and unused time while the application is suspended, paused or retired.
     args:
       NAME: {field: id, read: vt_cli_read_prepaid_app, help: "the application, or the id that `account holds` shows, which a sponsor must give"}
     example: shop --key bob
@@ -229,7 +229,7 @@ errors:
   foreign_contract: {code: 126, text: "a contract is not a package that the sender owns, or belongs to another application"}
   app_suspended: {code: 127, text: "the application is suspended: `vtchain app show` gives the reason"}
   use_fee_too_high: {code: 128, text: the use fee is above the most that the sender agreed to pay}
-  nothing_to_refund: {code: 434, text: "the sender has no unused calls in this hold, and time is refunded only while the application is suspended or retired; `vtchain account holds` lists what a sponsor has prepaid"}
+  nothing_to_refund: {code: 434, text: "the sender has no unused calls in this hold, and time is refunded only while the application is suspended, paused or retired; `vtchain account holds` lists what a sponsor has prepaid"}
   other_sponsor: {code: 457, text: "the sender still has calls or time of this application from another sponsor; use those up first, or pay without a sponsor"}
   exit_removed: {code: 129, text: "the application has an immutable contract, so a version must keep all exit methods and immutable contracts of the current one"}
   use_fee_raised: {code: 238, text: "the application has an immutable contract, so a version can neither raise the use fee nor shorten its period"}

@@ -77,7 +77,7 @@ struct vt_view vt_applications_paid_contracts(struct vt_exec *x,
                : vt_view_of(NULL, 0);
 }
 
-int vt_app_has_only_retired_contracts(struct vt_exec *x,
+static int has_only_retired_contracts(struct vt_exec *x,
                                       const struct vt_app *app)
 {
     struct vt_view list = app->version.contracts;
@@ -105,7 +105,7 @@ uint32_t vt_app_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
         return state == VT_APP_RETIRED ? VT_TX_NO_APPLICATION
                                        : VT_TX_APP_SUSPENDED;
     }
-    if (vt_app_has_only_retired_contracts(x, &app)) {
+    if (has_only_retired_contracts(x, &app)) {
         return VT_TX_RETIRED;
     }
     if (!vt_amount_mul_u64(app.version.use_fee, p->count, &price) ||

@@ -18,6 +18,6 @@ refund-keeps-the-funds:
   workload: +pay-app,+refund-app
 user-cashes-sponsors-refund:
   file: prepaid.c
-  old: return vt_bank_credit(x, payer,
-  new: return vt_bank_credit(x, &use.account,
+  old: vt_bank_credit(x, &use.payer,
+  new: vt_bank_credit(x, &use.account,
   workload: +name-sponsored,+bundle-next,+pay-app,+refund-app

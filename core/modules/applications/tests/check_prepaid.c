@@ -249,6 +249,35 @@ START_TEST(time_is_divided_where_the_certificate_expires)
 }
 END_TEST
 
+/* The user's timer is the older one, and the block comes after both parts. */
+START_TEST(late_timers_divide_a_shared_pass_at_the_same_moment)
+{
+    const struct vt_address *sponsor = begin_sponsoring(1000, 10 * DAY);
+
+    expire_certificate_in(DAY / 2 + DAY / 200);
+    buy(1, 1000, NULL);
+    buy(1, 1000, sponsor);
+    wait_ms(15 * DAY);
+    expect_paid(0, 50);
+    ck_assert_uint_eq(sponsors_gas - GAS(SPONSOR), 50);
+    end();
+}
+END_TEST
+
+START_TEST(a_paused_application_earns_no_time)
+{
+    begin_selling(1000, 10 * DAY);
+    buy(1, 1000, NULL);
+    wait_ms(3 * DAY);
+    DONE(submit(OWNER, VT_TX_MANAGE,
+                &(struct vt_tx_manage){.act = VT_MANAGE_PAUSE,
+                                       .contract = h.contracts[0]}));
+    wait_ms(DAY);
+    expect_paid(300, 300);
+    end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -260,6 +289,8 @@ int main(void)
         the_publisher_earns_each_day_of_a_shared_pass_once,
         a_second_sponsor_waits_until_the_first_ones_calls_are_used,
         a_period_that_runs_its_course_is_earned,
+        late_timers_divide_a_shared_pass_at_the_same_moment,
+        a_paused_application_earns_no_time,
         a_purchase_of_many_years_brings_no_daily_timer};
     Suite *suite = suite_create("prepaid use");
     TCase *loops = tcase_create("cases");
