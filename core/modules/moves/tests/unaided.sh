@@ -165,6 +165,8 @@ has "$out" 'started a transfer of 7 BVC to ' 'on the chain gold.' ': refunded. '
 expect 0 vtchain tx list "$alice"
 has "$(echo "$out" | grep 'started a transfer of 7 BVC')" ' refunded '
 refunded=$(echo "$told" | jq -r '.steps[0].tx')
+expect 0 vtchain tx list "$alice" --json
+same "$(json ".txs[] | select(.tx.id == \"$refunded\") | .process.state")" refunded "its state in JSON"
 expect 0 vtchain tx export "$alice"
 same "$(echo "$out" | grep ",move,.*,$bob_there," | cut -d, -f6 | xargs)" 'done refunded' 'the exported sends'
 vtchain tx show "$refunded" --proof >refunded.json

@@ -39,13 +39,59 @@ static int ask(struct vt_cli *cli, struct vt_json **out)
     return vt_cli_call(cli, "tx.list", &m, 0, out);
 }
 
-/* The sentence of a transfer has all that its payments could tell. */
+/* A step of longer work has the result of the whole. */
+static void put_row(struct vt_cli *cli, struct vt_json_maker *m,
+                    const struct vt_json *row)
+{
+    struct vt_hash id;
+    SCOPED_JSON process =
+        vt_json_bool_or(row, "outcome.may_be_step", false) &&
+                vt_json_get_hash(row, "tx.id", &id, NULL) == VT_OK
+            ? vt_cli_tx_process(cli, &id, true)
+            : NULL;
+
+    vt_json_open_object(m, NULL);
+    vt_json_put_members(m, row);
+    if (process != NULL) {
+        vt_json_put(m, "process", process);
+    }
+    vt_json_close(m);
+}
+
+/* Returns NULL without memory. */
+static struct vt_json *with_processes(struct vt_cli *cli,
+                                      const struct vt_json *page)
+{
+    struct vt_json_maker m;
+
+    vt_json_begin(&m);
+    for (size_t i = 0; i < vt_json_count(page); i++) {
+        const char *key = "";
+        const struct vt_json *value = vt_json_member(page, i, &key);
+
+        if (strcmp(key, "txs") != 0) {
+            vt_json_put(&m, key, value);
+            continue;
+        }
+        vt_json_open_array(&m, key);
+        VT_JSON_FOR (row, value) {
+            put_row(cli, &m, row);
+        }
+        vt_json_close(&m);
+    }
+    return vt_cli_made(cli, &m);
+}
+
+/* The sentence says all of a transfer without a burn or a memo. */
 static void put_payments(struct vt_table *table, const struct vt_json *row)
 {
     const struct vt_json *outcome = vt_json_at(row, "outcome");
     struct vt_buf line = VT_BUF_INIT(VT_PAYMENT_LINE_MAX);
 
-    if (strcmp(vt_json_text_or(row, "tx.kind", ""), "transfer") == 0) {
+    if (strcmp(vt_json_text_or(row, "tx.kind", ""), "transfer") == 0 &&
+        vt_json_count(vt_json_at(outcome, "payments")) <= 1 &&
+        vt_json_at(vt_json_item(vt_json_at(outcome, "payments"), 0),
+                   "reference") == NULL) {
         return;
     }
     for (size_t i = 0; vt_cli_payment_line(outcome, i, &line); i++) {
@@ -57,24 +103,7 @@ static void put_payments(struct vt_table *table, const struct vt_json *row)
     vt_buf_fini(&line);
 }
 
-/* A step of longer work has the result of the whole. */
-static void put_result(struct vt_cli *cli, struct vt_table *table,
-                       const struct vt_json *row)
-{
-    struct vt_hash id;
-    struct vt_json *process =
-        vt_json_bool_or(row, "outcome.may_be_step", false) &&
-                vt_json_get_hash(row, "tx.id", &id, NULL) == VT_OK
-            ? vt_cli_tx_process(cli, &id, true)
-            : NULL;
-
-    vt_table_cell(table, process != NULL
-                             ? vt_cli_process_state(process)
-                             : vt_json_text_or(row, "receipt.code", ""));
-    vt_json_free(process);
-}
-
-static int print_rows(struct vt_cli *cli, const struct vt_json *rows)
+static int print_rows(const struct vt_json *rows)
 {
     static const struct vt_column columns[] = {{"TIME", "", 0},
                                                {"HEIGHT", "", 1},
@@ -89,6 +118,7 @@ static int print_rows(struct vt_cli *cli, const struct vt_json *rows)
     vt_table_init(&table, VT_COLUMNS(columns));
     for (size_t i = 0; i < vt_json_count(rows); i++) {
         const struct vt_json *row = vt_json_item(rows, i);
+        const struct vt_json *process = vt_json_at(row, "process");
 
         vt_cli_date((int64_t)vt_json_u64_or(row, "time_ms", 0), text);
         vt_table_cell(&table, text);
@@ -96,7 +126,9 @@ static int print_rows(struct vt_cli *cli, const struct vt_json *rows)
             vt_table_cell(&table, vt_json_shown(vt_json_at(row, paths[k]), text,
                                                 sizeof text));
         }
-        put_result(cli, &table, row);
+        vt_table_cell(&table, process != NULL
+                                  ? vt_cli_process_state(process)
+                                  : vt_json_text_or(row, "receipt.code", ""));
         vt_table_cell(&table, vt_json_text_or(row, "outcome.says.en", ""));
         put_payments(&table, row);
     }
@@ -108,13 +140,18 @@ static int print_rows(struct vt_cli *cli, const struct vt_json *rows)
 
 static int vt_cmd_tx_list(struct vt_cli *cli)
 {
-    struct vt_json *answer = NULL;
+    SCOPED_JSON page = NULL;
+    struct vt_json *answer;
     const struct vt_json *rows;
     const char *next;
-    int code = ask(cli, &answer);
+    int code = ask(cli, &page);
 
     if (code != 0) {
         return code;
+    }
+    answer = with_processes(cli, page);
+    if (answer == NULL) {
+        return cli->exit_code;
     }
     if (cli->json) {
         return vt_cli_emit(cli, answer);
@@ -124,7 +161,7 @@ static int vt_cmd_tx_list(struct vt_cli *cli)
     if (vt_json_count(rows) == 0) {
         (void)printf("no transactions\n");
     } else {
-        code = print_rows(cli, rows);
+        code = print_rows(rows);
     }
     if (next != NULL) {
         vt_cli_note(cli, "next page: --before %s", next);

@@ -5,6 +5,7 @@
 #include "cli/tx/outcome.h"
 
 #include "cli/tx/process.h"
+#include "ledger/address.h"
 
 #include <string.h>
 
@@ -18,6 +19,23 @@ static const char *gap_text(const char *gap)
                : "this node keeps no journal";
 }
 
+/* The ledger's own addresses are zeros but for the last byte. */
+static const char *party_of(const struct vt_json *payment, const char *side)
+{
+    static const char *const names[] = {"the burn address", "the ledger",
+                                        "the custody of outside assets",
+                                        "the reserve of the EVM"};
+    constexpr size_t last = VT_ADDRESS_LEN - 1;
+    const char *text = vt_json_text_or(payment, side, "");
+    struct vt_address address;
+
+    return vt_address_parse(text, &address, NULL) == VT_OK &&
+                   memcmp(address.b, vt_address_black_hole.b, last) == 0 &&
+                   address.b[last] < sizeof names / sizeof *names
+               ? names[address.b[last]]
+               : text;
+}
+
 bool vt_cli_payment_line(const struct vt_json *outcome, size_t number,
                          struct vt_buf *out)
 {
@@ -27,13 +45,14 @@ bool vt_cli_payment_line(const struct vt_json *outcome, size_t number,
 
     vt_buf_clear(out);
     if (payment != NULL) {
-        vt_json_expand(
-            payment,
-            vt_json_at(payment, "reference") == NULL
-                ? "  {amount} {symbol} from {from} to {to} ({reason})"
-                : "  {amount} {symbol} from {from} to {to} "
-                  "({reason}: {reference})",
-            out);
+        vt_json_expand(payment, "  {amount} {symbol}", out);
+        (void)vt_buf_printf(out, " from %s to %s ", party_of(payment, "from"),
+                            party_of(payment, "to"));
+        vt_json_expand(payment,
+                       vt_json_at(payment, "reference") == NULL
+                           ? "({reason})"
+                           : "({reason}: {reference})",
+                       out);
     } else if (number == 0 && gap != NULL) {
         (void)vt_buf_printf(out, "  The payments are not known: %s.",
                             gap_text(gap));
