@@ -35,7 +35,7 @@ transactions:
   key_accept:
     help: Take over the account, signed by the offered key, or by the key of a recovery whose delay has passed.
     kind: 161
-    says: ["hand/handed the account to the key {key}", "将账户交给密钥 {key}"]
+    says: ["be/was taken over by the key {key}", "由密钥 {key} 接管"]
     hooks: [needs]
     flags: [rehearsed]
     fields:

@@ -44,7 +44,7 @@ transactions:
   app_pay:
     help: Buy calls or periods of an application. The transaction's fee includes `fee_max`, and what is not needed of it comes back.
     kind: 50
-    says: ["pay/paid for the use of the application {name}", "支付应用{name}的使用费"]
+    says: ["prepay/prepaid the use of the application {name}, as a part of the fee", "随手续费预付应用{name}的使用费"]
     charge: vt_app_pay_charge
     flags: [action, spends_charge]
     fields:

@@ -21,6 +21,7 @@ static void print_list(const struct vt_json *page)
         {"NAME", "application.name", 0},
         {"VERSION", "version.label", 0},
         {"STATE", "state", 0},
+        {"PAUSED CONTRACTS", "paused_contracts", 1},
         {"USE FEE", "version.use_fee", 1},
         {"EARNED", "application.earned", 1},
         {"TITLE", "version.title", 0}};
@@ -48,7 +49,11 @@ int vt_cmd_app_list(struct vt_cli *cli)
             vt_json_free(vt_cli_made(cli, &m));
             return cli->exit_code;
         }
-        vt_json_put(&m, NULL, app);
+        vt_json_open_object(&m, nullptr);
+        vt_json_put_members(&m, app);
+        vt_json_put_u64(&m, "paused_contracts",
+                        vt_json_count(vt_json_at(app, "paused")));
+        vt_json_close(&m);
     }
     if (!vt_json_is_null(vt_json_at(page, "next"))) {
         vt_cli_note(cli, "there are more; continue with --after '%.512s'",

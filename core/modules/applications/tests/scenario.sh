@@ -135,7 +135,7 @@ expect 0 vtchain account holds "$carol" --json
 same "$(json '.items | length')" 0 "the sponsor's holds after its refund"
 example 'app pay'
 example 'app list'
-has "$out" "shop"
+has "$out" "shop" "PAUSED CONTRACTS"
 expect 0 vtchain app show shop --json
 same "$(json .application.earned)" 1 "what two calls have earned"
 
