@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The names of the chains that the node knows, and the form of the addresses on a page.
-import { formatAddress, parseAddress, type Prefix } from '@vtchain/client';
+import { formatAddress, fromHex, parseAddress, type Prefix } from '@vtchain/client';
+import { taggedHash } from '@vtchain/client/bytes';
 import { useEffect } from 'preact/hooks';
+import type { Pair } from './language.js';
 import { client, session } from './node.js';
 import { useRoute, type Route } from './router.js';
 import { Store, useStore } from './store.js';
+import { systemAccounts } from './system-accounts.js';
 
 /** A chain that is not in the directory may be new, so the node is asked again after this time. */
 const RELOAD_MS = 10_000;
@@ -14,6 +17,8 @@ interface KnownChain {
   id: string;
   name: string;
   prefix: Prefix;
+  /** The account on its parent that backs what has been sent there. */
+  escrow?: string;
 }
 
 const directory = new Store<KnownChain[]>([]);
@@ -22,6 +27,17 @@ session.subscribe(() => {
   loadedAt = -Infinity;
   directory.set([]);
 });
+
+function escrowOf(chain: string): string {
+  const hash = taggedHash('VTC/escrow/1', fromHex(chain));
+  return formatAddress(Uint8Array.of(0, ...hash.slice(0, 20)), 'vt');
+}
+
+/** The name of an account that belongs to the ledger itself. */
+export function useSystemName(address: string): Pair | undefined {
+  const name = useStore(directory).find(({ escrow }) => escrow === address)?.name;
+  return name ? [`Escrow of the chain ${name}`, `链 ${name} 的托管账户`] : systemAccounts.get(address);
+}
 
 /** The main chain's register also names the subchains that have ended or do not run here. */
 async function load(): Promise<void> {
@@ -34,7 +50,7 @@ async function load(): Promise<void> {
   const subchains = [...running.filter(({ parent }) => parent), ...registered.flat()];
   directory.set([
     ...mains.map(({ id, name }): KnownChain => ({ id, name, prefix: 'vt' })),
-    ...subchains.map(({ id, name }): KnownChain => ({ id, name, prefix: 'vs' })),
+    ...subchains.map(({ id, name }): KnownChain => ({ id, name, prefix: 'vs', escrow: escrowOf(id) })),
   ]);
 }
 

@@ -2,11 +2,10 @@
 import { toHex } from '@vtchain/client';
 import { createContext } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
-import { useAddressForm, useKnownChain } from './chain-names.js';
+import { useAddressForm, useKnownChain, useSystemName } from './chain-names.js';
 import { IconButton } from './controls.js';
 import { locale, pick } from './language.js';
 import { t } from './strings.js';
-import { systemAccounts } from './system-accounts.js';
 import { Facts } from './tables.js';
 
 const BYTES_SHOWN = 48;
@@ -72,7 +71,7 @@ export function Address({ value: given, href, full }: HashProps) {
   const value = useAddressForm(given);
   const links = useContext(Links);
   const shown = { value, full, href: href ?? links.address?.(value) };
-  const name = systemAccounts.get(value);
+  const name = useSystemName(value);
   return name ? <Named name={pick(name)} {...shown} /> : <Hash {...shown} />;
 }
 

@@ -5,7 +5,7 @@ import {
   navigate, Notice, pick, SignInCard, StaffNotice, start, useAccess, useRoute, useStore,
   type Access,
 } from '../common/index.js';
-import { systemAccounts } from '../common/system-accounts.js';
+import { useSystemName } from '../common/chain-names.js';
 import { Account, useAddress } from './account.js';
 import { Application, Applications } from './applications.js';
 import { Asset, Assets } from './assets.js';
@@ -91,7 +91,7 @@ function Explorer() {
   const tools = (
     <><ChainChoice chain={chain} section={section} /><SearchBox chain={chain} /><Live /></>
   );
-  const systemName = name === 'account' && systemAccounts.get(id);
+  const systemName = useSystemName(name === 'account' ? id : '');
   const isRefused = !chainId && Boolean(list || (error && !away));
   if (isRefused && path.length === 0) return <Entrance access={access} error={error} />;
   return (

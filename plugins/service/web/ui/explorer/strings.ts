@@ -110,6 +110,7 @@ export const t = catalogue({
   to: ['To', '接收方'],
   amount: ['Amount', '金额'],
   result: ['Result', '结果'],
+  executed: ['Executed', '已执行'],
   outcome: ['What happened', '发生了什么'],
   succeeded: ['Succeeded', '成功'],
   failed: ['Failed', '失败'],

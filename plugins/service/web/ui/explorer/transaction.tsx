@@ -8,7 +8,7 @@ import { expires, isMetered } from '@vtchain/client/salt';
 import { useRef, useState } from 'preact/hooks';
 import {
   actionTitle, ActionView, Address, anchorOf, Badge, Card, client, Facts, formatNumber, Hash,
-  Heading, JsonValue, kindTitle, Loaded, Notice, Payments, Process, receiptLabel, Result, Sentence,
+  Heading, JsonValue, kindTitle, Loaded, Notice, Payments, Process, receiptLabel, Sentence,
   Table, Time, Units, useQuery, UserText,
 } from '../common/index.js';
 import { blockAt, orNull } from './data.js';
@@ -121,9 +121,9 @@ function Details({ chain, found, prefix }: ChainProps & { found: Found; prefix: 
   return (
     <Card title={actionTitle(action)} actions={<ProofMark chain={chain} verdict={verdict} />}>
       <Facts items={[
-        receipt && [t('result'), <Result chain={chain} id={tx!.id} outcome={outcome}>
-          <ResultBadge code={receipt.code} />
-        </Result>],
+        // The proof covers the receipt, but not the state of the work that this is a step of.
+        receipt && [t('result'), outcome?.may_be_step
+          ? <Badge>{t('executed')}</Badge> : <ResultBadge code={receipt.code} />],
         [t('from'), <Address value={sender} full />],
         !!signer && [t('signer'), <Address value={signer} full />],
       ]} />

@@ -106,5 +106,6 @@ test('moves: a transfer is not green before its end, and a refund says so', asyn
     .click();
   await steps.filter({ hasText: /Refunded 3 BVC on main.*this transaction/ }).waitFor();
   await page.getByText('It timed out before it reached manual').waitFor();
+  await page.getByRole('definition').getByText('Executed').waitFor();
   await look(page, 'move-refunded');
 });

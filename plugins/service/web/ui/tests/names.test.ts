@@ -68,6 +68,10 @@ test('names: chains and accounts read the same everywhere', async ({ page, netwo
   const there = formatAddress(parseAddress(payee), 'vs');
   await createSubchain(network, 'named');
   await network.cli('move', 'send', payee, '2', '--to-chain', 'named', '--key', 'dave');
+  await network.indexed();
+  await open(page, network, `main/account/${network.address('dave')}`);
+  await page.getByRole('link', { name: 'Escrow of the chain named' }).first().click();
+  await shows(page, 'Escrow of the chain named', '2 BVC');
   const voucher = await until('the funds have arrived', () =>
     network.client('named').call('asset.get', { asset: 'BVC@main' }));
   await search(page, network, 'bvc@main');
