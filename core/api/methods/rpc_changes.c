@@ -84,6 +84,7 @@ static void find(const struct vt_polling *polling, const struct vt_args *args,
                  struct vt_proposal_entry *p, struct vt_view *payload)
 {
     enum vt_proposal_state state;
+    bool is_known;
     struct vt_tx_switch sw;
 
     if (args->has_proposal) {
@@ -92,7 +93,8 @@ static void find(const struct vt_polling *polling, const struct vt_args *args,
         return;
     }
     *payload = vt_buf_view(&args->payload);
-    vt_proposal_find(polling->store, (uint16_t)args->kind, *payload, p);
+    is_known =
+        vt_proposal_find(polling->store, (uint16_t)args->kind, *payload, p);
     state = vt_proposal_state_now(polling, p);
     if (state != VT_PROPOSAL_OPEN && state != VT_PROPOSAL_SCHEDULED) {
         *p = (struct vt_proposal_entry){
@@ -102,6 +104,9 @@ static void find(const struct vt_polling *polling, const struct vt_args *args,
             .subject = p->subject,
             .deadline_ms = INT64_MAX,
             .at = vt_tx_switch_decode(*payload, &sw) == VT_OK ? sw.at : 0};
+    }
+    if (!is_known) {
+        p->subject = vt_proposal_subject(p->kind, *payload);
     }
 }
 
@@ -165,11 +170,28 @@ static void put_previous(struct vt_answer *a, const struct vt_proposal_entry *p)
     vt_buf_fini(&encoded);
 }
 
+/* Returns the other subject that the proposal ends, or zeros. */
+static struct vt_hash put_module_changes(struct vt_answer *a, uint16_t kind,
+                                         struct vt_view payload)
+{
+    struct vt_proposed proposed = {.d = &a->d,
+                                   .store = vt_answer_store(a),
+                                   .tx = {.kind = kind, .payload = payload},
+                                   .put = put_change,
+                                   .ctx = &a->json};
+
+    for (size_t i = 0; vt_changes_describers[i] != nullptr; i++) {
+        vt_changes_describers[i](&proposed);
+    }
+    return proposed.ended_subject;
+}
+
 void vt_compute_proposal_describe(struct vt_answer *a,
                                   const struct vt_args *args)
 {
     struct vt_proposal_entry p = {};
     struct vt_view payload = {};
+    struct vt_hash ended = {};
     struct vt_polling polling;
     struct vt_tx_switch sw;
     uint64_t height;
@@ -187,11 +209,13 @@ void vt_compute_proposal_describe(struct vt_answer *a,
             vt_chain_terms(args->chain->chain, is_pending ? UINT64_MAX : then);
 
         vt_switch_changes(&terms, &sw, put_change, &a->json);
+    } else if (is_pending) {
+        ended = put_module_changes(a, p.kind, payload);
     }
     vt_json_close(&a->json);
     vt_json_open_array(&a->json, "rivals");
     if (is_pending) {
-        vt_proposal_rivals(&polling, &p, put_rival, a);
+        vt_proposal_rivals(&polling, &p, &ended, put_rival, a);
     }
     vt_json_close(&a->json);
     if (is_pending && p.kind != VT_TX_SWITCH) {

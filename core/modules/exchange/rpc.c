@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * rpc.c - tickers, depth, trades and quotes. They depend on the time
- * and on many entries, so they are computed.
+ * and on many entries, so they are computed. It also describes a proposal of
+ * terms.
  */
+#include "api/methods/changes.h"
 #include "api/methods/rpc_account.h"
 #include "ledger/rules.h"
 #include "modules/bank/bank.h"
+#include "modules/bank/label.h"
 #include "modules/exchange/private.h"
+
+#include <stdio.h>
 
 /* These run on the event loop, so each side is read only this far. */
 #define ORDERS_READ_MAX 500u
@@ -426,4 +431,135 @@ void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
         !vt_amount_is_zero(fair)) {
         vt_json_put_amount(&a->json, "cost_at_rate", fair, spent.decimals);
     }
+}
+
+/* ---- what market_set changes --------------------------------------------- */
+
+struct shown_market {
+    struct vt_reading pair, tick, minimum;
+};
+
+static struct vt_reading show_term(struct vt_amount amount, uint32_t decimals,
+                                   const char *label)
+{
+    struct vt_reading reading = {.en = "none", .zh = "无"};
+
+    if (!vt_amount_is_zero(amount)) {
+        vt_amount_format(amount, decimals, reading.number);
+        (void)snprintf(reading.en, sizeof reading.en, "%s", label);
+        (void)snprintf(reading.zh, sizeof reading.zh, "%s", label);
+    }
+    return reading;
+}
+
+/* Returns false if the chain lacks one of the assets. */
+static bool show_market(const struct vt_describe *d,
+                        const struct vt_tx_market_set *p,
+                        struct shown_market *out)
+{
+    struct vt_asset assets[2];
+    struct vt_asset_label base;
+    struct vt_asset_label quote;
+
+    if (vt_asset_find(d->rules, d->state, &p->base, &assets[0]) != VT_OK ||
+        vt_asset_find(d->rules, d->state, &p->quote, &assets[1]) != VT_OK) {
+        return false;
+    }
+    vt_asset_label(d->rules, d->state, &p->base, &assets[0], &base);
+    vt_asset_label(d->rules, d->state, &p->quote, &assets[1], &quote);
+    *out = (struct shown_market){
+        .tick = show_term(p->tick, 18, quote.text),
+        .minimum = show_term(p->minimum, assets[0].decimals, base.text)};
+    (void)snprintf(out->pair.en, sizeof out->pair.en, "%s at prices in %s",
+                   base.text, quote.text);
+    (void)snprintf(out->pair.zh, sizeof out->pair.zh, "%s（以 %s 计价）",
+                   base.text, quote.text);
+    return true;
+}
+
+/* Finds the terms of the pair's market, in whichever direction it has. */
+static bool find_terms(struct vt_ledger_store *store,
+                       const struct vt_tx_market_set *p,
+                       struct vt_tx_market_set *out)
+{
+    struct vt_market_terms terms = {};
+    struct vt_market market;
+
+    if (!vt_market_load(store, &p->base, &p->quote, &market) &&
+        !vt_market_load(store, &p->quote, &p->base, &market)) {
+        return false;
+    }
+    vt_market_terms_load(store, &market.base, &market.quote, &terms);
+    *out = (struct vt_tx_market_set){market.base, market.quote, terms.tick,
+                                     terms.minimum};
+    return true;
+}
+
+static void put_terms(const struct vt_proposed *proposed,
+                      const struct shown_market *before,
+                      const struct shown_market *after)
+{
+    const struct vt_parameter_change changes[] = {
+        {"market.pair",
+         {"Market", "市场"},
+         before != nullptr ? &before->pair : nullptr,
+         &after->pair},
+        {"market.tick",
+         {"Step between prices", "最小价格变动"},
+         before != nullptr ? &before->tick : nullptr,
+         &after->tick},
+        {"market.minimum",
+         {"Smallest order", "最小委托数量"},
+         before != nullptr ? &before->minimum : nullptr,
+         &after->minimum}};
+
+    for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
+        proposed->put(proposed->ctx, &changes[i]);
+    }
+}
+
+/* Orders come and go until the proposal passes, so this does not count them. */
+static void put_cancelled(const struct vt_proposed *proposed,
+                          struct vt_phrase which)
+{
+    static const struct vt_reading before = {.en = "open", .zh = "挂单中"};
+    static const struct vt_reading after = {.en = "cancelled", .zh = "撤销"};
+
+    proposed->put(proposed->ctx, &(struct vt_parameter_change){
+                                     "market.orders", which, &before, &after});
+}
+
+vt_changes_describer vt_exchange_changes;
+
+/* This follows vt_market_set_execute. */
+void vt_exchange_changes(struct vt_proposed *proposed)
+{
+    struct vt_buf opposite = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_market_set p;
+    struct vt_tx_market_set now;
+    struct shown_market before;
+    struct shown_market after;
+
+    if (proposed->tx.kind != VT_TX_MARKET_SET ||
+        vt_tx_market_set_decode(proposed->tx.payload, &p) != VT_OK ||
+        !show_market(proposed->d, &p, &after)) {
+        return;
+    }
+    if (!find_terms(proposed->store, &p, &now) ||
+        !show_market(proposed->d, &now, &before)) {
+        put_terms(proposed, nullptr, &after);
+        return;
+    }
+    put_terms(proposed, &before, &after);
+    if (!vt_hash_eq(&now.base, &p.base)) {
+        put_cancelled(proposed, (struct vt_phrase){"All orders of the market",
+                                                   "该市场的全部委托"});
+        (void)vt_tx_market_set_encode(&now, &opposite);
+        proposed->ended_subject =
+            vt_proposal_subject(VT_TX_MARKET_SET, vt_buf_view(&opposite));
+    } else if (vt_amount_cmp(p.minimum, now.minimum) > 0) {
+        put_cancelled(proposed, (struct vt_phrase){"Orders below the minimum",
+                                                   "低于最小数量的委托"});
+    }
+    vt_buf_fini(&opposite);
 }

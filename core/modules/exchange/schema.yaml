@@ -7,6 +7,7 @@ help: >-
 since: 2
 uses: [bank, governance, contracts, rates, permissions]
 hooks: [holds, list_holds, end_holds, held_asset, notice, end_block, check_rules, take_exit]
+node: [changes]
 limits: {VT_MATCHES_MAX: 32, VT_REMOVALS_MAX: 16, VT_ORDER_READS_MAX: 512, VT_VOID_READS_MAX: 160, VT_SPREAD_MAX: 5000,
   VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100, VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256, VT_SWEEP_PER_BLOCK: 256,
   VT_CONTROLLED_ORDERS_MAX: 128}

@@ -11,6 +11,7 @@
 #include "config/ini.h"
 #include "modules/governance/amendment.h"
 #include "modules/governance/internal.h"
+#include "modules/governance/voting.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -322,8 +323,8 @@ static bool ends(const struct vt_proposal_entry *p,
 }
 
 void vt_proposal_rivals(const struct vt_polling *polling,
-                        const struct vt_proposal_entry *p, vt_rival_fn *fn,
-                        void *ctx)
+                        const struct vt_proposal_entry *p,
+                        const struct vt_hash *ended, vt_rival_fn *fn, void *ctx)
 {
     struct vt_pending_proposal item;
     struct vt_proposal_entry other;
@@ -331,15 +332,29 @@ void vt_proposal_rivals(const struct vt_polling *polling,
 
     vt_pending_proposal_seek(0, 0, &scan);
     while (vt_pending_proposal_next(polling->store, &scan, &item)) {
-        if (item.id != p->id && item.kind == p->kind &&
+        if (item.id != p->id &&
             vt_proposal_entry_load(polling->store, item.id, &other) &&
             vt_proposal_state_now(polling, &other) != VT_PROPOSAL_EXPIRED &&
-            ends(p, &other)) {
+            (vt_hash_eq(&other.subject, ended) ||
+             (other.kind == p->kind && ends(p, &other)))) {
             fn(ctx, other.id,
                other.state == VT_PROPOSAL_SCHEDULED ? VT_PROPOSAL_CANCELLED
                                                     : VT_PROPOSAL_SUPERSEDED);
         }
     }
+}
+
+struct vt_hash vt_proposal_subject(uint16_t kind, struct vt_view payload)
+{
+    const struct vt_tx_type *type = vt_tx_type_find(kind);
+    const struct vt_tx tx = {.kind = kind, .payload = payload};
+    union vt_any_record record;
+
+    if (type == nullptr ||
+        vt_record_decode(type->record, payload, &record) != VT_OK) {
+        return (struct vt_hash){};
+    }
+    return vt_voting_subject(kind, vt_voting_topic(&tx, &record));
 }
 
 uint32_t vt_switch_check(const struct vt_polling *polling, uint64_t height,

@@ -44,10 +44,14 @@ void vt_switch_changes(const struct vt_epoch_terms *terms,
                        const struct vt_tx_switch *p, vt_change_fn *fn,
                        void *ctx);
 /* Lists the proposals that end if this one passes. For one that is not sent
- * yet, give the id UINT64_MAX, the kind, and `at` or the subject. */
+ * yet, give the id UINT64_MAX, the kind, and `at` or the subject. `ended` is
+ * another subject that it ends, or zeros. */
 void vt_proposal_rivals(const struct vt_polling *polling,
-                        const struct vt_proposal_entry *p, vt_rival_fn *fn,
+                        const struct vt_proposal_entry *p,
+                        const struct vt_hash *ended, vt_rival_fn *fn,
                         void *ctx);
+/* The subject that vt_motion_approve would give, or zeros for a bad payload. */
+struct vt_hash vt_proposal_subject(uint16_t kind, struct vt_view payload);
 /* The ledger's answer to a switch in the block of this height. */
 uint32_t vt_switch_check(const struct vt_polling *polling, uint64_t height,
                          const struct vt_tx *tx);

@@ -80,8 +80,7 @@ int vt_motion_approve_on(struct vt_exec *x, const struct vt_tx *tx,
            vt_approvals_needed(x->rules, now);
 }
 
-/* Joins the payload's hashes and addresses in *out. */
-static struct vt_view topic_of(const struct vt_tx *tx, union vt_any_record *out)
+struct vt_view vt_voting_topic(const struct vt_tx *tx, union vt_any_record *out)
 {
     const struct vt_record_type *type = vt_tx_type_find(tx->kind)->record;
     union vt_any_record payload;
@@ -106,14 +105,14 @@ int vt_motion_approve(struct vt_exec *x, const struct vt_tx *tx,
 {
     union vt_any_record topic;
 
-    return vt_motion_approve_on(x, tx, topic_of(tx, &topic), motion);
+    return vt_motion_approve_on(x, tx, vt_voting_topic(tx, &topic), motion);
 }
 
 void vt_motion_overrule(struct vt_exec *x, const struct vt_tx *tx)
 {
     union vt_any_record topic;
 
-    vt_voting_overrule(x, tx, topic_of(tx, &topic));
+    vt_voting_overrule(x, tx, vt_voting_topic(tx, &topic));
 }
 
 void vt_motion_end(struct vt_exec *x, uint16_t kind, struct vt_view topic)

@@ -259,13 +259,14 @@ api:
     proposal.describe:
       help: >-
         Says what a proposal changes and which others it ends. Give its id, or else the `kind` and `payload` of a
-        transaction, which need not have been sent. An unknown id has no changes. For another kind than a switch, only
-        a payload that has been proposed has rivals.
+        transaction, which need not have been sent. An unknown id has no changes. A market's terms have changes until
+        their proposal ends, and kinds other than those and a switch have `previous` instead. A decision about custody,
+        an exit, an award or a return of funds has rivals only once its payload has been proposed.
       compute: blocks
       params: "[proposal] [kind] [payload]"
       result:
         changes[]:
-          name: string What a switch or an amendment sets, such as `chain.fee_min`, `consensus.window` or `validators.node1`.
+          name: string What it sets, such as `chain.fee_min`, `consensus.window`, `validators.node1` or `market.tick`.
           meaning: parameter_phrase What that means.
           old: parameter_reading|null Its present value or, for a proposal that has ended, its value at that time. It is null if none is set.
           new: parameter_reading|null Its value afterwards; null if it is removed.

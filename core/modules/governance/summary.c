@@ -6,6 +6,8 @@
 #include "base/bytes.h"
 #include "base/utf8.h"
 #include "ledger/module.h"
+#include "modules/bank/bank.h"
+#include "modules/bank/label.h"
 #include "modules/governance/amendment.h"
 #include "modules/governance/changes.h"
 
@@ -15,13 +17,37 @@
 
 #define TEXT_MAX (4 * (size_t)VT_TX_MAX)
 
+/* Returns false unless the field names an asset that the chain knows. */
+static bool put_label(const struct vt_describe *d, const char *field,
+                      const struct vt_json *value, struct vt_buf *out)
+{
+    struct vt_asset_label label;
+    struct vt_asset asset;
+    struct vt_hash id;
+
+    if (!vt_list_has_name(vt_view_str("asset,base,quote"),
+                          vt_view_str(field)) ||
+        d->rules == NULL || d->state == NULL ||
+        vt_json_get_hash(value, "", &id, NULL) != VT_OK ||
+        vt_asset_find(d->rules, d->state, &id, &asset) != VT_OK) {
+        return false;
+    }
+    vt_asset_label(d->rules, d->state, &id, &asset, &label);
+    (void)vt_buf_printf(out, "%s", label.text);
+    return true;
+}
+
 /* The schemas bound the depth. */
-static void put_value(const struct vt_json *value, struct vt_buf *out)
+static void put_value(const struct vt_describe *d, const char *field,
+                      const struct vt_json *value, struct vt_buf *out)
 {
     const char *text = vt_json_text_or(value, "", NULL);
     const int is_object = vt_json_is_object(value);
     const size_t count = vt_json_count(value);
 
+    if (put_label(d, field, value, out)) {
+        return;
+    }
     if (text != NULL) {
         (void)vt_buf_printf(out, "%s", text[0] == '\0' ? "none" : text);
     } else if (is_object || (vt_json_is_array(value) && count > 0)) {
@@ -33,7 +59,7 @@ static void put_value(const struct vt_json *value, struct vt_buf *out)
 
             (void)vt_buf_printf(out, "%s%s%s", i == 0 ? "" : ", ", key,
                                 is_object ? " " : "");
-            put_value(item, out);
+            put_value(d, key, item, out);
         }
     } else if (vt_json_is_null(value) || vt_json_is_array(value)) {
         (void)vt_buf_printf(out, "none");
@@ -46,8 +72,8 @@ static void put_value(const struct vt_json *value, struct vt_buf *out)
     }
 }
 
-static void expand(const char *text, const struct vt_json *fields,
-                   struct vt_buf *out)
+static void expand(const struct vt_describe *d, const char *text,
+                   const struct vt_json *fields, struct vt_buf *out)
 {
     for (const char *open; (open = strchr(text, '{')) != NULL;) {
         const size_t len = strcspn(open + 1, "}");
@@ -55,7 +81,7 @@ static void expand(const char *text, const struct vt_json *fields,
 
         (void)snprintf(name, sizeof name, "%.*s", (int)len, open + 1);
         (void)vt_buf_printf(out, "%.*s", (int)(open - text), text);
-        put_value(vt_json_at(fields, name), out);
+        put_value(d, name, vt_json_at(fields, name), out);
         text = open + 1 + len + (open[1 + len] == '}');
     }
     (void)vt_buf_printf(out, "%s", text);
@@ -74,10 +100,10 @@ static void put_fields(const struct vt_describe *d, const struct vt_tx *tx,
     if (vt_json_end(&m, &fields) != VT_OK) {
         (void)vt_buf_printf(out, "a decision of the kind %u", tx->kind);
     } else if (type != NULL && type->summary != NULL) {
-        expand(type->summary, fields, out);
+        expand(d, type->summary, fields, out);
     } else {
         (void)vt_buf_printf(out, "send a transaction of the ");
-        put_value(fields, out);
+        put_value(d, "", fields, out);
     }
     vt_json_free(fields);
 }

@@ -11,6 +11,9 @@
 #include "modules/governance/proposal.h"
 
 struct vt_polling vt_polling_of(const struct vt_exec *x);
+/* Joins the payload's hashes and addresses in *out. */
+struct vt_view vt_voting_topic(const struct vt_tx *tx,
+                               union vt_any_record *out);
 struct vt_hash vt_voting_subject(uint16_t kind, struct vt_view topic);
 
 /* Adds the sender's approval to the open proposal with this payload, or opens

@@ -455,7 +455,7 @@ class Module:
         self.api: Spec = sections.pop("api", {})
         self.params: Spec = sections.pop("params", {})
         self.node: list[str] = sections.pop("node", [])
-        parts = ("settings", "service", "monitor", "follower", "process")
+        parts = ("settings", "service", "monitor", "follower", "process", "changes")
         if not set(self.node) <= set(parts):
             raise SchemaError(f"node lists some of {', '.join(parts)}")
         self.limits: dict[str, int] = sections.pop("limits", {})

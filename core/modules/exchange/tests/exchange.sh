@@ -76,6 +76,7 @@ refused 1 "open order with this id" trade exchange sell 1 TRD --for TGAS --price
 echo "== a market's direction and terms, and what becomes of an order"
 refused 1 "only the issuer" trade exchange set TRD "$gold" --tick 1 --key bob
 expect 0 trade exchange set TRD "$gold" --tick 0.5 --minimum 1 --key alice
+has "$err" "market.tick: not set -> 0.5 GOLD"
 expect 0 trade exchange markets --json
 same "$(json '[.[] | "\(.quote_symbol) \(.tick) \(.minimum)"] | sort | join(", ")')" \
     "GOLD 0.5 1, TGAS 0 0" "the terms"
@@ -105,6 +106,8 @@ same "$(json '[.traded, .symbol, .events[0].fields.price] | join(" ")')" "2 GOLD
 before=$(balance_of bob GOLD)
 expect 0 trade exchange sell 2 "$gold" --for TRD --spread 1 --price 0.5 --key bob
 expect 0 trade exchange set "$gold" TRD --key alice
+has "$err" "market.pair: TRD at prices in GOLD -> GOLD at prices in TRD" "0.5 GOLD -> none" "1 TRD -> none" \
+    "All orders of the market, market.orders: open -> cancelled"
 same "$(balance_of bob GOLD)" "$before" "the balance after the market was turned round"
 
 echo "== rates from a price server, and a payment through the token"

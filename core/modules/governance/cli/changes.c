@@ -124,7 +124,8 @@ void vt_cli_preview_vote(struct vt_cli *cli, uint64_t id)
     note_changes(cli, description);
 }
 
-void vt_cli_preview_switch(struct vt_cli *cli, struct vt_view payload)
+void vt_cli_preview_proposal(struct vt_cli *cli, const char *chain,
+                             uint16_t kind, struct vt_view payload)
 {
     SCOPED_JSON description = nullptr;
     struct vt_json_maker params;
@@ -132,9 +133,14 @@ void vt_cli_preview_switch(struct vt_cli *cli, struct vt_view payload)
     if (!shows_notes(cli)) {
         return;
     }
-    vt_cli_params(vt_cli_chain(cli), &params);
-    vt_json_put_u64(&params, "kind", VT_TX_SWITCH);
+    vt_cli_params(chain, &params);
+    vt_json_put_u64(&params, "kind", kind);
     vt_json_put_hex(&params, "payload", payload);
     description = describe(cli, &params);
     note_changes(cli, description);
+}
+
+void vt_cli_preview_switch(struct vt_cli *cli, struct vt_view payload)
+{
+    vt_cli_preview_proposal(cli, vt_cli_chain(cli), VT_TX_SWITCH, payload);
 }

@@ -20,5 +20,7 @@ struct vt_json *vt_cli_describe_proposal(struct vt_cli *cli, uint64_t id);
 /* These print the changes as notes, and never fail the command. */
 void vt_cli_preview_vote(struct vt_cli *cli, uint64_t id);
 void vt_cli_preview_switch(struct vt_cli *cli, struct vt_view payload);
+void vt_cli_preview_proposal(struct vt_cli *cli, const char *chain,
+                             uint16_t kind, struct vt_view payload);
 
 #endif
