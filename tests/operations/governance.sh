@@ -109,6 +109,8 @@ same "$(json '[.took_effect, .proposal.id, .proposal.state] | join(" ")')" \
 takes_effect
 expect 5 on_node 1 registrars set main "$bob" --key carol
 has "$out" "1 of 2 votes, proposal 5, open until 20"
+require on_node 1 registrars set main "$alice,$bob" --key carol --dry-run
+has "$err" "in force now: set the registrars to " "if this passes, proposal 5 is superseded"
 expect 5 on_node 1 proposal vote main 5 --against --key bob --json
 same "$(json '[.proposal.votes[].choice] | join(" ")')" "approve against" votes
 has "$(json .decision)" "1 of 2 votes, 1 against, proposal 5"
@@ -164,6 +166,25 @@ require on_node 1 chain switch main --withdraw --key alice --dry-run
 has "$err" "if this passes, proposal 10 is cancelled"
 require on_node 1 chain switch main --to pbft --instead --key alice --dry-run
 has "$err" "chain.consensus: raft -> pbft"
+
+if vtchain help exchange >/dev/null 2>&1; then
+    echo "== a proposal that turns a market round"
+    expect 5 on_node 1 exchange set BVC BVG --tick 0.5 --key carol
+    require on_node 1 proposal vote main 11 --key alice
+    expect 5 on_node 1 exchange set BVC BVG --minimum 2 --key carol
+    has "$err" "0.5 BVG -> none" "none -> 2 BVC" "Orders below the minimum"
+    require on_node 1 exchange set BVC BVG --tick 1 --key carol --dry-run
+    has "$err" "if this passes, proposal 12 is superseded"
+    expect 5 on_node 1 exchange set BVG BVC --key carol
+    require on_node 1 proposal show main 12 --json
+    same "$(json '.rivals | length')" 0 "the rivals of terms that keep the direction"
+    require on_node 1 proposal show main 13
+    has "$out" "give the market of BVG in BVC" "BVC at prices in BVG -> BVG at prices in BVC" \
+        "All orders of the market" "if this passes, proposal 12 is superseded"
+    require on_node 1 proposal vote main 13 --key alice
+    require on_node 1 proposal show main 12 --json
+    same "$(json .state)" superseded "the rival"
+fi
 
 echo "== a restart, a new node and a light client"
 stop_node TERM 1

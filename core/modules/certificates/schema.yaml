@@ -166,12 +166,14 @@ commands:
   enroll:
     send: enrollment
     help: certify an account, such as a customer's, and give it roles
-    details: Only a registrar may. It needs no CA and no file. Run it again to renew the certificate or to change the roles.
+    details: >-
+      Only a registrar may. It needs no CA and no file. Run it again to renew the certificate or to replace the roles.
+      A publisher stays one until her certificate is revoked.
     args:
       ACCOUNT: &account {type: account, help: an address or the name of a key}
       ROLES: {invalid: "roles are names in a-z, 0-9, _ and -, separated by commas", help: "such as customer,seller"}
       --days: {type: count, default: "365", range: 1..36500, help: days for which the certificate is valid}
-      --publisher: {type: flag, help: the certificate also serves to publish applications}
+      --publisher: {type: flag, read: vt_cli_read_publisher, help: the certificate also serves to publish applications}
     example: bob customer --key alice
   revoke:
     send: account_revocation

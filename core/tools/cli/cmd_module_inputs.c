@@ -119,7 +119,7 @@ static int read_input(struct vt_cli_form *f, void *out)
                           ? (uint64_t)vt_cli_flag(cli, f->input->option)
                           : vt_cli_u64(cli, f->input->option),
                       out);
-        return 0;
+        return f->input->read != NULL ? f->input->read(f, NULL, out) : 0;
     }
     text = text_of(cli, f->input);
     if (f->input->read != NULL) {

@@ -8,6 +8,7 @@
 
 #include "api/codes.h"
 #include "base/bytes.h"
+#include "base/items.h"
 #include "base/text.h"
 #include "base/typed.h"
 #include "cli/acting.h"
@@ -16,13 +17,20 @@
 #include "cli/request_id.h"
 #include "cli/table.h"
 #include "ledger/module.h"
+#include "modules/accounts/schema.h"
 #include "modules/bank/schema.h"
+#include "modules/certificates/schema.h"
 #include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
+#include "modules/governance/cli/changes.h"
 #include "modules/governance/governance.h"
+#include "modules/sponsor/schema.h"
+#include "net/loop.h"
 
 #include <string.h>
 #include <strings.h>
+
+#define DAY_MS UINT64_C(86400000)
 
 /* Not every command that sends has the options of an envelope. */
 static int has_option(const struct vt_cli *cli, const char *name)
@@ -367,6 +375,267 @@ static void warn_if_not_frozen(struct vt_cli *cli, const char *chain,
     }
 }
 
+/* ---- what a transaction replaces ----------------------------------------- */
+
+struct replacing {
+    struct vt_cli *cli;
+    const char *chain;
+    const struct vt_address *sender;
+};
+
+/* Returns NULL if the node does not tell. */
+static struct vt_json *ask(const struct replacing *r, const char *method,
+                           const char *name, const struct vt_address *address)
+{
+    struct vt_json *answer = NULL;
+
+    if (vt_cli_query(r->cli, method, &answer, AS_TEXT("chain", r->chain),
+                     AS_ADDRESS(name, address)) != 0) {
+        vt_cli_forget_error(r->cli);
+    }
+    return answer;
+}
+
+/* A repeat changes nothing, so it replaces nothing either. */
+static void warn(const struct replacing *r, const struct vt_json *json,
+                 const char *template)
+{
+    SCOPED_BUF line = VT_BUF_INIT(SIZE_MAX);
+
+    if (!vt_cli_request_is_repeat(r->cli, r->chain)) {
+        vt_json_expand(json, template, &line);
+        (void)fprintf(stderr, "warning: on chain %s, %s\n", r->chain,
+                      vt_buf_text(&line));
+    }
+}
+
+static bool has_address(const struct vt_json *json, const char *path,
+                        const struct vt_address *address)
+{
+    struct vt_address found;
+
+    return vt_address_parse(vt_json_text_or(json, path, ""), &found, NULL) ==
+               VT_OK &&
+           vt_address_eq(&found, address);
+}
+
+static bool has_text(const struct vt_json *json, const char *path)
+{
+    return vt_json_text_or(json, path, "")[0] != '\0';
+}
+
+static void warn_of_lost_roles(const struct replacing *r,
+                               const struct vt_json *account,
+                               struct vt_view roles)
+{
+    const char *held = vt_json_text_or(account, "roles", "");
+    const char *role;
+
+    for (size_t len; (len = vt_item_next(&held, &role)) > 0;) {
+        if (!vt_list_has_name(roles, vt_view_of(role, len))) {
+            warn(r, account,
+                 "this replaces the roles {roles} of {address}, which loses "
+                 "those that you do not name again");
+            return;
+        }
+    }
+}
+
+static void warn_of_enrollment(const struct replacing *r,
+                               const struct vt_tx_enrollment *p)
+{
+    SCOPED_JSON answer = ask(r, "permissions.get", "address", &p->account);
+    const struct vt_json *account = vt_json_at(answer, "account");
+
+    if (!vt_json_text_is(account, "status", "valid")) {
+        return;
+    }
+    warn_of_lost_roles(r, account, p->roles);
+    /* The spare day covers a difference between the clocks. */
+    if (vt_json_u64_or(account, "not_after_ms", 0) >
+        (uint64_t)vt_clock_wall_ms() + (p->days + 1) * DAY_MS) {
+        warn(r, account,
+             "this shortens a certificate that is valid until "
+             "{not_after_ms:date} UTC; --days sets the new term");
+    }
+}
+
+static void warn_of_binding(const struct replacing *r,
+                            const struct vt_tx_participant *p)
+{
+    SCOPED_JSON answer = ask(r, "permissions.get", "address", &p->account);
+    const struct vt_json *account = vt_json_at(answer, "account");
+    struct vt_hash bound;
+
+    if (!vt_json_text_is(account, "status", "valid") ||
+        vt_json_get_hash(account, "certificate", &bound, NULL) != VT_OK) {
+        return;
+    }
+    warn_of_lost_roles(r, account, p->roles);
+    if (vt_json_bool_or(account, "publisher", 0) &&
+        (p->roles.len == 0 || !vt_hash_eq(&bound, &p->certificate))) {
+        warn(r, account,
+             "this replaces a publisher's certificate; the applications of "
+             "{address} run only while it has one with the role `application`");
+    }
+}
+
+static void warn_of_sponsorship(const struct replacing *r)
+{
+    SCOPED_JSON terms = ask(r, "sponsor.get", "sponsor", r->sender);
+    SCOPED_JSON named = NULL;
+
+    if (!has_text(terms, "value.budget")) {
+        return;
+    }
+    warn(r, terms,
+         vt_json_text_is(terms, "value.role", "*")
+             ? "this ends your offer to anybody, with {value.budget} left"
+         : has_text(terms, "value.role")
+             ? "this ends your offer to the role {value.role}, with "
+               "{value.budget} left"
+             : "this ends your earlier offer, with {value.budget} left");
+    named = ask(r, "sponsor.accounts", "sponsor", r->sender);
+    VT_JSON_FOR (account, vt_json_at(named, "value.accounts")) {
+        warn(r, account,
+             "you stop paying for {}, unless the new offer covers it");
+    }
+}
+
+static void warn_of_guardians(const struct replacing *r,
+                              const struct vt_tx_guardians_set *p)
+{
+    SCOPED_JSON keys = ask(r, "account.keys", "address", r->sender);
+
+    VT_JSON_FOR (guardian, vt_json_at(keys, "guardians")) {
+        bool stays = false;
+
+        for (uint32_t i = 0; i < p->count; i++) {
+            stays |= has_address(guardian, "address",
+                                 &vt_address_list(p->guardians)[i]);
+        }
+        if (!stays) {
+            warn(r, guardian, "this removes the guardian {address}");
+        }
+        if (has_text(guardian, "approves")) {
+            warn(r, guardian,
+                 "this ends the recovery in which {address} has approved the "
+                 "key {approves}");
+        }
+    }
+    if (p->count > 0 && vt_json_u64_or(keys, "threshold", 0) > 0 &&
+        (vt_json_u64_or(keys, "threshold", 0) != p->threshold ||
+         vt_json_u64_or(keys, "delay_ms", 0) != p->delay_ms)) {
+        warn(r, keys,
+             "this replaces the guardians' threshold of {threshold} and delay "
+             "of {delay_ms:duration}");
+    }
+}
+
+static void warn_of_approval(const struct replacing *r,
+                             const struct vt_tx_recovery_approve *p)
+{
+    SCOPED_JSON keys = ask(r, "account.keys", "address", &p->account);
+
+    VT_JSON_FOR (guardian, vt_json_at(keys, "guardians")) {
+        if (has_address(guardian, "address", r->sender) &&
+            has_text(guardian, "approves") &&
+            !has_address(guardian, "approves", &p->key)) {
+            warn(r, guardian,
+                 "this withdraws your approval of the key {approves}");
+        }
+    }
+}
+
+static void warn_of_limit(const struct replacing *r,
+                          const struct vt_address *key)
+{
+    SCOPED_JSON keys = ask(r, "account.keys", "address", r->sender);
+
+    VT_JSON_FOR (terms, vt_json_at(keys, "limited_keys")) {
+        if (!has_address(terms, "key", key) ||
+            vt_json_u64_or(terms, "expires_ms", 0) <
+                (uint64_t)vt_clock_wall_ms()) {
+            continue;
+        }
+        warn(r, terms,
+             "this replaces the key's terms, which last until "
+             "{expires_ms:date} UTC");
+        VT_JSON_FOR (budget, vt_json_at(terms, "budgets")) {
+            warn(r, budget,
+                 has_text(budget, "amount")
+                     ? "this ends its budget with {amount} {symbol} left"
+                     : "this ends its budget with {units} units of {asset} "
+                       "left");
+        }
+    }
+}
+
+static void warn_of_offer(const struct replacing *r,
+                          const struct vt_address *key)
+{
+    SCOPED_JSON keys = ask(r, "account.keys", "address", r->sender);
+
+    /* Whoever withdraws an offer needs no warning of that. */
+    if (vt_address_eq(key, &(struct vt_address){})) {
+        return;
+    }
+    if (has_text(keys, "offered") && !has_address(keys, "offered", key)) {
+        warn(r, keys, "this withdraws the offer to the key {offered}");
+    }
+    if (vt_json_count(vt_json_at(keys, "guardians")) > 0 ||
+        vt_json_count(vt_json_at(keys, "limited_keys")) > 0) {
+        warn(r, keys,
+             "the account's guardians and limited keys end when the new key "
+             "accepts");
+    }
+}
+
+static void warn_of_replacement(struct vt_cli *cli, const char *chain,
+                                const struct vt_tx *tx)
+{
+    const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
+    const struct replacing r = {cli, chain, &tx->sender};
+    union vt_any_record record;
+    const void *p = &record;
+
+    if (type == NULL ||
+        vt_record_decode(type->record, tx->payload, &record) != VT_OK) {
+        return;
+    }
+    switch (tx->kind) {
+    case VT_TX_ENROLLMENT:
+        warn_of_enrollment(&r, p);
+        break;
+    case VT_TX_PARTICIPANT:
+        warn_of_binding(&r, p);
+        break;
+    case VT_TX_SPONSOR:
+    case VT_TX_SPONSOR_OFFER:
+        warn_of_sponsorship(&r);
+        break;
+    case VT_TX_GUARDIANS_SET:
+        warn_of_guardians(&r, p);
+        break;
+    case VT_TX_RECOVERY_APPROVE:
+        warn_of_approval(&r, p);
+        break;
+    case VT_TX_KEY_LIMIT:
+        warn_of_limit(&r, &((const struct vt_tx_key_limit *)p)->key);
+        break;
+    case VT_TX_KEY_OFFER:
+        warn_of_offer(&r, p);
+        break;
+    default:
+        /* Only proposals have a summary, but an owner's act is not one. */
+        if (type->summary != NULL &&
+            (tx->kind != VT_TX_MANAGE ||
+             ((const struct vt_tx_manage *)p)->as_governor)) {
+            vt_cli_preview_proposal(cli, chain, tx->kind, tx->payload);
+        }
+    }
+}
+
 /* Bytes that run later may find a contract at the address. A metered
  * transaction has been simulated, unless --gas sends it anyway. */
 static int runs_untried(const struct vt_cli *cli, const struct vt_tx *tx)
@@ -391,8 +660,10 @@ int vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
             if (check_payment(cli, chain, &action, 0) != 0) {
                 return cli->exit_code;
             }
+            warn_of_replacement(cli, chain, &action);
         }
     }
+    warn_of_replacement(cli, chain, tx);
     warn_of_empty_collection(cli, chain, tx);
     warn_if_not_frozen(cli, chain, tx);
     return 0;

@@ -7,6 +7,7 @@
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/hooks.h"
+#include "cli/request_id.h"
 #include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
@@ -65,6 +66,37 @@ int vt_cli_read_certificate(struct vt_cli_form *form, const char *text,
         return vt_cli_fail_err(form->cli, &err);
     }
     (void)vt_read_id(info.id, out);
+    return 0;
+}
+
+/* The new certificate replaces the old one, so without --publisher it would
+ * suspend the account's applications. */
+int vt_cli_read_publisher(struct vt_cli_form *form, const char *, void *)
+{
+    struct vt_tx_enrollment *p = form->record;
+    struct vt_cli *cli = form->cli;
+    struct vt_tx_enrollment first;
+    SCOPED_JSON answer = NULL;
+
+    if (p->publisher) {
+        return 0;
+    }
+    if (vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_ENROLLMENT, &first)) {
+        p->publisher = first.publisher;
+        return 0;
+    }
+    if (vt_cli_query(cli, "permissions.get", &answer,
+                     AS_ADDRESS("address", &p->account)) != 0) {
+        vt_cli_forget_error(cli);
+        (void)fputs("warning: this node does not tell whether the account is a "
+                    "publisher; without --publisher, its applications stop\n",
+                    stderr);
+    } else if (vt_json_bool_or(answer, "account.publisher", 0) &&
+               !vt_json_text_is(answer, "account.status", "revoked")) {
+        p->publisher = 1;
+        vt_cli_notice(cli, "the account stays a publisher, so its applications "
+                           "go on; `vtchain certificates revoke` ends that");
+    }
     return 0;
 }
 

@@ -49,6 +49,7 @@ expect 0 vtchain sponsor set 5 --accounts "$alice" --chain trade --key alice
 as_newcomer 1 not_sponsored contract call "$counter" add 1 --sponsor "$alice"
 expect 0 vtchain sponsor set 5 --accounts "$newcomer" --contracts "$counter" \
     --chain trade --key alice
+has "$err" "ends your earlier offer, with 5" "stop paying for $(vtchain key address alice --subchain)"
 expect 0 vtchain sponsor accounts "$alice" --chain trade
 has "$out" "$newcomer"
 as_newcomer 0 result contract call "$counter" add 1 --sponsor "$alice" --json
