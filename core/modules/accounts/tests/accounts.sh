@@ -84,6 +84,8 @@ refused key_limited account rotate --to "$bob" --key till --account alice
 refused not_signer tx send "$bob" 1 --key till --account carol
 example keys
 has "$out" "$(own_address till)" "20 BVC left"
+expect 0 vtchain account limit till BVG=1 --key alice --dry-run
+has "$err" "replaces the key's terms" "ends its budget with 20 BVC left"
 example revoke
 refused not_signer tx send "$bob" 1 --key till --account alice
 expect 0 vtchain account limit "$(own_address till)" BVC=5 --for 5s --key bob
@@ -96,6 +98,11 @@ expect 1 vtchain account accept --account alice --key spare --all-chains
 has "$err" "none accepted it"
 example keys
 has "$out" RECOVERY "$bob approves"
+expect 0 vtchain account guardians bob --delay 1d --key alice --dry-run
+has "$err" "removes the guardian $carol" "ends the recovery in which $bob" "delay of 7"
+same "$(echo "$err" | grep -c "removes the guardian")" 1 "the guardians who go"
+expect 0 vtchain account recover alice second --key bob --dry-run
+has "$err" "withdraws your approval of the key $(own_address spare)"
 example object
 same "$(keys_of alice .recovery_key)" null "the recovery after an objection"
 refused key_holds_office account rotate --to spare --key alice
@@ -109,6 +116,10 @@ example accept
 expect 1 vtchain tx show "$queued"
 same "$(vtchain key address spare)" "$carol" "the account that the key remembers"
 refused not_signer tx send "$bob" 1 --key carol
+expect 0 vtchain account show "$carol"
+has "$out" "Its key was replaced by $(own_address spare)"
+expect 0 vtchain account show "$bob"
+same "$(echo "$out" | grep -c replaced)" 0 "an account with its original key"
 memory=$XDG_DATA_HOME/vtchain/keys/spare.key.acts-for
 mv "$memory" whole
 head -c 60 whole >"$memory"
@@ -272,6 +283,8 @@ same "$(vtchain key address council)" "$board" "the address of the new list"
 
 expect 5 vtchain account rotate --to "$alice" --key edwards
 same "$(keys_of "$carol" .offered)" "$alice" "an offer to an address"
+expect 0 vtchain account rotate --to "$bob" --key edwards --dry-run
+has "$err" "withdraws the offer to the key $alice" "guardians and limited keys end"
 expect 0 vtchain account withdraw-offer --key edwards
 same "$(keys_of restored .address)" "$(own_address spare)" "the account of a key that was replaced"
 same "$(keys_of "$carol" .offered)" null "a withdrawn offer"

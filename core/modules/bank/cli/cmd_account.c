@@ -304,6 +304,32 @@ static int ask_account(struct vt_cli *cli, int proof, struct vt_json **out)
     return vt_cli_call_all(cli, "account.get", &m, "balances", out);
 }
 
+/* These come from the newest state without a proof. A node may withhold them.
+ */
+static void print_standing(struct vt_cli *cli, const struct vt_address *address)
+{
+    SCOPED_JSON policy = NULL;
+    SCOPED_JSON keys = NULL;
+
+    (void)vt_cli_query(cli, "permissions.get", &policy,
+                       AS_ADDRESS("address", address));
+    vt_cli_forget_error(cli);
+    (void)vt_cli_query(cli, "account.keys", &keys,
+                       AS_ADDRESS("address", address));
+    vt_cli_forget_error(cli);
+    if (vt_json_bool_or(policy, "account.revoked_on_main", 0)) {
+        (void)puts("It is revoked on the main chain, which holds here too.");
+    } else if (vt_json_text_is(policy, "account.status", "revoked") ||
+               vt_json_text_is(policy, "account.status", "expired")) {
+        vt_json_show(policy, "It has no roles, because its certificate is "
+                             "{account.status}.\n");
+    }
+    if (keys != NULL &&
+        !vt_json_text_is(keys, "key", vt_json_text_or(keys, "address", ""))) {
+        vt_json_show(keys, "Its key was replaced by {key}.\n");
+    }
+}
+
 static int vt_cmd_account_show(struct vt_cli *cli)
 {
     int proof = vt_cli_flag(cli, "proof");
@@ -327,7 +353,11 @@ static int vt_cmd_account_show(struct vt_cli *cli)
         VT_JSON_FOR (balance, proof ? NULL : vt_json_at(account, "balances")) {
             vt_cli_warn_of_closed_origin(balance);
         }
-        return vt_cli_show(cli, account, print_account);
+        code = vt_cli_show(cli, account, print_account);
+        if (code == 0 && !cli->json && !vt_cli_given(cli, "height")) {
+            print_standing(cli, &address);
+        }
+        return code;
     }
     vt_json_free(account);
     return code;

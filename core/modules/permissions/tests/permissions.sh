@@ -74,6 +74,22 @@ expect 0 vtchain asset register ICE --controls freeze --key alice
 expect 0 vtchain asset issue "$bob" 7 "$alice/ICE" --key alice
 expect 0 vtchain asset freeze bob "$alice/ICE" --reason court --key alice
 
+echo "== a second enrolment"
+expect 0 vtchain certificates enroll carol customer,vip --publisher --key alice
+same "$(echo "$err" | grep -c warning)" 0 "the warnings of a first enrolment"
+expect 0 vtchain certificates enroll carol teller --days 30 --key alice
+has "$err" "stays a publisher" "replaces the roles customer,vip" "shortens a certificate"
+expect 0 vtchain permissions show carol --json
+same "$(json '.account | "\(.roles) \(.publisher)"')" "teller true" "a publisher who was enrolled again"
+expect 0 vtchain certificates grant carol "$(json .account.certificate)" --key alice --dry-run
+has "$err" "replaces the roles teller" "replaces a publisher's certificate"
+expect 0 vtchain certificates revoke carol --key alice
+expect 0 vtchain account show "$(vtchain key address carol)"
+has "$out" "its certificate is revoked"
+expect 0 vtchain certificates enroll carol customer --key alice
+expect 0 vtchain permissions show carol --json
+same "$(json .account.publisher)" false "a publisher who was revoked"
+
 echo "== a certificate from a CA"
 expect 0 vtchain ca init bank --no-password
 expect 0 vtchain ca issue dave --roles ordinary --unencrypted-key

@@ -2,7 +2,8 @@
 import { aliasOf, ethereumAddress, formatAddress, InputError, parseAddress } from '@vtchain/client';
 import {
   Address, Amount, AssetName, Card, client, ErrorNotice, Facts, formatNumber, Hash, Heading,
-  HoldList, holdText, href, labelOf, Loaded, loadHolds, Notice, Table, useRoute, UserText,
+  HoldList, holdText, href, labelOf, Loaded, loadHolds, Notice, pick, Table, useRoute,
+  UserText,
 } from '../common/index.js';
 import { Statement } from '../common/statement.js';
 import { PAGE_SIZE, useLive } from './data.js';
@@ -115,19 +116,29 @@ function Standing({ chain, address }: AccountProps) {
     const stake = await client(chain).call('stake.get', { address }, { signal });
     const bound = await client(chain)
       .call('certificates.participant', { account: address }, { signal });
-    return { stake, participant: bound.value, isEvm: await hasEvm(chain, signal) };
+    // A light node knows neither, and others may tell them only to the account's owner.
+    const [policy, keys] = await Promise.all([
+      client(chain).call('permissions.get', { address }, { signal }).catch(() => null),
+      client(chain).call('account.keys', { address }, { signal }).catch(() => null)]);
+    const status = policy?.account?.revoked_on_main ? 'revoked' : policy?.account?.status;
+    const ended = status === 'revoked' ? pick(['Revoked', '已吊销'])
+      : status === 'expired' && t('expired');
+    const key = keys?.key !== address && keys?.key;
+    return { stake, participant: bound.value, ended, key, isEvm: await hasEvm(chain, signal) };
   }, address);
   const none = <span class="muted">{t('none')}</span>;
   return (
     <Card title={t('standing')} actions={<ProofMark chain={chain} />}>
-      <Loaded query={query}>{({ stake: { staked, vote, leaving }, participant, isEvm }) => (
+      <Loaded query={query}>{({ stake: { staked, vote, leaving }, participant, ended, key, isEvm }) => (
         <>
           <Facts items={[
             isEvm && [t('ethereumAddress'), <Hash value={ethereumAddress(address)} full />],
             [t('staked'), <Native chain={chain} value={staked} />],
             [t('votesFor'), vote ? <Address value={vote} /> : none],
-            [t('certificate'), participant ? <Hash value={participant.certificate} /> : none],
-            [t('roles'), participant?.roles ? <UserText text={participant.roles} /> : none],
+            !!key && [pick(['Key replaced by', '密钥已更换为']), <Hash value={key} />],
+            [t('certificate'), ended ? <b>{ended}</b>
+              : participant ? <Hash value={participant.certificate} /> : none],
+            [t('roles'), !ended && participant?.roles ? <UserText text={participant.roles} /> : none],
           ]} />
           {leaving.length > 0 && (
             <Table label={t('unbonding')} rows={leaving} columns={[

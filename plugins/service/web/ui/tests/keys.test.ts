@@ -33,6 +33,7 @@ test('keys: a new key takes over, names a guardian and objects to a recovery', a
   await page.getByLabel('Guardians').fill(guardian);
   await press(page, 'Review the guardians');
   await page.getByText('Let 1 of these guardians').waitFor();
+  await page.getByText('Any present guardian who is not listed here is removed').waitFor();
   await look(page, 'guardians');
   await page.getByText('Technical details').click();
   assert.match(await page.locator('dialog details').innerText(), /\s7 days\s/);
@@ -55,6 +56,14 @@ test('keys: a new key takes over, names a guardian and objects to a recovery', a
   assert.match(await page.locator('main').innerText(),
     new RegExp(`From\\s+${account}\\s+Signed by the key\\s+${key}`));
   await screenshots(page, 'explorer-signer');
+
+  await network.cli('certificates', 'enroll', account, 'saver', '--key', network.keyFile('alice'));
+  await page.goto(`${network.urls.explorer}#/main/account/${account}`);
+  await page.getByText('Key replaced by').waitFor();
+  await page.getByText('saver', { exact: true }).waitFor();
+  await network.cli('certificates', 'revoke', account, '--key', network.keyFile('alice'));
+  await page.getByText('Revoked', { exact: true }).waitFor();
+  assert.equal(await page.getByText('saver', { exact: true }).count(), 0);
 });
 
 test('keys: a name means a key, and a guardian approves a recovery', async (session) => {

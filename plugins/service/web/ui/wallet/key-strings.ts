@@ -196,6 +196,10 @@ export const keyStrings = {
       'within {delay}.',
     '允许以下监护人中的 {threshold} 位将此账户交给新密钥，除非您在 {delay} 内提出异议。',
   ],
+  guardiansWarning: [
+    'Any present guardian who is not listed here is removed, and a recovery under way ends.',
+    '未列在此处的现有监护人将被移除，正在进行的账户找回也将终止。',
+  ],
   sayNoGuardians: ['Remove all guardians of this account.', '移除此账户的所有监护人。'],
   sayApproval: ['As a guardian, approve a new key for an account.', '以监护人身份为某账户批准新密钥。'],
   approvalWarning: [

@@ -26,9 +26,10 @@ export function keyWording(chain: Chain, action: AnyAction): Wording | undefined
     case 'guardians_set': {
       const { guardians, threshold, delay_ms: delayMs } = action.payload;
       if (guardians.length === 0) return { sentence: t('sayNoGuardians'), facts: [] };
+      const warning = <Notice tone="warning">{t('guardiansWarning')}</Notice>;
       return {
         sentence: t('sayGuardians', { threshold, delay: formatDuration(Number(delayMs)) }),
-        facts: [[t('guardians'), guardians.map(party)]],
+        facts: [[t('guardians'), <>{guardians.map(party)}{warning}</>]],
       };
     }
     case 'recovery_approve': {
