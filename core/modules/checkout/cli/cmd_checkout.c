@@ -6,6 +6,7 @@
 #include "base/bytes.h"
 #include "base/typed.h"
 #include "base/utf8.h"
+#include "cli/link.h"
 #include "cli/plugins.h"
 #include "cli/send.h"
 #include "modules/checkout/checkout.h"
@@ -16,7 +17,6 @@
 
 #include <string.h>
 
-#define LINK_MAX 4096u
 #define CLAIM_KEY_LEN 32u
 
 static int read_text(struct vt_cli *cli, const char *what, const char *text,
@@ -60,35 +60,16 @@ static int find_merchant(struct vt_cli *cli, struct vt_address *out)
         out);
 }
 
-static void put_page(struct vt_cli *cli, struct vt_buf *out)
-{
-    char site[VT_CLI_SITE_SIZE];
-
-    if (vt_cli_text(cli, "page")[0] != '\0') {
-        (void)vt_buf_printf(out, "%s", vt_cli_text(cli, "page"));
-    } else {
-        vt_cli_site(cli, site);
-        (void)vt_buf_printf(out, "%s/checkout/", site);
-    }
-}
-
-/* Messengers end a link at punctuation, so all but a few characters are
- * escaped. The part after # never reaches a server. */
+/* The part after # never reaches a server. */
 static void put_link(struct vt_cli *cli, const struct vt_address *merchant,
                      const char *reference, struct vt_buf *out)
 {
-    static const char plain[] =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_";
     char address[91] = "";
 
     (void)vt_address_format("vt", merchant, address);
-    put_page(cli, out);
+    vt_cli_link_page(cli, "page", "/checkout/", out);
     (void)vt_buf_printf(out, "#/%s/%s/", vt_cli_chain(cli), address);
-    for (const char *c = reference; *c != '\0'; c++) {
-        (void)(strchr(plain, *c) != NULL
-                   ? vt_buf_put(out, c, 1)
-                   : vt_buf_printf(out, "%%%02X", (unsigned)(uint8_t)*c));
-    }
+    vt_cli_link_text(reference, out);
 }
 
 /* ---- create -------------------------------------------------------------- */
@@ -288,7 +269,7 @@ static int show_created(struct vt_cli *cli,
                         const struct vt_cli_asset *offered,
                         const struct vt_json *outcome)
 {
-    SCOPED_BUF link = VT_BUF_INIT(LINK_MAX);
+    SCOPED_BUF link = VT_BUF_INIT(VT_CLI_LINK_MAX);
     SCOPED_JSON answer = NULL;
     struct vt_address merchant;
 
@@ -630,7 +611,7 @@ static int show_refund(struct vt_cli *cli, const struct vt_address *merchant,
 static int cmd_refund(struct vt_cli *cli)
 {
     struct vt_tx_checkout_refund p = {.portion = 0};
-    SCOPED_BUF link = VT_BUF_INIT(LINK_MAX);
+    SCOPED_BUF link = VT_BUF_INIT(VT_CLI_LINK_MAX);
     SCOPED_JSON answer = NULL;
     SCOPED_JSON outcome = NULL;
     const struct vt_cli_send send = {.kind = VT_TX_CHECKOUT_REFUND,

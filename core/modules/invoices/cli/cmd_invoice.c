@@ -4,14 +4,13 @@
  */
 #include "base/bytes.h"
 #include "base/utf8.h"
+#include "cli/link.h"
 #include "cli/send.h"
 #include "modules/exchange/cli/commands.h"
 #include "modules/invoices/schema.h"
 #include "net/loop.h"
 
 #include <string.h>
-
-#define LINK_MAX 4096u
 
 static int read_reference(struct vt_cli *cli, const char *text,
                           struct vt_view *out)
@@ -25,27 +24,18 @@ static int read_reference(struct vt_cli *cli, const char *text,
                      VT_REFERENCE_MAX);
 }
 
-/* Messengers end a link at punctuation, so all but a few characters are
- * escaped. */
 static void put_link(struct vt_cli *cli, const char *merchant,
                      struct vt_buf *out)
 {
-    static const char plain[] =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_";
-
-    (void)vt_buf_printf(out, "%s#/pay?chain=%s&merchant=%s&reference=",
-                        vt_cli_text(cli, "wallet"), vt_cli_chain(cli),
-                        merchant);
-    for (const char *c = vt_cli_text(cli, "reference"); *c != '\0'; c++) {
-        (void)(strchr(plain, *c) != NULL
-                   ? vt_buf_put(out, c, 1)
-                   : vt_buf_printf(out, "%%%02X", (unsigned)(uint8_t)*c));
-    }
+    vt_cli_link_page(cli, "wallet", "/wallet/", out);
+    (void)vt_buf_printf(out, "#/pay?chain=%s&merchant=%s&reference=",
+                        vt_cli_chain(cli), merchant);
+    vt_cli_link_text(vt_cli_text(cli, "reference"), out);
 }
 
 static int show_created(struct vt_cli *cli, const struct vt_json *outcome)
 {
-    SCOPED_BUF link = VT_BUF_INIT(LINK_MAX);
+    SCOPED_BUF link = VT_BUF_INIT(VT_CLI_LINK_MAX);
     struct vt_address merchant = {{0}};
     char address[91] = "";
 
@@ -168,9 +158,10 @@ const struct vt_cli_command vt_cli_invoice_commands[] = {
                         "its public name, such as an order number"),
                  DURATION("expires", "1h", "1s..10000d",
                           "how long it can be paid"),
-                 OPTION("wallet", VT_T_STRING, 0,
-                        "http://127.0.0.1:7218/wallet/", "1..2000", "URL",
-                        VT_COMPLETE_NONE, "the wallet that your customers use"),
+                 OPTION("wallet", VT_T_STRING, 0, "", "0..2000", "URL",
+                        VT_COMPLETE_NONE,
+                        "the wallet that your customers use; that of the "
+                        "node's web service by default"),
                  TX_OPTIONS, ACTION_OPTIONS},
      .example =
          "vtchain invoices create 25 BVC --reference order-17 --key alice",

@@ -167,7 +167,7 @@ test('gateway: an invoice is paid once, with another asset', async (session) => 
 
   // The command's link opens the same page, which follows the invoice's state.
   const made = await trade(session, 'erin', 'invoices', 'create', '1', 'TRD',
-    '--reference', '50% + tax', '--wallet', network.urls.wallet);
+    '--reference', '50% + tax');
   await customer.goto(made.link as string);
   await customer.getByText('50% + tax').waitFor();
   await page.getByText('50% + tax').waitFor();
