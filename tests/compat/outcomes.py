@@ -61,6 +61,9 @@ def check_sentences(tx: Json, code: str, outcome: Json) -> None:
     assert not re.search(r"\b(?!v[ts]1)[a-z]{2,}\b", re.sub(r"@\S+", "", chinese),
                          re.ASCII), "English in the Chinese"
     assert code != "done" or "unknown" not in english, "asset"
+    assert " lack 0 " not in english, "a shortfall of nothing"
+    if tx["kind"] in ("payout_approve", "payout_sign", "report_payout"):
+        assert len(re.findall(ADDRESS, english)) == 1, "a batch has no owner to name"
     amounts = [sorted(re.findall(r"[\d.]+ [A-Z]\w*", text, re.ASCII))
                for text in (english, chinese)]
     assert amounts[0] == amounts[1], "the languages differ"

@@ -243,7 +243,7 @@ transactions:
   withdraw_cancel:
     help: Cancel a withdrawal that has not started, as its owner or a governor. During a pause, the governors can end one that can never be mined.
     kind: 65
-    says: ["ask/asked to cancel withdrawal {number} of {owner}{flows}", "申请取消 {owner} 的提现 {number}{flows}"]
+    says: ["ask/asked to cancel payout {number}{flows}", "申请取消付款 {number}{flows}"]
     summary: "abandon payout {number} of {owner}"
     flags: [action, rehearsed]
     fields:
@@ -314,7 +314,7 @@ transactions:
   payout_approve:
     help: Approve a payout at a fee rate, or raise that rate, as an operator.
     kind: 71
-    says: ["approve/approved payout {number} of {owner}", "批准 {owner} 的付款 {number}"]
+    says: ["approve/approved payout {number}", "批准付款 {number}"]
     flags: [rehearsed]
     fields:
       owner: {type: address, help: Its owner.}
@@ -323,7 +323,7 @@ transactions:
   payout_sign:
     help: Sign a payout, as an operator of the vault that pays.
     kind: 72
-    says: ["sign/signed payout {number} of {owner}", "签署 {owner} 的付款 {number}"]
+    says: ["sign/signed payout {number}", "签署付款 {number}"]
     flags: [rehearsed]
     fields:
       owner: {type: address, help: Its owner.}
@@ -334,8 +334,8 @@ transactions:
     help: Report the final outcome of a payout, as an operator.
     kind: 73
     says:
-      is_paid: ["report/reported that payout {number} of {owner} was paid", "报告 {owner} 的付款 {number} 已付出"]
-      else: ["report/reported that payout {number} of {owner} was not paid", "报告 {owner} 的付款 {number} 未付出"]
+      is_paid: ["report/reported that payout {number} was paid", "报告付款 {number} 已付出"]
+      else: ["report/reported that payout {number} was not paid", "报告付款 {number} 未付出"]
     flags: [rehearsed]
     fields:
       owner: {type: address, history: address, help: Its owner.}
@@ -358,7 +358,10 @@ transactions:
   report_audit:
     help: Report what the vaults lack of an asset, as an operator.
     kind: 75
-    says: ["report/reported that the vaults lack {missing}", "报告金库短缺 {missing}"]
+    says:
+      missing: ["report/reported that the vaults lack {missing}", "报告金库短缺 {missing}"]
+      # A light node cannot read the amount and comes here too, so this does not say that nothing is missing.
+      else: ["report/reported a check of the vaults' {asset}", "报告对金库中 {asset} 的核查"]
     flags: [rehearsed]
     fields:
       asset: {type: hash, help: The id of the asset.}

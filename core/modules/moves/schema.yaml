@@ -56,7 +56,7 @@ transactions:
       act=show: ["ask/asked for an attestation of this chain's state for {chain}", "请求向{chain}证明本链的状态"]
       act=vouch: ["attest/attested block {height} of {chain}", "证明{chain}的区块 {height}"]
       act=claim: ["deliver/delivered transfer {number} from {chain}{flows}", "送达来自{chain}的转账 {number}{flows}"]
-      act=return: ["refund/refunded transfer {number} to {chain}{flows}", "退还发往{chain}的转账 {number}{flows}"]
+      act=return: ["refund/refunded transfer {number}, meant for {chain}, to its sender{flows}", "将原定发往{chain}的转账 {number} 退还发送方{flows}"]
       else: ["start/started a transfer of {amount} to {to} on {chain}", "发起向{chain}上的 {to} 转账 {amount}"]
     hooks: [admit, waive_fee]
     flags: [names_accounts]

@@ -389,7 +389,7 @@ export const termLabel = glossary<Term | (typeof HOMONYMS)[number]>({
   cancel: ['Cancel', '取消'],
   request: ['Request an exit', '请求退出'],
   close: ['Close', '关闭'],
-  expire: ['End of the period', '期限届满'],
+  expire: ['Expiry', '到期'],
   extend: ['Extend', '延长'],
   return_move: ['Return a withdrawal', '退回转出款'],
   award_move: ['Award a withdrawal', '裁定支付转出款'],
