@@ -616,9 +616,9 @@ methods:
     params: id [brief]
     result:
       process|null:
-        type: (transfer|deposit|withdrawal|checkout|proposal|recovery) What it is. A transfer is one between chains.
+        type: (transfer|deposit|withdrawal|checkout|refund|proposal|recovery) What it is. A transfer is one between chains, and a refund that of a checkout.
         title: process_text Its name.
-        state: (under_way|done|refunded|failed) How far it has come. Only `done` means that it has had its effect.
+        state: (under_way|done|refunded|failed|cancelled|expired) How far it has come. Only `done` means that it has had its effect.
         uncertain?: bool True if it may have ended where this node or the caller cannot see it.
         text: process_text The state in a sentence.
         steps[]:

@@ -71,15 +71,82 @@ def coins_after_reorganisation(network):
     assert network.check_reserves("COIN") == balance + 3
 
 
+def story(chain, name, kind):
+    """The work of an account's newest transaction of a kind, in words.
+
+    A step that lacks its transaction has a question mark."""
+    rows = chain.call("tx.list", address=chain.account(name))["txs"]
+    tx = next(row["tx"]["id"] for row in rows if row["tx"]["kind"] == kind)
+    work = chain.call("tx.process", id=tx)["process"]
+    brief = chain.call("tx.process", id=tx, brief=True)["process"]
+    assert brief == work | {"steps": []}, brief
+    return " ".join([work["type"], work["state"], *(
+        step["step"] + ("" if "tx" in step or step.get("outside") else "?")
+        for step in work["steps"])])
+
+
+def paid_checkout(network, amount):
+    """Returns the outside transaction that has paid carol's checkout."""
+    chain = network.chain
+    chain.run("checkout", "create", amount, "COIN", "--accept", "COIN",
+              "--reference", "order", key="carol")
+    chain.run("checkout", "expire", "order", key="carol")
+    assert story(chain, "carol", "checkout_decide") == "checkout expired created closed"
+
+    def offer():
+        return chain.run("checkout", "show", "carol", "order")["value"]["assets"][0]
+
+    wait_until("the address", lambda: offer()["address"])
+    transaction = network.node.deposit(offer(), amount)
+    network.node.broadcast(transaction)
+    network.mine_until("the payment", lambda: chain.balance("carol", "COIN") == amount)
+    chain.run("checkout", "accept", "order", key="carol")
+    return transaction
+
+
+def refunds_that_end_unpaid(chain, to):
+    """The operators must be stopped, so that a payout waits."""
+    chain.run("checkout", "refund", "order", 1, "--name", "link", key="carol")
+    assert story(chain, "carol", "checkout_refund") == "refund under_way refunding"
+    chain.run("checkout", "revoke", "order", "link", key="carol")
+    for kind in ("checkout_refund", "checkout_decide"):
+        assert story(chain, "carol", kind) == "refund cancelled refunding revoked"
+    made = chain.run("checkout", "refund", "order", 2, "--name", "damaged", "--to", to,
+                     key="carol")
+    assert story(chain, "carol", "checkout_refund") == "refund under_way refunding"
+    chain.run("settlement", "cancel", made["refund"]["payout"], key="carol")
+    for kind in ("checkout_refund", "withdraw_cancel"):
+        assert story(chain, "carol", kind) == "refund cancelled refunding cancelled"
+    assert story(chain, "carol", "checkout_create") == (
+        "checkout done created closed received accepted "
+        "refunding revoked refunding refund_cancelled?")
+
+
 def coins_gone_for_good(network):
     print("== a payout whose coin is gone is refunded, and the deposit is taken back")
     chain, node = network.chain, network.node
     issued, height = network.check_reserves("COIN"), node.call("getblockcount")
-    transaction = credit(network, "carol", "COIN", 40)
-    entry = pay(network, "carol", "COIN", 30, node.stranger(3))
+    transaction = paid_checkout(network, 40)
+    network.stop()
+    refunds_that_end_unpaid(chain, node.stranger(3))
+    # These two are paid in one batch.
+    chain.run("checkout", "refund", "order", 10, "--to", node.stranger(4), key="carol")
+    entry = chain.withdraw("carol", 20, "COIN", node.stranger(3))
+    network.start_all()
+    network.mine_until("the payout", lambda: entry()["state"] == "paid")
+    assert story(chain, "carol", "checkout_refund") == "refund done refunding paid_out"
+    assert chain.call("custody.batch_of", number=entry()["number"])["value"]
     replace_coin_blocks(network, height,
                         lambda: node.call("abandontransaction", transaction))
     wait_until("the note", network.undone_count)
+    assert story(chain, "carol", "withdraw") == "withdrawal under_way requested undone"
+    assert story(chain, "carol", "checkout_refund") == (
+        "refund under_way refunding undone")
+    assert "refunded" not in story(chain, "carol", "checkout_create")
+    refunds = chain.run("checkout", "show", "carol", "order")["refunds"]
+    assert [row["state"] for row in refunds if row["name"] == "refund"] == ["sending"]
+    rows = chain.run("settlement", "history", "carol")["withdrawals"]
+    assert [row["progress"] for row in rows] == ["cancelled", "sending", "sending"]
     chain.run("settlement", "cancel", entry()["number"], "--owner",
               chain.account("carol"), key="alice")
     network.mine_until("the deposit is undone",

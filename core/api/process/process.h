@@ -21,6 +21,8 @@ enum vt_process_state {
     VT_PROCESS_DONE,
     VT_PROCESS_REFUNDED,
     VT_PROCESS_FAILED,
+    VT_PROCESS_CANCELLED,
+    VT_PROCESS_EXPIRED,
     /* It is not known to have ended. The API shows it as under way. */
     VT_PROCESS_UNCERTAIN
 };

@@ -188,8 +188,9 @@ static void put_step(const struct vt_process *p, struct vt_json_maker *m,
 
 void vt_process_show(const struct vt_process *p, struct vt_json_maker *m)
 {
-    static const char *const states[] = {"under_way", "done", "refunded",
-                                         "failed", "under_way"};
+    static const char *const states[] = {"under_way", "done",      "refunded",
+                                         "failed",    "cancelled", "expired",
+                                         "under_way"};
     const struct vt_process_story *story = &p->story;
 
     vt_json_put_text(m, "type", story->type);

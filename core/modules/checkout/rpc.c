@@ -6,6 +6,7 @@
 #include "api/methods/rpc_account.h"
 #include "base/bytes.h"
 #include "modules/checkout/private.h"
+#include "modules/checkout/rpc/shown.h"
 
 #include <string.h>
 
@@ -91,7 +92,7 @@ static void put_status(struct reader *r, const char *key)
 {
     struct vt_checkout_status status;
 
-    vt_checkout_assess(r->store, &r->c, r->time_ms, &status);
+    vt_checkout_assess_shown(r->store, &r->c, r->time_ms, &status);
     vt_json_open_object(r->m, key);
     vt_describe_address(&r->a->d, "merchant", r->c.merchant);
     put_number(r, "number", r->c.number);
@@ -262,8 +263,8 @@ static void put_refunds(struct reader *r)
 
     vt_checkout_seek_refunds(&r->c, &scan);
     while (vt_shop_refund_next(r->store, &scan, &refund)) {
-        const enum vt_refund_state state =
-            vt_refund_assess(r->store, &r->c, &refund, r->time_ms, &payout);
+        const enum vt_refund_state state = vt_refund_assess_shown(
+            r->store, &r->c, &refund, r->time_ms, &payout);
 
         vt_outside_asset_load(r->store, &refund.asset, &asset);
         vt_json_open_object(r->m, NULL);

@@ -2,9 +2,8 @@
  *
  * process.c - a checkout as a process, with its payments and refunds.
  */
-#include "api/process/process.h"
 #include "base/bytes.h"
-#include "modules/checkout/checkout.h"
+#include "modules/checkout/rpc/shown.h"
 
 #include <stdio.h>
 
@@ -17,42 +16,6 @@ struct key {
         uint8_t slot[sizeof(uint32_t)];
     } places[VT_CHECKOUT_ASSETS_MAX];
 };
-
-/* Gives the checkout that one of this module's transactions names. */
-static bool read_name(const struct vt_tx *tx, struct vt_checkout_name *out)
-{
-    const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
-    struct vt_view reference;
-    union {
-        union vt_any_record any;
-        struct vt_tx_checkout_create checkout_create;
-        struct vt_tx_checkout_decide checkout_decide;
-        struct vt_tx_checkout_refund checkout_refund;
-        struct vt_tx_checkout_claim checkout_claim;
-    } p;
-
-    if (tx->kind < VT_TX_CHECKOUT_CREATE || tx->kind > VT_TX_CHECKOUT_CLAIM ||
-        vt_record_decode(type->record, tx->payload, &p) != VT_OK) {
-        return false;
-    }
-    *out = (struct vt_checkout_name){.merchant = tx->sender};
-    switch (tx->kind) {
-    case VT_TX_CHECKOUT_CREATE:
-        reference = vt_view_str(p.checkout_create.terms.reference);
-        break;
-    case VT_TX_CHECKOUT_DECIDE:
-        reference = p.checkout_decide.reference;
-        break;
-    case VT_TX_CHECKOUT_REFUND:
-        reference = vt_view_str(p.checkout_refund.reference);
-        break;
-    default:
-        out->merchant = p.checkout_claim.merchant;
-        reference = vt_view_str(p.checkout_claim.reference);
-    }
-    memcpy(out->reference, reference.ptr, reference.len);
-    return true;
-}
 
 static bool read_report(const struct vt_tx *tx,
                         struct vt_tx_report_deposit *out)
@@ -68,12 +31,15 @@ static bool find_name(struct vt_ledger_store *store,
 {
     struct vt_tx_report_deposit report;
     struct vt_outside_asset asset;
+    struct vt_checkout_subject subject;
     uint64_t number;
 
-    if (!read_report(&t->tx, &report)) {
-        return t->has_succeeded && read_name(&t->tx, out);
+    if (vt_checkout_subject(&t->tx, &subject)) {
+        *out = subject.name;
+        return t->has_succeeded;
     }
-    return vt_outside_asset_load(store, &report.asset, &asset) &&
+    return read_report(&t->tx, &report) &&
+           vt_outside_asset_load(store, &report.asset, &asset) &&
            (t->has_succeeded || vt_deposit_mark_load(store, asset.terms.network,
                                                      report.coin, &number)) &&
            vt_checkout_slot_load(store, asset.terms.network, report.slot, out);
@@ -83,7 +49,7 @@ static bool is_of_checkout(const struct vt_process_tx *t, const void *key)
 {
     const struct key *k = key;
     struct vt_tx_report_deposit report;
-    struct vt_checkout_name name;
+    struct vt_checkout_subject s;
 
     for (size_t i = 0;
          i < VT_CHECKOUT_ASSETS_MAX && read_report(&t->tx, &report); i++) {
@@ -92,9 +58,9 @@ static bool is_of_checkout(const struct vt_process_tx *t, const void *key)
             return true;
         }
     }
-    return read_name(&t->tx, &name) &&
-           vt_address_eq(&name.merchant, &k->name.merchant) &&
-           strcmp(name.reference, k->name.reference) == 0;
+    return vt_checkout_subject(&t->tx, &s) &&
+           vt_address_eq(&s.name.merchant, &k->name.merchant) &&
+           strcmp(s.name.reference, k->name.reference) == 0;
 }
 
 static struct vt_process_found find_transactions(
@@ -177,55 +143,18 @@ static void add_decision(struct vt_process *p,
         [VT_RULING_ACCEPT] = {"accepted",
                               {"The merchant accepted the payment",
                                "商户已接受付款"}},
-        [VT_RULING_EXPIRE] = {"closed",
-                              {"The merchant let it expire", "商户已使其过期"}},
-        [VT_RULING_REVOKE] = {
-            "revoked", {"The merchant revoked a refund", "商户已撤销退款"}}};
+        [VT_RULING_EXPIRE] = {
+            "closed", {"The merchant let it expire", "商户已使其过期"}}};
     struct vt_tx_checkout_decide decision;
-    struct vt_process_step step;
 
-    if (t->tx.kind == VT_TX_CHECKOUT_REFUND) {
-        step = (struct vt_process_step){
-            .name = "refunding",
-            .text = VT_SAY("The merchant granted a refund", "商户已发起退款")};
-    } else if (t->tx.kind == VT_TX_CHECKOUT_CLAIM) {
-        step = (struct vt_process_step){
-            .name = "claimed",
-            .text =
-                VT_SAY("The customer claimed the refund", "顾客已领取退款")};
-    } else if (t->tx.kind == VT_TX_CHECKOUT_DECIDE &&
-               vt_tx_checkout_decide_decode(t->tx.payload, &decision) ==
-                   VT_OK) {
-        step = rulings[decision.act];
-    } else {
-        return;
-    }
-    step.chain = chain;
-    step.tx = t;
-    vt_process_step(p, step);
-}
+    if (t->tx.kind == VT_TX_CHECKOUT_DECIDE &&
+        vt_tx_checkout_decide_decode(t->tx.payload, &decision) == VT_OK &&
+        decision.act != VT_RULING_REVOKE) {
+        struct vt_process_step step = rulings[decision.act];
 
-static void add_refunds(struct vt_process *p,
-                        const struct vt_process_chain *chain,
-                        const struct vt_checkout *c)
-{
-    struct vt_shop_refund refund;
-    struct vt_payout payout;
-    struct vt_scan scan;
-
-    vt_checkout_seek_refunds(c, &scan);
-    while (vt_shop_refund_next(chain->store, &scan, &refund)) {
-        if (vt_refund_assess(chain->store, c, &refund, chain->time_ms,
-                             &payout) == VT_REFUND_PAID) {
-            vt_process_set_amount(p, "amount", payout.amount, payout.decimals,
-                                  payout.symbol);
-            vt_process_step(
-                p, (struct vt_process_step){
-                       .name = "refunded",
-                       .text = VT_SAY("Refunded {amount}", "已退还 {amount}"),
-                       .time_ms = payout.changed_ms,
-                       .outside = payout.reference});
-        }
+        step.chain = chain;
+        step.tx = t;
+        vt_process_step(p, step);
     }
 }
 
@@ -253,7 +182,7 @@ static const struct {
                                 {"It was paid only in part, and the merchant "
                                  "must accept or refund it.",
                                  "仅支付了部分金额，须由商户接受或退款。"}},
-    [VT_CHECKOUT_EXPIRED] = {VT_PROCESS_FAILED,
+    [VT_CHECKOUT_EXPIRED] = {VT_PROCESS_EXPIRED,
                              {"It has expired without a payment.",
                               "已过期，未收到付款。"}},
     [VT_CHECKOUT_REFUNDING] = {VT_PROCESS_UNDER_WAY,
@@ -271,6 +200,9 @@ bool vt_checkout_process(struct vt_process *p,
     struct vt_checkout_name name;
     struct vt_checkout c;
 
+    if (vt_refund_process(p, chain, t)) {
+        return true;
+    }
     if (!find_name(chain->store, t, &name) ||
         !vt_checkout_load(chain->store, &name.merchant,
                           vt_view_str(name.reference), &c)) {
@@ -298,9 +230,9 @@ bool vt_checkout_process(struct vt_process *p,
     for (size_t i = 0; i < found.count; i++) {
         add_decision(p, chain, &found.items[i]);
     }
-    add_refunds(p, chain, &c);
+    vt_refunds_add_steps(p, chain, &c, found);
     vt_process_sort(p);
-    vt_checkout_assess(chain->store, &c, chain->time_ms, &status);
+    vt_checkout_assess_shown(chain->store, &c, chain->time_ms, &status);
     vt_process_conclude(p, states[status.state].state,
                         states[status.state].text);
     return true;

@@ -7,7 +7,7 @@
 #include "base/bytes.h"
 #include "ledger/timer.h"
 #include "modules/certificates/certificates.h"
-#include "modules/checkout/checkout.h"
+#include "modules/checkout/rpc/shown.h"
 #include "modules/contracts/contracts.h"
 #include "modules/permissions/permissions.h"
 #include "modules/rates/rates.h"
@@ -220,7 +220,7 @@ static struct vt_checkout checkout(void)
     return c;
 }
 
-static struct vt_checkout_status status(void)
+static struct vt_checkout_status status_by(typeof(vt_checkout_assess) *assess)
 {
     static const uint8_t seed[16];
     const struct vt_checkout c = checkout();
@@ -228,9 +228,14 @@ static struct vt_checkout_status status(void)
     struct vt_checkout_status s;
 
     vt_store_init(&store, box.state, seed);
-    vt_checkout_assess(&store, &c, now_ms(), &s);
+    assess(&store, &c, now_ms(), &s);
     vt_store_fini(&store);
     return s;
+}
+
+static struct vt_checkout_status status(void)
+{
+    return status_by(vt_checkout_assess);
 }
 
 static uint64_t balance(uint32_t asset)
@@ -544,6 +549,19 @@ START_TEST(a_refund_ends_as_its_payout_does)
     pass(5000);
     EXPECT_EVENTS(_i == 0 ? "refund:failed paid " : "refund:paid refunded ");
     ck_assert_int_eq(vt_timers_next(box.state), 0);
+    ck_assert_int_eq(status_by(vt_checkout_assess_shown).state, status().state);
+
+    /* The API shows that a paid one is undone, but the rules take no notice. */
+    EXPECT("done", send(FIRST, VT_TX_REPORT_NOTE,
+                        &(struct vt_tx_report_note){
+                            .network = network_of(GEM),
+                            .account = box.people[SHOP],
+                            .name = vt_view_of("\1\0\0\0\0\0\0", 8),
+                            .reason = VT_NOTE_UNDONE}));
+    ck_assert_int_eq(status_by(vt_checkout_assess_shown).state,
+                     _i == 0 ? VT_CHECKOUT_PAID : VT_CHECKOUT_REFUNDING);
+    ck_assert_int_eq(status().state,
+                     _i == 0 ? VT_CHECKOUT_PAID : VT_CHECKOUT_REFUNDED);
     vt_box_end(&box);
 }
 END_TEST

@@ -83,7 +83,7 @@ static void print_history(const struct vt_json *answer)
     static const struct vt_column payouts[] = {
         {"WITHDRAWAL", "number", 1}, {"AMOUNT", "amount", 1},
         {"ASSET", "symbol", 0},      {"FEE", "fee", 1},
-        {"STATE", "state", 0},       {"TO", "to", 0},
+        {"STATE", "progress", 0},    {"TO", "to", 0},
         {"KIND", "kind", 0},         {"TRANSACTION", "reference", 0}};
     const struct vt_json *waits = vt_json_at(answer, "waiting");
 
@@ -116,7 +116,8 @@ static const char *kind_of(const struct vt_json *payout)
 }
 
 /* The row of an unlisted token's return, whose asset only pays the fee. */
-static void put_token_row(struct vt_json_maker *m, const struct vt_json *payout)
+static void put_token_row(struct vt_json_maker *m, const struct vt_json *payout,
+                          const char *progress)
 {
     char fee[96];
 
@@ -125,9 +126,25 @@ static void put_token_row(struct vt_json_maker *m, const struct vt_json *payout)
     vt_json_put_object(
         m, NULL, AS_JSON("number", vt_json_at(payout, "number")),
         AS_TEXT("amount", "all"), AS_TEXT("symbol", "unlisted token"),
-        AS_TEXT("fee", fee), AS_JSON("state", vt_json_at(payout, "state")),
+        AS_TEXT("fee", fee), AS_TEXT("progress", progress),
         AS_JSON("to", vt_json_at(payout, "to")), AS_TEXT("kind", "return"),
         AS_JSON("reference", vt_json_at(payout, "reference")));
+}
+
+/* The entry of an undone payout stays paid while it is sent again. */
+static const char *progress_of(const struct vt_json *payout,
+                               const struct vt_json *waits)
+{
+    bool is_found = false;
+
+    VT_JSON_FOR (wait, waits) {
+        is_found |= vt_json_text_is(wait, "reason", "undone") &&
+                    !vt_json_text_is(wait, "kind", "deposit") &&
+                    !vt_json_text_is(wait, "kind", "stray") &&
+                    vt_json_u64_or(wait, "number", 0) ==
+                        vt_json_u64_or(payout, "number", 0);
+    }
+    return is_found ? "sending" : vt_json_text_or(payout, "state", "");
 }
 
 static int cmd_history(struct vt_cli *cli)
@@ -152,10 +169,11 @@ static int cmd_history(struct vt_cli *cli)
     VT_JSON_FOR (one, payouts) {
         if (!cli->json && vt_json_text_is(one, "amount", "0") &&
             !vt_json_text_is(one, "to", "")) {
-            put_token_row(&m, one);
+            put_token_row(&m, one, progress_of(one, waits));
         } else {
             vt_json_put_object(&m, NULL, MEMBERS_OF(one),
-                               AS_TEXT("kind", kind_of(one)));
+                               AS_TEXT("kind", kind_of(one)),
+                               AS_TEXT("progress", progress_of(one, waits)));
         }
     }
     vt_json_close(&m);

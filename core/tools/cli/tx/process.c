@@ -24,6 +24,8 @@ bool vt_cli_may_be_refunded(const struct vt_json *action)
                ? vt_json_text_is(action, "act", "send") ||
                      vt_json_text_is(action, "act", "send_any_key")
                : vt_json_text_is(action, "kind", "move_onward") ||
+                     vt_json_text_is(action, "kind", "checkout_refund") ||
+                     vt_json_text_is(action, "kind", "checkout_claim") ||
                      vt_json_text_is(action, "kind", "withdraw");
 }
 

@@ -16,7 +16,7 @@ struct vt_json *vt_cli_tx_process(struct vt_cli *cli, const struct vt_hash *id,
 /* Whether a transaction or an action, as JSON, sends an amount to another chain
  * or ledger, from which it may come back. */
 bool vt_cli_may_be_refunded(const struct vt_json *action);
-/* "under way", "unconfirmed", "done", "refunded" or "failed". */
+/* "under way", "unconfirmed", or the state in which it has ended. */
 const char *vt_cli_process_state(const struct vt_json *process);
 /* Prints an empty line, the state and the timeline. NULL prints nothing. */
 void vt_cli_print_process(const struct vt_json *process);

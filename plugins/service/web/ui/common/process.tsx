@@ -19,6 +19,7 @@ const POLL_MS = 2000;
 const SILENT: number[] = [rpcCodes.elsewhere, rpcCodes.pruned, rpcCodes.method];
 const TONES: Record<Work['state'], Tone> = {
   under_way: 'info', done: 'good', refunded: 'warning', failed: 'danger',
+  cancelled: 'warning', expired: 'warning',
 };
 
 const t = catalogue({
@@ -27,6 +28,8 @@ const t = catalogue({
   done: ['Done', '已完成'],
   refunded: ['Refunded', '已退款'],
   failed: ['Failed', '未成功'],
+  cancelled: ['Cancelled', '已取消'],
+  expired: ['Expired', '已过期'],
   steps: ['Steps', '步骤'],
   here: ['this transaction', '本交易'],
   outside: ['Outside transaction', '外部交易'],

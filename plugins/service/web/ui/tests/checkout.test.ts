@@ -219,6 +219,8 @@ async function overpaidAndClaimed({ network, newPage }: Session): Promise<void> 
   await sees(page, 'Sent', 'excess-refunded');
   assert.match(await shop.link('refund', reference, 'excess'), /^0.1 LTC to \w+: paid$/);
   assert.equal(await litecoin(network, 'getreceivedbyaddress', home), '0.10000000');
+  assert.equal(await newestProcess(network, network.address('bob'), 'checkout_claim'),
+    'refund done refunding claimed paid_out');
   await isFound(network, await newPage(), reference);
   const back = page.getByRole('link', { name: 'Return to shop.example' });
   assert.equal(await back.getAttribute('href'), 'https://shop.example/thanks');
@@ -252,7 +254,7 @@ async function paidAndRefunded({ network, page }: Session): Promise<void> {
     'order-2', 'open', 'paid', 'refund sending', 'refunding', 'refund paid', 'refunded');
   await until('the node tells the steps', async () => {
     assert.equal(await newestProcess(network, network.address('bob'), 'checkout_refund'),
-      'checkout refunded created received refunding refunded');
+      'refund done refunding paid_out');
     return true;
   });
 }
