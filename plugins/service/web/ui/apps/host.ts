@@ -4,7 +4,6 @@ import {
   Contract, FILE_BYTES_MAX, formatAddress, formatAmount, InputError, parseAddress, TOKEN,
   type ApiRun,
 } from '@vtchain/client';
-import { messageOf } from '@vtchain/client/errors';
 import { encodeInput } from '@vtchain/client/interface';
 import { findRequestId } from '@vtchain/client/requests';
 import { signedIn } from '../common/access.js';
@@ -14,6 +13,7 @@ import { theme } from '../common/frame.js';
 import { language } from '../common/language.js';
 import { calmClock, refresh } from '../common/liveness.js';
 import { client } from '../common/node.js';
+import { detailOf } from '../common/notices.js';
 import { Store } from '../common/store.js';
 import { formatNumber } from '../common/values.js';
 import { membershipOf } from '../enrol/membership.js';
@@ -54,7 +54,7 @@ function refuseRequestId(options: unknown, ending: string): void {
 function failureOf(error: unknown): Failure {
   const { reason, code, name } = Object(error) as Record<string, unknown>;
   const found = [reason, code, name].find((one) => typeof one === 'string');
-  return { reason: found ?? 'Error', message: messageOf(error) };
+  return { reason: found ?? 'Error', message: detailOf(error) };
 }
 
 export class Host {

@@ -49,7 +49,8 @@ export function StaffNotice({ children }: Parent) {
   return <Notice title={t('needsStaff')}><p>{t('needsStaffHelp')}</p>{children}</Notice>;
 }
 
-function detailOf(error: unknown): string {
+/** An error's own words, without a contract's name for it and without advice on commands. */
+export function detailOf(error: unknown): string {
   if (!(error instanceof ContractError)) return withoutCommands(messageOf(error));
   return refusalText({ name: error.reason, message: error.message.slice(error.reason.length + 2) });
 }

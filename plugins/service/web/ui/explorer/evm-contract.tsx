@@ -100,8 +100,8 @@ function Events({ chain, contract }: Props) {
   );
 }
 
-function Source({ chain, contract, onVerified }: Props & { onVerified: () => void }) {
-  const { tools, address, code, claim, verified } = contract;
+function Source({ contract, onVerified }: Props & { onVerified: () => void }) {
+  const { tools, code, claim, verified } = contract;
   const sources = Object.entries((verified ?? claim)?.input?.sources ?? {});
   const version = (verified ?? claim)?.solcLongVersion ?? tools.compilerOf(code!);
   const mark = verified && <Badge tone="good" icon="check">{t(`${verified.match}Match`)}</Badge>;
@@ -117,8 +117,7 @@ function Source({ chain, contract, onVerified }: Props & { onVerified: () => voi
         {verified ? <p class="muted">{t('verifiedHelp')} {t(`${verified.match}Help`)}</p> : (
           <>
             <Notice title={t(claim?.input ? 'claimedSource' : 'compiled')}>
-              <p>{t('verifyHelp')}</p>
-              <p><code>vtchain contract verify {address} DIR --chain {chain}</code></p>
+              {t('verifyHelp')}
             </Notice>
             <Verification contract={contract} onVerified={onVerified} />
           </>

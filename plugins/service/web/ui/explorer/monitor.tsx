@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ApiMonitorFindingsResult2ItemsItem as Finding } from '@vtchain/client';
 import {
-  Badge, Card, client, Facts, formatNumber, Heading, Loaded, Time, useQuery, UserText,
+  Badge, Card, client, Facts, formatNumber, Heading, href, Loaded, Time, useQuery, UserText,
 } from '../common/index.js';
 import { paged, PAGE_SIZE } from './data.js';
 import { useTicks } from './live.js';
@@ -53,7 +53,8 @@ function FindingCard({ chain, finding }: ChainProps & { finding: Finding }) {
       <Facts items={[
         [t('found'), <UserText text={message} />],
         [t('fix'), <UserText text={fix} />],
-        !!command && [t('command'), <code><UserText text={command} /></code>],
+        // The node's only commands pause or resume the contract, which its page can do too.
+        !!command && [t('forOwner'), <a href={`/apps/${href([chain, contract!])}`}>{t('halt')}</a>],
         !!contract && [t('contract'),
           <><ContractLink chain={chain} address={contract} /> <UserText text={place} /></>],
         !!tx && [t('lastTransaction'), <TransactionLink chain={chain} id={tx} />],

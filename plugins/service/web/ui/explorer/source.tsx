@@ -26,7 +26,6 @@ export function Source({ chain, contract }: ContractProps) {
   }, [chain, address, id]);
   const mark = query.data && !query.data.isImage
     && <Badge tone="good" icon="check">{t('sourceVerified')}</Badge>;
-  const verify = <p><code>vtchain contract verify {address} DIR --chain {chain}</code></p>;
   return (
     <Card title={t('source')} actions={mark}>
       <div class="stack">
@@ -38,14 +37,13 @@ export function Source({ chain, contract }: ContractProps) {
         <Loaded query={query}>{(source) => source ? (
           <>
             {source.isImage
-              ? <Notice title={t('image')}><p>{t('imageHelp')}</p>{verify}</Notice>
+              ? <Notice title={t('image')}>{t('imageHelp')} {t('buildHelp')}</Notice>
               : <p class="muted">{t('sourceHelp')}</p>}
             <Files files={source.files} />
           </>
         ) : (
           <Notice title={t('compiled')}>
-            <p>{t('compiledHelp')}</p>
-            {verify}
+            <p>{t('buildHelp')}</p>
             {application && (
               <a href={href([chain, 'application', application, 'source'])}>{t('appSource')}</a>
             )}

@@ -200,18 +200,17 @@ export const t = catalogue({
   ],
   image: ['The chain runs a memory image, not this source', '链上运行的是内存映像，而非这份源代码'],
   imageHelp: [
-    'The package says that the image was built from these files, but the chain does not check '
-      + 'that. This command builds the source and compares the result with the chain:',
-    '合约包声明映像由这些文件构建，但链不会核实这一点。可用以下命令构建源代码并与链上代码比对：',
+    'The package says that the image was built from these files, but the chain does not check it.',
+    '合约包声明映像由这些文件构建，但链不会核实这一点。',
   ],
   bytecode: ['Code format', '代码格式'],
   builtWith: ['Built with (as stated by the deployer)', '构建工具（由部署者声明）'],
   packageHash: ['SHA-256 of the package', '合约包 SHA-256'],
   runtimeHash: ['SHA-256 of the interpreter', '解释器 SHA-256'],
   compiled: ['The chain does not hold this contract’s source', '链上没有该合约的源代码'],
-  compiledHelp: [
-    'If you have the source, this command builds it and compares the result with the chain:',
-    '如果您有源代码，可用以下命令构建并与链上代码比对：',
+  buildHelp: [
+    'Any developer who has the source can build it and compare the result with the chain.',
+    '任何持有源代码的开发者都可以自行构建，并与链上代码比对。',
   ],
   appSource: ['The source that its application has published', '其所属应用发布的源代码'],
   byteCount: ['{count} bytes', '{count} 字节'],
@@ -238,8 +237,8 @@ export const t = catalogue({
   archiveVerified: ['Matches the published hash', '与发布的哈希一致'],
   archiveHelp: [
     'Your browser has checked these files against the hash in the version. The publisher says'
-      + ' that the contracts were built from them; “vtchain contract verify” checks that.',
-    '您的浏览器已核对这些文件与该版本记录的哈希一致。发布者声明合约由这些文件构建，可用“vtchain contract verify”核实。',
+      + ' that the contracts were built from them; a developer can build them to check that.',
+    '您的浏览器已核对这些文件与该版本记录的哈希一致。发布者声明合约由这些文件构建，开发者可自行构建以核实。',
   ],
 
   // Validators
@@ -287,8 +286,9 @@ export const t = catalogue({
   callsFailed: ['Failed calls', '失败调用'],
   noFindings: ['The monitor has found nothing.', '监控未发现问题。'],
   found: ['Finding', '发现'],
-  fix: ['Suggested fix', '处理建议'],
-  command: ['Command', '命令'],
+  fix: ['For the operator or developer', '给运营方或开发者的建议'],
+  forOwner: ['For its owner and the governors', '所有者和治理者可以'],
+  halt: ['Pause or resume the contract', '暂停或恢复该合约'],
   lastTransaction: ['Last transaction', '最近交易'],
   lastSeen: ['Last seen', '最近出现'],
   timesInAll: ['({count}× in all)', '（共 {count} 次）'],
@@ -354,10 +354,7 @@ export const t = catalogue({
   abiVerified: ['From the source that this browser verified', '来自本浏览器验证过的源代码'],
   abiClaimed: ['As the deployer states; nobody has checked it', '由部署者声明，未经核验'],
   abiStandard: ['Unknown; ERC-20 is assumed', '未知，按 ERC-20 解读'],
-  onlyViews: [
-    'For other methods, use an Ethereum wallet or “vtchain contract call”.',
-    '其他方法请使用以太坊钱包或“vtchain contract call”。',
-  ],
+  onlyViews: ['For other methods, use an Ethereum wallet.', '其他方法请使用以太坊钱包。'],
   codeSize: ['Size of the code', '代码大小'],
   revertReason: ['Revert reason', '回滚原因'],
   sentAlong: ['Amount', '金额'],
@@ -367,8 +364,8 @@ export const t = catalogue({
   immutables: ['Immutable values', '不可变值'],
   claimedSource: ['This source is only the deployer’s claim', '此源代码仅为部署者的声明'],
   verifyHelp: [
-    'No node checks source code. Compile it in this browser, or with this command:',
-    '节点不核验源代码。请在本浏览器中编译，或使用以下命令：',
+    'No node checks source code. You can compile and compare it below, in this browser.',
+    '节点不核验源代码。您可以在下方用本浏览器编译并比对。',
   ],
   compilerFile: ['Compiler', '编译器'],
   compilerFileHelp: [
@@ -474,8 +471,8 @@ export const t = catalogue({
   pinnedId: ['ID that you pinned', '您固定的标识'],
   chainId: ['Chain ID', '链标识'],
   chainIdHelp: [
-    'Ask the chain’s operators, or run “vtchain chain status {chain}” on a node of your own.',
-    '请向链的运营方索取，或在您自己的节点上运行“vtchain chain status {chain}”。',
+    'Ask the chain’s operators, or copy it from the explorer of a node that you trust.',
+    '请向链的运营方索取，或从您信任的节点的区块浏览器中复制。',
   ],
   badAddress: [
     '“{text}” is not an address. It starts with vt1 or vs1; look for a typing error.',

@@ -64,7 +64,7 @@ function Anchor({ chain }: ChainProps) {
           !!pinned && [t('pinnedId'), <Hash value={pinned} full />],
         ]} />
         <Field label={t('chainId')} value={text} onValue={setText} error={error}
-          help={t('chainIdHelp', { chain })} />
+          help={t('chainIdHelp')} />
         <div class="row">
           <Button type="submit" variant="primary" icon="lock">{t('pin')}</Button>
           {pinned && <Button onClick={() => pinnedId(chain).set('')}>{t('unpin')}</Button>}

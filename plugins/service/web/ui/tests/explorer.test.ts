@@ -164,7 +164,7 @@ test('explorer: every view keeps markup as text and passes axe', async ({ page, 
     ['application', 'application/marked/source', title, markup('source'), 'id=evil>.txt'],
     ['validators', 'validators', 'org4', 'Reachable'],
     ['certificates', 'validators/certificates', 'node4', 'days'],
-    ['monitor', 'monitor', 'A call failed', markup('error')],
+    ['monitor', 'monitor', 'A call failed', markup('error'), 'Pause or resume the contract'],
     ['charts', 'charts', 'Throughput', 'tx/s'],
     ['trust', 'trust', 'Not pinned', 'node4'],
     ['search', `search?q=${encodeURIComponent(markup('query'))}`, markup('query'), 'Nothing was'],
@@ -174,6 +174,8 @@ test('explorer: every view keeps markup as text and passes axe', async ({ page, 
     await open(page, network, `main/${view}`);
     await shows(page, ...texts);
     assert.equal(await page.locator('#evil, main img, main b').count(), 0, name);
+    // The monitor repeats the node's advice to its operator.
+    if (name !== 'monitor') assert.doesNotMatch(await page.innerText('main'), /vtchain [a-z]/);
     await checkAccessibility(page);
     await screenshots(page, `explorer-${name}`);
   }

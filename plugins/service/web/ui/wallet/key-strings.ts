@@ -17,9 +17,9 @@ export const keyStrings = {
     '请选择 {host} 的通行密钥。浏览器会请求两次，不会发送任何内容。',
   ],
   passkeyAddress: [
-    'Passkeys need a domain name, and {host} is an IP address. The operator must set ' +
-      'wallet_origin to a domain or to localhost; vtchain dev has --localhost.',
-    '通行密钥需要域名，而 {host} 是 IP 地址。运营方须将 wallet_origin 设为域名或 localhost；vtchain dev 可使用 --localhost。',
+    'Passkeys need a domain name, and {host} is an IP address. The site’s operator can ' +
+      'serve the wallet under a domain, or as localhost.',
+    '通行密钥需要域名，而 {host} 是 IP 地址。网站运营方可改用域名或 localhost 提供钱包。',
   ],
   passkeyInsecure: ['Passkeys need a page that is served over HTTPS.', '通行密钥要求页面通过 HTTPS 提供。'],
   passkeyBrowser: ['This browser has no passkeys. Use another one.', '此浏览器不支持通行密钥，请换用其他浏览器。'],

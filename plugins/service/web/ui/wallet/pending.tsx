@@ -23,6 +23,7 @@ import {
   useProcess,
   useStore,
   useTask,
+  withoutCommands,
   type AnyAction,
   type Tone,
   type Work,
@@ -68,7 +69,7 @@ function Explanation({ entry }: { entry: Entry }) {
   const { state, height = 0, handedTo, reason } = entry;
   // The node's own words are more exact, but they are English.
   const words = reason?.code && language.value !== 'en' ? receiptLabel(reason.code) : reason?.text;
-  const why = <UserText text={words} />;
+  const why = <UserText text={withoutCommands(words ?? '')} />;
   return (
     <>
       <p>

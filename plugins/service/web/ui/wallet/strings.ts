@@ -72,7 +72,7 @@ export const t = catalogue({
   restore: ['Restore from recovery words', '通过助记词恢复'],
   restoreWay: ['Use the words of an earlier wallet.', '使用已有钱包的助记词。'],
   import: ['Start with a key file', '导入密钥文件'],
-  importWay: ['Use a key that the vtchain command made.', '使用 vtchain 命令生成的密钥。'],
+  importWay: ['Use a key that you have as a file.', '使用已保存为文件的密钥。'],
   words: ['Recovery words', '助记词'],
   writeDown: ['Write these words on paper, in this order', '请按顺序将助记词抄写在纸上'],
   wordsWarning: [
@@ -191,9 +191,8 @@ export const t = catalogue({
   ],
   exportKey: ['Export the key', '导出密钥'],
   exportHelp: [
-    'The file is encrypted with your wallet’s password. The vtchain command reads it after '
-      + '“chmod 600”.',
-    '文件使用钱包密码加密。执行“chmod 600”后即可供 vtchain 命令使用。',
+    'The file is encrypted with your wallet’s password. Keep it where only you can read it.',
+    '文件使用钱包密码加密。请存放在只有您能读取的位置。',
   ],
   saveKeyFile: ['Save the key file', '保存密钥文件'],
   saveAccountFile: ['Save the account file', '保存账户文件'],
@@ -221,12 +220,12 @@ export const t = catalogue({
   ],
   requestFunds: ['Request them', '领取'],
   testFundsBusy: [
-    'The request was not taken. Check that “vtchain dev” still runs, and try again.',
-    '请求未被受理。请确认“vtchain dev”仍在运行，然后重试。',
+    'The request was not taken. Try again, or ask whoever runs this test network.',
+    '请求未被受理。请重试，或联系该测试网络的运行者。',
   ],
   testFundsLate: [
-    'Nothing has arrived. The terminal of “vtchain dev” says why.',
-    '测试币尚未到账。原因请查看运行“vtchain dev”的终端。',
+    'Nothing has arrived. Whoever runs this test network can see why.',
+    '测试币尚未到账。该测试网络的运行者可以查看原因。',
   ],
   fromChain: ['From chain', '转出链'],
   toChain: ['To chain', '转入链'],
