@@ -6,6 +6,7 @@ import {
   type FormCall,
 } from '../common/index.js';
 import { proveRelease } from './application.js';
+import { PauseCard } from './pause.js';
 import { Signing, type Wallet } from './signing.js';
 import { t } from './strings.js';
 
@@ -87,6 +88,7 @@ export function ContractView(props: { chain: string; address: string; wallet: Wa
         {(signing) => (
           <>
             <AccountNotice signing={signing} />
+            <PauseCard addresses={[address]} signing={signing} what="contract" />
             <Forms chain={chain} address={address} signing={signing} />
           </>
         )}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { GAS, type ApiAppStatusResult } from '@vtchain/client';
-import { Amount, Badge, formatDuration, useAsset } from '../common/index.js';
+import { Amount, Badge, formatDuration, Notice, useAsset } from '../common/index.js';
 import { stateLabel, t, type State } from './strings.js';
 
 export function isRunning(state: State): boolean {
@@ -12,6 +12,10 @@ export function StateBadge({ state, paused }: Pick<ApiAppStatusResult, 'state' |
   const tone = state === 'active' ? 'good' : state === 'retired' ? 'neutral'
     : isRunning(state) ? 'warning' : 'danger';
   return <Badge tone={tone}>{stateLabel(state)}</Badge>;
+}
+
+export function PausedNotice() {
+  return <Notice tone="warning" title={t('paused')}>{t('pausedHelp')}</Notice>;
 }
 
 /** `amount` is in whole units of the gas asset. */

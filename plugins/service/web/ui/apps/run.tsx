@@ -14,7 +14,8 @@ import { openRelease, proveRelease, type Application, type Release } from './app
 import { AccountNotice, Connection, Forms } from './forms.js';
 import { useNotices } from './notices.js';
 import { OwnerCard } from './owner.js';
-import { Emblem, isRunning, Price, StateBadge } from './parts.js';
+import { Emblem, isRunning, PausedNotice, Price, StateBadge } from './parts.js';
+import { PauseCard, useContracts } from './pause.js';
 import { Sandbox } from './sandbox.js';
 import { Signing, type Wallet } from './signing.js';
 import { stateLabel, t } from './strings.js';
@@ -86,10 +87,8 @@ function addressOf(path: string[], query: URLSearchParams, route: string): strin
 
 /** Says why the application does not work as usual. `onOpen` runs the page of a retired one. */
 function StateNotice(props: OpenedProps & { onOpen?: () => void }) {
-  const { status: { state, paused, application }, release: { number }, onChoose, onOpen } = props;
-  if (isRunning(state)) {
-    return paused ? <Notice tone="warning" title={t('paused')}>{t('pausedHelp')}</Notice> : null;
-  }
+  const { status: { state, application }, release: { number }, onChoose, onOpen } = props;
+  if (isRunning(state)) return null;
   const versions = Array.from({ length: Number(application?.versions) }, (_, i) => String(i + 1));
   return (
     <Notice tone="warning" title={stateLabel(state)}>
@@ -135,6 +134,9 @@ function Opened(props: OpenedProps) {
   loaded.application = application;
   const membership = application && membershipOf(application);
   useQuery(async () => membership?.refresh(), [!membership], useStore(calmClock));
+  // The status of a retired application leaves out its contracts.
+  const detached = useContracts(chain, state === 'retired' ? version.contracts : []);
+  const isPaused = status.paused || detached.some((one) => one.status.startsWith('paused'));
   const hasPage = runs && application?.files.has('index.html');
   const isWaiting = runs && !application && !bundle.error;
   useEffect(() => setTitle(String(version.title)), []);
@@ -163,6 +165,7 @@ function Opened(props: OpenedProps) {
         <Connection signing={signing} />
       </div>
       <ErrorNotice error={bundle.error} onRetry={bundle.reload} />
+      {isPaused && <PausedNotice />}
       <StateNotice {...props} onOpen={wantsLast ? undefined : () => setWantsLast(true)} />
       {!membership?.terms && <AccountNotice signing={signing} />}
       {application && <Enrolment application={application} />}
@@ -184,6 +187,7 @@ function Opened(props: OpenedProps) {
           {application && <EnrolmentCard application={application} />}
           <OwnerCard {...{ release, signing }} owner={status.application?.owner}
             isRetired={state === 'retired'} />
+          <PauseCard addresses={version.contracts} signing={signing} what="application" />
           <Details release={release} />
           {version.contracts.map((address) =>
             <Forms key={address} chain={chain} address={address} signing={signing} />)}

@@ -7,9 +7,10 @@ import type { AddressInfo } from 'node:net';
 import { dirname } from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { checkAccessibility, screenshots, test, until, type Network } from './support/index.js';
-import { approve, decline, PASSWORD, press, setUpWallet } from './wallet.js';
+import { approve, decline, PASSWORD, press, setUpWallet, walletWindow } from './wallet.js';
 
 const MARKUP = '<img src=x onerror=alert(1)>';
+const PAUSED = 'have paused a contract of this application';
 const TEMPLATES = ['counter', 'token', 'collectible', 'notary', 'vote', 'escrow', 'trace'];
 /** Unlike on the main chain, the accounts have gas there to pay use fees with. */
 const ON_TRADE = ['--chain', 'trade', '--key', 'alice'];
@@ -220,6 +221,20 @@ test('apps: a holder transfers the token of the factory', async (session) => {
   assert.equal(await network.client('trade').balance(carol, asset), '12.5');
   await checkAccessibility(frame as unknown as Page);
   await screenshots(page, 'apps-asset');
+
+  // The governors' pause is theirs to end, even though alice owns the application too.
+  await page.getByRole('link', { name: 'Details and contracts' }).click();
+  await press(page, 'Vote to pause');
+  await page.getByRole('dialog').getByText('Every call will fail').waitFor();
+  await screenshots(page, 'apps-pause-question');
+  await press(page.getByRole('dialog'), 'Vote to pause');
+  await approve(context);
+  await page.getByText(PAUSED).waitFor();
+  await page.getByRole('button', { name: 'Vote to resume' }).waitFor();
+  assert.equal(await page.getByRole('button', { name: 'Resume', exact: true }).count(), 0);
+  assert.equal(await page.getByText('once enough governors agree').count(), 0);
+  await checkAccessibility(page);
+  await screenshots(page, 'apps-paused-by-governors');
 });
 
 test('apps: a bundle of many files runs, and gets events and files', async ({ page, network }) => {
@@ -357,21 +372,24 @@ test('apps: a contract without a page gets forms', async (session) => {
   const manage = (act: string) => network.cli(
     'contract', act, contracts.counter!.address, '--chain', 'bazaar', '--key', 'alice');
   await manage('pause');
-  await page.getByText('have paused a contract of this application').waitFor();
+  await page.getByText(PAUSED).waitFor();
   await page.getByRole('link', { name: 'Details and contracts' }).click();
   await page.getByText('This contract is paused').waitFor();
   assert.deepEqual(await page.locator('.method code').allInnerTexts(), ['get']);
   await screenshots(page, 'apps-paused');
   await page.getByRole('link', { name: 'All applications' }).click();
   await page.locator('.tile', { hasText: 'Probe' }).getByText('Paused').waitFor();
-  await manage('resume');
 
   edit('probe/app.ini', /^version.*/m, 'version = 1.1.0');
   await network.cli('app', 'upgrade', 'probe', '--chain', 'bazaar', '--key', 'alice');
   await page.goto(`${network.urls.apps}#/bazaar/probe/about`);
   await press(page, 'Connect the wallet');
+  await (await walletWindow(context)).getByText(PAUSED).waitFor();
   await approve(context);
-  await page.getByRole('button', { name: 'Disconnect' }).waitFor();
+  await press(page, 'Resume');
+  await press(page.getByRole('dialog'), 'Resume');
+  await approve(context);
+  await page.getByText(PAUSED).waitFor({ state: 'detached' });
   await page.reload();
   await press(page, 'Retire the application');
   assert.match(await approve(context), /Retire the application probe/);
@@ -382,6 +400,9 @@ test('apps: a contract without a page gets forms', async (session) => {
   await screenshots(page, 'apps-retired');
   // Another test may have published a version too.
   await page.getByRole('button', { name: /^Restore version [23]$/ }).waitFor();
+  await manage('pause');
+  await page.getByText(PAUSED).waitFor();
+  await manage('resume');
   await page.getByLabel('Version to use').selectOption('1');
   await press(page, 'Open the page of version 1');
   const frame = await sandboxOf(page, 'window.vtchain?.app.name');

@@ -2,11 +2,14 @@
 // The window in which the user answers another page.
 import { decodeSignIn } from '@vtchain/client/sign-in';
 import { useEffect, useState } from 'preact/hooks';
+import { PausedNotice } from '../apps/parts.js';
 import {
   Address,
   Button,
+  calmClock,
   Card,
   Checkbox,
+  client,
   Facts,
   Field,
   formatDuration,
@@ -291,6 +294,14 @@ function Idle() {
   );
 }
 
+/** Says that the application which asks is paused. Its name has the form CHAIN/NAME. */
+function Pause({ application = '', readable }: ChainsProps & { application?: string }) {
+  const [where, name] = application.split('/');
+  const chain = readable?.find((one) => one.name === where)?.name;
+  const load = async () => (chain && name ? client(chain).call('app.status', { name }) : undefined);
+  return useQuery(load, [chain, name], useStore(calmClock)).data?.paused ? <PausedNotice /> : null;
+}
+
 export function RequestsView(props: ChainsProps) {
   const which = useStore(asked);
   if (!which) return <Idle />;
@@ -298,6 +309,7 @@ export function RequestsView(props: ChainsProps) {
     <>
       <Heading title={t(TITLES[which.request.method])} />
       <Asker {...which} />
+      <Pause application={which.request.application} {...props} />
       <Request key={which.serial} which={which} {...props} />
     </>
   );
