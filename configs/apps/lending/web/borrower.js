@@ -8,8 +8,8 @@ import { recordCard } from './record.js';
 import { statement } from './statement.js';
 import { reasons } from './texts.js';
 import {
-  assetOptions, basisPoints, callWithFunds, DAY_MS, market, money, party, percent, units, whole,
-  world,
+  assetOptions, basisPoints, call, callWithFunds, DAY_MS, market, money, party, percent, units,
+  whole, world,
 } from './world.js';
 
 /** @param {Standing} standing */
@@ -35,9 +35,9 @@ function requestForm() {
     { label: t('Collateral', '抵押物数量'), type: 'decimal', optional: true },
     { label: t('Its asset', '抵押物资产'), options: assetOptions() },
     { label: t(`Its value in ${symbol}`, `抵押物作价（${symbol}）`), type: 'decimal', optional: true },
-  ], (amount, months, rate, days, pledge, asset, value) => vtchain.call('market', 'request',
+  ], (amount, months, rate, days, pledge, asset, value) => call('market', 'request',
     [units(amount), months, basisPoints(rate), days * DAY_MS, value && units(value)],
-    { check: true, ...(pledge ? { amount: pledge, asset } : {}) }), 'main');
+    pledge ? { amount: pledge, asset } : {}), 'main');
 }
 
 function payerForm() {

@@ -83,5 +83,23 @@ export const errors = () => ({
   NoReaderKey: t('That account must first turn on reading of records.', '该账户须先开通记录查阅。'),
   Erased: t('This record has been erased.', '该记录已被删除。'),
   declined: t('You declined this in the wallet.', '您已在钱包中拒绝。'),
-  ...(vtchain.language === 'zh' && { BadInput: '输入有误：请检查金额、期数（1 至 60）、天数（至多 30）及抵押物价值。' }),
+});
+
+/** What each method takes, for when it refuses its input. @returns {Record<string, string>} */
+export const limits = () => ({
+  request: t('Ask for at least 1, over 1 to 60 months, and take quotes for 1 to 30 days. '
+    + 'Collateral needs an amount and, unless it is in the loan’s currency, a value.',
+  '借款金额至少为 1，期数为 1 至 60 个月，征集报价 1 至 30 天。抵押物须填写数量；若非借款币种，还须填写作价。'),
+  repay: t('Pay more than 0.', '还款金额须大于 0。'),
+  publishTerms: t('A name has at most 60 characters. Interest is below 1,000 %, and the fee at '
+    + 'most 100 %.', '名称至多 60 个字符，年利率须低于 1,000%，手续费至多 100%。'),
+  setRules: t('The highest rate is below 1,000 %, and the late fee at most 100 %. The late fee '
+    + 'comes after a day or more, and the default later, within 365 days.',
+  '年化利率上限须低于 1,000%，滞纳金至多 100%。宽限至少 1 天；违约天数须大于宽限天数，且不超过 365 天。'),
+  setCurrency: t('The currency is fixed once there is a request, and a market has at most 16 '
+    + 'assets.', '已有申请后不能更改计价资产，且平台最多接受 16 种资产。'),
+  acceptAsset: t('The market accepts at most 16 assets.', '平台最多接受 16 种资产。'),
+  listProvider: t('A name has at most 60 characters, and there can be 32 providers.',
+    '名称至多 60 个字符，最多可登记 32 家征信机构。'),
+  other: t('The market does not take these values. Check them.', '平台不接受这些数值，请核对后重试。'),
 });

@@ -3,11 +3,22 @@
 /** @import { Contract } from './kit.js' */
 /** @import { Asset, Funds, Market, Records, Terms, World } from './model.js' */
 import { contract, fundsFor, short, t, toUnits, toWhole, who } from './kit.js';
+import { limits } from './texts.js';
+
+/**
+ * The contracts have one error for all bad input, so the method chooses the limits to explain.
+ * @param {string} name @param {string} method @param {unknown[]} args @param {object} [funds]
+ * @returns {Promise<any>}
+ */
+export const call = (name, method, args, funds) =>
+  vtchain.call(name, method, args, { ...funds, check: true }).catch((error) => {
+    throw error.reason === 'BadInput' ? new Error(limits()[method] ?? limits().other) : error;
+  });
 
 /** @type {Contract<Market>} */
-export const market = contract('market');
+export const market = { ...contract('market'), call: (id, ...args) => call('market', id, args) };
 /** @type {Contract<Records>} */
-export const records = contract('records');
+export const records = { ...contract('records'), call: (id, ...args) => call('records', id, args) };
 export const marketAddress = () => String(vtchain.app.contracts.market?.address);
 /** The contract's lists come in pages of this size. */
 export const PAGE = 40;
@@ -95,6 +106,5 @@ export function party(address) {
  * @param {bigint} amount @param {string} name @param {string} method @param {unknown[]} args
  */
 export async function callWithFunds(amount, name, method, args) {
-  const sent = await fundsFor(amount, world.currency.name, name);
-  return vtchain.call('market', method, args, { ...sent, check: true });
+  return call('market', method, args, await fundsFor(amount, world.currency.name, name));
 }

@@ -124,6 +124,8 @@ async function join(maria: User): Promise<void> {
   await maria.reads(record, /María Pérez.*21000\.00/);
   await maria.isRefused(maria.frame, 'Ask for a loan', { Amount: '150000.01' },
     /exceeds your limit/);
+  await maria.isRefused(maria.frame, 'Ask for a loan', { Amount: '100', Months: '61' },
+    /^Ask for at least 1, over 1 to 60 months/);
   const review = await maria.submit(maria.frame, 'Ask for a loan', {
     Amount: '6000', Months: '6', Collateral: '10', 'Its asset': 'DGOLD', 'Its value': '5000',
   });
@@ -300,6 +302,25 @@ async function supervise(network: Network, alice: User, bob: User): Promise<void
   await notice.waitFor({ state: 'detached' });
 }
 
+/** One approval covers all contracts of the application. */
+async function pauseAll(network: Network, alice: User): Promise<void> {
+  const { page, frame } = alice;
+  const turn = async (act: string, count: number) => {
+    await page.getByRole('link', { name: 'Details and contracts' }).click();
+    await press(page, act);
+    await press(page.getByRole('dialog'), act);
+    await approve(page.context());
+    await until(`${count} contracts are paused`, async () => {
+      const status = await network.client('lending').call('app.status', { name: 'lending' });
+      return (status.paused?.length ?? 0) === count;
+    });
+  };
+  await turn('Pause', 3);
+  await page.getByRole('link', { name: 'Application', exact: true }).first().click();
+  await alice.isRefused(frame, 'Change the rules', {}, /^The contract is paused/);
+  await turn('Resume', 0);
+}
+
 test('lending: the operator lists a provider, whose staff attests and erases', async (session) => {
   const { network } = session;
   for (const [key, role] of [['dave', 'provider'], ['bob', 'borrower']] as const) {
@@ -310,12 +331,15 @@ test('lending: the operator lists a provider, whose staff attests and erases', a
   const alice = await User.open(session, 'alice');
   await alice.submit(alice.frame, 'List a provider',
     { Account: network.address('dave'), Name: 'Town Bureau' });
+  await alice.isRefused(alice.frame, 'Change the rules', { 'Late fee': '101' },
+    /^The highest rate is below 1,000 %, and the late fee at most 100 %/);
   await alice.submit(alice.frame, 'Change the rules', { 'Late fee': '4.5' });
   await alice.sees(alice.card('Rules for new requests'), /Late fee4\.50 %/);
   await alice.look('operator');
 
   const [dave, bob] = await Promise.all([User.open(session, 'dave'), User.open(session, 'bob')]);
   await supervise(network, alice, bob);
+  await pauseAll(network, alice);
   await alice.page.context().close();
   const record = bob.card('Your credit record');
   await bob.submit(record, 'Give consent', { Provider: 'Town Bureau' });
