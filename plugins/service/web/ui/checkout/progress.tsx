@@ -29,11 +29,11 @@ function PaymentState({ payment, assets }: { payment: Payment; assets: Asset[] }
   );
 }
 
-const ownHashes = stored<string>('checkout.hashes', '{}', 'sessionStorage');
+const ownHashes = stored<string>('checkout.hashes', '{}');
 
 /**
  * On Ethereum the operators move a payment into their vault, and the chain then keeps only their
- * transaction. So the page remembers the customer's, which it knows by the time of its sighting.
+ * transaction. So the browser remembers the customer's, which it knows by the time it was seen.
  */
 function Transaction({ payment, assets }: { payment: Payment; assets: Asset[] }) {
   const { symbol, amount, seen_ms, confirmations, transaction } = payment;

@@ -243,6 +243,10 @@ async function paidAndRefunded({ network, page }: Session): Promise<void> {
   const shown = await page.getByRole('listitem').innerText();
   const sender = await cast(network, 'tx', /0x\w{64}/.exec(shown)![0], 'from');
   assert.match(shown, sender === FUNDED ? /Your transaction/ : /Moved into the shop’s vault/);
+  const later = await page.context().newPage();
+  await later.goto(page.url());
+  assert.equal(await later.getByRole('listitem').innerText(), shown);
+  await later.close();
   await assert.rejects(shop.link('refund', 'order-2', 'all', '--to', FRESH),
     /outside fee, by default about 0.0003 ETH.*--deduct-fee/);
   await shop.link('refund', 'order-2', 'all', '--to', FRESH, '--deduct-fee');
