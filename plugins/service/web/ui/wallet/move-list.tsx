@@ -19,7 +19,7 @@ import {
 import { signsAlone } from './accounts.js';
 import { clock, refresh, type Chain } from './chains.js';
 import {
-  attestationRequest, finishMove, finishSent, isOver, loadMoves, type Move, type MoveState,
+  attestationRequest, finishMove, isOver, loadMoves, type Move, type MoveState,
 } from './moves.js';
 import { Party, Problem } from './parts.js';
 import { CloseButton, ReviewDialog } from './review.js';
@@ -35,14 +35,9 @@ const TONES = {
   returned: 'warning',
 } as const;
 
-interface SequelProps {
-  from: Chain;
-  destination: Chain;
-  sender: string;
-  deadline: number;
-}
+type Route = Pick<Move, 'from' | 'destination'>;
 
-interface OutcomeProps extends Pick<Move, 'from' | 'destination'> {
+interface OutcomeProps extends Route {
   state: MoveState | undefined;
   error: unknown;
 }
@@ -79,16 +74,9 @@ function Outcome({ from, destination, state, error }: OutcomeProps) {
   );
 }
 
-/** Finishes a transfer that the wallet has just sent. */
-export function MoveSequel({ from, destination, sender, deadline }: SequelProps) {
-  const result = useFinish(() => finishSent(from, destination, sender, deadline));
-  return <Outcome {...{ from, destination }} {...result} />;
-}
-
-/** Finishes a listed transfer once the validators have been asked to attest it. */
-function AttestationSequel({ move, address }: { move: Move; address: string }) {
-  const result = useFinish(() => finishMove(move, address));
-  return <Outcome from={move.from} destination={move.destination} {...result} />;
+/** Finishes a transfer that has just been sent, or that the validators were asked to attest. */
+export function MoveSequel({ finish, ...route }: Route & { finish: () => Promise<MoveState> }) {
+  return <Outcome {...route} {...useFinish(finish)} />;
 }
 
 /** The account pays for its own transfer. Another one steps in only if it cannot sign there. */
@@ -128,7 +116,7 @@ function AttestationDialog({ move, address, onClose }: FinishProps) {
       chains={[from, destination]}
       account={payer}
       note={payer.address === address ? note : `${t('otherPayer', names)} ${note}`}
-      sequel={<AttestationSequel {...{ move, address }} />}
+      sequel={<MoveSequel {...{ from, destination }} finish={() => finishMove(move, address)} />}
       onClose={onClose}
     />
   );

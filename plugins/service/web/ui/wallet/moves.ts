@@ -41,11 +41,6 @@ export interface Move extends ApiMoveListResult1Item {
 
 type Proof = Action & { payload: { chain: string; height: bigint } };
 
-interface Delivery {
-  /** The wallet's account that sends or gets the transfer. */
-  address: string;
-}
-
 /** Pairs of a parent and a subchain that is registered on it. */
 export async function loadLinks(chains: Chain[]): Promise<[Chain, Chain][]> {
   const parents = chains.filter(({ name }) => chains.some(({ parent }) => parent === name));
@@ -147,7 +142,7 @@ async function sendProof(target: Chain, address: string, action: Proof): Promise
 }
 
 /** Proves one chain's state on the other, if the validators have attested it there. */
-async function carryProof(move: Move, delivery: Delivery): Promise<void> {
+async function carryProof(move: Move, address: string): Promise<void> {
   const isBack = move.state === 'overdue';
   const [source, target] = endsOf(move);
   const number = Number(move.number);
@@ -163,7 +158,7 @@ async function carryProof(move: Move, delivery: Delivery): Promise<void> {
     number: BigInt(number),
     proof: fromHex(proof),
   } as const;
-  await sendProof(target, delivery.address, { kind: 'move', payload });
+  await sendProof(target, address, { kind: 'move', payload });
 }
 
 /**
@@ -196,10 +191,9 @@ export async function finishMove(start: Move, address: string, timeoutMs = FINIS
   let move = await reload(start);
   let misses = 0;
   const deadline = Date.now() + timeoutMs;
-  const delivery: Delivery = { address };
   while (!isOver(move.state) && Date.now() < deadline && misses < MISSES_MAX) {
     try {
-      await carryProof(move, delivery);
+      await carryProof(move, address);
     } catch (error) {
       // The validators may have been faster, and then no error matters.
       move = await reload(move);

@@ -23,7 +23,7 @@ import { useQuote } from './gateway/quote.js';
 import { t as gateway } from './gateway/strings.js';
 import { fold, readAmount, readRecipient } from './input.js';
 import { MoveList, MoveSequel } from './move-list.js';
-import { loadLinks, MOVE_DEADLINE_MS } from './moves.js';
+import { finishSent, loadLinks, MOVE_DEADLINE_MS } from './moves.js';
 import { useBalances } from './overview.js';
 import { ChainField, TaskForm, useChain, useFields, WatchOnly, type ViewProps } from './parts.js';
 import { doubtOfTyped, type Doubt } from './recipients.js';
@@ -54,6 +54,13 @@ interface Payment {
   action: Action;
   destination: Chain;
   doubt?: Doubt;
+}
+
+function sequelOf(from: Chain, sender: string, { action, destination }: Payment) {
+  if (action.kind !== 'move' || !('to' in action.payload)) return null;
+  const deadline = Number(action.payload.until_ms);
+  const finish = () => finishSent(from, destination, sender, deadline);
+  return <MoveSequel {...{ from, destination, finish }} />;
 }
 
 interface FormProps {
@@ -171,17 +178,7 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
           onClose={close}
           doubt={payment.doubt}
           note={isMove ? t('moveNote') : undefined}
-          sequel={
-            payment.action.kind === 'move' &&
-            'to' in payment.action.payload && (
-              <MoveSequel
-                from={chain}
-                destination={payment.destination}
-                sender={account.address}
-                deadline={Number(payment.action.payload.until_ms)}
-              />
-            )
-          }
+          sequel={sequelOf(chain, account.address, payment)}
         />
       )}
     </>
