@@ -2,7 +2,7 @@
 // The ways to add an account.
 import { InputError, MultisigAccount, type Scheme } from '@vtchain/client';
 import { useState } from 'preact/hooks';
-import { Checkbox, Dialog, Field, Notice, useQuery } from '../common/index.js';
+import { Checkbox, Dialog, Field, locale, Notice, useQuery } from '../common/index.js';
 import {
   addAccount, keyAccount, keyAccounts, nextIndex, passkeyAccount, unusedName, wordsAccount,
 } from './accounts.js';
@@ -55,7 +55,7 @@ async function obstacleToNewPasskey(): Promise<string | undefined> {
 
 function PasskeyAdvice({ isNew }: { isNew: boolean }) {
   const obstacle =
-    useQuery(async () => (isNew ? obstacleToNewPasskey() : passkeyObstacle()), [isNew]);
+    useQuery(async () => (isNew ? obstacleToNewPasskey() : passkeyObstacle()), [isNew, locale()]);
   if (obstacle.data) return <Notice tone="warning">{obstacle.data}</Notice>;
   const host = location.hostname;
   return <Notice>{t(isNew ? 'passkeyDomain' : 'oldPasskeyHelp', { host })}</Notice>;
