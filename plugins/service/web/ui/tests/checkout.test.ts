@@ -14,7 +14,8 @@ import { encode } from 'uqr';
 import { paymentRequest, type Asset } from '../checkout/request.js';
 import { recipientIn } from '../common/payment-links.js';
 import {
-  checkAccessibility, CONNECTION_ERRORS, screenshots, test, until, type Network, type Session,
+  checkAccessibility, CONNECTION_ERRORS, ON_HOSTS, screenshots, test, until, type Network,
+  type Session,
 } from './support/index.js';
 import { newestProcess } from './support/process.js';
 
@@ -299,6 +300,43 @@ async function paidLate({ network, page, allowErrors }: Session): Promise<void> 
   await sees(page, '没有该订单');
 }
 
+/** Deploys the adapter's test token, which has six decimals, and lists it as USDT. */
+async function listToken(network: Network): Promise<string> {
+  const adapter = `${process.env.VT_TEST_SRC_DIR}/plugins/settlement/ethereum`;
+  const { Token } = JSON.parse(await run(`${adapter}/contract/compile`,
+    `${process.env.VT_TEST_BUILD_DIR}/servers/ethereum`, `${adapter}/tests/Odd.sol`));
+  const { contractAddress } = JSON.parse(await run('cast', 'send', '--json', '--unlocked',
+    '--from', FUNDED, '--rpc-url', network.settlement!.anvil, '--create', Token + '00'.repeat(32)));
+  await network.output('settlement', 'asset', 'USDT', 'anvil', '--token', contractAddress,
+    '--decimals=6', '--min=1', '--withdrawal-fee=0.5', '--follow', '--key=alice');
+  return contractAddress as string;
+}
+
+async function paidWithToken({ network, newPage }: Session): Promise<void> {
+  const [shop, token] = [await shopOf(network), await listToken(network)];
+  const { asset } = await network.client().call('custody.quote', { asset: 'USDT' });
+  const balance = () => network.client().balance(network.address('bob'), asset);
+  const page = await newPage({ locale: 'zh-CN' });
+  await page.goto(await shop.link(
+    'create', '12.34', 'USD', '--reference', 'order-7', '--accept', 'USDT=12.34'));
+  await sees(page, '12.34 USDT', 'token');
+  const { pathname, searchParams } = await scan(page, 'USDT');
+  assert.equal(pathname.toLowerCase(), `${token}@${await cast(network, 'chain-id')}/transfer`);
+  await cast(network, 'send', '--unlocked', '--from', FUNDED, token, 'transfer(address,uint256)',
+    searchParams.get('address')!, searchParams.get('uint256')!);
+  await sees(page, '已支付', 'token-paid');
+  await until('the merchant has the tokens', async () => await balance() === '12.34');
+
+  await page.goto(await shop.link('refund', 'order-7', 'all', '--deduct-fee'));
+  await page.getByRole('textbox').fill(FRESH);
+  await screenshots(page, 'checkout-token-claim');
+  await page.getByRole('textbox').press('Enter');
+  await sees(page, '已退款', 'token-refunded');
+  const refunded = await cast(network, 'call', token, 'balanceOf(address)', FRESH);
+  assert.equal(BigInt(refunded), 11_840_000n);
+  assert.equal(await balance(), '0');
+}
+
 async function answersAndCommands({ network }: Session): Promise<void> {
   const shop = await shopOf(network);
   await assert.rejects(shop.create('order-6', '5 EUR'), /EUR has never had a rate.*currency:EUR=/);
@@ -358,4 +396,5 @@ if (process.env.VT_SETTLEMENT) {
   test('checkout: too little LTC, and the rest in ETH', paidInTwoAssets);
   test('checkout: a late payment, while the webhook’s node restarts', paidLate);
   test('checkout: the commands, and the schemas of answers and events', answersAndCommands);
+  if (ON_HOSTS) test('checkout: an ERC-20 token, paid and refunded in Chinese', paidWithToken);
 }

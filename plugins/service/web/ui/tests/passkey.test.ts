@@ -57,6 +57,7 @@ if (PAYMENTS === 0) {
     });
     const phone = await shownAddress(page);
     await network.cli('tx', 'send', phone, '1000', '--key', 'alice');
+    await network.giveGas(phone);
     const shop = await fundedKey(network, 'shop', '1');
     const before = Number(await node.balance(shop));
 
@@ -76,7 +77,7 @@ if (PAYMENTS === 0) {
       Math.abs(Number(await node.balance(shop)) - before - PAYMENTS * 0.99999) < 1e-6);
     console.log(`  ${PAYMENTS} passkey payments of ${PAYMENTS} succeeded`);
 
-    await page.getByLabel('Chain', { exact: true }).selectOption('trade');
+    await page.getByLabel(/^(Chain|From chain)$/).selectOption('trade');
     await reviewPayment(page, shop, '1');
     await dialog.getByText('The chain trade does not accept passkeys').waitFor();
 

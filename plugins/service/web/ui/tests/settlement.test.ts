@@ -131,7 +131,9 @@ async function paymentAcrossLedgers(session: Session): Promise<void> {
   await entry(carol, '0.0004 ETH').getByText('Send more to the same address').waitFor();
 
   await go(carol, 'Withdraw');
-  for (const page of [bob, carol]) await page.getByText('Paid', { exact: true }).waitFor();
+  for (const item of [entry(bob, '1.5 LTC'), entry(carol, '0.05 ETH')]) {
+    await item.getByText('Paid', { exact: true }).waitFor();
+  }
   assert.equal(await cast('balance', FRESH), '50000000000000000');
   assert.equal(await litecoin('getreceivedbyaddress', home), '1.50000000');
   await look(bob, 'withdrawn');

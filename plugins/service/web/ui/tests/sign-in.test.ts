@@ -8,7 +8,7 @@ import type { Page } from 'playwright-core';
 import { bid, frameOf, openSale, sees } from './live.js';
 import { bankOf, buildShop, type Bank } from './sign-in/bank.js';
 import {
-  checkAccessibility, screenshots, test as anyTest, until, type Session,
+  checkAccessibility, ON_HOSTS, screenshots, test as anyTest, until, type Session,
 } from './support/index.js';
 import {
   addAccount, addAuthenticator, approve, ask, choosePassword, confirm, fundedKey, go, look,
@@ -79,6 +79,7 @@ test('a newcomer makes a wallet and uses an application', async (session, bank) 
   assert.equal(await page.frames()[1]!.evaluate('vtchain.account'), address);
   const known = 'JSON.stringify([vtchain, location.href, name, document.body.outerHTML])';
   assert.doesNotMatch(await page.frames()[1]!.evaluate<string>(known), /vts_/);
+  await network.giveGas(address);
   await network.cli('tx', 'send', address, '50', '--memo', 'Gift-1', '--key', 'alice');
   await app.getByRole('button', { name: 'Add one' }).click();
   await approve(context);
@@ -312,6 +313,42 @@ test('staff use their provider', async (session, { provider, site, node }) => {
   await third.getByRole('link', { name: 'Sign in as staff' }).click();
   await shows(third, 'Balances');
 });
+
+// Only the deployment's application takes members. enrol.test.ts has the details of enrolment.
+if (ON_HOSTS) {
+  test('a customer applies, and the registrar approves', async (session) => {
+    const { network, page } = session;
+    const desk = await session.newPage();
+    const enter = async (tab: Page, key: string, path: string) => {
+      await setUpWallet({ ...session, context: tab.context() }, key);
+      await tab.goto(new URL(path, network.urls.apps).href);
+      await press(tab, 'Sign in with your wallet');
+      await approve(tab.context());
+    };
+    await enter(page, 'erin', '/apps/#/main/counter');
+    await page.frameLocator('iframe').getByRole('button', { name: 'Add one' }).waitFor();
+    await screenshots(page, 'apps-counter');
+    await page.frames()[1]!.evaluate('void vtchain.enrol()');
+    await page.getByLabel('Your name').fill('李娜');
+    await page.getByLabel('Email address').fill('lina@example.org');
+    await screenshots(page, 'enrol-form');
+    await press(page, 'Apply');
+    await enter(desk, 'alice', '/enrol/#/main');
+    await desk.getByRole('heading', { name: '李娜' }).waitFor();
+    await screenshots(desk, 'enrol-desk');
+    await press(desk, 'Approve');
+    await look(await walletWindow(desk.context()), 'enrol-review');
+    await approve(desk.context());
+    await shows(page, 'Your request to join is approved');
+    await screenshots(page, 'enrol-approved');
+    const { account } = await network.cli<{ account: { roles: string } }>(
+      'permissions', 'show', 'erin');
+    assert.equal(account.roles, 'member');
+    await page.goto(network.urls.apps);
+    await page.locator('.tile', { hasText: 'counter' }).waitFor();
+    await screenshots(page, 'apps-list');
+  });
+}
 
 test('an outside site runs the ten lines of the manual', async (session, bank) => {
   const { network, page, context } = session;

@@ -44,6 +44,7 @@ test('wallet: multi-signature files go to the CLI and back', async (session) => 
     '2',
   );
   await cli('tx', 'send', board.address as string, '50', '--key', 'alice');
+  await network.giveGas(board.address as string);
   const { account } = JSON.parse(readFileSync('board.account', 'utf8')) as {
     account: { keys: string[] };
   };
@@ -83,6 +84,7 @@ test('wallet: multi-signature files go to the CLI and back', async (session) => 
   // The CLI asks, and both sign as one in two rounds.
   const pair = await cli('key', 'multisig', './pair.account', 'alice', 'bob', '--all');
   await cli('tx', 'send', pair.address as string, '50', '--key', 'alice');
+  await network.giveGas(pair.address as string);
   await cli('tx', 'send', dave, '7', '--key', './pair.account', '--unsigned', 'pair.tx');
   await cli('tx', 'sign', 'pair.tx', '--key', 'bob', '--out', 'bob.nonce');
   await openFiles(page, 'bob.nonce', 'pair.tx');

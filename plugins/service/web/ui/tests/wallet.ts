@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { Key, toHex } from '@vtchain/client';
 import type { BrowserContext, Locator, Page, Route } from 'playwright-core';
 import {
-  checkAccessibility, screenshots, until, type Network, type Session,
+  checkAccessibility, checkOnPhone, screenshots, until, type Network, type Session,
 } from './support/index.js';
 
 export const PASSWORD = 'correct horse 电池';
@@ -33,6 +33,7 @@ export async function fundedKey(network: Network, name: string, amount: string):
   const { address } = await network.cli<{ address: string }>(
     'key', 'new', network.keyFile(name), '--no-password');
   await network.cli('tx', 'send', address, amount, '--key', 'alice');
+  await network.giveGas(address);
   return address;
 }
 
@@ -142,8 +143,10 @@ export async function addAuthenticator(page: Page) {
 export async function confirm(page: Page, sentence: string, result = 'Final in block') {
   const dialog = page.getByRole('dialog');
   await dialog.getByText(sentence).waitFor();
+  await checkOnPhone(page, `the review '${sentence}'`);
   await press(dialog, 'Sign and send');
   await dialog.getByText(result).waitFor();
+  await checkOnPhone(page, `the result of '${sentence}'`);
   await press(dialog, 'Done');
 }
 

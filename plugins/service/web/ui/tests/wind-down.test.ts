@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { formatAddress, Key, parseAmount, TOKEN } from '@vtchain/client';
-import { test, until, type Network } from './support/index.js';
+import { ON_HOSTS, test, until, type Network } from './support/index.js';
 import {
   addAccount, confirm, createSubchain, editAnswers, fundedKey, go, look, openWallet, press, refuses,
   reviewAttestation, reviewMove,
@@ -15,12 +15,14 @@ const COIN = 10n ** 8n;
 
 const exitOf = (network: Network, name: string) => network.client().call('exit.get', { name });
 
+async function feeOf(network: Network): Promise<string> {
+  const { parameters } = await network.client().call('chain.params', {});
+  return parameters.find(({ name }) => name === 'chain.fee_min')!.value;
+}
+
 async function setFee(network: Network, fee: string, ...others: string[]): Promise<void> {
   await network.cli('chain', 'set', 'main', `chain.fee_min=${fee}`, ...others, '--key', 'alice');
-  await until('the fee applies', async () => {
-    const { parameters } = await network.client().call('chain.params', {});
-    return Number(parameters.find(({ name }) => name === 'chain.fee_min')!.value) === Number(fee);
-  });
+  await until('the fee applies', async () => Number(await feeOf(network)) === Number(fee));
 }
 
 /** Sends whole tokens to another chain, and delivers nothing. */
@@ -72,14 +74,16 @@ test('wallet: checks, a free send and claims when subchains close', async (sessi
   // What came home from the closing subchain goes on once without gas.
   await reviewMove(page, 'slow', 'main', 'BVC@main');
   await confirm(page, 'Move 10 BVC@main', 'It has arrived on main');
-  await setFee(network, '1', 'exits.wind_down=1s');
+  const usualFee = await feeOf(network);
+  // On the hosts the holder has some gas, but less than this.
+  await setFee(network, ON_HOSTS ? String(COIN) : '1', 'exits.wind_down=1s');
   try {
     await reviewMove(page, 'main', 'gone', 'BVC');
     await confirm(page, 'Move 10 BVC', 'It has arrived on gone');
     await reviewMove(page, 'main', 'gone', 'BVC');
     await refuses(page, 'This would fail');
   } finally {
-    await setFee(network, '0');
+    await setFee(network, usualFee);
   }
 
   await abandon(network, 'holder', 'main', 'gone', holder, 7n);

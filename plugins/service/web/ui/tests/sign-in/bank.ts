@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// Turns the development network into a bank's: listed chains, sign-in, a provider and a shop.
+// Turns the tests' network into a bank's: listed chains, sign-in, a provider and a shop.
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { Client } from '@vtchain/client';
+import { Hosts } from '../support/hosts.js';
 import { until, type Network } from '../support/index.js';
+import { urlOf } from '../support/network.js';
 import { CLIENT_ID, IdentityProvider, listen } from './provider.js';
 
 export interface Bank {
@@ -22,6 +24,29 @@ const SHOP_PAGE = '<!doctype html><html lang="en"><title>Shop</title>'
   + '<link rel="icon" href="data:,">'
   + '<button id="buy">Buy</button><script type="module" src="shop.js"></script>';
 
+async function writeCounter(network: Network): Promise<void> {
+  await network.cli('app', 'new', 'counter', '--template', 'counter');
+  appendFileSync('counter/contracts/counter/contract.ini', '\n[customers]\nviews = get\n');
+}
+
+/** On the hosts, the deployment file says all that `open` otherwise does by hand. */
+async function redeploy(hosts: Hosts, provider: IdentityProvider, shop: string): Promise<string> {
+  const listed = { access: 'listed', sign_in: 'own' };
+  await writeCounter(hosts);
+  appendFileSync('counter/app.ini',
+    '[enrolment]\nroles = member\nlabels = Member\nlabels_zh = 会员\n');
+  await hosts.change({
+    'chain.main': listed,
+    'chain.trade': listed,
+    pages: { outside_sites: shop },
+    oidc: { issuer: provider.issuer, audience: CLIENT_ID },
+    groups: { auditors: '*:read+subscribe' },
+    'application.counter': { folder: 'counter' },
+  });
+  const { version } = await hosts.client().call('app.status', { name: 'counter' });
+  return version!.contracts[0]!;
+}
+
 async function createChains(network: Network): Promise<string> {
   const schemes = async () => (await network.client().call('chain.params', {})).parameters
     .find(({ name }) => name === 'chain.signatures')!.value;
@@ -33,8 +58,7 @@ genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = TIN\nto
 [governors]\nalice = ${alice}\n[genesis]\n${alice} = 1000 TIN\n`);
   await network.cli('chain', 'create', 'market', '--genesis', 'market.ini', '--key', 'alice',
     '--validators', 'node1');
-  await network.cli('app', 'new', 'counter', '--template', 'counter');
-  appendFileSync('counter/contracts/counter/contract.ini', '\n[customers]\nviews = get\n');
+  await writeCounter(network);
   await network.cli('app', 'prepare', '--chain', 'main');
   const { contracts } = await network.cli<{ contracts: { counter: { address: string } } }>(
     'app', 'publish', 'counter', '--chain', 'main', '--key', 'alice');
@@ -44,13 +68,17 @@ genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = TIN\nto
 
 async function open(network: Network): Promise<Bank> {
   const site = new URL(network.urls.explorer).origin;
-  const node = `http://${network.nodes[0]!.api}`;
+  const node = urlOf(network.nodes[0]!.api);
   const ini = `${network.dir}/node1/node.ini`;
   const provider = await IdentityProvider.start(site);
   const shop = await listen(({ url }, response) => {
     response.setHeader('Content-Type', url === '/' ? 'text/html' : 'text/javascript');
     response.end(url === '/' ? SHOP_PAGE : readFileSync('shop.js'));
   });
+  if (network instanceof Hosts) {
+    const counter = await redeploy(network, provider, shop);
+    return { site, shop, node, provider, counter, staff: (chain) => network.client(chain) };
+  }
   const counter = await createChains(network);
   const { token } = await network.cli<{ token: string }>('access', 'token', 'tests',
     '--config', ini, '--rights', '*:all');

@@ -9,6 +9,8 @@ import { Client } from '@vtchain/client';
 
 /** Long enough for a loaded machine; only a failing test waits that long. */
 export const PATIENCE_MS = Number(process.env.VT_PATIENCE_MS ?? 60_000);
+/** Whether the network is a deployment on four hosts, and the browser a phone. */
+export const ON_HOSTS = Boolean(process.env.VT_HOSTS);
 const EXIT_PENDING = 5;
 
 /** The first of 240 ports that no other test uses while this process lives. */
@@ -18,12 +20,14 @@ export function reservePorts(): number {
 }
 
 /** What `vtchain dev --json` prints. */
-interface Description {
+export interface Description {
   dir: string;
   nodes: { name: string; api: string; pid: number }[];
   accounts: { name: string; address: string }[];
   web: { explorer: string; wallet: string; apps: string };
   settlement?: { litecoin_port: number; anvil: string };
+  /** Only a deployment asks its clients for one. */
+  token?: string;
 }
 
 /** Repeats `probe` until it returns something truthy without throwing, and returns that. */
@@ -42,33 +46,49 @@ export async function until<T>(what: string, probe: () => T | Promise<T>): Promi
   throw new Error(`waited in vain until ${what}`, { cause });
 }
 
+/** A development network names its nodes without a scheme. */
+export function urlOf(api: string): string {
+  return api.includes('://') ? api : `http://${api}`;
+}
+
 async function stop(child: ChildProcess): Promise<void> {
   if (child.exitCode === null && child.signalCode === null && child.kill()) {
     await once(child, 'exit');
   }
 }
 
+/** Starts a program that goes on running, and returns its first line: JSON with this key. */
+export async function startProgram(program: string, words: string[], key: string) {
+  const child = spawn(program, words, { stdio: ['ignore', 'pipe', 'pipe'] });
+  let line = '';
+  let said = '';
+  child.stderr.on('data', (text: Buffer) => (said = (said + text.toString()).slice(-2000)));
+  for await (line of createInterface(child.stdout)) break;
+  child.stdout.resume();
+  if (line.includes(`"${key}"`)) return { child, answer: JSON.parse(line) as unknown };
+  await stop(child);
+  throw new Error(`${program} ${words.join(' ')} names no ${key}: ${said}${line}`);
+}
+
 /** A development network of four nodes with the chains main, trade and scratch. */
 export class Network {
   readonly #killed = new Set<string>();
-  readonly #children: ChildProcess[];
 
-  private constructor(dev: ChildProcess, private readonly about: Description) {
-    this.#children = [dev];
-  }
+  protected constructor(
+    protected readonly about: Description,
+    protected readonly children: ChildProcess[] = [],
+  ) {}
 
   /** `options` are further options of `vtchain dev`. */
   static async start(options: string[] = []): Promise<Network> {
     const words = ['dev', '--json', '--keep', 'net', `--port=${reservePorts()}`, ...options];
-    const dev = spawn('vtchain', words, { stdio: ['ignore', 'pipe', 'pipe'] });
-    let answer = '';
-    let said = '';
-    dev.stderr.on('data', (text: Buffer) => (said = (said + text.toString()).slice(-2000)));
-    for await (answer of createInterface(dev.stdout)) break;
-    dev.stdout.resume();
-    if (answer.includes('"web"')) return new Network(dev, JSON.parse(answer) as Description);
-    await stop(dev);
-    throw new Error(`vtchain dev serves no pages: ${said}${answer}`);
+    const { child, answer } = await startProgram('vtchain', words, 'web');
+    return new Network(answer as Description, [child]);
+  }
+
+  /** What Chromium needs to reach the pages. */
+  get browserOptions(): string[] {
+    return [];
   }
 
   /** The URLs of the three pages, each with a slash at its end. */
@@ -101,7 +121,13 @@ export class Network {
   /** A client that bypasses the web service. */
   client(chain = 'main', options: { allowStale?: boolean } = {}): Client {
     const nodes = this.nodes.map(({ api }) => api);
-    return new Client({ nodes, chain, timeoutMs: PATIENCE_MS, ...options });
+    const { token } = this.about;
+    return new Client({ nodes, chain, token, timeoutMs: PATIENCE_MS, ...options });
+  }
+
+  /** Lets a new account pay a few fees on the main chain, which has them only on the hosts. */
+  async giveGas(address: string): Promise<void> {
+    if (ON_HOSTS) await this.cli('tx', 'send', address, '0.5', 'BVG', '--key', 'alice');
   }
 
   /** Runs `vtchain WORDS --json` against node1, where `--key alice` works. */
@@ -153,23 +179,27 @@ export class Network {
 
   /** Starts the killed nodes again and waits for them. The runner does so after each test. */
   async restart(): Promise<void> {
-    if (this.#killed.size === 0) return;
-    for (const node of this.nodes.filter(({ name }) => this.#killed.delete(name))) {
+    const killed = this.nodes.filter(({ name }) => this.#killed.delete(name));
+    if (killed.length > 0) await this.run(killed);
+  }
+
+  protected async run(nodes: Description['nodes']): Promise<void> {
+    for (const node of nodes) {
       const ini = `${this.dir}/${node.name}/node.ini`;
       const child = spawn('vtchain', ['node', ini], { stdio: ['ignore', 'ignore', 'pipe'] });
       let said = '';
       child.stderr.on('data', (text: Buffer) => (said = (said + text.toString()).slice(-1000)));
       child.on('close', (code) => code && console.log(`  ${node.name} has failed: ${said}`));
       node.pid = child.pid!;
-      this.#children.push(child);
+      this.children.push(child);
     }
     for (const { name, api } of this.nodes) {
-      await until(`${name} is ready`, async () => (await fetch(`http://${api}/ready`)).ok);
+      await until(`${name} is ready`, async () => (await fetch(`${urlOf(api)}/ready`)).ok);
     }
     await until('the pages are served', async () => (await fetch(this.urls.explorer)).ok);
   }
 
   async stop(): Promise<void> {
-    await Promise.all(this.#children.map(stop));
+    await Promise.all(this.children.map(stop));
   }
 }

@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
-import { type Network, PATIENCE_MS } from './network.js';
+import { faultsOfLooks, WIDTHS } from './looks.js';
+import { type Network, ON_HOSTS, PATIENCE_MS } from './network.js';
 
 /** What the console shows while nodes are away. */
 export const CONNECTION_ERRORS = /net::ERR_|status of 50[23]/;
 
+/** How long a whole test may take on the hosts. */
+const DEADLINE_MS = 4 * PATIENCE_MS;
+
 export interface Session {
   network: Network;
-  /** An empty tab in a fresh profile: English, light, 1280 pixels wide. */
+  /** An empty tab in a fresh profile: English, light, 1280 pixels wide or 390 on the hosts. */
   page: Page;
   context: BrowserContext;
   /** Opens a tab in another fresh profile, as on a second computer. */
@@ -25,6 +30,11 @@ function isLocal(url: string): boolean {
   return !/^(http|ws)s?:$/.test(protocol) || ['127.0.0.1', 'localhost'].includes(hostname);
 }
 
+async function missDeadline(): Promise<never> {
+  await sleep(DEADLINE_MS, undefined, { ref: false });
+  throw new Error(`the test has not ended within ${DEADLINE_MS / 1000} s`);
+}
+
 /** Runs one test, and throws if it fails or if any of its pages misbehaves. */
 export async function runSession(
   browser: Browser,
@@ -37,7 +47,8 @@ export async function runSession(
   const deferred: (() => Promise<void>)[] = [];
   const newPage = async (options?: BrowserContextOptions) => {
     const context = await browser.newContext({
-      viewport: { width: 1280, height: 800 }, locale: 'en-GB', reducedMotion: 'reduce', ...options,
+      viewport: { width: ON_HOSTS ? WIDTHS.phone : WIDTHS.wide, height: 800 },
+      locale: 'en-GB', reducedMotion: 'reduce', ...options,
     });
     context.setDefaultTimeout(PATIENCE_MS);
     // Chromium reports each violation of the content security policy as a console error.
@@ -52,14 +63,16 @@ export async function runSession(
     });
     return context.newPage();
   };
-  const problems = () =>
-    [...escapes, ...errors.filter((error) => !allowed.some((pattern) => pattern.test(error)))];
+  const problems = () => [...escapes, ...faultsOfLooks,
+    ...errors.filter((error) => !allowed.some((pattern) => pattern.test(error)))];
+  faultsOfLooks.clear();
 
   try {
     const page = await newPage();
     const allowErrors = (...patterns: RegExp[]) => void allowed.push(...patterns);
     const defer = (action: () => Promise<void>) => void deferred.push(action);
-    await body({ network, page, context: page.context(), newPage, allowErrors, defer, errors });
+    const session = { network, page, context: page.context(), newPage, allowErrors, defer, errors };
+    await Promise.race([body(session), ...ON_HOSTS ? [missDeadline()] : []]);
     if (problems().length > 0) throw new Error(`a page misbehaved: ${problems().join('\n')}`);
   } catch (error) {
     for (const problem of problems()) console.log(`  the browser reports: ${problem}`);
