@@ -38,7 +38,10 @@ async function abandon(network: Network, keyName: string, from: string, toChain:
 test('wallet: checks, a free send and claims when subchains close', async (session) => {
   const { network, page } = session;
   const dialog = page.getByRole('dialog');
-  const row = (name: RegExp) => dialog.getByRole('row', { name }).waitFor();
+  // At phone width, a row's accessible name also has the titles of its columns.
+  const row = (text: RegExp) => until(`a row reads ${text}`, async () =>
+    (await dialog.getByRole('row').allInnerTexts())
+      .some((shown) => text.test(shown.replace(/\s+/g, ' ').trim())));
   const holder = await fundedKey(network, 'holder', '100');
   const saver = await fundedKey(network, 'saver', '1');
   const owns = async (address: string) => parseAmount(await network.client().balance(address), 8);
