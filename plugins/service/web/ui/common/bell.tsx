@@ -5,6 +5,7 @@ import { Dialog, IconButton } from './controls.js';
 import type { Inbox, Note } from './inbox.js';
 import { catalogue, language } from './language.js';
 import { Notice } from './notices.js';
+import { Sentence, useOutcomes } from './outcome.js';
 import { useQuery } from './query.js';
 import { href } from './router.js';
 import { Time, UserText } from './values.js';
@@ -40,10 +41,12 @@ function NoteView({ inbox, note, origin }: Entry & { origin?: string }) {
     const source = await inbox.source(note.contract);
     return (source && await describeEvent(source, note)) ?? note.name;
   }, [note.key, language.value]);
+  const outcome = useOutcomes(inbox.chain, [note.tx])?.get(note.tx!);
   const address = href([inbox.chain, note.application]);
   return (
     <>
       <p><UserText text={error ? note.name : data} /></p>
+      {outcome && <p class="small"><Sentence outcome={outcome} /></p>}
       <p class="row muted small">
         <Time ms={note.time} brief />
         <a href={origin ? `${origin}/apps/${address}` : address} target={origin && '_blank'}

@@ -19,6 +19,8 @@ export interface Note {
   contract: string;
   name: string;
   fields: unknown;
+  /** The transaction that has emitted it. A timer's event has none. */
+  tx?: string | null;
   time: number;
   isRead: boolean;
 }
@@ -99,7 +101,7 @@ export class Inbox {
   }
 
   /** Keeps the events that are notices for the account. Only those that name her cost a call. */
-  async offer({ events, height, index, time_ms: time }: Emission): Promise<void> {
+  async offer({ events, height, index, id: tx, time_ms: time }: Emission): Promise<void> {
     for (const { contract, name, fields } of events) {
       const named = Object.entries(Object(fields) as object)
         .filter(([, value]) => isSameAddress(value, this.account)).map(([field]) => field);
@@ -109,9 +111,8 @@ export class Inbox {
       // Anybody can deploy a contract, but only a certified publisher has an application.
       const { value } = await client(this.chain).call('applications.of_contract', { contract });
       const key = JSON.stringify([height, index, contract, name, fields]);
-      if (value?.name) {
-        this.#add({ key, application: value.name, contract, name, fields, time, isRead: false });
-      }
+      const note = { key, contract, name, fields, tx, time, isRead: false };
+      if (value?.name) this.#add({ ...note, application: value.name });
     }
   }
 

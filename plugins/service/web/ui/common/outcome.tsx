@@ -3,9 +3,12 @@
 import { GAS, TOKEN, type ApiOutcome, type ApiPayment } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
+import { isCustomer, loadAccess } from './access.js';
 import { labelOf } from './assets.js';
 import { catalogue, language } from './language.js';
+import { client } from './node.js';
 import { ProcessBadge, type ProcessProps } from './process.js';
+import { useQuery } from './query.js';
 import { partyLabel, reasonLabel } from './statement-strings.js';
 import { Table } from './tables.js';
 import { Address, Amount, formatNumber, Links, UserText } from './values.js';
@@ -33,6 +36,20 @@ interface Props {
   outcome: ApiOutcome;
   /** Shows an address in place of `Address`. */
   party?: (address: string) => ComponentChildren;
+}
+
+/** The outcomes by id, as far as the node gives them. What asks must make sense without them. */
+export function useOutcomes(chain: string, given: (string | null | undefined)[]) {
+  const ids = [...new Set(given)].filter((id) => typeof id === 'string');
+  return useQuery(async (signal) => {
+    const node = client(chain);
+    const askOne = async (id: string) => ({ ...await node.call('tx.get', { id }, { signal }), id });
+    // A customer may ask only for one at a time, and gets none of another's transaction.
+    const items = ids.length < 2 || isCustomer(await loadAccess(node, signal))
+      ? await Promise.all(ids.map(askOne))
+      : (await node.call('tx.outcomes', { ids }, { signal })).items;
+    return new Map(items.map(({ id, outcome }) => [id, outcome]));
+  }, [chain, ...ids]).data;
 }
 
 function Party({ name, party }: Pick<Props, 'party'> & { name: string }) {

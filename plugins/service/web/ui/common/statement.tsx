@@ -11,6 +11,7 @@ import {
   statementCsv, type PostedAsset, type Selection, type StatementData, type StatementEntry,
 } from './journal.js';
 import { ErrorNotice, Loaded, Notice } from './notices.js';
+import { Sentence, useOutcomes } from './outcome.js';
 import { ProcessBadge } from './process.js';
 import { useQuery, useTask } from './query.js';
 import { href, navigate, useRoute } from './router.js';
@@ -44,20 +45,22 @@ interface EntriesProps extends Renderers {
   isPaper?: boolean;
 }
 
-/** What leaves for these reasons may still come back. */
-const REVOCABLE = ['move', 'withdrawal'];
-
 function Entries({ selection: { chain }, entries, party, link, isPaper = false }: EntriesProps) {
+  const outcomes = useOutcomes(chain, isPaper ? [] : entries.map(({ tx }) => tx));
   const reason = (entry: StatementEntry) => {
-    const { tx, amount } = entry;
+    const { tx } = entry;
     const far = farEndOf(entry);
     const label = reasonLabel(far?.reason ?? entry.reason);
     const reference = far ? far.number && t('moveNumber', far) : referenceOf(entry);
-    const hasState = amount.startsWith('-') && REVOCABLE.includes(entry.reason);
+    // One transaction may have several rows, and only the first tells what it did.
+    const outcome = tx && entries.find((one) => one.tx === tx) === entry && outcomes?.get(tx);
     return (
       <>
         {tx && !isPaper ? link(tx, label) : label}
-        {tx && !isPaper && hasState && <> <ProcessBadge chain={chain} id={tx} /></>}
+        {outcome && <>
+          {' '}{outcome.may_be_step && <ProcessBadge chain={chain} id={tx} />}
+          <div class="small"><Sentence outcome={outcome} party={(one) => party(one, false)} /></div>
+        </>}
         {reference && <div class="muted small"><UserText text={reference} /></div>}
       </>
     );

@@ -131,6 +131,7 @@ test('live: a customer gets her notices, also those that she has missed', async 
   await screenshots(wallet, 'live-wallet');
   await wallet.getByRole('button', { name: 'Notices: 4 new' }).click();
   const note = wallet.getByRole('listitem').filter({ hasText: 'Somebody has bid 45' });
+  await note.getByText(/called “\w+” of the contract/).waitFor();
   const [opened] = await Promise.all([
     wallet.context().waitForEvent('page'),
     note.getByRole('link', { name: 'Open main/sale' }).click(),

@@ -173,6 +173,7 @@ test('the wallet needs only the right own', async ({ network, page, allowErrors 
   }
   await go(page, 'History');
   await shows(page, network.address('bob').slice(0, 8));
+  await shows(page.getByRole('table', { name: 'Statement' }), 'sent 2 BVC to', 'sent 100 BVC to');
   await page.goto(`${network.urls.wallet}#/governance`);
   await shows(page, 'needs staff rights');
   await addAccount(page, 'watch', 'Bob', (dialog) =>

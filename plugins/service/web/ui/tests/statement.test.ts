@@ -55,7 +55,8 @@ test('statement: the wallet has what a contract pays, and what failed', async (s
   await openWallet(session, 'seller');
   await go(page, 'History');
   await balances(page, '0 BVC', `${balance.replace(/^4/, '4,')} BVC`);
-  await rowsOf(page).filter({ hasText: /Contract payment.*\+4,321\.4/ }).waitFor();
+  await rowsOf(page).filter({ hasText: /Contract payment.*called “release”.*\+4,321\.4/ })
+    .waitFor();
   await rowsOf(page).filter({ hasText: FORMULA }).filter({ hasText: '−19.9998' }).waitFor();
   const failed = page.getByRole('table', { name: 'Transactions' })
     .getByRole('row', { name: /seller failed to call “release”.*Failed/ });

@@ -142,8 +142,10 @@ async function signAndReload(page: Page, wire: Wire): Promise<void> {
 }
 
 function listed(page: Page, amount: string, state: string) {
+  // Once a block has it, the node's account of it takes the place of what was signed.
+  const verb = { Final: 'sent', Failed: 'failed to send' }[state] ?? 'Pay';
   return page.getByRole('list', { name: 'Your latest transactions' }).getByRole('listitem')
-    .filter({ hasText: `Pay ${amount} BVC`, has: page.getByText(state, { exact: true }) });
+    .filter({ hasText: `${verb} ${amount} BVC`, has: page.getByText(state, { exact: true }) });
 }
 
 /** The keys and values of the outbox, with each byte as a character. */

@@ -154,6 +154,7 @@ test('wallet: create, pay, prove the payment, and restore', async ({ network, pa
         'Fee\\s+None\\s+Balance\\s+999.99 → 879.49 BVC\\s+The node’s simulation succeeded',
     ),
   );
+  await review.getByText('would send 120.5 BVC to Landlord').waitFor();
   await look(page, 'review');
   await until('the keyboard reaches the button', async () => {
     await page.keyboard.press('Tab');
@@ -161,6 +162,8 @@ test('wallet: create, pay, prove the payment, and restore', async ({ network, pa
   });
   await page.keyboard.press('Enter');
   const proof = await review.getByRole('link').getAttribute('href');
+  await review.getByText('sent 120.5 BVC to Landlord').waitFor();
+  await look(page, 'sent');
   await page.keyboard.press('Enter');
   await review.waitFor({ state: 'detached' });
   assert.equal(await network.client().balance(second), '120.498795');

@@ -20,7 +20,7 @@ import {
 } from '../common/index.js';
 import { PageButtons, Statement } from '../common/statement.js';
 import { clock, type Chain } from './chains.js';
-import { ChainField, ExplorerLink, Party, useChain, type ViewProps } from './parts.js';
+import { ChainField, ExplorerLink, namedParty, Party, useChain, type ViewProps } from './parts.js';
 import { t } from './strings.js';
 
 const PAGE = 25;
@@ -31,9 +31,7 @@ function What({ chain, entry: { tx, outcome } }: { chain: Chain; entry: Entry })
       <ExplorerLink chain={chain} id={tx.id}>
         {kindTitle(tx.kind, 'act' in tx ? tx.act : undefined)}
       </ExplorerLink>
-      {outcome && (
-        <div><BriefOutcome outcome={outcome} party={(other) => <Party address={other} />} /></div>
-      )}
+      {outcome && <div><BriefOutcome outcome={outcome} party={namedParty} /></div>}
     </>
   );
 }

@@ -196,6 +196,8 @@ export function Party(props: { address: string; full?: boolean; isKey?: boolean 
   );
 }
 
+export const namedParty = (address: string) => <Party address={address} />;
+
 /** Anybody can register any symbol, so an issued asset is shown with its id. */
 export function AssetId({ chain, asset }: { chain: Chain; asset: string }) {
   const reserved = useQuery(() => reservedAssets(chain), [chain.name]).data;

@@ -14,12 +14,14 @@ import {
   processText,
   processTone,
   receiptLabel,
+  Sentence,
   StateBadge,
   Steps,
   Store,
   StoredAssets,
   Time,
   UserText,
+  useOutcomes,
   useProcess,
   useStore,
   useTask,
@@ -35,7 +37,7 @@ import { outcomeFacts } from './gateway/outcome.js';
 import { wordingOf } from './gateway/wording.js';
 import { finishSent } from './moves.js';
 import { changeEntry, outbox, removeEntry, type Entry } from './outbox.js';
-import { ExplorerLink, fill, Party, Problem } from './parts.js';
+import { ExplorerLink, fill, namedParty, Party, Problem } from './parts.js';
 import { sentenceOf } from './sentence.js';
 import { t } from './strings.js';
 
@@ -95,6 +97,12 @@ function BlockLink({ entry: { id, executedId = id, chain, height } }: { entry: E
   return <ExplorerLink chain={chain} id={executedId}>{t('inExplorer')}</ExplorerLink>;
 }
 
+/** What a transaction did, once a block has it. */
+function useSentence({ id, executedId = id, chain, height }: Entry) {
+  const outcome = useOutcomes(chain.name, height ? [executedId] : [])?.get(executedId);
+  return outcome && <p><Sentence outcome={outcome} party={namedParty} /></p>;
+}
+
 /** The work that a final transaction is a step of, and a tone that is green only at its end. */
 function useWork(entry: Entry, isBrief: boolean): { work?: Work | null; tone: Tone } {
   const { id, executedId = id, chain, state } = entry;
@@ -131,6 +139,7 @@ export function Progress({ entry, isStep }: { entry: Entry; isStep?: boolean }) 
     };
   }, [id]);
   const { work, tone } = useWork(entry, false);
+  const sentence = useSentence(entry);
   const explorer = `${useStore(pagesOrigin)}/explorer/`;
   const title =
     state === 'final' ? t('final', { height: formatNumber(height!) }) : t(LOOKS[state].label);
@@ -138,6 +147,7 @@ export function Progress({ entry, isStep }: { entry: Entry; isStep?: boolean }) 
   const isUnderWay = state === 'pending' || (isStep && state === 'final');
   return (
     <Notice tone={isUnderWay ? 'info' : tone} title={title}>
+      {sentence}
       {work && !isStep && <p><UserText text={processText(work.text)} /></p>}
       {work && work.steps.length > 1 && <Steps work={work} id={id} explorer={explorer} />}
       {state !== 'final' && <Explanation entry={entry} />}
@@ -173,7 +183,7 @@ function Row({ entry, chains }: { entry: Entry; chains: Chain[] }) {
   return (
     <li>
       <div>
-        <Sentences entry={entry} chains={chains} />
+        {useSentence(entry) ?? <Sentences entry={entry} chains={chains} />}
         <div class="muted small">
           <p>
             <Party address={decode(entry).sender} /> · {chain.name} · <Time ms={signedMs} />

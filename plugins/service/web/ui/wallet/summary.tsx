@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the user reads before signing. All of it follows from the drafts' bytes.
+// What the user reads before signing. It follows from the drafts' bytes, since a node may lie.
+// What the node predicts stands apart, under a title that says so.
 import { GAS } from '@vtchain/client';
 import type { TxInvoke } from '@vtchain/client/generated/records';
 import { expires, isMetered } from '@vtchain/client/salt';
@@ -16,6 +17,7 @@ import {
   OriginWarning,
   receiptLabel,
   refusalText,
+  Sentence,
   Time,
   useAsset,
   useQuery,
@@ -37,7 +39,7 @@ import { wordingOf } from './gateway/wording.js';
 import { keyWording } from './key-wording.js';
 import { RepeatWarning } from './live-review.js';
 import type { Entry } from './outbox.js';
-import { AssetId, fill, Money, Party } from './parts.js';
+import { AssetId, fill, Money, namedParty, Party } from './parts.js';
 import { PendingWarning } from './pending.js';
 import { RecipientWarning, type Doubt } from './recipients.js';
 import { RawArguments, sentenceOf } from './sentence.js';
@@ -229,6 +231,7 @@ function Prediction({ chain, effects, actions, isBatch }: PredictionProps) {
   return (
     <Notice tone={effects.doubts.length > 0 ? 'info' : 'good'}
       title={t(isBatch ? 'firstSimulated' : 'simulated')}>
+      {trial.outcome && <p><Sentence outcome={trial.outcome} party={namedParty} /></p>}
       {facts.length > 0 && (isWorded
         ? <details><summary>{t('resultAndEvents')}</summary><Facts items={facts} /></details>
         : <Facts items={facts} />)}
