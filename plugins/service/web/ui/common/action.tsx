@@ -76,9 +76,10 @@ function fieldView(place: Place, field: Field, value: unknown): ComponentChildre
     case 'address':
       return addressView(field.name, value as string);
     case 'hash':
-      // A subchain has no name in the register before this transaction.
-      if (field.name === 'chain' && place.record !== 'tx_subchain') {
-        return <ChainName id={value as string} full />;
+      if (field.name === 'chain' || field.name === 'parent') {
+        // A subchain has no name in the register before this transaction.
+        const name = place.record === 'tx_subchain' ? String(place.values.name) : undefined;
+        return <ChainName id={value as string} name={name} full />;
       }
       return ['asset', 'base', 'quote'].includes(field.name)
         ? <AssetName chain={place.chain} asset={value as string} />
@@ -121,7 +122,7 @@ function integerView(name: string, value: number | bigint): ComponentChildren {
 
 function amountView({ chain, record, values }: Place, field: Field, units: bigint) {
   const [format, unit] = amountFormats[`${record}.${field.name}`]!;
-  if (format === 'decimal') {
+  if (format === 'decimal' && record !== 'tx_report_balance') {
     return <Amount value={formatAmount(units, Number(values[unit] ?? unit))} />;
   }
   const assetField = format === 'asset_amount' ? unit : 'asset';

@@ -169,7 +169,7 @@ const MOVE =
  * Who is at the other end of a transfer between chains. Its posting goes to an escrow or to the
  * supply, so only its reference tells, from rule version 4 on.
  */
-export function farEndOf({ reason, reference = '' }: StatementEntry) {
+export function farEndOf({ reason, reference = '' }: { reason: string; reference?: string }) {
   const found = reason === 'move' ? MOVE.exec(reference) : null;
   if (!found) return undefined;
   const [, refund, number = '', exit, party = '', chain = ''] = found;

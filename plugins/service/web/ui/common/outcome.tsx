@@ -5,11 +5,12 @@ import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { isCustomer, loadAccess } from './access.js';
 import { labelOf } from './assets.js';
+import { farEndOf } from './journal.js';
 import { catalogue, language } from './language.js';
 import { client } from './node.js';
 import { ProcessBadge, type ProcessProps } from './process.js';
 import { useQuery } from './query.js';
-import { partyLabel, reasonLabel } from './statement-strings.js';
+import { partyLabel, reasonLabel, t as statementText } from './statement-strings.js';
 import { Table } from './tables.js';
 import { Address, Amount, formatNumber, Links, UserText } from './values.js';
 
@@ -101,6 +102,20 @@ export function BriefOutcome({ outcome, party }: Props) {
   );
 }
 
+/** The node writes the reference of a transfer between chains in English. */
+function Reason({ payment }: { payment: ApiPayment }) {
+  const far = farEndOf(payment);
+  return (
+    <>
+      {reasonLabel(far?.reason ?? payment.reason)}
+      <div class="muted small">
+        {far?.party && <><Address value={far.party} /> </>}
+        <UserText text={far ? statementText('onChain', far) : payment.reference} />
+      </div>
+    </>
+  );
+}
+
 export function Payments({ outcome }: Pick<Props, 'outcome'>) {
   const { payments, payments_omitted: count, payments_unknown: gap } = outcome;
   if (gap) return <p class="inset muted">{t(gap)}</p>;
@@ -110,9 +125,7 @@ export function Payments({ outcome }: Pick<Props, 'outcome'>) {
       <Table label={t('payments')} rows={payments} columns={[
         { title: t('from'), cell: ({ from }) => <Party name={from} /> },
         { title: t('to'), cell: ({ to }) => <Party name={to} /> },
-        { title: t('reason'), cell: ({ reason, reference }) => <>
-          {reasonLabel(reason)}<div class="muted small"><UserText text={reference} /></div>
-        </> },
+        { title: t('reason'), cell: (one) => <Reason payment={one} /> },
         { title: t('amount'), cell: (one) => <Sum payment={one} />, isNumeric: true },
       ]} />
       {count && <p class="inset muted">{t('more', { count })}</p>}

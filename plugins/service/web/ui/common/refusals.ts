@@ -10,8 +10,10 @@ const NODE_ERRORS = {
 } as const;
 const nodeError = glossary(NODE_ERRORS);
 
+export const isNodeError = (name: string) => Object.hasOwn(NODE_ERRORS, name);
+
 export function refusalText({ name, message }: { name: string; message: string }): string {
-  if (Object.hasOwn(NODE_ERRORS, name)) return nodeError(name);
+  if (isNodeError(name)) return nodeError(name);
   const why = message || name.replace(/(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase();
   return pick([`The contract refuses: ${why}`, `合约拒绝了此操作：${why}`]);
 }

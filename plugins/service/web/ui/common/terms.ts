@@ -133,7 +133,8 @@ export const kindLabel = glossary<Kind>({
 });
 
 /** Fields whose names mean something else in other records. */
-const HOMONYMS = ['outside_costs.base', 'outside_costs.input', 'outside_costs.output'] as const;
+const HOMONYMS = ['outside_costs.base', 'outside_costs.input', 'outside_costs.output',
+  'tx_stray_claim.fee_max'] as const;
 
 /** The label of a field of a transaction, or of a value of an enum. */
 export const termLabel = glossary<Term | (typeof HOMONYMS)[number]>({
@@ -348,8 +349,9 @@ export const termLabel = glossary<Term | (typeof HOMONYMS)[number]>({
   outside_block: ['Outside block', '外部区块'],
   tip: ['Newest outside block', '外部最新高度'],
   missing: ['Missing', '缺口'],
-  found: ['Found, in smallest units', '实有金额（最小单位）'],
-  surplus: ['Surplus, in smallest units', '盈余（最小单位）'],
+  found: ['Found', '实有金额'],
+  surplus: ['Surplus', '盈余'],
+  'tx_stray_claim.fee_max': ['Highest fee in smallest units', '费用上限（最小单位）'],
   units: ['Amount in smallest units', '金额（最小单位）'],
   revision: ['Revision', '修订号'],
   problem: ['Problem', '问题'],

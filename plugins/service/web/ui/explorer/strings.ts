@@ -115,6 +115,7 @@ export const t = catalogue({
   succeeded: ['Succeeded', '成功'],
   failed: ['Failed', '失败'],
   failedBecause: ['It failed: {reason}', '交易失败：{reason}'],
+  actionFailed: ['Its action {step} failed.', '其中第 {step} 项操作失败。'],
   failedHelp: [
     'It has paid its fee and changed nothing else.',
     '该交易已支付手续费，但未产生其他任何变更。',
@@ -431,6 +432,7 @@ export const t = catalogue({
     '您的浏览器已根据区块 {height} 和节点报告的链标识完成验证。在“验证”页固定链标识后，即无需信任节点。',
   ],
   unprovenNote: ['Your browser could not check this:', '您的浏览器暂时无法验证：'],
+  receiptLater: ['the next block will prove the receipt', '回执将由下一个区块证明'],
   disprovenNote: [
     'Do not rely on this: the node’s answer failed verification. Use another node.',
     '请勿采信：节点的应答未通过验证，请改用其他节点。',

@@ -8,8 +8,8 @@ import { expires, isMetered } from '@vtchain/client/salt';
 import { useRef, useState } from 'preact/hooks';
 import {
   actionTitle, ActionView, Address, anchorOf, Badge, Card, client, Facts, formatNumber, Hash,
-  Heading, JsonValue, kindTitle, Loaded, Notice, Payments, Process, receiptLabel, Sentence,
-  Table, Time, Units, useQuery, UserText,
+  Heading, isNodeError, JsonValue, kindTitle, Loaded, Notice, Payments, Process, receiptLabel,
+  refusalText, Sentence, Table, Time, Units, useQuery, UserText,
 } from '../common/index.js';
 import { blockAt, orNull } from './data.js';
 import { EvmRun } from './evm-run.js';
@@ -98,10 +98,14 @@ export function Transaction({ chain, id, tab }: ViewProps) {
 
 function Failure({ answer: { receipt, run } }: { answer: ApiTxGetResult }) {
   if (!receipt || receipt.code === 'done') return null;
-  const { name, message, location } = run?.error ?? {};
+  const { name, message = '', location } = run?.error ?? {};
+  // The node's own errors are English, so the page words them. A contract's stay as they are.
+  const step = name === 'ActionFailed' && /^action (\d+) failed$/.exec(message)?.[1];
+  const why = name && (step ? t('actionFailed', { step })
+    : isNodeError(name) ? refusalText({ name, message }) : `${name}: ${message}`);
   return (
     <Notice tone="warning" title={t('failedBecause', { reason: receiptLabel(receipt.code) })}>
-      {run && <p><UserText text={name ? `${name}: ${message}` : run.text} /></p>}
+      {why && <p><UserText text={why} /></p>}
       {location && <p><code><UserText text={location} /></code></p>}
       <p>{t('failedHelp')}</p>
     </Notice>
