@@ -4,10 +4,13 @@
  *
  * Usage: blocks record WORKLOAD SEED STEPS
  *        blocks replay FILE...
+ *        blocks store FILE INI FOLDER
  *
  * The first writes SEED-CHAIN.blocks, and prints the kinds that the model saw
  * succeed. The second prints the kind and result code of each transaction,
  * and writes its outcome and its postings to outcomes.jsonl for outcomes.py.
+ * The third also keeps the blocks in the log that INI names, in the absolute
+ * FOLDER, so that a node can serve the chain.
  *
  * A file has a chain's genesis file and its last state root, and then each
  * block and its seal, all with their lengths in front. A replay makes the
@@ -25,6 +28,7 @@
 #include "modules/contracts/sim/checker.h"
 #include "modules/contracts/sim/relay.h"
 #include "net/runner.h"
+#include "node/stores.h"
 #include "sim/cluster.h"
 #include "sim/ledger/run.h"
 
@@ -240,9 +244,10 @@ static void install_recoveries(struct vt_setup *setup, struct vt_rd rd)
 }
 
 static void run_chain(const struct vt_setup *setup, const char *path,
-                      struct vt_rd *rd)
+                      struct vt_rd *rd, const char *folder)
 {
     const struct vt_runner_args runner_args = {.name = "replay"};
+    struct vt_stores stores = {.setup = setup, .dir = folder};
     struct vt_chain_args args = vt_setup_chain_args(setup);
     struct vt_sim_disk *log = vt_sim_disk_new(NULL);
     struct vt_sim_disk *state = vt_sim_disk_new(NULL);
@@ -254,6 +259,10 @@ static void run_chain(const struct vt_setup *setup, const char *path,
     args.keeps_postings = 1;
     args.world = vt_runner_world(runner);
     args.log = (struct vt_store){&vt_sim_disk_table, vt_sim_disk_db(log)};
+    if (folder != NULL) {
+        require(vt_stores_open(&stores, VT_STORE_LOG, VT_STORE_LEDGER, &err));
+        args.log = stores.set.at[VT_STORE_LOG];
+    }
     for (int i = 0; i < VT_LEDGER_COUNT; i++) {
         args.ledger[i] =
             (struct vt_store){&vt_sim_disk_table, vt_sim_disk_db(state)};
@@ -261,13 +270,17 @@ static void run_chain(const struct vt_setup *setup, const char *path,
     require(vt_chain_new(&args, &chain, &err));
     require(vt_chain_open(chain, NULL, NULL, &err));
     import_blocks(chain, path, rd);
+    require(vt_chain_import_sync(chain, &err));
     vt_chain_free(chain);
+    vt_stores_fini(&stores);
     vt_runner_free(runner);
     vt_sim_disk_free(state);
     vt_sim_disk_free(log);
 }
 
-static void replay(struct vt_registry *registry, const char *path)
+/* `ini` and `folder` are NULL unless the blocks are to be kept. */
+static void replay(struct vt_registry *registry, const char *path,
+                   const char *ini, const char *folder)
 {
     struct vt_setup_args args = {
         .config_path = path, .host_name = "blocks", .registry = registry};
@@ -281,9 +294,13 @@ static void replay(struct vt_registry *registry, const char *path)
     }
     vt_rd_init(&rd, vt_buf_view(&file));
     args.config_text = vt_rd_var(&rd, FILE_MAX);
+    if (ini != NULL) {
+        args.config_path = ini;
+        args.config_text = (struct vt_view){};
+    }
     require(vt_setup_new(&args, &setup, &err));
     install_recoveries(setup, rd);
-    run_chain(setup, path, &rd);
+    run_chain(setup, path, &rd, folder);
     vt_setup_free(setup);
     vt_buf_fini(&file);
 }
@@ -293,12 +310,15 @@ int main(int argc, char **argv)
     const struct vt_registry_policy policy = {
         .path = getenv("VT_TEST_PLUGIN_DIR"), .trust_any_owner = 1};
     const int records = argc == 5 && strcmp(argv[1], "record") == 0;
+    const int stores = argc == 5 && strcmp(argv[1], "store") == 0;
+    const int replays = argc >= 3 && strcmp(argv[1], "replay") == 0;
     const struct vt_module *module;
     struct vt_registry *registry;
 
-    if (!records && (argc < 3 || strcmp(argv[1], "replay") != 0)) {
+    if (!records && !stores && !replays) {
         (void)fputs("usage: blocks record WORKLOAD SEED STEPS\n"
-                    "       blocks replay FILE...\n",
+                    "       blocks replay FILE...\n"
+                    "       blocks store FILE INI FOLDER\n",
                     stderr);
         return 2;
     }
@@ -308,10 +328,13 @@ int main(int argc, char **argv)
     if (records) {
         record(registry, argv[2], argv[3], argv[4]);
     }
-    for (int i = 2; !records && i < argc; i++) {
-        replay(registry, argv[i]);
+    if (stores) {
+        replay(registry, argv[2], argv[3], argv[4]);
     }
-    if (!records) {
+    for (int i = 2; replays && i < argc; i++) {
+        replay(registry, argv[i], NULL, NULL);
+    }
+    if (replays) {
         require(vt_file_write("outcomes.jsonl", &outcomes, 0666, &err));
     }
     vt_buf_fini(&outcomes);

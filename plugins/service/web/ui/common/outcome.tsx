@@ -39,7 +39,7 @@ interface Props {
   party?: (address: string) => ComponentChildren;
 }
 
-/** The outcomes by id, as far as the node gives them. What asks must make sense without them. */
+/** The outcomes by id, as far as the node gives them. A view must make sense without them. */
 export function useOutcomes(chain: string, given: (string | null | undefined)[]) {
   const ids = [...new Set(given)].filter((id) => typeof id === 'string');
   return useQuery(async (signal) => {

@@ -33,6 +33,7 @@ function startNetwork(): Promise<Network> {
     ...process.env.VT_ENROL ? ['--nodes', '1'] : [],
     ...process.env.VT_SIGN_IN ? ['--localhost', '--nodes', '1'] : [],
     ...process.env.VT_SOLIDITY ? ['--evm', '--nodes', '1'] : [],
+    ...process.env.VT_HISTORY ? ['--nodes', '1'] : [],
     ...process.env.VT_APP ? ['--app', process.env.VT_APP] : [],
   ]);
 }
