@@ -108,7 +108,7 @@ async function inWallet(reader: Reader, site: Site, chain: Chain): Promise<void>
       for (const { id } of last) seen.wallet.add(chain.txs.get(id)!);
       if (!hasOlder || !isOpen()) break;
     }
-    for (const tx of sent.filter(isDue)) reader.problems.add(`the wallet lacks ${tx.id}`);
+    for (const tx of sent.filter(isDue)) reader.complain(`the wallet lacks ${tx.id}`);
   }
 }
 
@@ -136,11 +136,14 @@ async function compare(session: Session, site: Site): Promise<void> {
     problems.push(...wallet.problems);
   };
   const inCommandLine = async () => {
-    for (const chain of chains) problems.push(...await inCommands(network, site, chain));
+    for (const chain of chains) {
+      const found = await inCommands(network, site, chain);
+      for (const problem of new Set(found)) console.log(`  ${problem}`);
+      problems.push(...found);
+    }
   };
   // Each of them mostly waits for its next answer.
   await Promise.all([inPages(), inWalletPages(), inCommandLine()]);
-  for (const problem of new Set(problems)) console.log(`  ${problem}`);
   assert.equal(problems.length, 0, 'a view differs from the journal; see above');
 }
 

@@ -7,7 +7,7 @@ import type { Language, Row, View } from './reader.js';
 const LISTED_IN_PAGES = 3;
 const LISTED_BY_NODE = 16;
 const STATEMENT_ROWS = 25;
-/** These payloads have an amount but name no asset. Their pages say that it is in smallest units. */
+/** These payloads have an amount but name no asset, so their pages label it as smallest units. */
 const UNITLESS = ['report_note', 'report_payout', 'report_stray', 'stray_assign', 'stray_claim'];
 const UNITLESS_LABEL = /^(Amount|Cost|Highest fee) in smallest units$|^.+（最小单位）$/gm;
 
@@ -54,20 +54,24 @@ function feeOf({ postings }: Tx) {
 }
 
 /** `written` has what people wrote outside of quotation marks, which no page translates. */
-export function checkWords(chain: Chain, shown: string, language: Language, written: string[] = []) {
+export function checkWords(
+  chain: Chain, shown: string, language: Language, written: string[] = [],
+): string[] {
   const text = unquoted(written.reduce((rest, one) => rest.replaceAll(one, ' '), shown));
   const found = (what: string, pattern: RegExp, within = text) => {
     const at = within.search(pattern);
-    return at < 0 ? [] : [`${what} in ${JSON.stringify(within.slice(Math.max(0, at - 30), at + 50))}`];
+    const place = within.slice(Math.max(0, at - 30), at + 50);
+    return at < 0 ? [] : [`${what} in ${JSON.stringify(place)}`];
   };
   // Names of chains, labels, ids and a few terms of the trade are the same in both languages.
   const names = `\\b(${[...chain.known.keys(), ...chain.outside, 'gas|Gas|wasm'].join('|')})\\b`;
-  const prose = text.replace(new RegExp(`${names}|[@#][\\w.…-]+|\\w*\\d\\w*|\\b[a-f]{6,}\\b`, 'g'), '');
+  const neutral = new RegExp(`${names}|[@#][\\w.…-]+|\\w*\\d\\w*|\\b[a-f]{6,}\\b`, 'g');
+  const foreign = language === 'zh' ? /[a-z]{2}/ : /\p{sc=Han}|[a-z]_[a-z]/u;
   return [
     ...found('smallest units', /smallest units|最小单位/),
     ...[...chain.known.values()].flatMap((id) => found('a chain id', new RegExp(id.slice(0, 8)))),
     ...found('a placeholder', /\{\w+\}|undefined|\bnull\b|NaN|\[object/),
-    ...found('untranslated text', language === 'zh' ? /[a-z]{2}/ : /\p{sc=Han}|[a-z]_[a-z]/u, prose),
+    ...found('untranslated text', foreign, text.replace(neutral, '')),
   ];
 }
 
@@ -103,7 +107,7 @@ function checkSaid({ payments }: Tx, sentence: string): string[] {
   ];
 }
 
-/** A step of longer work shows that work's state. Only in Chinese does its failure read otherwise. */
+/** A step of longer work shows that work's state. Only the Chinese tells the two failures apart. */
 function checkBadge({ code, isRefunded }: Tx, badge: string, language: Language): string[] {
   const { failed, refunded, done } = WORDS[language];
   const allowed = code !== 'done' ? [failed] : isRefunded ? [refunded] : done;
@@ -121,7 +125,8 @@ export function checkBrief(chain: Chain, tx: Tx, row: Row, language: Language): 
   const isSaid = shown.length === 0 && wanted.length === 1;
   const more = WORDS[language].more.replace('#', String(payments.length - LISTED_IN_PAGES));
   // A list cuts long references and joins their lines.
-  const written = writtenIn(tx).map((one) => [...one].slice(0, 80).join('').replace(/\s+/g, ' ').trim());
+  const written = writtenIn(tx)
+    .map((one) => [...one].slice(0, 80).join('').replace(/\s+/g, ' ').trim());
   return about(tx,
     same('the row', row.id, tx.id),
     checkSentence(tx, sentence, language),

@@ -76,7 +76,8 @@ data = data\n[api]\nlisten = ${api}\n[plugins]\npath = ${root}/plugins
 pages = ${process.env.VT_TEST_BUILD_DIR}/web-built/pages\n`);
   const file = `${folder}/reader.token`;
   execFileSync('vtchain',
-    ['access', 'token', 'reader', '--config', ini, '--rights', '*:read+subscribe', '--out', file]);
+    ['access', 'token', 'reader', '--config', ini, '--rights', '*:read+subscribe', '--out', file],
+    { stdio: 'pipe' });
   const site = {
     api: api!, token: { file, text: readFileSync(file, 'utf8').trim() },
     urls: { explorer: `http://${pages}/explorer/`, wallet: `http://${wallet}/wallet/`, apps: '' },
@@ -142,8 +143,8 @@ async function readChain(site: Site, name: string, height: number) {
       }
       const [units, decimals] = [BigInt(event.units), places.get(asset)!];
       postings.push({
-        tx: tx as string | null, from: canonical(event.from), to: canonical(event.to), asset, reason,
-        reference, units, decimals, amount: formatAmount(units, decimals),
+        tx: tx as string | null, from: canonical(event.from), to: canonical(event.to),
+        asset, reason, reference, units, decimals, amount: formatAmount(units, decimals),
         label: event.label ?? event.symbol!,
       });
     } else if (code && tx && typeof tx === 'object') {
@@ -174,7 +175,8 @@ export async function readJournal(site: Site): Promise<Chain[]> {
   const running = await main.call('chain.list', {});
   const registered = await main.call('subchain.list', {}) as { id: string; name: string }[];
   const known = new Map([...running, ...registered].map(({ name, id }) => [name, id]));
-  const wanted = running.filter((one) => (site.only ?? one.name) === one.name && Number(one.height) > 0);
+  const wanted = running
+    .filter((one) => (site.only ?? one.name) === one.name && Number(one.height) > 0);
   return Promise.all(wanted.map(async ({ name, id, height }) =>
     ({ name, id, known, ...await readChain(site, name, Number(height)) })));
 }

@@ -111,6 +111,12 @@ export class Reader {
     return new Reader(page);
   }
 
+  /** It prints at once, because a later timeout would hide the complaint. */
+  complain(problem: string): void {
+    console.log(`  ${problem}`);
+    this.problems.add(problem);
+  }
+
   /** A click of Playwright's waits for several frames, which adds up over hundreds of pages. */
   async press(selector: string): Promise<void> {
     await this.page.locator(selector).dispatchEvent('click');
@@ -161,7 +167,7 @@ export class Reader {
       [quiet, last] = [json === last ? quiet + 1 : 0, json];
       if (problems.length > 0 && quiet < QUIET_LOOKS) continue;
       const site = new URL(this.page.url()).pathname;
-      for (const problem of problems) this.problems.add(`${site} ${view.language}: ${problem}`);
+      for (const problem of problems) this.complain(`${site} ${view.language}: ${problem}`);
       return view;
     }
     throw new Error(`${this.page.url()} does not come to rest`);
