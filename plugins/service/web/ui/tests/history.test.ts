@@ -44,7 +44,7 @@ async function inCommands(network: Network, site: Site, chain: Chain): Promise<s
   }
   for (const sender of chain.senders) {
     for (let before: string[] | undefined = []; before;) {
-      const words = ['list', sender, '--count', '200', ...before];
+      const words: string[] = ['list', sender, '--count', '200', ...before];
       // The table has no ids, so the same page in JSON tells which transaction each row is.
       const { txs, next } = JSON.parse(await run(...words, '--json')) as
         { txs: { tx: { id: string } }[]; next?: string };

@@ -173,7 +173,9 @@ test('the wallet needs only the right own', async ({ network, page, allowErrors 
   }
   await go(page, 'History');
   await shows(page, network.address('bob').slice(0, 8));
-  await shows(page.getByRole('table', { name: 'Statement' }), 'sent 2 BVC to', 'sent 100 BVC to');
+  // She may not call tx.outcomes, but her statement still tells what happened.
+  const statement = page.getByRole('table', { name: 'Statement' });
+  for (const amount of [2, 100]) await statement.getByText(`sent ${amount} BVC to`).waitFor();
   await page.goto(`${network.urls.wallet}#/governance`);
   await shows(page, 'needs staff rights');
   await addAccount(page, 'watch', 'Bob', (dialog) =>
