@@ -75,7 +75,8 @@ export function EvmRun({ chain, run, action }: Props) {
           <>
             <div class="inset stack">
               {error && <Notice tone="warning" title={t('revertReason')}>
-                <UserText text={[error.name, error.message].filter(Boolean).join(': ')} />
+                <UserText text={error.message === 'the contract gave no reason' ? t('noReason')
+                  : [error.name, error.message].filter(Boolean).join(': ')} />
               </Notice>}
               <Facts items={[
                 [t(contracts[0] ? 'contract' : 'account'),

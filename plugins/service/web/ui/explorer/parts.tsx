@@ -62,7 +62,9 @@ export function ProofNote({ verdict }: { verdict: Verdict }) {
     const text = t(verdict.isPinned ? 'provenPinned' : 'provenUnpinned', { height });
     return <p class="proof-note muted small">{text}</p>;
   }
-  const reason = <UserText text={verdict.reason} />;
+  // This reason stays on display for long, so it has to follow the language switch.
+  const isLate = verdict.reason === 'receiptLater';
+  const reason = <UserText text={isLate ? t('receiptLater') : verdict.reason} />;
   if (verdict.state === 'unproven') {
     return <p class="proof-note muted small">{t('unprovenNote')} {reason}</p>;
   }

@@ -208,7 +208,7 @@ export async function checkTransaction(
     checkEqual('symbol', symbolIn(shown.symbol, proven.symbol), proven.symbol);
     checkEqual('decimals', shown.decimals, proven.decimals);
   }
-  if (!receipt) throw new UnavailableError(t('receiptLater'));
+  if (!receipt) throw new UnavailableError('receiptLater');
   // A newer node may have a name for a code that this page knows only by its number.
   if (!/^\d+$/.test(receipt.code) || answer.receipt?.code === 'done') {
     checkEqual('result', answer.receipt?.code, receipt.code);

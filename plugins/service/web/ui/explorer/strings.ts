@@ -357,6 +357,7 @@ export const t = catalogue({
   abiStandard: ['Unknown; ERC-20 is assumed', '未知，按 ERC-20 解读'],
   onlyViews: ['For other methods, use an Ethereum wallet.', '其他方法请使用以太坊钱包。'],
   codeSize: ['Size of the code', '代码大小'],
+  noReason: ['The contract gave no reason.', '合约未说明原因。'],
   revertReason: ['Revert reason', '回滚原因'],
   sentAlong: ['Amount', '金额'],
   method: ['Method', '方法'],

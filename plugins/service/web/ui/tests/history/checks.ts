@@ -8,7 +8,12 @@ const LISTED_IN_PAGES = 3;
 const LISTED_BY_NODE = 16;
 const STATEMENT_ROWS = 25;
 /** These payloads have an amount but name no asset, so their pages label it as smallest units. */
-const UNITLESS = ['report_note', 'report_payout', 'report_stray', 'stray_assign', 'stray_claim'];
+const UNITLESS = [
+  'report_batch', 'report_note', 'report_payout', 'report_spend', 'report_stray', 'stray_assign',
+  'stray_claim',
+];
+/** Proper names, and names in a contract's files. */
+const NAMES = ['Gas', 'Solidity', 'contract.ini', 'data_version', 'migrate', 'wasm'];
 const UNITLESS_LABEL = /^(Amount|Cost|Highest fee) in smallest units$|^.+（最小单位）$/gm;
 
 /** The test has its own words, so that a page cannot pass by mixing up two of them. */
@@ -63,8 +68,8 @@ export function checkWords(
     const place = within.slice(Math.max(0, at - 30), at + 50);
     return at < 0 ? [] : [`${what} in ${JSON.stringify(place)}`];
   };
-  // Names of chains, labels, ids and a few terms of the trade are the same in both languages.
-  const names = `\\b(${[...chain.known.keys(), ...chain.outside, 'gas|Gas|wasm'].join('|')})\\b`;
+  // Names, labels and ids are the same in both languages.
+  const names = `\\b(${[...chain.known.keys(), ...chain.outside, ...NAMES, 'gas'].join('|')})\\b`;
   const neutral = new RegExp(`${names}|[@#][\\w.…-]+|\\w*\\d\\w*|\\b[a-f]{6,}\\b`, 'g');
   const foreign = language === 'zh' ? /[a-z]{2}/ : /\p{sc=Han}|[a-z]_[a-z]/u;
   return [

@@ -110,7 +110,7 @@ type Event = ApiPosting & {
   code?: string;
   run?: ApiRun;
   tx?: null | string | Pick<Tx, 'id' | 'act' | 'sender'> & {
-    kind: string | number; name?: string; destination?: string;
+    kind: string | number; network?: { name?: string }; destination?: string;
   };
 };
 
@@ -153,7 +153,7 @@ async function readChain(site: Site, name: string, height: number) {
       const isOwn = error && !/^action \d+ failed$/.test(error.message);
       const refusal = isOwn ? `${error.name}: ${error.message}` : undefined;
       const rest = { postings: [], payments: [], isRefunded: false, refusal };
-      const word = kind === 'custody_network' ? tx.name : tx.destination;
+      const word = tx.network?.name ?? tx.destination;
       if (word) outside.add(word);
       txs.set(id, { id, kind: String(kind), act, sender, code, ...rest });
     }
