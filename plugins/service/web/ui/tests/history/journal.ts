@@ -46,7 +46,7 @@ export interface Chain {
   /** Oldest first. */
   txs: Map<string, Tx>;
   senders: Set<string>;
-  /** The names of outside ledgers and the addresses on them. */
+  /** The names of outside ledgers, and of the addresses and transactions on them. */
   outside: Set<string>;
   postings: Posting[];
 }
@@ -110,7 +110,7 @@ type Event = ApiPosting & {
   code?: string;
   run?: ApiRun;
   tx?: null | string | Pick<Tx, 'id' | 'act' | 'sender'> & {
-    kind: string | number; network?: { name?: string }; destination?: string;
+    kind: string | number; network?: { name?: string }; destination?: string; reference?: string;
   };
 };
 
@@ -153,7 +153,8 @@ async function readChain(site: Site, name: string, height: number) {
       const isOwn = error && !/^action \d+ failed$/.test(error.message);
       const refusal = isOwn ? `${error.name}: ${error.message}` : undefined;
       const rest = { postings: [], payments: [], isRefunded: false, refusal };
-      const word = tx.network?.name ?? tx.destination;
+      const isReport = String(kind).startsWith('report_');
+      const word = tx.network?.name ?? tx.destination ?? (isReport && tx.reference);
       if (word) outside.add(word);
       txs.set(id, { id, kind: String(kind), act, sender, code, ...rest });
     }
