@@ -32,7 +32,6 @@ static struct subject subject_of(const struct vt_tx *tx)
         struct vt_tx_report_deposit report_deposit;
         struct vt_tx_report_note report_note;
         struct vt_tx_deposit_release deposit_release;
-        struct vt_tx_debt_settle debt_settle;
         struct vt_tx_report_undone report_undone;
         struct vt_tx_withdraw_raise withdraw_raise;
         struct vt_tx_withdraw_cancel withdraw_cancel;
@@ -56,8 +55,6 @@ static struct subject subject_of(const struct vt_tx *tx)
         return subject_of_note(&p.report_note);
     case VT_TX_DEPOSIT_RELEASE:
         return NUMBERED(DEPOSIT, p.deposit_release.account, p.deposit_release);
-    case VT_TX_DEBT_SETTLE:
-        return NUMBERED(DEPOSIT, p.debt_settle.account, p.debt_settle);
     case VT_TX_REPORT_UNDONE:
         return (struct subject){.type = DEPOSIT,
                                 .network = p.report_undone.network,

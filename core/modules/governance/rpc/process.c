@@ -129,18 +129,18 @@ static const struct {
     [VT_PROPOSAL_REJECTED] = {VT_PROCESS_FAILED,
                               {"The governors have rejected it.",
                                "已被治理者否决。"}},
-    [VT_PROPOSAL_WITHDRAWN] = {VT_PROCESS_FAILED,
+    [VT_PROPOSAL_WITHDRAWN] = {VT_PROCESS_CANCELLED,
                                {"All of its approvals were withdrawn.",
                                 "所有赞成票均已撤回。"}},
     [VT_PROPOSAL_SUPERSEDED] =
-        {VT_PROCESS_FAILED,
+        {VT_PROCESS_CANCELLED,
          {"Another decision on the same subject has superseded it.",
           "已被同一事项的另一项决定取代。"}},
-    [VT_PROPOSAL_EXPIRED] = {VT_PROCESS_FAILED,
+    [VT_PROPOSAL_EXPIRED] = {VT_PROCESS_EXPIRED,
                              {"It has expired without enough approvals.",
                               "赞成票不足，已过期。"}},
     [VT_PROPOSAL_CANCELLED] = {
-        VT_PROCESS_FAILED,
+        VT_PROCESS_CANCELLED,
         {"It passed, but was cancelled before it took effect.",
          "已通过，但在生效前被取消。"}}};
 
