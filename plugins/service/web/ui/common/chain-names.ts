@@ -36,7 +36,8 @@ function escrowOf(chain: string): string {
 /** The name of an account that belongs to the ledger itself. */
 export function useSystemName(address: string): Pair | undefined {
   const name = useStore(directory).find(({ escrow }) => escrow === address)?.name;
-  return name ? [`Escrow of the chain ${name}`, `链 ${name} 的托管账户`] : systemAccounts.get(address);
+  return name
+    ? [`Escrow of the chain ${name}`, `链 ${name} 的托管账户`] : systemAccounts.get(address);
 }
 
 /** The main chain's register also names the subchains that have ended or do not run here. */

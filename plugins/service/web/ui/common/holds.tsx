@@ -47,7 +47,7 @@ const exitLabel = glossary<keyof typeof KINDS>({
     'Erasing the file returns it, less the rent that is due.', '删除文件后退回，扣除应付租金。',
   ],
   prepaid_use: [
-    'Unused calls can be refunded, and unused time if the application is suspended, paused or retired.',
+    'Unused calls can be refunded, and unused time while the application does not run.',
     '未使用的调用次数可随时退款；未使用的时长在应用暂停或下线时退还。',
   ],
   move: [

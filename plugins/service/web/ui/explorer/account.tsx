@@ -124,12 +124,12 @@ function Standing({ chain, address }: AccountProps) {
     const ended = status === 'revoked' ? pick(['Revoked', '已吊销'])
       : status === 'expired' && t('expired');
     const key = keys?.key !== address && keys?.key;
-    return { stake, participant: bound.value, ended, key, isEvm: await hasEvm(chain, signal) };
+    return { stake, bound: bound.value, ended, key, isEvm: await hasEvm(chain, signal) };
   }, address);
   const none = <span class="muted">{t('none')}</span>;
   return (
     <Card title={t('standing')} actions={<ProofMark chain={chain} />}>
-      <Loaded query={query}>{({ stake: { staked, vote, leaving }, participant, ended, key, isEvm }) => (
+      <Loaded query={query}>{({ stake: { staked, vote, leaving }, bound, ended, key, isEvm }) => (
         <>
           <Facts items={[
             isEvm && [t('ethereumAddress'), <Hash value={ethereumAddress(address)} full />],
@@ -137,8 +137,8 @@ function Standing({ chain, address }: AccountProps) {
             [t('votesFor'), vote ? <Address value={vote} /> : none],
             !!key && [pick(['Key replaced by', '密钥已更换为']), <Hash value={key} />],
             [t('certificate'), ended ? <b>{ended}</b>
-              : participant ? <Hash value={participant.certificate} /> : none],
-            [t('roles'), !ended && participant?.roles ? <UserText text={participant.roles} /> : none],
+              : bound ? <Hash value={bound.certificate} /> : none],
+            [t('roles'), !ended && bound?.roles ? <UserText text={bound.roles} /> : none],
           ]} />
           {leaving.length > 0 && (
             <Table label={t('unbonding')} rows={leaving} columns={[

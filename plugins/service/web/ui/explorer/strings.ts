@@ -390,7 +390,7 @@ export const t = catalogue({
   verifiedHelp: [
     'This browser compiled the source with the compiler that you chose, and got the code that '
       + 'the node reports. The constructor was not checked. Other readers do not see this result.',
-    '本浏览器用你选择的编译器编译了源代码，结果与节点报告的代码一致。构造函数未经核验。其他读者看不到此结果。',
+    '本浏览器用您选择的编译器编译了源代码，结果与节点报告的代码一致。构造函数未经核验。其他读者看不到此结果。',
   ],
   exactHelp: ['No byte of the code differs.', '代码的每个字节都相同。'],
   partialHelp: [

@@ -355,7 +355,7 @@ export const t = catalogue({
   otherExits: ['Closed subchains with unclaimed funds', '仍有资产未领取的已关闭子链'],
   otherExitsHelp: [
     'If you had funds on one of these, you can claim them.',
-    '如果你在这些链上有过资产，可以领取。',
+    '如果您在这些链上有过资产，可以领取。',
   ],
   claimFrom: ['Claim from {chain}', '从 {chain} 链领取'],
   claimHelp: [
@@ -464,7 +464,7 @@ export const t = catalogue({
   noGas: [
     'Fees are paid in {symbol}, the gas asset of this chain, and you lack {missing}. Ask the '
       + 'operator of this service, or anybody who has {symbol}, to send you some.',
-    '手续费须以本链的燃料资产 {symbol} 支付，您还差 {missing}。请联系本服务的运营方或其他持有 {symbol} 的人向您转入。',
+    '手续费须以本链的 Gas 资产 {symbol} 支付，您还差 {missing}。请联系本服务的运营方或其他持有 {symbol} 的人向您转入。',
   ],
   result: ['Result', '结果'],
   event: ['Event', '事件'],

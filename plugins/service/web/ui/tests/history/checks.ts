@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // What each view must say about a transaction. Every function returns its complaints.
-import { formatAmount, TOKEN } from '@vtchain/client';
+import { formatAddress, formatAmount, TOKEN } from '@vtchain/client';
 import { canonical, type Chain, type Posting, type Tx } from './journal.js';
 import type { Language, Row, View } from './reader.js';
 
 const LISTED_IN_PAGES = 3;
 const LISTED_BY_NODE = 16;
 const STATEMENT_ROWS = 25;
+/** What the commands call the ledger's own accounts, by the last byte of the address. */
+const SYSTEM_NAMES =
+  ['the burn address', 'the ledger', 'the custody of outside assets', 'the reserve of the EVM'];
 /** These payloads have an amount but name no asset, so their pages label it as smallest units. */
 const UNITLESS = [
   'report_batch', 'report_note', 'report_payout', 'report_spend', 'report_stray', 'stray_assign',
@@ -21,12 +24,16 @@ const WORDS = {
   en: {
     supply: 'Supply of the asset', fees: 'Fee pool', escrow: 'Escrow', failedTo: ' failed to ',
     failed: 'Failed', refunded: 'Refunded', result: 'Result', fee: 'Fee', more: 'and # more',
-    done: ['Succeeded', 'Done', 'Under way', 'Unconfirmed', 'Refunded', 'Failed'],
+    executed: 'Executed',
+    done: [
+      'Succeeded', 'Done', 'Under way', 'Unconfirmed', 'Refunded', 'Failed', 'Cancelled', 'Expired',
+    ],
   },
   zh: {
     supply: '资产发行账户', fees: '手续费池', escrow: '托管账户', failedTo: '未能',
     failed: '失败', refunded: '已退款', result: '结果', fee: '手续费', more: '另有 # 笔',
-    done: ['成功', '已完成', '进行中', '未确认', '已退款', '未成功'],
+    executed: '已执行',
+    done: ['成功', '已完成', '进行中', '未确认', '已退款', '未成功', '已取消', '已过期'],
   },
 };
 
@@ -148,12 +155,16 @@ export function checkDetails(chain: Chain, tx: Tx, view: View): string[] {
     [partyOf(one.from, language), partyOf(one.to, language), sumOf(one)]);
   const words = UNITLESS.includes(tx.kind) ? view.words.replace(UNITLESS_LABEL, '') : view.words;
   const fee = plain(facts[WORDS[language].fee] ?? '');
+  // The state of longer work stands above the proven facts.
+  const result = facts[WORDS[language].result] ?? '';
+  const isStep = result === WORDS[language].executed && tx.code === 'done';
   return about(tx,
     same('the page', view.heading, tx.id),
     checkSentence(tx, view.sentence, language),
     same('the payments', shown, wanted),
     same('the fee', fee, feeOf(tx)?.sum ?? `0 ${fee.split(' ')[1]}`),
-    checkBadge(tx, facts[WORDS[language].result] ?? '', language),
+    isStep && !view.state && !tx.isRefunded ? []
+      : checkBadge(tx, isStep ? view.state : result, language),
     checkWords(chain, words, language, [...writtenIn(tx), ...tx.refusal ? [tx.refusal] : []]));
 }
 
@@ -181,7 +192,10 @@ export function checkStatement(chain: Chain, account: string, view: View): strin
 }
 
 function commandLines(text: string) {
-  const lines = canonical(plain(text)).split('\n').map((line) => line.trim());
+  const unnamed = SYSTEM_NAMES.reduce((rest, name, i) =>
+    rest.replaceAll(new RegExp(`(?<= (from|to) )${name}(?= (to |\\())`, 'g'),
+      formatAddress(new Uint8Array(21).with(-1, i))), text);
+  const lines = canonical(plain(unnamed)).split('\n').map((line) => line.trim());
   const payments = lines.flatMap((line) => /^[\d.]+ \S+ from \w+ to \w+ \(\w+/.exec(line) ?? []);
   return { first: lines[0]!, lines, payments };
 }

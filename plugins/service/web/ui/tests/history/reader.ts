@@ -28,6 +28,8 @@ export interface View {
   /** The rest is of the explorer's page of one transaction. */
   heading: string;
   sentence: string;
+  /** That of the work which the transaction is a step of. */
+  state: string;
   facts: Record<string, string>;
   /** All of it but what the sender or a contract wrote. */
   words: string;
@@ -84,6 +86,7 @@ async function readPage(names: Record<string, string>): Promise<View | undefined
     payments: rows('Payments', '资金往来'),
     heading: text(main.querySelector('.hash.full')),
     sentence: text(main.querySelector('.card > p.inset')),
+    state: text(main.querySelector('.card:has(ol.process) .badge')),
     facts: Object.fromEntries(all('.facts > div').reverse()
       .map((fact) => [text(fact.querySelector('dt')), text(fact.querySelector('dd'))])),
   };

@@ -9,7 +9,9 @@ import {
   type ApiVaultProposal,
   type records,
 } from '@vtchain/client';
-import { assetInfo, client, labelOf, sideLabel, useQuery, useStore } from '../../common/index.js';
+import {
+  assetInfo, client, labelOf, locale, sideLabel, useQuery, useStore,
+} from '../../common/index.js';
 import { clock, loadBalances, unlessRefused, type Chain } from '../chains.js';
 
 const PAGE = 200;
@@ -107,7 +109,7 @@ export async function loadChoices(chain: Chain, address: string, ...others: stri
 }
 
 export function useChoices(chain: Chain, address: string) {
-  return useLive(() => loadChoices(chain, address), [chain.name, address]);
+  return useLive(() => loadChoices(chain, address), [chain.name, address, locale()]);
 }
 
 export function optionsOf(assets: readonly Listed[]) {
