@@ -169,6 +169,8 @@ test('gateway: an invoice is paid once, with another asset', async (session) => 
   const made = await trade(session, 'erin', 'invoices', 'create', '1', 'TRD',
     '--reference', '50% + tax');
   await customer.goto(made.link as string);
+  await field(customer, 'Password').fill(PASSWORD);
+  await customer.keyboard.press('Enter');
   await customer.getByText('50% + tax').waitFor();
   await page.getByText('50% + tax').waitFor();
   await look(page, 'invoices');
