@@ -294,6 +294,9 @@ uint32_t vt_prepaid_buy(struct vt_exec *x, struct vt_app *app,
         distribute(x, app, price);
         return VT_TX_DONE;
     }
+    if (!takes_calls(x, app)) {
+        return VT_TX_APP_SUSPENDED;
+    }
     vt_prepaid_collect(x, app, account);
     use = load(x, &x->payer, account, app->entry.name);
     if (is_sponsored(&use) &&

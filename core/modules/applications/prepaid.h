@@ -13,8 +13,8 @@
 #define VT_RULES_PREPAID_USE 4u
 
 /* Takes the price of `count` calls or periods from the current transaction's
- * fee. Call it before they are added to the account's pass. Returns VT_TX_DONE
- * or VT_TX_OTHER_SPONSOR. */
+ * fee. Call it before they are added to the account's pass. Returns VT_TX_DONE,
+ * VT_TX_OTHER_SPONSOR, or VT_TX_APP_SUSPENDED if its contracts are paused. */
 uint32_t vt_prepaid_buy(struct vt_exec *x, struct vt_app *app,
                         const struct vt_address *account, uint32_t count,
                         struct vt_amount price);

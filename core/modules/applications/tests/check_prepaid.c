@@ -272,6 +272,10 @@ START_TEST(a_paused_application_earns_no_time)
     DONE(submit(OWNER, VT_TX_MANAGE,
                 &(struct vt_tx_manage){.act = VT_MANAGE_PAUSE,
                                        .contract = h.contracts[0]}));
+    wait_ms(DAY / 2);
+    add_payment(1, 1000);
+    ck_assert_uint_ne(send_actions(USER, NULL), VT_TX_DONE);
+    h.box.fee = 0;
     wait_ms(DAY);
     expect_paid(300, 300);
     end();
