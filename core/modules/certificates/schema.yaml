@@ -168,7 +168,7 @@ commands:
     help: certify an account, such as a customer's, and give it roles
     details: >-
       Only a registrar may. It needs no CA and no file. Run it again to renew the certificate or to replace the roles.
-      A publisher stays one until her certificate is revoked.
+      A publisher stays one unless her certificate has expired or is revoked.
     args:
       ACCOUNT: &account {type: account, help: an address or the name of a key}
       ROLES: {invalid: "roles are names in a-z, 0-9, _ and -, separated by commas", help: "such as customer,seller"}

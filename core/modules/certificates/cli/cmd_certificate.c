@@ -92,10 +92,13 @@ int vt_cli_read_publisher(struct vt_cli_form *form, const char *, void *)
                     "publisher; without --publisher, its applications stop\n",
                     stderr);
     } else if (vt_json_bool_or(answer, "account.publisher", 0) &&
-               !vt_json_text_is(answer, "account.status", "revoked")) {
+               vt_json_text_is(answer, "account.status", "valid")) {
         p->publisher = 1;
-        vt_cli_notice(cli, "the account stays a publisher, so its applications "
-                           "go on; `vtchain certificates revoke` ends that");
+        /* Only the node vouches for this right, so --quiet must not hide it. */
+        (void)fputs("warning: the account stays a publisher, so its "
+                    "applications go on; `vtchain certificates revoke` ends "
+                    "that\n",
+                    stderr);
     }
     return 0;
 }
