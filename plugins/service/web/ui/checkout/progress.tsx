@@ -29,6 +29,7 @@ function PaymentState({ payment, assets }: { payment: Payment; assets: Asset[] }
   );
 }
 
+const HASHES_KEPT = 16;
 const ownHashes = stored<string>('checkout.hashes', '{}');
 
 /**
@@ -38,11 +39,14 @@ const ownHashes = stored<string>('checkout.hashes', '{}');
 function Transaction({ payment, assets }: { payment: Payment; assets: Asset[] }) {
   const { symbol, amount, seen_ms, confirmations, transaction } = payment;
   const asset = assets.find((one) => one.symbol === symbol);
-  const isCollected = asset?.identity.startsWith('eip155:') && confirmations !== 0;
+  const isEthereum = asset?.identity.startsWith('eip155:');
   const key = `${asset?.address} ${seen_ms} ${amount}`;
   const known = JSON.parse(ownHashes.value) as Record<string, string>;
-  const own = isCollected ? known[key] : transaction;
-  if (own && own !== known[key]) ownHashes.set(JSON.stringify({ ...known, [key]: own }));
+  const own = isEthereum && confirmations !== 0 ? known[key] : transaction;
+  if (isEthereum && own && own !== known[key]) {
+    const latest = Object.fromEntries(Object.entries(known).slice(1 - HASHES_KEPT));
+    ownHashes.set(JSON.stringify({ ...latest, [key]: own }));
+  }
   return own || transaction ? (
     <p class="muted small">
       {t(own ? 'ownTransaction' : 'collection')} <Hash value={own || transaction} full />
