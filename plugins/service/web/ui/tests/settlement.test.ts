@@ -162,7 +162,7 @@ async function straysAndFees(session: Session): Promise<void> {
   await credited(page, '2 LTC');
 
   await press(entry(page, '0.0008 LTC'), 'Credit it');
-  await page.getByRole('dialog').getByText('0.0008 LTC').waitFor();
+  await page.getByRole('dialog').getByText('0.0008 LTC').first().waitFor();
   await confirm(page, 'Credit deposit');
   await credited(page, '0.0008 LTC');
   await entry(page, '0.0009 LTC').getByText('below the minimum of 0.001 LTC').waitFor();

@@ -142,7 +142,8 @@ export async function addAuthenticator(page: Page) {
 /** Signs the open review if it has this sentence, and closes it when it shows the result. */
 export async function confirm(page: Page, sentence: string, result = 'Final in block') {
   const dialog = page.getByRole('dialog');
-  await dialog.getByText(sentence).waitFor();
+  // The node's own sentence follows, and may have the same words.
+  await dialog.getByText(sentence).first().waitFor();
   await checkOnPhone(page, `the review '${sentence}'`);
   await press(dialog, 'Sign and send');
   await dialog.getByText(result).waitFor();
