@@ -51,7 +51,8 @@ async function load(): Promise<void> {
   const subchains = [...running.filter(({ parent }) => parent), ...registered.flat()];
   directory.set([
     ...mains.map(({ id, name }): KnownChain => ({ id, name, prefix: 'vt' })),
-    ...subchains.map(({ id, name }): KnownChain => ({ id, name, prefix: 'vs', escrow: escrowOf(id) })),
+    ...subchains.map(({ id, name }): KnownChain =>
+      ({ id, name, prefix: 'vs', escrow: escrowOf(id) })),
   ]);
 }
 
